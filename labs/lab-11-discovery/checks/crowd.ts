@@ -1,9 +1,9 @@
 /** 11.5 and 11.6: a Sybil attack fills the table with peers that do not exist, and addresses expire. */
 import { check, type Check } from '#checkpoint';
 import { PEERS_MAX, type Sighting } from '../given.ts';
-import { ALL, asInControl, bounded, listed, others, swept } from './laws.ts';
+import { ALL, ALL_OWNERS, asInControl, bounded, listed, others, swept } from './laws.ts';
 import { mixedPlays, withoutGoodbyes } from './mixed.ts';
-import { playing, TWO_PEERS } from './playing.ts';
+import { playing, probing, TWO_PEERS } from './playing.ts';
 import { announces, inTime, leaves, LONG_SECONDS, timed, type Play } from './plays.ts';
 
 const PLACE = { file: 'table.ts', symbol: 'take' };
@@ -43,14 +43,14 @@ const crowdCheck: Check = check({
       .map(withoutGoodbyes)
       .map(full),
   ],
-  ...playing({ also: ALL, controlOf: withRoom }),
+  ...playing({ also: ALL, controlOf: withRoom, inControl: ['11.2', '11.3', '11.4', '11.7'] }),
   probes: [
     {
       name: 'move-when-full',
       inputs: () =>
         [annAt(2), announces('ann', '10.0.0.1:7002')].map((moved) => full(inTime(ann, moved, ann))),
       text: () => 'take drops a second address of ann if the table is full',
-      judge: playing({ own: [asInControl] }).judge,
+      judge: probing({ own: [asInControl] }),
     },
   ],
   proves: (count) => `${count} plays with up to ${PEERS_MAX - 1} invented peers before ann`,
@@ -88,7 +88,11 @@ const roomCheck: Check = check({
       ...AT_THE_END,
       ...mixedPlays(30, { dids: ['ann', 'ann', 'ann', 'ben'], ttls: [1, 2, 3, 120] }),
     ].map(keepingExpired),
-  ...playing({ also: [listed, others, bounded, asInControl], controlOf: withoutExpired }),
+  ...playing({
+    also: [listed, others, bounded, asInControl],
+    controlOf: withoutExpired,
+    inControl: ALL_OWNERS,
+  }),
   probes: [
     {
       name: 'expired-address',
@@ -103,7 +107,7 @@ const roomCheck: Check = check({
         ].map(keepingExpired),
       text: ({ sybils }: Play) =>
         `take mishandles an expired address of ann${sybils ? ' in a full table' : ''}`,
-      judge: playing({ also: [swept, ...ALL], controlOf: withoutExpired }).judge,
+      judge: probing({ also: [swept, ...ALL], controlOf: withoutExpired, inControl: ALL_OWNERS }),
     },
   ],
   proves: (count) => `${count} plays in which addresses expire, some of them in a full table`,

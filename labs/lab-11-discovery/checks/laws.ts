@@ -18,7 +18,7 @@ import {
   type Step,
 } from './plays.ts';
 
-interface Mistake extends Omit<Finding, 'input' | 'trace' | 'place'> {
+export interface Mistake extends Omit<Finding, 'input' | 'trace' | 'place'> {
   /** What is said of the step at which it happened. */
   readonly mark: string;
   /** The claim that is wrong or missing, if it can be another one than that of the packet. */
@@ -278,15 +278,19 @@ export const chosen: Law = (_, { kept }) =>
       }
     : undefined;
 
-/** What holds for every packet that a node can get. */
-export const ALL: readonly Law[] = [
-  unspoiled,
-  listed,
-  once,
-  ended,
-  others,
-  lifetime,
-  unchanged,
-  bounded,
-  fewSlots,
-];
+/** What holds for every packet that a node can get, each with the check that is about it. */
+export const OWNERS: ReadonlyMap<Law, string> = new Map([
+  [unspoiled, '11.2'],
+  [listed, '11.2'],
+  [once, '11.2'],
+  [ended, '11.3'],
+  [others, '11.2'],
+  [lifetime, '11.4'],
+  [unchanged, '11.4'],
+  [bounded, '11.5'],
+  [fewSlots, '11.7'],
+]);
+
+export const ALL: readonly Law[] = [...OWNERS.keys()];
+
+export const ALL_OWNERS: readonly string[] = [...new Set(OWNERS.values())];

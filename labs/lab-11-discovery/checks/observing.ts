@@ -1,7 +1,7 @@
 /** Runs a play with the learner's functions. Each step begins with a sound table, so that no mistake causes a second one. */
-import type { Parts } from '#checkpoint';
+import type { Parts, Replaceable } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { passesQuietly, quietly } from '#labs/harness/checks/quietly.ts';
 import type { Claim, Table } from '../given.ts';
 import { functionsOf, type Functions } from '../parts.ts';
 import {
@@ -35,17 +35,16 @@ export interface Seen {
   readonly spoils?: 'order' | 'claims';
   /** If the address is new, what `places` alone keeps; nothing if it throws. */
   readonly kept?: Table;
+  /** `take` has a slip in whether a claim has expired. It can share that with `current`, in a helper. */
+  readonly hasExpirySlip: boolean;
 }
 
-/** The result of a call, or undefined if it throws. An error with one of the names in `passed` goes to the runner. */
-export const attempt = <Value>(
-  act: () => Value,
-  passed: readonly string[] = ['Unfinished', 'Forbidden'],
-): Value | undefined => {
+/** The result of a call, or undefined if it throws. The error of a stub or of a forbidden name goes to the runner. */
+export const attempt = <Value>(act: () => Value): Value | undefined => {
   try {
     return quietly(act);
   } catch (error) {
-    if (error instanceof Error && passed.includes(error.name)) throw error;
+    if (error instanceof Error && ['Unfinished', 'Forbidden'].includes(error.name)) throw error;
     return undefined;
   }
 };
@@ -95,25 +94,31 @@ const PLAIN: Table = [
   { did: 'ben', address: '10.0.0.2:7001', untilMs: 90_000 },
 ];
 
-/** Whether `current` is right for a plain table and wrong for this one. 11.1 charges that. */
-const isSlipOfCurrent = ({ current }: Functions, table: Table, now: number): boolean => {
-  const isRight = (claims: Table, atMs: number) =>
-    attempt(() => hasSameClaims(current(copyOf(claims), atMs), liveIn(claims, atMs)), []);
-  return !isRight(table, now) && isRight(PLAIN, 50_000) === true;
+const STRANGER = announces('zoe', '10.9.9.9:7009');
+
+/** Whether `take` keeps or drops one of these claims wrongly when it is alone in a table, but none far from its end. */
+const hasExpirySlip = ({ take }: Functions, claims: Table, now: number): boolean => {
+  const isRight = (claim: Claim, atMs: number): boolean =>
+    take([{ ...claim }], atMs, { ...STRANGER }).some((each) => isSame(each, claim)) ===
+    atMs < claim.untilMs;
+  return passesQuietly(
+    () =>
+      claims.some((claim) => !isRight(claim, now)) &&
+      PLAIN.every((claim) => isRight(claim, 50_000)),
+  );
 };
 
-/** How `take` has changed its argument, unless `current` alone changes it too. */
-const spoilsOf = (
-  { current }: Functions,
-  old: Table,
-  given: Table,
-  now: number,
-): Seen['spoils'] => {
-  if (isEqual(given, old)) return undefined;
-  const copy = copyOf(old);
-  attempt(() => current(copy, now), []);
-  if (!isEqual(copy, old)) return undefined;
-  return hasSameClaims(given, old) ? 'order' : 'claims';
+const isCurrentRight = (parts: Parts, table: Table): boolean =>
+  passesQuietly(() =>
+    hasSameClaims(functionsOf(parts).current(copyOf(table), 50_000), liveIn(table, 50_000)),
+  );
+
+/** `current` has the idea if it is right long before and long after the end of an address. */
+export const CURRENT: Replaceable = {
+  file: 'table.ts',
+  symbols: ['current'],
+  checks: ['11.1'],
+  hasTheIdea: (parts) => isCurrentRight(parts, PLAIN),
 };
 
 /** The learner's `take` fills the table, so that it has the learner's order. Peers that it loses are added. */
@@ -165,32 +170,34 @@ const withoutSybils = (before: Table, table: Table): Pick<Seen, 'before' | 'tabl
   return { before: rest(before), table: rest(table), hidden: isHidden ? peersIn(sybils) : 0 };
 };
 
-/** What each step shows. The play ends early at a table for which `current` is wrong. */
+/** What each step shows. */
 export const observePlay = (parts: Parts, play: Play): readonly Seen[] => {
   const functions = functionsOf(parts);
+  const steps = play.steps.map(unquoted);
+  if (play.hasOddDids && !isCurrentRight(parts, steps.slice(0, 2).map(claimOf))) return [];
   const seen: Seen[] = [];
   let table = startOf(parts, play);
-  for (const step of play.steps.map(unquoted)) {
+  for (const step of steps) {
     const { atMs, sighting } = step;
     const given = play.keepsExpired ? table : liveIn(table, atMs);
     const [old, fresh] = [copyOf(given), claimOf(step)];
     const before = liveIn(old, atMs);
-    if (old.length > 0 && isSlipOfCurrent(functions, old, atMs)) break;
 
     const known = before.filter(({ did }) => did === fresh.did);
     const isNew = !isGoodbye(step) && !known.some((claim) => isSame(claim, fresh));
     const kept = isNew && (attempt(() => functions.places(copyOf(known), { ...fresh })) ?? []);
     const result = named(callOf(step), () => functions.take(given, atMs, { ...sighting }));
     const expired = result.filter(({ untilMs }) => !(atMs < untilMs));
-    if (isGoodbye(step) && expired.length > 0 && isSlipOfCurrent(functions, result, atMs)) break;
-
-    const spoils = spoilsOf(functions, old, given, atMs);
+    const gone = old.filter(
+      (claim) => !isSybil(claim) && !result.some((each) => isSame(each, claim)),
+    );
     seen.push({
       did: fresh.did,
       ...withoutSybils(before, liveIn(result, atMs)),
       gotExpired: old.length > before.length,
       expired: shown(expired),
-      ...(spoils && { spoils }),
+      hasExpirySlip: hasExpirySlip(functions, [...expired, ...gone], atMs),
+      ...(!isEqual(given, old) && { spoils: hasSameClaims(given, old) ? 'order' : 'claims' }),
       ...(kept && { kept: shown(kept) }),
     });
     table = repaired(result, possibleAfter(old, step));

@@ -9,7 +9,7 @@ import { functionsOf } from '../parts.ts';
 import { chosen, fewSlots } from './laws.ts';
 import { ANNOUNCEMENTS, SPOOFED } from './mixed.ts';
 import { copyOf, liveIn, possibleAfter, repaired, shown } from './observing.ts';
-import { playing, withPlays } from './playing.ts';
+import { probing, withPlays } from './playing.ts';
 import { claimOf, DAY_SECONDS, isSame } from './plays.ts';
 import {
   EVERY_SECONDS,
@@ -36,6 +36,8 @@ export interface Asked extends World {
 export interface Answered extends Outcome {
   /** The seconds for which ann is lost if a correct `take` uses the learner's `places`. */
   readonly lostByPlaces: number;
+  /** The check has corrected a table that `take` returned. */
+  readonly isRepaired: boolean;
   readonly trace: readonly TraceLine[];
   /** Empty unless the world is detailed. */
   readonly moments: readonly Moment[];
@@ -150,11 +152,14 @@ const mixedWorlds = (): readonly Asked[] => {
 
 /** This `take` without the mistakes that other checks charge: expired addresses, duplicates and wrong ends. */
 const sound =
-  (take: Take): Take =>
+  (take: Take, onRepair?: () => void): Take =>
   (table, atMs, sighting) => {
     const live = liveIn(table, atMs);
     const truth = possibleAfter(copyOf(live), { atMs, sighting });
-    return repaired(take(live, atMs, sighting), truth);
+    const result = take(live, atMs, sighting);
+    const right = repaired(result, truth);
+    if (result.some((claim, index) => claim !== right[index])) onRepair?.();
+    return right;
   };
 
 /** A correct `take` around this `places`, for a world in which only ann is announced. */
@@ -210,11 +215,13 @@ const worldCheck: Check = check({
     const { places, take } = functionsOf(parts);
     const moments: Moment[] = [];
     const look = (moment: Moment) => moments.push({ ...moment, live: shown(moment.live) });
-    const outcome = playWorld(sound(take), world, world.isDetailed ? { look } : undefined);
+    let isRepaired = false;
+    const watched = sound(take, () => (isRepaired = true));
+    const outcome = playWorld(watched, world, world.isDetailed ? { look } : undefined);
     const isLost = world.isJudged && outcome.lostSeconds > TTL_SECONDS;
     const lostByPlaces = isLost ? playWorld(sound(takeWith(places)), world).lostSeconds : 0;
     const trace = isLost ? traceOf(sound(take), world) : [];
-    return { lostByPlaces, trace, moments, ...outcome };
+    return { lostByPlaces, isRepaired, trace, moments, ...outcome };
   },
   judge(world: Asked, { lostSeconds, lostByPlaces, trace }) {
     if (!world.isJudged || lostSeconds <= TTL_SECONDS) return undefined;
@@ -238,7 +245,10 @@ const worldCheck: Check = check({
     };
   },
   inputText: worldText,
-  proves: (_, answers) => pricesText(answers.slice(0, PRICED.length)),
+  proves: (_, answers) =>
+    (answers.some(({ isRepaired }) => isRepaired)
+      ? 'the check has corrected duplicates or wrong ends in your tables (11.2, 11.4); '
+      : '') + pricesText(answers.slice(0, PRICED.length)),
   figure(answers) {
     const [yours, its] = [answers.slice(0, PRICED.length), outcomesOf(reference)];
     return {
@@ -259,7 +269,7 @@ export const placesCheck: Check = {
       name: 'places-alone',
       inputs: () => SPOOFED,
       text: () => 'places alone keeps 0 or over 4 claims for a new address',
-      judge: playing({ own: [chosen] }).judge,
+      judge: probing({ own: [chosen] }),
     },
   ],
 };

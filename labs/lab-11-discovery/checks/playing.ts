@@ -2,24 +2,27 @@
  * Makes a check of plays and of the properties that must hold in them.
  *
  * A check about a situation, such as a full table, also runs a control play: the same packets without that situation.
- * A property that fails there too is the subject of another check, and is not charged again.
+ * A mistake that shows there too does not come from the situation, and has its cause in another check.
  */
-import type { Check, Finding, Parts, TraceLine } from '#checkpoint';
-import type { Claim, Table } from '../given.ts';
-import { listed, others, type Law } from './laws.ts';
-import { attempt, observePlay, type Seen } from './observing.ts';
+import type { Cause, Check, FailedInput, Finding, Parts, TraceLine } from '#checkpoint';
+import { PEERS_MAX, type Claim, type Table } from '../given.ts';
+import { listed, once, others, OWNERS, type Law, type Mistake } from './laws.ts';
+import { attempt, CURRENT, observePlay, type Seen } from './observing.ts';
 import {
   announces,
   callOf,
   claimOf,
   inTime,
+  isGoodbye,
   isSame,
+  peersIn,
   playText,
   shorter,
   sightingText,
   SLOTS_MAX,
   tableText,
   type Play,
+  type Step,
 } from './plays.ts';
 
 export interface Terms {
@@ -28,11 +31,13 @@ export interface Terms {
   /** Properties that must hold if they do in the control play. */
   readonly also?: readonly Law[];
   readonly controlOf?: (play: Play) => Play;
+  /** The checks that are about what is left in the control play. */
+  readonly inControl?: readonly string[];
 }
 
 export interface Played {
   readonly seen: readonly Seen[];
-  readonly control?: readonly Seen[];
+  readonly control?: readonly Seen[] | undefined;
 }
 
 /** A check with a control play begins with it, because a table that cannot hold two peers would pass without being tried. */
@@ -67,54 +72,127 @@ const linesOf = (
     }))
     .slice(-LINES_MAX);
 
-/** The first step after which something is wrong. */
-const judgePlay = (
+/** A property that is broken at one step, and the other checks that can have caused it. */
+interface Breach {
+  readonly index: number;
+  readonly mistake: Mistake;
+  readonly causes: readonly string[];
+}
+
+/** The checks that judge this property at such a step. */
+const checksOn = (law: Law, step: Step, { hidden, before }: Seen): readonly string[] => [
+  // Only `swept` has no owner. In a control play, it breaks for a wrong TTL.
+  OWNERS.get(law) ?? '11.4',
+  ...(isGoodbye(step) ? ['11.3'] : law === listed ? ['11.4'] : []),
+  ...(hidden + peersIn(before) > PEERS_MAX / 2 ? ['11.5'] : []),
+];
+
+const breachesIn = (
+  { own = [], also = [], controlOf, inControl }: Terms,
   play: Play,
-  { seen, control }: Played,
-  laws: readonly Law[],
-): Finding | undefined => {
-  for (const [index, result] of seen.entries()) {
-    const step = play.steps[index]!;
-    const mistake = laws.map((law) => law(step, result, control?.[index])).find((each) => each);
-    if (!mistake) continue;
-    const { mark, claim: _, ...finding } = mistake;
-    const isInPlaces = result.kept && !isChoice(result.kept, [...result.before, claimOf(step)]);
-    return {
-      ...finding,
-      input: playText({ ...play, steps: [step] }),
-      trace: linesOf(play, seen, index, mark),
-      call: callOf(step),
-      place: { file: 'table.ts', symbol: isInPlaces ? 'places' : 'take' },
-    };
-  }
-  return undefined;
+  { seen, control = [] }: Played,
+): readonly Breach[] => {
+  const causesOf = (law: Law, step: Step, { diagnosis }: Mistake): readonly string[] => {
+    const { steps } = controlOf?.(play) ?? play;
+    // Without its goodbyes, a play can lack this refresh. A duplicate then shows only here.
+    if (law === once && steps.length < play.steps.length && !isGoodbye(step)) return ['11.2'];
+    return (also.includes(law) ? control : [])
+      .flatMap((result, index) => {
+        const there = law(steps[index]!, result);
+        // `listed` has one mistake, with another diagnosis where addresses have expired.
+        const isAlike = there && (law === listed || there.diagnosis === diagnosis);
+        return isAlike ? checksOn(law, steps[index]!, result) : [];
+      })
+      .filter((id) => inControl?.includes(id));
+  };
+  return seen.flatMap((result, index) =>
+    (play.isBasic ? [listed, others] : [...own, ...also]).flatMap((law) => {
+      const mistake = law(play.steps[index]!, result, control[index]);
+      if (!mistake) return [];
+      return {
+        index,
+        mistake,
+        causes: [
+          ...(result.hasExpirySlip ? ['11.1'] : []),
+          ...causesOf(law, play.steps[index]!, mistake),
+        ],
+      };
+    }),
+  );
 };
 
-/** The parts of a check whose inputs are plays. */
-export const playing = ({ own = [], also = [], controlOf }: Terms) => ({
-  observe: (parts: Parts, play: Play): Played => {
-    if (!controlOf || play.isBasic) return { seen: observePlay(parts, play) };
-    const control = attempt(() => observePlay(parts, controlOf(play)));
-    return control ? { seen: observePlay(parts, play), control } : { seen: [] };
-  },
-  judge: (play: Play, played: Played): Finding | undefined => {
-    if (play.isBasic) return judgePlay(play, played, [listed, others]);
-    const { steps } = controlOf?.(play) ?? play;
-    const holds = (law: Law): boolean =>
-      !played.control?.some((seen, index) => law(steps[index]!, seen));
-    return judgePlay(play, played, [...own, ...also.filter(holds)]);
-  },
-  smaller: shorter,
-  inputText: playText,
+const isUnexplained = ({ causes }: Breach): boolean => causes.length === 0;
+
+/** A `current` that changes its argument explains no wrong expiry. */
+const causeIn = (check: string): Cause<Play> => ({
+  check,
+  isSame: ({ finding }) => check !== '11.1' || finding?.diagnosis !== 'changes-the-old-table',
 });
+
+const findingOf = (play: Play, { seen }: Played, { index, mistake }: Breach): Finding => {
+  const [step, { kept, before }] = [play.steps[index]!, seen[index]!];
+  const { mark, claim: _, ...finding } = mistake;
+  const isInPlaces = kept && !isChoice(kept, [...before, claimOf(step)]);
+  return {
+    ...finding,
+    input: playText({ ...play, steps: [step] }),
+    trace: linesOf(play, seen, index, mark),
+    call: callOf(step),
+    place: { file: 'table.ts', symbol: isInPlaces ? 'places' : 'take' },
+  };
+};
+
+/** The judge of a probe: it says nothing of a mistake that has its cause elsewhere. */
+export const probing =
+  (terms: Terms) =>
+  (play: Play, played: Played): Finding | undefined => {
+    const breach = breachesIn(terms, play, played).find(isUnexplained);
+    return breach && findingOf(play, played, breach);
+  };
+
+/** The parts of a check whose inputs are plays. */
+export const playing = (terms: Terms) => {
+  const { controlOf, inControl = [] } = terms;
+  const breachIn = (play: Play, played: Played): Breach | undefined => {
+    const breaches = breachesIn(terms, play, played);
+    return breaches.find(isUnexplained) ?? breaches[0];
+  };
+  return {
+    uses: [CURRENT],
+    observe: (parts: Parts, play: Play): Played => ({
+      control:
+        controlOf && !play.isBasic ? attempt(() => observePlay(parts, controlOf(play))) : undefined,
+      seen: observePlay(parts, play),
+    }),
+    judge: (play: Play, played: Played): Finding | undefined => {
+      const breach = breachIn(play, played);
+      return breach && findingOf(play, played, breach);
+    },
+    causes: ({
+      input,
+      observation,
+      thrownAt,
+    }: FailedInput<Play, Played>): readonly Cause<Play>[] => {
+      if (input.isBasic) return [];
+      if (observation) return [...new Set(breachIn(input, observation)?.causes)].map(causeIn);
+      // Code that cannot fill a table has shown nothing of what 11.5 is about.
+      const filled = !inControl.includes('11.5') && { control: { ...input, steps: [] } };
+      const throwsThere = (theirs: FailedInput): boolean => theirs.thrownAt === thrownAt;
+      return inControl.map((check) => ({ check, isSame: throwsThere, ...filled }));
+    },
+    smaller: shorter,
+    inputText: playText,
+  };
+};
 
 export const isPlay = (input: unknown): input is Play => 'steps' in Object(input);
 
 /** The same check, with these plays behind its own inputs. */
 export const withPlays = (base: Check, plays: readonly Play[], terms: Terms): Check => {
-  const { observe, judge } = playing(terms);
+  const { uses, observe, judge } = playing(terms);
   return {
     ...base,
+    uses,
     inputs: (draw) => [...base.inputs(draw), ...plays],
     observe: (parts, input) => (isPlay(input) ? observe(parts, input) : base.observe(parts, input)),
     judge: (input, seen) =>

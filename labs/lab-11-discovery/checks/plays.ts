@@ -20,6 +20,8 @@ export interface Play {
   readonly leftover?: Claim;
   /** It has no control play, and shows only whether the table holds its peers. */
   readonly isBasic?: boolean;
+  /** In a probe: it is skipped if `current` fails for its DIDs, because 11.1 has a remark for that. */
+  readonly hasOddDids?: boolean;
   readonly steps: readonly Step[];
 }
 

@@ -8,7 +8,7 @@ import { sightingsIn } from '#reference/host/mdns/service.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { PEERS_MAX } from '../given.ts';
 import { recording } from '../recording/recording.ts';
-import { ALL, asInControl } from './laws.ts';
+import { ALL, ALL_OWNERS, asInControl } from './laws.ts';
 import { mixedPlays } from './mixed.ts';
 import { playing, TWO_PEERS } from './playing.ts';
 import {
@@ -134,11 +134,11 @@ export const recordedCheck: Check = check({
       sharesAddresses: true,
     }),
   ],
-  ...playing({ also: [...ALL, asInControl], controlOf: apart }),
+  ...playing({ also: [...ALL, asInControl], controlOf: apart, inControl: ALL_OWNERS }),
   probes: [
     {
       name: 'malformed-did',
-      inputs: () => MALFORMED.flatMap(playsOf),
+      inputs: () => MALFORMED.flatMap(playsOf).map((play) => ({ ...play, hasOddDids: true })),
       text: (play: Play) => `take fails for the DIDs ${didsOf(play).join(', ')}`,
     },
   ],

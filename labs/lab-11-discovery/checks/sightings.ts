@@ -85,6 +85,7 @@ const goodbyeCheck: Check = check({
     own: [ended],
     also: [unspoiled, listed, once, unchanged],
     controlOf: withoutGoodbyes,
+    inControl: ['11.2', '11.4'],
   }),
   proves: (count) =>
     `${count} plays with goodbyes, some of them at an address where the peer is not`,
@@ -145,6 +146,7 @@ const ttlCheck: Check = check({
     own: [lifetime, unchanged],
     also: [listed, once, others],
     controlOf: withOrdinaryTtls,
+    inControl: ['11.2'],
   }),
   proves: (count) => `${count} plays with TTLs from 1 s to 136 years`,
 });

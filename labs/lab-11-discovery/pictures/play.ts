@@ -123,9 +123,6 @@ export const drawPlay = (play: Play, played: Played, finding?: Finding): Timelin
       ...(newest.length > lanes.length || all.length > frames.length
         ? ['Only the newest packets and addresses are drawn.']
         : []),
-      ...(!fault && played.seen.length < play.steps.length
-        ? ['The run ends early, at a mistake that another check reports.']
-        : []),
     ].join(' '),
     legend: { active: 'in the table', off: 'expired', pending: 'the table is full' },
     lanes: [

@@ -1,6 +1,6 @@
 /** Mutants of lab 11: what people write who have misunderstood something, as edits of the solution. */
 import type { Edit } from '#labs/harness/grading/subject.ts';
-import { inFile, NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, NO_RESULT, type Mutant, type MutantPair } from '#labs/harness/matrix/mutant.ts';
 
 const inTable = inFile('table.ts');
 const inAnswers = inFile('answers.ts');
@@ -433,4 +433,10 @@ export const mutants: readonly Mutant[] = [
     killedBy: '11.10',
     diagnosis: 'witness-of-another-harm',
   },
+];
+
+export const pairs: readonly MutantPair[] = [
+  { names: ['all-times-alike', 'full-is-full'] },
+  { names: ['last-moment-counts', 'one-peer-too-many'] },
+  { names: ['one-line-a-packet', 'first-stays'] },
 ];
