@@ -5,7 +5,6 @@ import type { Random } from '#reference/sim/random.ts';
 import { named } from '#labs/harness/checks/calling.ts';
 import { contentOf, given, type Given } from '../parts.ts';
 import {
-  givenBy,
   judgeNoText,
   judgeOrder,
   judgeSpelling,
@@ -198,7 +197,7 @@ const drawKeyOrder = (random: Random): string => {
   return JSON.stringify(random.next() < 0.5 ? object : { body: [object] });
 };
 
-/** It judges only the order. If an odd value is refused or changed, 01.4 reports that. */
+/** An odd value that is refused or changed shows no order, and breaks the law of 01.4. */
 const keysCheck = check<string, Given>({
   id: '01.3',
   law: 'Keys stand in the order of their UTF-16 code units, at every depth',
@@ -209,15 +208,12 @@ const keysCheck = check<string, Given>({
     ...Array.from({ length: 40 }, () => drawKeyOrder(random)),
     ...[...EXACT, ...AWKWARD].filter((typed) => typed.split('":').length > 2),
   ],
-  observe: (parts, typed) =>
-    ORDINARY.includes(typed)
-      ? canonicalOf(parts, JSON.parse(typed))
-      : givenBy(() => contentOf(parts).canonical(JSON.parse(typed))),
-  judge(typed, saw): Finding | undefined {
-    const lost = judgeValue(typed, saw);
-    if (!lost) return judgeOrder(typed, saw);
-    return ORDINARY.includes(typed) ? lost : undefined;
-  },
+  observe: (parts, typed) => canonicalOf(parts, JSON.parse(typed)),
+  judge: (typed, saw) => judgeValue(typed, saw) ?? judgeOrder(typed, saw),
+  causes: ({ input, finding }) =>
+    ORDINARY.includes(input) || finding?.diagnosis === 'keys-out-of-order'
+      ? []
+      : [{ check: '01.4' }],
   smaller: smallerThan,
   inputText: shown,
   proves: (tried) =>
@@ -302,8 +298,7 @@ const exactCheck = check<string, Given>({
   ],
   observe: (parts, typed) => canonicalOf(parts, valueOf(typed)),
   judge(typed, saw): Finding | undefined {
-    const finding =
-      judgeValue(typed, saw) ?? (judgeOrder(typed, saw) ? undefined : judgeSpelling(typed, saw));
+    const finding = judgeValue(typed, saw) ?? judgeSpelling(typed, saw);
     return finding && { ...finding, input: valueText(typed) };
   },
   smaller: smallerThan,

@@ -1,7 +1,7 @@
 /** One record that its owner edits between calls. A result depends on the argument alone, never on an earlier call. */
 import type { Finding, Parts } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { create } from '#reference/layers/content/content.ts';
 import { contentOf } from '../parts.ts';
 import { givenBy, shownGiven } from './texts.ts';

@@ -2,13 +2,14 @@
 import { inspect } from 'node:util';
 import { check, type Check, type Finding } from '#checkpoint';
 import { EMPTY_VALUES, INHERITED_NAMES } from '#labs/harness/checks/awkward.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { create } from '#reference/layers/content/content.ts';
 import { isPlainObject } from '../given.ts';
 import * as reference from '../reference.ts';
 import { contentOf, given, type Content, type Given } from '../parts.ts';
 import { EDITS_TEXT, isEdits, judgeEdits, observeEdits, type Calls, type Edits } from './edits.ts';
 import { codeOf, HALF_EMOJI, valueOf, type Nesting, type Odd } from './odd-values.ts';
+import { canonicalIn, causesOf, checkOfForm } from './slips.ts';
 import { givenBy, judgeValue, parsed, shown, shownGiven } from './texts.ts';
 import { AWKWARD_VALUES, drawRecord, smallerThan } from './values.ts';
 
@@ -37,8 +38,10 @@ interface Hashed {
   readonly hash: Given;
   /** What was handed to sha256 last. */
   readonly hashed: Given;
-  /** The learner's own form of the record without its `id` and `signature`: 01.6 judges no other mistakes. */
+  /** The learner's own form of the record without its `id` and `signature`. */
   readonly form: Given;
+  /** The check whose law that form breaks. */
+  readonly cause: string | undefined;
   /** The record after the call, if the call has changed it. */
   readonly changed?: string;
 }
@@ -113,13 +116,16 @@ const LOST_IN_A_COPY: readonly Odd[] = [
 const printedAs = (record: Fields): string =>
   inspect(record, { depth: null, sorted: true, breakLength: Infinity });
 
-/** Null if `canonical` throws for the content, which 01.4 or 01.5 reports. */
-const observeHash = ({ canonical, nameOf }: Content, source: Source): Hashed | null => {
+const coveredBy = (source: Source): Fields => {
   const { id: _id, signature: _signature, ...content } = recordOf(source);
-  let form = quietly(() => givenBy(() => canonical(content)));
+  return content;
+};
+
+const observeHash = ({ canonical, nameOf }: Content, source: Source): Hashed => {
+  let form = quietly(() => givenBy(() => canonical(coveredBy(source))));
   if (source === ORDINARY.record && judgeValue(ORDINARY.content, form))
     form = given(ORDINARY.content);
-  if (form.kind === 'error') return null;
+  const cause = checkOfForm(coveredBy(source), form);
   const record = recordOf(source);
   const before = printedAs(record);
   if (source === HASHED_BEFORE)
@@ -130,7 +136,7 @@ const observeHash = ({ canonical, nameOf }: Content, source: Source): Hashed | n
     return sha256(hashed.text ?? hashed.kind);
   });
   const after = printedAs(record);
-  return { hash: given(hash), hashed, form, ...(after !== before && { changed: after }) };
+  return { hash: given(hash), hashed, form, cause, ...(after !== before && { changed: after }) };
 };
 
 /** How the string that was hashed differs from the right one. */
@@ -150,7 +156,7 @@ const wordsFor = (
   if (value === undefined || reference.canonical(value) === reference.canonical(parsed(form))) {
     return {
       diagnosis: 'hashes-another-text',
-      headline: 'nameOf hashes a string that canonical does not give',
+      headline: 'nameOf hashes a string that is not the canonical form',
       because: 'other nodes hash the canonical form, so they compute another id',
     };
   }
@@ -180,14 +186,13 @@ const judgeHash = (
   const isHash = hash.text === sha256(hashed.text ?? hashed.kind);
   const saw = isHash ? `the hash of ${shownGiven(hashed)}` : shownGiven(hash) || 'an empty string';
   if (form.text === undefined) {
-    // If canonical refuses with another value, such as null, 01.5 reports that.
-    if (hash.kind === 'undefined' || form.kind !== 'undefined') return undefined;
+    if (hash.kind === 'undefined') return undefined;
     return {
       diagnosis: 'names-what-has-no-text',
       headline: 'nameOf does not refuse a record that has no canonical form',
       input,
       saw,
-      expected: 'undefined, which your canonical gives for this content',
+      expected: 'undefined, because this content has no canonical form',
       because: 'whatever is hashed in its place, a different record gets the same hash',
     };
   }
@@ -202,11 +207,12 @@ const judgeHash = (
   };
 };
 
-export const nameCheck: Check = check<Source | Edits, Hashed | Calls | null>({
+export const nameCheck: Check = check<Source | Edits, Hashed | Calls>({
   id: '01.6',
   law: "A record's hash covers everything except its own id and signature",
   points: 12,
   place: { file: 'content.ts', symbol: 'nameOf' },
+  uses: [canonicalIn('nameOf')],
   inputs: ({ random }): readonly (Source | Edits)[] => [
     ...RECORDS,
     ...Array.from({ length: 30 }, () => JSON.stringify(drawRecord(random))),
@@ -217,7 +223,15 @@ export const nameCheck: Check = check<Source | Edits, Hashed | Calls | null>({
     isEdits(input) ? observeEdits(load, input) : observeHash(contentOf(parts), input),
   judge(input, observed): Finding | undefined {
     if (isEdits(input)) return judgeEdits(input, observed as Calls);
-    return observed ? judgeHash(input, observed as Hashed) : undefined;
+    const form = given(reference.canonical(coveredBy(input)));
+    return judgeHash(input, { ...(observed as Hashed), form });
+  },
+  causes(failed) {
+    const { input } = failed;
+    const seen = failed.observation as Hashed | undefined;
+    // The hash must be right for the learner's own form.
+    const isOwn = isEdits(input) || (seen ? judgeHash(input, seen) : input === ORDINARY.record);
+    return isOwn ? [] : causesOf(failed, seen?.cause);
   },
   probes: [
     {
@@ -228,6 +242,7 @@ export const nameCheck: Check = check<Source | Edits, Hashed | Calls | null>({
         { odd: 'NaN', nesting: 'innerId' },
       ],
       text: (source: Source) => `nameOf fails for ${sourceText(source)}`,
+      judge: judgeHash,
     },
     {
       name: 'earlier-calls',

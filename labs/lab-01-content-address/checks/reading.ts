@@ -1,7 +1,7 @@
 /** 01.7: which inputs are accepted, and what it costs to refuse the others. */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { passesQuietly, quietly } from '#labs/harness/checks/quietly.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import * as reference from '../reference.ts';
 import {
@@ -14,10 +14,11 @@ import {
   type Reading,
   type Writing,
 } from './handwriting.ts';
-import { contentOf, given } from '../parts.ts';
+import { contentOf } from '../parts.ts';
 import { AWKWARD_JSON, AWKWARD_NO_JSON, PLAIN_JSON, PLAIN_NO_JSON } from './inputs-to-read.ts';
 import { FAMILIES, type Family } from './families.ts';
-import { givenBy, parsed, shown } from './texts.ts';
+import { canonicalIn, causesOf, checkOfForm } from './slips.ts';
+import { givenBy, judgeValue, parsed, shown } from './texts.ts';
 import { AWKWARD_VALUES, drawRecord } from './values.ts';
 
 interface Input {
@@ -32,8 +33,8 @@ interface Read {
   readonly isRefused: boolean;
   /** What came, as JSON. */
   readonly value?: string;
-  /** The mistake is one of `canonical`, which an earlier check reports. */
-  readonly isExcused?: boolean;
+  /** The check that reports the same mistake in `canonical`. */
+  readonly cause?: string | undefined;
 }
 
 const written = (writing: Writing, hand: Hand): Input => ({
@@ -87,11 +88,7 @@ const inputText = ({ text, isRepeated }: Input): string => {
   return text.trim() === text && text !== '' ? shown(text) + twice : `'${shown(text)}'`;
 };
 
-const judge = (
-  input: Input,
-  { isRefused, value = 'undefined', isExcused }: Read,
-): Finding | undefined => {
-  if (isExcused) return undefined;
+const judge = (input: Input, { isRefused, value = 'undefined' }: Read): Finding | undefined => {
   const { text, reading } = input;
   const common = {
     input: inputText(input),
@@ -185,33 +182,26 @@ const inputOf = (text: string): Input => (isJson(text) ? json(text) : noJson(tex
 const isCanonicalText = (text: string): boolean =>
   isJson(text) && reference.canonical(JSON.parse(text)) === text;
 
-/** Whether `canonical` is wrong about the value of a text. A `read` that relies on it then cannot be right. */
-const isFaultOfCanonical = (load: () => Parts, text: string): boolean =>
-  isJson(text) &&
-  quietly(() => {
-    const { canonical, read } = contentOf(load());
-    const form = givenBy(() => canonical(parsed(text)));
-    const right = given(reference.canonical(parsed(text)));
-    if (form.kind === right.kind && form.text === right.text) return false;
-    // Code that refuses everything must fail, so the first value must be accepted in some form.
-    return text !== PLAIN_JSON[0] || givenBy(() => read(form.text!)).kind === 'object';
-  });
+/** The check that reports the mistake, if `canonical` is wrong about the value of a text in the same way as `read`. */
+const causeOf = (parts: Parts, text: string, { isRefused }: Read): string | undefined => {
+  const { canonical, read } = contentOf(parts);
+  const form = givenBy(() => canonical(parsed(text)));
+  // A value that has kept its content must be accepted in that form, so code that refuses everything fails.
+  const isDue = isRefused && (text === PLAIN_JSON[0] || !judgeValue(text, form));
+  if (isDue && !passesQuietly(() => read(form.text!) !== undefined)) return undefined;
+  return checkOfForm(parsed(text), form);
+};
 
 const observe = (parts: Parts, input: Input, load: () => Parts): Read => {
   const { text } = input;
-  try {
-    const read = callRead(parts, input);
-    const isSuspect = read.isRefused
-      ? isCanonicalText(text)
-      : reference.canonical(parsed(text)) === undefined;
-    return isSuspect && isFaultOfCanonical(load, text) ? { ...read, isExcused: true } : read;
-  } catch (error) {
-    if (!isFaultOfCanonical(load, text)) throw error;
-    return { isRefused: true, isExcused: true };
-  }
+  const read = callRead(parts, input);
+  const isSuspect = read.isRefused
+    ? isCanonicalText(text)
+    : isJson(text) && reference.canonical(parsed(text)) === undefined;
+  return isSuspect ? { ...read, cause: quietly(() => causeOf(load(), text, read)) } : read;
 };
 
-/** The first text of a family for which `read` is wrong. */
+/** The first text of a family for which `read` is wrong. One with a cause in `canonical` comes last. */
 interface Slip {
   readonly index: number;
   readonly read: Read;
@@ -233,15 +223,17 @@ const attempt = (parts: Parts, text: string, load: () => Parts): Read => {
 /** A family is judged where it is read, because so many texts would take long to cross to the grader. */
 const findSlip = (load: () => Parts, family: Family): Slip | null => {
   const parts = load();
+  let inherited: Slip | null = null;
   for (const [index, text] of FAMILIES[family]().entries()) {
     const read = quietly(() => attempt(parts, text, load));
     // Most texts are refused, and that is wrong only for a canonical form.
     if (read.isRefused && !isCanonicalText(text)) continue;
     const input = inputOf(text);
     if (!judge(input, read)) continue;
-    return { index, read, isRightAlone: !judge(input, attempt(load(), text, load)) };
+    if (read.cause) inherited ??= { index, read, isRightAlone: false };
+    else return { index, read, isRightAlone: !judge(input, attempt(load(), text, load)) };
   }
-  return null;
+  return inherited;
 };
 
 const judgeSlip = (family: Family, slip: Slip | null): Finding | undefined => {
@@ -268,6 +260,7 @@ export const readingCheck: Check = check<Tried, Read | Slip | null>({
   law: 'No input is accepted that two parsers read differently',
   points: 14,
   place: { file: 'content.ts', symbol: 'read' },
+  uses: [canonicalIn('read')],
   inputs: ({ random }) => [
     ...PLAIN_JSON.map(json),
     ...PLAIN_NO_JSON.map(noJson),
@@ -282,6 +275,11 @@ export const readingCheck: Check = check<Tried, Read | Slip | null>({
     isText(tried) ? observe(parts, tried, load) : findSlip(load, tried),
   judge: (tried, seen) =>
     isText(tried) ? judge(tried, seen as Read) : judgeSlip(tried, seen as Slip | null),
+  causes(failed) {
+    const { input, observation: seen } = failed;
+    if (seen) return causesOf(failed, ('read' in seen ? seen.read : seen).cause);
+    return isText(input) && input.text === PLAIN_JSON[0] ? [] : causesOf(failed);
+  },
   probes: [
     {
       name: 'changed-result',

@@ -1,7 +1,7 @@
 /** 01.5: values that parsing would not restore. */
 import { check, type Check, type Finding } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { contentOf, given, type Content, type Given } from '../parts.ts';
 import {
   codeOf,

@@ -101,11 +101,15 @@ export const judgeOrder = (typed: string, saw: Given): Finding | undefined => {
   };
 };
 
-/** What is wrong with the spelling, in a result that `judgeValue` and `judgeOrder` accept. */
+const charactersOf = (text: string): string => text.split('').sort().join('');
+
+/** What is wrong with the spelling, in a result that `judgeValue` accepts. Its keys may have any order. */
 export const judgeSpelling = (typed: string, saw: Given): Finding | undefined => {
   const expected = textOf(typed);
   if (saw.text === expected) return undefined;
-  return withoutSpace(saw.text!) === expected
+  const characters = charactersOf(expected);
+  if (judgeOrder(typed, saw) && charactersOf(saw.text!) === characters) return undefined;
+  return charactersOf(withoutSpace(saw.text!)) === characters
     ? {
         ...compared(typed, saw),
         diagnosis: 'white-space',

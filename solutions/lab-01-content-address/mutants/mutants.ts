@@ -1,5 +1,5 @@
 /** Mutants of lab 01: what people write who have misunderstood something, as edits of the solution. */
-import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, type Mutant, type MutantPair } from '#labs/harness/matrix/mutant.ts';
 import { canonicalMutants } from './canonical.ts';
 
 const inContent = inFile('content.ts');
@@ -258,4 +258,10 @@ export const mutants: readonly Mutant[] = [
     killedBy: '01.9',
     diagnosis: 'witness-of-another-harm',
   },
+];
+
+export const pairs: readonly MutantPair[] = [
+  { names: ['sorted-copy', 'order-as-parsed'] },
+  { names: ['spaces-for-people', 'keys-anywhere'] },
+  { names: ['quotes-by-hand', 'alphabetical'] },
 ];
