@@ -1,7 +1,7 @@
 /** The checkpoint of lab 02, frames: writing a frame, finding frames in any chunks, and two questions. */
 import { comparison, withHints, type Checkpoint } from '#checkpoint';
 import { decodingChecks } from './checks/decoding.ts';
-import { endingCheck, type Ending } from './checks/ending.ts';
+import { endingCheck } from './checks/ending.ts';
 import { explainCheck } from './checks/explain.ts';
 import { framingCheck } from './checks/framing.ts';
 import { withLongStreams } from './checks/long-streams.ts';
@@ -11,19 +11,13 @@ import { fedText, feedAll } from './checks/feeding.ts';
 import { withSizeOnce } from './checks/size-once.ts';
 import {
   AT_THE_LIMIT,
+  FEWER_FRAMES,
   LATE_ENDS,
   MANY_CHUNKS,
   ONE_CHUNK,
-  ONE_LONG_FRAME,
   REUSED_CHUNKS,
 } from './checks/sizes.ts';
-import {
-  drawStreams,
-  hasLongLength,
-  smallerThan,
-  streamText,
-  type Stream,
-} from './checks/streams.ts';
+import { drawStreams, smallerThan, streamText, type Stream } from './checks/streams.ts';
 import { traceCheck } from './checks/trace.ts';
 import { hints, hintsByDiagnosis } from './hints.ts';
 import { createDecoder, frame } from './reference.ts';
@@ -34,13 +28,11 @@ export const checkpoint: Checkpoint = {
   checks: withHints(hints, [
     oneFrame,
     framingCheck,
-    withSizeOnce(withLongStreams(severalFrames, ONE_CHUNK), hasLongLength, [ONE_LONG_FRAME]),
+    withSizeOnce(withLongStreams(severalFrames, ONE_CHUNK), FEWER_FRAMES),
     withLongStreams(anyCuts, MANY_CHUNKS),
-    withSizeOnce(withLongStreams(ownBytes, REUSED_CHUNKS), hasLongLength),
-    withSizeOnce(withLongStreams(refusingCheck, AT_THE_LIMIT), hasLongLength),
-    withSizeOnce(withLongStreams(endingCheck, LATE_ENDS), ({ stream }: Ending) =>
-      hasLongLength(stream),
-    ),
+    withSizeOnce(withLongStreams(ownBytes, REUSED_CHUNKS)),
+    withSizeOnce(withLongStreams(refusingCheck, AT_THE_LIMIT)),
+    withSizeOnce(withLongStreams(endingCheck, LATE_ENDS)),
     priceCheck,
     traceCheck,
     explainCheck,

@@ -2,6 +2,7 @@
 import { check, type Check, type Finding, type Probe } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import {
+  causesOfOverwriting,
   judgeWith,
   observeStream,
   SHARED_STATE,
@@ -18,6 +19,7 @@ import {
   byteByByte,
   bytesIn,
   bytesOf,
+  completedIn,
   cutAt,
   drawOrdinary,
   edgesOf,
@@ -32,7 +34,10 @@ import {
   type Stream,
 } from './streams.ts';
 
-interface Decoding extends Pick<Check, 'id' | 'law' | 'points' | 'after' | 'proves'> {
+interface Decoding extends Pick<
+  Check<Stream, Observed>,
+  'id' | 'law' | 'points' | 'after' | 'causes' | 'proves'
+> {
   /** What else is judged, where all that was found is right. */
   readonly judgeLater?: (stream: Stream, observed: Observed) => Finding | undefined;
   readonly probes?: readonly Probe<Stream, Observed>[];
@@ -208,13 +213,15 @@ const judgeChanged = (
   };
 };
 
-const judgeOtherEnd = (stream: Stream, { otherEnd }: Observed): Finding | undefined =>
-  otherEnd && {
-    ...SHARED_STATE,
-    input: streamText(stream),
-    saw: `end() gives ${otherEnd.saw}`,
-    expected: otherEnd.alone,
-  };
+const judgeBeside = (stream: Stream, { otherEnd, isWrongAlone }: Observed): Finding | undefined => {
+  const input = streamText(stream);
+  if (isWrongAlone) {
+    const expected = completedIn(stream).map(listText).join(', then ');
+    return { ...ANOTHER_BODY, input, saw: 'another result, also without a new decoder', expected };
+  }
+  if (!otherEnd) return undefined;
+  return { ...SHARED_STATE, input, saw: `end() gives ${otherEnd.saw}`, expected: otherEnd.alone };
+};
 
 const WITH_NEIGHBOURS: readonly Stream[] = [
   ...allCuts(streamOf([2], { neighbour: NEIGHBOUR })),
@@ -247,6 +254,7 @@ export const decodingChecks = {
       streamOf([2, 2]),
     ],
     mistakeOf: severalFrames,
+    causes: causesOfOverwriting,
     proves: (count) => `${count} chunks with up to ${thousands(FRAMES_TRIED_MAX)} frames`,
   }),
   anyCuts: decoding({
@@ -269,6 +277,7 @@ export const decodingChecks = {
       ...LIKE_A_FRAME,
     ],
     mistakeOf: anyCuts,
+    causes: causesOfOverwriting,
     proves: (count) => `${count} ways to cut a stream, every pair of cuts of 3 frames among them`,
   }),
   ownBytes: decoding({
@@ -285,7 +294,9 @@ export const decodingChecks = {
     ],
     mistakeOf: anyCuts,
     judgeLater: (stream, observed) =>
-      judgeChanged(stream, observed, 'later') ?? judgeOtherEnd(stream, observed),
+      judgeChanged(stream, observed, 'later') ?? judgeBeside(stream, observed),
+    causes: ({ input, observation }) =>
+      observation?.isWrongAlone ? [{ check: input.wrongLength ? '02.6' : '02.4' }] : [],
     // The adapter passes no Buffer, and reads each list at once.
     probes: [
       {

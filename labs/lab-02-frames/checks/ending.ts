@@ -4,6 +4,7 @@ import { around } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
 import * as given from '../given.ts';
 import { decoderFor } from './feeding.ts';
+import { causesOfOverwriting } from './judging.ts';
 import {
   byteByByte,
   bytesOf,
@@ -69,7 +70,7 @@ const judgeEnd = (ending: Ending, saw: unknown): Finding | undefined => {
 const everyEnd = (stream: Stream): readonly Ending[] =>
   Array.from({ length: bytesOf(stream).length + 1 }, (_, bytes) => ({ stream, bytes }));
 
-export const endingCheck: Check = check({
+export const endingCheck: Check = check<Ending, unknown>({
   id: '02.7',
   after: ['02.2', '02.4'],
   law: 'A stream may end between frames, and nowhere else',
@@ -96,6 +97,7 @@ export const endingCheck: Check = check({
     return named('end', () => decoder.end()) ?? null;
   },
   judge: judgeEnd,
+  causes: causesOfOverwriting,
   inputText: endText,
   proves: (count) => `${count} ends, one after every byte`,
 });

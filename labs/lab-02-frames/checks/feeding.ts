@@ -1,7 +1,8 @@
 /** Hands the chunks of a stream to a decoder, and says what it gives for each, in words. */
 import type { Parts, TraceLine } from '#checkpoint';
 import { handOver } from '#labs/harness/checks/awkward.ts';
-import { quietly, textOf, whileHearing } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
+import { textOf, whileHearing } from '#labs/harness/grading/child/printed.ts';
 import * as given from '../given.ts';
 import type { Decoder } from '../given.ts';
 import { bytesOf, cutAt, listText, shownBytes, type Bytes, type Stream } from './streams.ts';

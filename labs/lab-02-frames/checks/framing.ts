@@ -9,7 +9,7 @@ import {
   handOver,
   type ByteForm,
 } from '#labs/harness/checks/awkward.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { hexOf } from './feeding.ts';
 import { LENGTH_BYTES, thousands } from './streams.ts';
 

@@ -1,5 +1,6 @@
 /** What is wrong with what a decoder found: the first chunk that differs, and the mistake that the run shows. */
-import type { Finding, Parts } from '#checkpoint';
+import type { Cause, FailedInput, Finding, Parts } from '#checkpoint';
+import { passesQuietly } from '#labs/harness/checks/quietly.ts';
 import { attempt, decoderFor, fedText, feed, feedAll, linesOf, type Fed } from './feeding.ts';
 import {
   bytesOf,
@@ -22,6 +23,8 @@ export interface Observed {
   readonly isRightAlone?: boolean;
   /** After a failure: the wrong body is right if the stream ends with it. */
   readonly isOverwritten?: boolean;
+  /** With a neighbour: nothing was fed, because the code is wrong without the neighbour too. */
+  readonly isWrongAlone?: boolean;
   /** With a neighbour: what `end` gives, if it gives something else without the neighbour. */
   readonly otherEnd?: { readonly saw: string; readonly alone: string };
 }
@@ -46,19 +49,17 @@ const firstWrong = (stream: Stream, fed: readonly Fed[]): number => {
 
 /** Whether the code decodes this stream correctly. */
 export const decodes = (parts: Parts, stream: Stream): boolean =>
-  attempt(() => firstWrong(stream, feedAll(parts, stream))) === -1;
+  passesQuietly(() => firstWrong(stream, feedAll(parts, stream)) === -1);
 
-/** Whether the first wrong body has the right length, and is right if no bytes follow it. */
+/** The statuses and the lengths of the bodies, for each chunk. */
+const outlineOf = (lists: readonly (readonly string[])[]): string =>
+  JSON.stringify(lists.map((list) => list.map((item) => (isStatus(item) ? item : item.length))));
+
+/** Whether only the bytes of bodies are wrong, and the first such body is right if no bytes follow it. */
 const isRightAsLast = (parts: Parts, stream: Stream, fed: readonly Fed[]): boolean => {
-  const [found, sent] = [fed.flatMap((each) => each.found), completedIn(stream).flat()];
-  const index = sent.findIndex((body, at) => body !== found[at]);
-  if (
-    index < 0 ||
-    isStatus(sent[index]) ||
-    isStatus(found[index]) ||
-    found[index]?.length !== sent[index]!.length
-  )
-    return false;
+  const [found, sent] = [fed.map((each) => each.found), completedIn(stream)];
+  const index = sent.flat().findIndex((body, at) => body !== found.flat()[at]);
+  if (index < 0 || outlineOf(found) !== outlineOf(sent)) return false;
   const { wrongLength: _, bodies, cuts, ...rest } = stream;
   const end = edgesOf(bodies)[index]!;
   return decodes(parts, {
@@ -71,7 +72,7 @@ const isRightAsLast = (parts: Parts, stream: Stream, fed: readonly Fed[]): boole
 /** Feeds a stream that has a neighbour, unless the code is wrong without it: that belongs to another check. */
 const observeBeside = (load: () => Parts, stream: Stream): Observed => {
   const { neighbour: _, ...lonely } = stream;
-  if (!decodes(load(), lonely)) return { fed: [] };
+  if (!decodes(load(), lonely)) return { fed: [], isWrongAlone: true };
   const run = (each: Stream) => {
     const decoder = decoderFor(load(), each);
     const fed = feed(decoder, each, cutAt(bytesOf(each), each.cuts));
@@ -132,6 +133,10 @@ export const OVERWRITTEN: Mistake = {
     'it is right if the stream ends with it; each body needs memory of its own, which push never uses again',
 };
 
+/** What becomes of a body that was right is the subject of 02.5. */
+export const causesOfOverwriting = ({ finding }: FailedInput): readonly Cause<never>[] =>
+  finding?.diagnosis === OVERWRITTEN.diagnosis ? [{ check: '02.5' }] : [];
+
 const LENGTH_IN_BODY: Mistake = {
   diagnosis: 'length-in-body',
   headline: 'The body begins with its own length',
@@ -164,9 +169,7 @@ export const judgeWith =
   (stream: Stream, { fed, isRightAlone, isOverwritten }: Observed): Finding | undefined => {
     const at = firstWrong(stream, fed);
     const saw = fed[at];
-    // Only 02.5 asks what becomes of a body that was right.
-    if (saw === undefined || (isOverwritten && !isRightAlone && !isReused(stream)))
-      return undefined;
+    if (saw === undefined) return undefined;
     const pushedBytes = stream.cuts[at] ?? bytesOf(stream).length;
     const wrong = { stream, pushedBytes, found: saw.found, completed: completedIn(stream)[at]! };
     const mistake = (): Mistake => {

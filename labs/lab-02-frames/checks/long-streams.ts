@@ -3,10 +3,10 @@ import type { Check, Finding, Parts } from '#checkpoint';
 import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
 import { FILLER, handOver, type ByteForm } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { attempt, decoderOf, hexOf } from './feeding.ts';
 import { OVERWRITTEN, SHARED_STATE } from './judging.ts';
-import { circumstancesOf, isReused, LENGTH_BYTES, thousands } from './streams.ts';
+import { circumstancesOf, isReused, LENGTH_BYTES, thousands, type Stream } from './streams.ts';
 
 export interface LongStream {
   readonly frames: number;
@@ -21,6 +21,8 @@ export interface LongStream {
   readonly hasTwin?: boolean;
   /** The stream ends so many bytes too early, and `end` is called. */
   readonly missingBytes?: number;
+  /** A body of the right length passes, whatever its bytes are. */
+  readonly ignoresBytes?: boolean;
 }
 
 export const isLong = (input: unknown): input is LongStream => 'frames' in (input as object);
@@ -75,6 +77,7 @@ const decode = (parts: Parts, long: LongStream): Difference | null => {
       const expected = countText(sent.length, 'byte');
       return { kind: 'items', call, saw: `${other} as ${which}`, expected };
     }
+    if (long.ignoresBytes) return undefined;
     const at = body.findIndex((byte, offset) => byte !== sent[offset]);
     const saw = `${which} with ${hexOf(body.subarray(at, at + 4))} from offset ${thousands(at)} on`;
     return { kind: 'bytes', index, call, saw, expected: hexOf(sent.subarray(at, at + 4)) };
@@ -143,14 +146,15 @@ const decodeOnStack = (parts: Parts, long: LongStream): Difference | null => {
   }
 };
 
-/** What is wrong with a fresh copy of the code. A body that later bytes overwrite counts only in 02.5. */
+/** What is wrong with a fresh copy of the code. A body that later bytes overwrite hides no other mistake. */
 export const observeLong = (load: () => Parts, long: LongStream): Difference | null => {
   const difference = decodeOnStack(load(), long);
   if (difference?.kind !== 'bytes') return difference;
   const { missingBytes: _, ...whole } = long;
   const asLast = attempt(() => decode(load(), { ...whole, frames: difference.index! + 1 }));
   if (asLast !== null) return difference;
-  return isReused(long) ? { ...difference, isOverwritten: true } : null;
+  const other = quietly(() => decodeOnStack(load(), { ...long, ignoresBytes: true }));
+  return other ?? { ...difference, isOverwritten: true };
 };
 
 const sizesText = (sizes: readonly number[]): string =>
@@ -232,7 +236,7 @@ const shorterThan = (long: LongStream): readonly LongStream[] => {
 };
 
 /** The check, with long streams behind its own inputs. */
-export const withLongStreams = (own: Check, streams: readonly LongStream[]): Check => ({
+export const withLongStreams = (own: Check, streams: readonly (LongStream | Stream)[]): Check => ({
   ...own,
   inputs: (draw) => [...own.inputs(draw), ...streams],
   observe: (parts, input, others, load = () => parts) =>

@@ -13,7 +13,7 @@ import * as reference from '../reference.ts';
 import { allocatedBy, heldBytes } from '#labs/harness/checks/memory.ts';
 import { decoderOf } from './feeding.ts';
 import { decodes } from './judging.ts';
-import { failsLong } from './size-once.ts';
+import { failsBySize } from './size-once.ts';
 import { byteByByte, LENGTH_BYTES, streamOf as framesOf, thousands } from './streams.ts';
 
 type Case = 'copying' | 'waiting' | 'idle' | 'announced';
@@ -119,18 +119,22 @@ const priceOf = (learners: Parts, slow: Slow): Price => {
   return { yours: yours!, reference: other ?? 0, isFound: false };
 };
 
-/** Whether the frame had to be found, and was not. The hidden one is too close to the limit for that. */
-const isLost = (slow: Slow, { isFound }: Price): boolean =>
-  slow.case === 'copying' && !slow.isHidden && !isFound;
+/** Whether the frame had to be found, and was not. */
+const isLost = (slow: Slow, { isFound }: Price): boolean => slow.case === 'copying' && !isFound;
 
 /** The price, or null if the code decodes only short frames, which 02.4 reports. */
 const observe = (parts: Parts, slow: Slow, _others: unknown, load = () => parts): Price | null => {
-  const isExcused = () => decodes(load(), byteByByte(framesOf([3]))) && failsLong(load);
+  const { bodyBytes, bytes, pieceBytes } = slow;
+  const frames = Math.ceil(bytes / (LENGTH_BYTES + bodyBytes));
+  const chunkBytes = [Math.max(pieceBytes, Math.floor(bodyBytes / PIECES))];
+  const isBySize = (): boolean =>
+    decodes(load(), byteByByte(framesOf([3]))) &&
+    failsBySize(load, { frames, bodyBytes: [bodyBytes], chunkBytes, form: 'plain' });
   try {
     const price = priceOf(parts, slow);
-    return isLost(slow, price) && isExcused() ? null : price;
+    return isLost(slow, price) && price.yours <= MOST.copying * bytes && isBySize() ? null : price;
   } catch (error) {
-    if (isExcused()) return null;
+    if (isBySize()) return null;
     throw error;
   }
 };
@@ -197,11 +201,10 @@ const tooMuch = ({ case: name, bytes }: Slow, yours: number): Omit<Finding, 'inp
 
 const judge = (slow: Slow, price: Price | null): Finding | undefined => {
   const { case: name, bytes } = slow;
-  if (!price || name === 'announced') return undefined;
-  const { yours } = price;
   const input = inputText(slow);
-  if (yours > MOST[name] * bytes) return { input, ...tooMuch(slow, yours) };
-  if (!isLost(slow, price)) return undefined;
+  if (price && name !== 'announced' && price.yours > MOST[name] * bytes)
+    return { input, ...tooMuch(slow, price.yours) };
+  if (price && !isLost(slow, price)) return undefined;
   return {
     diagnosis: 'long-frame-lost',
     headline: 'A long frame in small chunks is not found',
@@ -212,7 +215,10 @@ const judge = (slow: Slow, price: Price | null): Finding | undefined => {
   };
 };
 
-export const priceCheck: Check = check({
+/** This price can be measured for a decoder that loses long frames. */
+const SHORT_FRAMES: Slow = { case: 'idle', bodyBytes: 60, bytes: MIB / 2, pieceBytes: 64 };
+
+export const priceCheck: Check = check<Slow, Price | null>({
   id: '02.8',
   after: ['02.2', '02.4'],
   law: 'Buffering costs memory and copying in proportion to the bytes',
@@ -250,6 +256,12 @@ export const priceCheck: Check = check({
   },
   observe,
   judge,
+  causes({ input, observation, finding }) {
+    if (observation === null) return [{ check: '02.4', control: SHORT_FRAMES }];
+    // The hidden frame is next to the highest limit.
+    const isAtLimit = input.isHidden && finding?.diagnosis === 'long-frame-lost';
+    return isAtLimit ? [{ check: '02.6' }] : [];
+  },
   inputText,
   goal(prices, slows) {
     const yours = prices[slows.findIndex((slow) => slow.case === 'announced')]?.yours ?? Infinity;
@@ -259,7 +271,6 @@ export const priceCheck: Check = check({
     };
   },
   proves(_, prices, slows) {
-    if (prices.includes(null)) return 'no price: long frames are not decoded, see 02.4';
     const lineOf = (slow: Slow, { yours, reference }: Price): string => {
       if (slow.case === 'copying') {
         return `${caseText(slow)}: this code allocates ${sizeText(yours)}, reference ${sizeText(reference)}`;

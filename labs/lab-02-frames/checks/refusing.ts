@@ -3,7 +3,14 @@ import { check, type Check } from '#checkpoint';
 import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
 import { BEYOND } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { judgeWith, observeStream, type Mistake, type Observed, type Wrong } from './judging.ts';
+import {
+  causesOfOverwriting,
+  judgeWith,
+  observeStream,
+  type Mistake,
+  type Observed,
+  type Wrong,
+} from './judging.ts';
 import { linesOf } from './feeding.ts';
 import {
   byteByByte,
@@ -156,7 +163,7 @@ const BORDERS: readonly Stream[] = [
   ),
 ];
 
-export const refusingCheck: Check = check({
+export const refusingCheck: Check = check<Stream, Attempt>({
   id: '02.6',
   after: ['02.2', '02.4'],
   law: 'Only an impossible length ends the stream, and earlier frames count',
@@ -184,6 +191,7 @@ export const refusingCheck: Check = check({
       because: 'a wrong length is no bug of the caller: it comes from the network, and is a result',
     };
   },
+  causes: causesOfOverwriting,
   smaller: smallerThan,
   inputText: streamText,
   describe: (stream, { fed }) => linesOf(cutAt(bytesOf(stream), stream.cuts), fed),

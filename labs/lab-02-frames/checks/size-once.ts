@@ -1,38 +1,63 @@
 /** Code that is right only for small sizes fails 02.4. The other checks that need large inputs do not charge it again. */
-import type { Check, Parts } from '#checkpoint';
-import { attempt } from './feeding.ts';
+import type { Check, Finding, Parts } from '#checkpoint';
+import { BEYOND } from '#labs/harness/checks/awkward.ts';
+import { passesQuietly } from '#labs/harness/checks/quietly.ts';
+import type { Ending } from './ending.ts';
 import { isLong, observeLong, type LongStream } from './long-streams.ts';
 import { MANY_CHUNKS } from './sizes.ts';
+import { bytesIn, type Stream } from './streams.ts';
 
-const EXCUSED = 'excused';
+/** The observation of an input whose size is enough to make the code fail. */
+const TOO_LARGE = 'too large';
 
-/** Whether the code fails one of the long streams of 02.4. */
-export const failsLong = (load: () => Parts, streams = MANY_CHUNKS): boolean =>
-  streams.some((long) => attempt(() => observeLong(load, long)) !== null);
+const LOST: Finding = {
+  diagnosis: 'long-frame-lost',
+  headline: 'A stream of this size is not decoded',
+  saw: 'push is also wrong for a plain stream of this size',
+  expected: 'the body of each frame',
+  because: 'size changes no rule: all 4 bytes of a length count',
+};
 
-/**
- * The check, which forgives a failure with a large input if the code also fails a long stream of 02.4.
- *
- * @param isLarge which inputs are large, apart from long streams.
- * @param streams the long streams of 02.4 that are tried.
- */
-export const withSizeOnce = (
-  own: Check,
-  isLarge: (input: never) => boolean,
-  streams: readonly LongStream[] = MANY_CHUNKS,
-): Check => ({
+/** Whether the code fails this plain stream, and also one of the long streams of 02.4. */
+export const failsBySize = (load: () => Parts, plain: LongStream): boolean => {
+  const fails = (long: LongStream): boolean =>
+    !passesQuietly(() => {
+      const difference = observeLong(load, long);
+      return !difference || difference.isOverwritten === true;
+    });
+  return fails(plain) && MANY_CHUNKS.some(fails);
+};
+
+/** The same sizes without a limit, an end or shared memory. A short stream has them if a length exceeds 7 bits. */
+const plainOf = (input: LongStream | Stream | Ending): LongStream | undefined => {
+  if (isLong(input)) {
+    const { frames, bodyBytes, chunkBytes } = input;
+    return { frames, bodyBytes, chunkBytes, form: 'plain' };
+  }
+  const { bodies, cuts, wrongLength = 0 } = 'stream' in input ? input.stream : input;
+  const longest = Math.max(wrongLength, ...bodies.map((body) => bytesIn(body).length));
+  if (longest <= 127) return undefined;
+  const chunkBytes = [...cuts.slice(0, 1), 2 * BEYOND.spread];
+  return { frames: 1, bodyBytes: [Math.min(longest, BEYOND.spread)], chunkBytes, form: 'plain' };
+};
+
+/** The check, which names 02.4 as the cause if a large input also fails as a plain stream, or as `control`. */
+export const withSizeOnce = (own: Check, control?: LongStream): Check => ({
   ...own,
-  observe(parts, input, others, load = () => parts) {
-    const observe = () => own.observe(parts, input, others, load);
-    if (!isLong(input) && !isLarge(input as never)) return observe();
+  observe(parts, input: LongStream | Stream | Ending, others, load = () => parts) {
+    const plain = plainOf(input);
     try {
-      const seen = observe();
-      return own.judge(input, seen) && failsLong(load, streams) ? EXCUSED : seen;
+      const seen = own.observe(parts, input, others, load);
+      const isBySize = plain && own.judge(input, seen) && failsBySize(load, control ?? plain);
+      return isBySize ? TOO_LARGE : seen;
     } catch (error) {
-      if (failsLong(load, streams)) return EXCUSED;
+      if (plain && failsBySize(load, control ?? plain)) return TOO_LARGE;
       throw error;
     }
   },
-  judge: (input, seen) => (seen === EXCUSED ? undefined : own.judge(input, seen)),
-  describe: (input, seen) => (seen === EXCUSED ? [] : (own.describe?.(input, seen) ?? [])),
+  judge: (input, seen) =>
+    seen === TOO_LARGE ? { ...LOST, input: own.inputText!(input) } : own.judge(input, seen),
+  causes: (failed) =>
+    failed.observation === TOO_LARGE ? [{ check: '02.4' }] : own.causes!(failed),
+  describe: (input, seen) => (seen === TOO_LARGE ? [] : (own.describe?.(input, seen) ?? [])),
 });

@@ -2,7 +2,7 @@
 import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
 import { BEYOND, type ByteForm } from '#labs/harness/checks/awkward.ts';
 import type { LongStream } from './long-streams.ts';
-import { LENGTH_BYTES } from './streams.ts';
+import { LENGTH_BYTES, streamOf, type Stream } from './streams.ts';
 
 /** The powers of two from 8 to 65 536, and the round numbers between them. */
 const BORDERS = [...Array.from({ length: 14 }, (_, index) => 8 << index), 100, 1_000, 10_000].sort(
@@ -28,16 +28,19 @@ const MANY_FRAMES = { frames: 700, bodyBytes: [100], chunkBytes: [997] };
 const TWO_LONG_FRAMES = { frames: 2, bodyBytes: [BEYOND.bits16], chunkBytes: [40_000] };
 
 /** 02.3 */
-export const ONE_CHUNK: readonly LongStream[] = [
+export const ONE_CHUNK: readonly (LongStream | Stream)[] = [
   { frames: BEYOND.recursion, bodyBytes: [2], form: 'plain' },
+  // Equal bodies can be judged even if they overwrite each other.
+  streamOf([], { bodies: ['a1 a2', 'a1 a2', 'a1 a2'] }),
 ];
 
-export const ONE_LONG_FRAME: LongStream = { frames: 1, bodyBytes: [BEYOND.spread], form: 'plain' };
+/** A chunk of that size, with fewer frames. */
+export const FEWER_FRAMES: LongStream = { frames: 1_600, bodyBytes: [121], form: 'plain' };
 
 /** 02.4 Whatever buffer a decoder has, it must grow, and be used again. */
 export const MANY_CHUNKS: readonly LongStream[] = [
   { frames: 2, bodyBytes: [255], form: 'plain' },
-  ONE_LONG_FRAME,
+  { frames: 1, bodyBytes: [BEYOND.spread], form: 'plain' },
   { ...TWO_LONG_FRAMES, form: 'plain' },
   { ...MANY_FRAMES, form: 'plain' },
   ...atBorders(evenly, 'plain'),

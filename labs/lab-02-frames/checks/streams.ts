@@ -72,10 +72,6 @@ export const drawOrdinary = (random: Random, frames: number, bytesMax: number): 
 /** Whether the chunks are overwritten after each call, as in 02.5. */
 export const isReused = ({ form }: Pick<Stream, 'form'>): boolean => form.startsWith('reused');
 
-/** Whether a length in the stream needs more than 7 bits. */
-export const hasLongLength = ({ bodies, wrongLength = 0 }: Stream): boolean =>
-  Math.max(wrongLength, ...bodies.map((body) => bytesIn(body).length)) > 127;
-
 /** What follows a length that no frame may have: the body that it announces, or another frame. */
 const afterOf = (wrongLength: number, after?: string): Bytes => {
   if (after !== undefined) return bytesIn(after);

@@ -1,5 +1,5 @@
 /** Mutants of lab 02: what people write who have misunderstood something, as edits of the solution. */
-import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, type Mutant, type MutantPair } from '#labs/harness/matrix/mutant.ts';
 import { findingMutants } from './finding-frames.ts';
 
 const inFrames = inFile('frames.ts');
@@ -247,4 +247,10 @@ export const mutants: readonly Mutant[] = [
     killedBy: '02.10',
     diagnosis: 'witness-of-another-harm',
   },
+];
+
+export const pairs: readonly MutantPair[] = [
+  { names: ['reads-two-bytes', 'recursion-for-each-frame'] },
+  { names: ['one-room-for-all-bodies', 'gives-the-error-alone'] },
+  { names: ['reads-two-bytes', 'one-room-for-all-bodies'] },
 ];
