@@ -1,21 +1,34 @@
 /**
  * Which check a breach belongs to. A story about close also has posts and deadlines, and a mistake in those must not
  * cost points twice. So a check also plays controls: the story without the subject of the check. If a control goes
- * wrong too, the mistake belongs to another check.
+ * wrong too, and another check reports that, the story is left out.
  */
-import type { Finding, Parts } from '#checkpoint';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import type { Cause, FailedInput, Finding, Parts } from '#checkpoint';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { KINDS, type BreachKind } from './breach.ts';
 import { judgeBy } from './feedback.ts';
 import { breachesIn } from './laws.ts';
 import { createOf, play, type Event, type Story } from './play.ts';
 import { LONG_MS } from './stories.ts';
 
+/** The breaches that always count in each check. A cause lies only in a check that is listed before. */
+const OWN: { readonly [id: string]: readonly BreachKind[] } = {
+  '03.1': ['no-effects', 'begins-unaccepted', 'never-begins', 'refuses-when-idle'],
+  '03.2': ['never-begins', 'begins-while-busy', 'out-of-order'],
+  '03.4': [...KINDS.answers, 'never-begins'],
+  '03.3': [...KINDS.capacity, 'never-begins'],
+  '03.5': KINDS.deadlines,
+  '03.6': KINDS.close,
+  '03.7': ['refuses-when-idle'],
+};
+
+/** After these the mailbox goes on as usual, so they explain no breach of another kind. */
+const CONTAINED: readonly BreachKind[] = ['no-effects', 'out-of-order', 'another-answer'];
+
 /** What a check is about. */
 export interface Subject {
-  /** These always count. */
-  readonly own: readonly BreachKind[];
-  /** One of these counts if no control shows it, and the first control shows none of them. */
+  readonly id: string;
+  /** One of these counts unless a control shows it, or the first control shows one that can lead to it. */
   readonly borrowed: readonly BreachKind[];
   /** The story without the subject, and then any fixed stories of other checks. */
   readonly controls: (story: Story) => readonly Story[];
@@ -44,23 +57,48 @@ export const playWithControls = (
   controls: quietly(() => controls(story).map((each) => play(createOf(load()), each))),
 });
 
+/** The kinds of breach in each control. */
+const shownBy = ({ controls }: Subject, story: Story, played: Played): readonly BreachKind[][] =>
+  controls(story).map((each, index) =>
+    breachesIn(each, played.controls[index]!).map(({ diagnosis }) => diagnosis),
+  );
+
 /** The breaches that belong to this subject. Beside a second mailbox, that is any which does not show alone. */
 export const chargedKinds = (
-  { own, borrowed, controls }: Subject,
+  subject: Subject,
   story: Story,
   played: Played,
 ): readonly BreachKind[] => {
-  const shown = controls(story).map(
-    (each, index) =>
-      new Set(breachesIn(each, played.controls[index]!).map(({ diagnosis }) => diagnosis)),
-  );
-  const isNew = (kind: BreachKind): boolean => !shown.some((kinds) => kinds.has(kind));
-  const isWrongAnyway = borrowed.some((kind) => shown[0]?.has(kind));
+  const { id, borrowed } = subject;
+  const shown = shownBy(subject, story, played);
+  const isNew = (kind: BreachKind): boolean => !shown.some((kinds) => kinds.includes(kind));
+  const isDerailed = shown[0]?.some((kind) => borrowed.includes(kind) && !CONTAINED.includes(kind));
   return story.beside
     ? Object.values(KINDS).flat().filter(isNew)
-    : [...KINDS.fatal, ...own, ...(isWrongAnyway ? [] : borrowed.filter(isNew))];
+    : [...KINDS.fatal, ...OWN[id]!, ...(isDerailed ? [] : borrowed.filter(isNew))];
 };
 
-/** The first breach that belongs to this subject. */
+/** The first breach that belongs to this subject, or else the first that a control explains. */
 export const judgeSubject = (subject: Subject, story: Story, played: Played): Finding | undefined =>
-  judgeBy(chargedKinds(subject, story, played))(story, played.events);
+  judgeBy(chargedKinds(subject, story, played), story.isLenient ? [] : subject.borrowed)(
+    story,
+    played.events,
+  );
+
+/** The checks that report what the controls show, if that explains the failure. */
+export const causesOf = (
+  subject: Subject,
+  { input, observation, finding }: FailedInput<Story, Played>,
+): readonly Cause<Story>[] => {
+  if (!observation || !subject.borrowed.includes(finding?.diagnosis as BreachKind)) return [];
+  if (judgeBy(chargedKinds(subject, input, observation))(input, observation.events)) return [];
+  const shown = shownBy(subject, input, observation).flat();
+  const ids = Object.keys(OWN);
+  return ids.slice(0, ids.indexOf(subject.id)).map((check) => ({
+    check,
+    // A slip can show in every story. The check's own law has still held in each.
+    control: { ...input, isLenient: true },
+    isSame: (theirs) =>
+      shown.some((kind) => kind === theirs.finding?.diagnosis || OWN[check]!.includes(kind)),
+  }));
+};

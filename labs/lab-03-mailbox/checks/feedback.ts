@@ -83,11 +83,14 @@ const sharing = (story: Story, trace: readonly TraceLine[]): Finding => ({
   place: { file: 'mailbox.ts', symbol: TOP },
 });
 
-/** What a learner is told of the first breach that this check looks at. */
+/** What a learner is told of the first breach of these kinds, or else of the `others`. */
 export const judgeBy =
-  (kinds: readonly BreachKind[]) =>
+  (kinds: readonly BreachKind[], others: readonly BreachKind[] = []) =>
   (story: Story, events: readonly Event[]): Finding | undefined => {
-    const found = breachesIn(story, events).find(({ diagnosis }) => kinds.includes(diagnosis));
+    const all = breachesIn(story, events);
+    const found =
+      all.find(({ diagnosis }) => kinds.includes(diagnosis)) ??
+      all.find(({ diagnosis }) => others.includes(diagnosis));
     if (!found) return undefined;
     const { diagnosis, index, headline, saw, expected, because, symbol, missing } = found;
     const lines = timeLine(events);

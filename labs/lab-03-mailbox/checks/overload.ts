@@ -1,9 +1,10 @@
 /** 03.7: more messages than the handler can do. Which load to shed is the learner's decision. */
-import { check, type Check } from '#checkpoint';
+import { check, type Check, type FailedInput } from '#checkpoint';
 import { remembering } from '#labs/harness/checks/remembering.ts';
 import { create as referenceCreate } from '#reference/layers/mailbox/core.ts';
 import type { Random } from '#reference/sim/random.ts';
 import {
+  causesOf,
   judgeSubject,
   playWithControls,
   withoutTimeouts,
@@ -111,7 +112,7 @@ const VARIANTS: readonly Omit<Load, 'seed'>[] = [
 
 /** The short stories are about what `post` says during and after an overload. */
 const POSTS: Subject = {
-  own: ['refuses-when-idle'],
+  id: '03.7',
   borrowed: ['more-than-the-places', 'stopped-when-open'],
   controls: (story) => [withoutTimeouts(story), ONE_TOO_MANY],
 };
@@ -167,6 +168,8 @@ export const overloadCheck: Check = check<Input, Observation>({
     isLoad(input) ? serve(createOf(load()), input) : playWithControls(POSTS, load, input),
   judge: (input, seen) =>
     isLoad(input) ? judgeLoad(input, seen as Served) : judgeSubject(POSTS, input, seen as Played),
+  causes: (failed) =>
+    isLoad(failed.input) ? [] : causesOf(POSTS, failed as FailedInput<Story, Played>),
   smaller: (input) => (isLoad(input) ? [] : smaller(input)),
   inputText: (input) => (isLoad(input) ? loadText(input) : storyText(input)),
   proves(count, observations, inputs) {

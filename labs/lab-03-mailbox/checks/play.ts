@@ -37,6 +37,8 @@ export interface Story {
   readonly beside?: 'post' | 'begin' | 'close' | 'turns' | 'always';
   /** Messages with the same deadline share one call of `next`. The shell has a timer for each. */
   readonly sharesTimers?: boolean;
+  /** For the judge: only the breaches count that no control explains. */
+  readonly isLenient?: boolean;
 }
 
 export type Event = { readonly atMs: number } & (

@@ -2,6 +2,7 @@
 import { check, type Check, type Draw, type Probe } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import {
+  causesOf,
   judgeSubject,
   playWithControls,
   withoutTimeouts,
@@ -79,7 +80,7 @@ export const afterZero = (story: Story): Story => ({ startMs: 1, ...story });
 interface Task extends Pick<Check, 'id' | 'law' | 'points'> {
   readonly symbol: string;
   readonly after?: readonly string[];
-  readonly subject: Subject;
+  readonly subject: Omit<Subject, 'id'>;
   readonly probes?: readonly Probe<Story, Played>[];
   readonly stories: (draw: Draw) => readonly Story[];
   readonly proves: (count: number) => string;
@@ -90,21 +91,24 @@ const lookingAt =
   (story: Story, { events }: Played) =>
     judgeBy(kinds)(story, events);
 
-const storyCheck = ({ symbol, subject, stories, ...task }: Task): Check =>
-  check<Story, Played>({
+const storyCheck = ({ symbol, subject: about, stories, ...task }: Task): Check => {
+  const subject = { ...about, id: task.id };
+  return check<Story, Played>({
     ...task,
     place: { file: 'mailbox.ts', symbol },
     inputs: (draw) => stories(draw).map(afterZero),
     observe: (parts, story, _others, load = () => parts) => playWithControls(subject, load, story),
     judge: (story, played) => judgeSubject(subject, story, played),
+    causes: (failed) => causesOf(subject, failed),
     smaller,
     inputText: storyText,
     describe: (_, { events }) => timeLine(events),
   });
+};
 
 /** The subject of 03.1, the only check with a second mailbox. */
 export const BEGINS: Subject = {
-  own: ['no-effects', 'begins-unaccepted', 'never-begins', 'refuses-when-idle'],
+  id: '03.1',
   borrowed: [],
   controls: ({ beside, ...alone }) => (beside ? [alone] : []),
 };
@@ -151,7 +155,6 @@ export const queueChecks: readonly Check[] = [
     points: 14,
     symbol: 'next',
     subject: {
-      own: ['never-begins', 'begins-while-busy', 'out-of-order'],
       borrowed: KINDS.order,
       controls: (story) => [{ ...story, calls: story.calls.slice(0, 1) }],
     },
@@ -174,7 +177,6 @@ export const queueChecks: readonly Check[] = [
     symbol: 'post',
     after: ['03.2'],
     subject: {
-      own: [...KINDS.capacity, 'never-begins'],
       borrowed: [...KINDS.order, 'answers-twice'],
       controls: (story) => [{ ...story, placesMax: story.calls.length + 1 }],
     },
@@ -210,7 +212,6 @@ export const queueChecks: readonly Check[] = [
     symbol: 'done',
     after: ['03.2'],
     subject: {
-      own: [...KINDS.answers, 'never-begins'],
       borrowed: KINDS.order,
       controls: (story) => [
         { ...story, calls: story.calls.map((call) => ({ ...call, isFailing: false })) },
@@ -238,9 +239,12 @@ export const queueChecks: readonly Check[] = [
     symbol: 'next',
     after: ['03.2', '03.4'],
     subject: {
-      own: KINDS.deadlines,
       borrowed: [...KINDS.order, ...KINDS.answers],
-      controls: (story) => [withoutTimeouts(story), ...[TWELVE, ONE_FAILURE].map(afterZero)],
+      controls: (story) => [
+        withoutTimeouts(story),
+        afterZero(TWELVE),
+        ...(story.calls.some(({ isFailing }) => isFailing) ? [afterZero(ONE_FAILURE)] : []),
+      ],
     },
     probes: [
       {
@@ -337,7 +341,6 @@ export const queueChecks: readonly Check[] = [
     symbol: 'close',
     after: ['03.2', '03.4', '03.5'],
     subject: {
-      own: KINDS.close,
       borrowed: [...KINDS.order, ...KINDS.answers, ...KINDS.deadlines],
       controls: ({ closes = [], ...open }) => [
         {

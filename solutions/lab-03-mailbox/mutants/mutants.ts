@@ -1,5 +1,5 @@
 /** Mutants of lab 03: what people write who have misunderstood something, as edits of the solution. */
-import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, type Mutant, type MutantPair } from '#labs/harness/matrix/mutant.ts';
 
 const inMailbox = inFile('mailbox.ts');
 const inAnswers = inFile('answers.ts');
@@ -417,5 +417,16 @@ export const mutants: readonly Mutant[] = [
     ),
     killedBy: '03.9',
     diagnosis: 'witness-too-weak',
+  },
+];
+
+export const pairs: readonly MutantPair[] = [
+  { names: ['nothing-to-return', 'two-answers'] },
+  { names: ['busy-after-a-failure', 'two-answers'] },
+  { names: ['one-place-more', 'slow-once-slow-for-good'] },
+  {
+    names: ['newest-first', 'full-by-places-only'],
+    exception:
+      'The newest message is served in time, so this mailbox really has the goodput of 03.7.',
   },
 ];
