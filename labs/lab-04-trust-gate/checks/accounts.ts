@@ -4,6 +4,7 @@
  * was set.
  */
 import { RATES, type TrustClass } from '#given/lab-04-trust-gate';
+import { NO_SLACK } from './story.ts';
 
 /** Sums of fractions may end this far from a whole number. */
 export const ROUNDING = 1e-6;
@@ -15,11 +16,15 @@ export interface Account {
   note(isHeard: boolean): void;
 }
 
-/** `isOld`: the peer has sent something before, and nobody knows how much. `slack`: see `Story`. */
-export const createAccount = (trust: TrustClass, isOld = false, slack = 0): Account => {
+/** `isOld`: the peer has sent something before, and nobody knows how much. */
+export const createAccount = (
+  trust: TrustClass,
+  isOld = false,
+  { fewer, more } = NO_SLACK,
+): Account => {
   const { perSecond, burst } = RATES[trust];
-  let least = isOld ? 0 : burst - slack;
-  let most = burst + slack;
+  let least = isOld ? 0 : burst - fewer;
+  let most = burst + more;
   let at: number | undefined;
   return {
     expects(now) {
@@ -27,12 +32,12 @@ export const createAccount = (trust: TrustClass, isOld = false, slack = 0): Acco
       at = now;
       const refill = (Math.max(0, passedMs) * perSecond) / 1000;
       if (refill > 0) {
-        const isFull = least + refill > burst - slack + ROUNDING;
-        least = isFull ? burst - slack : least + refill - ROUNDING;
-        most = Math.min(burst + slack, most + refill + ROUNDING);
+        const isFull = least + refill > burst - fewer + ROUNDING;
+        least = isFull ? burst - fewer : least + refill - ROUNDING;
+        most = Math.min(burst + more, most + refill + ROUNDING);
       }
       // Nobody knows how long ago the last message came: to begin with nothing is right, and so is a whole burst.
-      if (passedMs < 0) [least, most] = [0, burst + slack];
+      if (passedMs < 0) [least, most] = [0, burst + more];
       if (least >= 1) return true;
       return most < 1 ? false : undefined;
     },

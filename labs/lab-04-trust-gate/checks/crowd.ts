@@ -11,7 +11,7 @@ import { crowdedStories } from './dense.ts';
 import * as stories from './evictions.ts';
 import { judgeLimits, type LimitName } from './limits.ts';
 import { createOf, play, smaller, storyText, type Answers, type Story } from './story.ts';
-import { slackOf, type Played } from './story-check.ts';
+import { judgingTwice, slackOf, type Played } from './story-check.ts';
 
 /** A story, and the limits that it is about. */
 interface Told extends Story {
@@ -180,7 +180,7 @@ export const crowdCheck: Check = check<Crowd, Played<Seen>>({
     seen: observe((peersMax) => createOf(load())(peersMax), crowd),
     slack: slackOf(load()),
   }),
-  judge,
+  ...judgingTwice(judge),
   rules,
   smaller(crowd): readonly Crowd[] {
     if (crowd.kind === 'memory') return smallerMemory(crowd);

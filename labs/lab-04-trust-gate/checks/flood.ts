@@ -4,7 +4,7 @@ import { RATES, type CreateLimiter, type TrustClass } from '#given/lab-04-trust-
 import { remembering } from '#labs/harness/checks/remembering.ts';
 import { traceTo } from './feedback.ts';
 import { judgeLimits, QUIET_MS, WHY_OPEN, type LimitName } from './limits.ts';
-import { STARTED_MS, type Message, type Story } from './story.ts';
+import { NO_SLACK, STARTED_MS, type Message, type Story } from './story.ts';
 
 export interface Flood {
   readonly kind: 'flood';
@@ -91,9 +91,9 @@ export const floodText = ({ peersMax, keys, atOnce }: Flood): string =>
   } with each of her ${keys} keys in turn`;
 
 const strangersShareALimit = (run: Run): Finding | undefined => {
-  const { peersMax, answers, slack = 0 } = run;
+  const { peersMax, answers, slack = NO_SLACK } = run;
   const { perSecond, burst } = RATES.Isolated;
-  const allowed = peersMax * (burst + slack + (FLOOD_MS / 1_000) * perSecond);
+  const allowed = peersMax * (burst + slack.more + (FLOOD_MS / 1_000) * perSecond);
   const admitted = admittedFrom(run, 'zoe') + admittedFrom(run, 'new');
   if (admitted <= allowed) return undefined;
   // If the total is too high, one message was the first too many.
@@ -127,7 +127,7 @@ const friendsGetThrough = (run: Run): Finding | undefined => {
 const peersComeInAtOnce = (run: Run): Finding | undefined => {
   const { burst } = RATES.Isolated;
   const admitted = admittedFrom(run, 'dora');
-  if (admitted >= burst - (run.slack ?? 0)) return undefined;
+  if (admitted >= burst - (run.slack?.fewer ?? 0)) return undefined;
   return {
     diagnosis: 'closed-for-good',
     headline: 'The attack is over, and a new stranger does not get its burst',
@@ -151,7 +151,7 @@ export const FLOOD_LIMITS = Object.keys(LIMITS) as readonly LimitName[];
 export const judgeFlood = (
   flood: Flood,
   heard: Heard,
-  slack: number,
+  slack: Story['slack'],
   names: readonly LimitName[],
 ): Finding | undefined => {
   const run = { ...runOf(flood, heard), slack };

@@ -13,7 +13,8 @@ import {
 import { createAccount, ROUNDING, type Account } from './accounts.ts';
 import { traceTo, upTo, within } from './feedback.ts';
 import { SETTLED_MS } from './model.ts';
-import { callText, nameOf, storyText, type Answers, type Message, type Story } from './story.ts';
+import { callText, nameOf, NO_SLACK, storyText } from './story.ts';
+import type { Answers, Message, Story } from './story.ts';
 
 /** After so long without a message, the bucket of any class is full. */
 const BUSY_MS = 250;
@@ -63,9 +64,9 @@ const excessOf = (interval: Interval, atMs: number, rate: Rate): string | undefi
   return `${interval.count} times ${within(atMs - interval.fromMs)}, where ${allowed} are allowed`;
 };
 
-const strangersShareALimit: Limit = ({ peersMax, slack = 0 }) => {
+const strangersShareALimit: Limit = ({ peersMax, slack = NO_SLACK }) => {
   const { burst, perSecond } = RATES.Isolated;
-  const rate = { burst: peersMax * (burst + slack), perSecond: peersMax * perSecond };
+  const rate = { burst: peersMax * (burst + slack.more), perSecond: peersMax * perSecond };
   let interval: Interval | undefined;
   return ({ atMs, trust, isHeard, isChanging, isAfterFriend }) => {
     // A peer may take its tokens along into its new class.
@@ -118,7 +119,7 @@ interface Kept {
   readonly isSure: boolean;
 }
 
-const friendsGetNoNewTokens: Limit = ({ peersMax, messages, slack = 0 }) => {
+const friendsGetNoNewTokens: Limit = ({ peersMax, messages, slack = NO_SLACK }) => {
   const friends = new Set(
     messages.filter(({ trust }) => trust !== 'Isolated').map(({ peer }) => peer),
   );
@@ -142,7 +143,10 @@ const friendsGetNoNewTokens: Limit = ({ peersMax, messages, slack = 0 }) => {
     if (!isHeard) return undefined;
     const interval = withOneMore(kept?.interval, atMs, RATES[trust]);
     buckets.set(peer, { interval, isSure: kept?.isSure ?? (hasRoom || isFirst) });
-    const excess = excessOf(interval, atMs, { ...RATES[trust], burst: RATES[trust].burst + slack });
+    const excess = excessOf(interval, atMs, {
+      ...RATES[trust],
+      burst: RATES[trust].burst + slack.more,
+    });
     if (excess === undefined) return undefined;
     return {
       diagnosis: 'friend-with-keys',
@@ -156,12 +160,12 @@ const friendsGetNoNewTokens: Limit = ({ peersMax, messages, slack = 0 }) => {
 /** After a quiet time a peer gets in. Unless `isAtOnce`, it may be dropped first, and gets in after the next one. */
 const comingIn =
   (isAtOnce: boolean): Limit =>
-  ({ jumps = [], slack = 0 }) => {
+  ({ jumps = [], slack = NO_SLACK }) => {
     let last: Step | undefined;
     let due = 0;
     return (step) => {
       const isSame = step.peer === last?.peer;
-      if (step.isFirst) due = isAtOnce || isSame ? RATES.Isolated.burst - slack : 0;
+      if (step.isFirst) due = isAtOnce || isSame ? RATES.Isolated.burst - slack.fewer : 0;
       else due = isSame && step.atMs === last?.atMs ? due - 1 : 0;
       last = step;
       if (due <= 0 || step.isChanging || step.isHeard) return undefined;

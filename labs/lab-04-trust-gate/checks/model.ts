@@ -4,7 +4,7 @@
  */
 import { TRUST_CLASSES, type Peer, type TrustClass } from '#given/lab-04-trust-gate';
 import { createAccount, type Account } from './accounts.ts';
-import { clockAt, type Answers, type Story } from './story.ts';
+import { clockAt, NO_SLACK, type Answers, type Slack, type Story } from './story.ts';
 
 /** After so long in one class, whatever was before makes no difference. */
 export const SETTLED_MS = 1_000;
@@ -29,7 +29,7 @@ interface Count {
 
 /** What is known about one peer. Classes are given by their rank. */
 interface History {
-  readonly slack: number;
+  readonly slack: Slack;
   rank: number;
   lastAt: number;
   changedAt: number;
@@ -44,12 +44,12 @@ interface History {
   sent: readonly (Count | undefined)[];
 }
 
-const countOf = (rank: number, from: number, slack: number, isOld = false): Count => ({
+const countOf = (rank: number, from: number, slack: Slack, isOld = false): Count => ({
   account: createAccount(TRUST_CLASSES[rank]!, isOld, slack),
   from,
 });
 
-const countsFrom = (from: number, slack: number): readonly Count[] =>
+const countsFrom = (from: number, slack: Slack): readonly Count[] =>
   TRUST_CLASSES.map((_, rank) => countOf(rank, from, slack));
 
 /** A peer that never changes its class needs only one count. */
@@ -58,7 +58,7 @@ const createHistory = (
   now: number,
   index: number,
   mayChange: boolean,
-  slack: number,
+  slack: Slack,
 ): History => ({
   slack,
   rank,
@@ -136,14 +136,14 @@ export const firstBreach = (story: Story, answers: Answers): Breach | undefined 
   const histories = new Map<Peer, History>();
   /** The peers that have sent something since the last jump back; undefined before the first jump. */
   let sinceJump: Set<Peer> | undefined;
+  const { slack = NO_SLACK } = story;
   let lastAt = -Infinity;
   for (const [index, { atMs, peer, trust }] of story.messages.entries()) {
     const now = clockAt(story, atMs);
     const rank = TRUST_CLASSES.indexOf(trust);
     if (now < lastAt) sinceJump = new Set();
     lastAt = now;
-    let history =
-      histories.get(peer) ?? createHistory(rank, now, index, changing.has(peer), story.slack ?? 0);
+    let history = histories.get(peer) ?? createHistory(rank, now, index, changing.has(peer), slack);
     if (sinceJump && !sinceJump.has(peer)) history = afterJump(history, now, index);
     sinceJump?.add(peer);
     histories.set(peer, history);

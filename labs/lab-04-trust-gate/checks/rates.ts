@@ -89,7 +89,7 @@ const rateCheck = storyCheck({
       return storyOf(sends('ann', trust, times));
     }),
   ],
-  judge: (story, answers) => judgeRates({ ...story, slack: 0 }, answers),
+  judge: (story, answers) => judgeRates({ ...story, slack: undefined }, answers),
   probes: [
     {
       name: 'odd-time',
@@ -297,6 +297,8 @@ const clockCheck = storyCheck({
     // The jump is short.
     ...[-40, -400].map((byMs) => setOnce('Federated', byMs)),
     setOnce('Isolated', -400),
+    // ann never needs her last token.
+    { ...storyOf(sends('ann', 'Known', every(120, 6))), jumps: [{ atMs: 300, byMs: -HOUR_MS }] },
   ],
   judge(story, answers) {
     const finding = judgeRates(story, answers);

@@ -1,10 +1,10 @@
 /** Shared by the checks of the limiter: how a story is drawn, and how it is played. */
 import { check, type Check, type Draw, type Finding, type Parts, type Probe } from '#checkpoint';
 import { RATES, type Peer, type TrustClass } from '#given/lab-04-trust-gate';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import type { Random } from '#reference/sim/random.ts';
-import { createOf, PEERS_MAX, play, smaller, STARTED_MS, storyText, timeLine } from './story.ts';
-import type { Answers, Message, Story } from './story.ts';
+import { createOf, PEERS_MAX, play, smaller, storyText, timeLine } from './story.ts';
+import type { Answers, Message, Slack, Story } from './story.ts';
 
 /** A whole number, both ends included. */
 export const between = (random: Random, least: number, most: number): number =>
@@ -35,24 +35,32 @@ export const every = (pauseMs: number, count: number, fromMs = 0): readonly numb
 export const LAST_TOKEN = storyOf(sends('ann', 'Isolated', [0, 0, 0, 50]));
 
 /**
- * 1 for a limiter that gets `LAST_TOKEN` wrong, and 0 for any other. No story about rates can avoid the last token of a
- * bucket, so the later checks allow such a limiter one token either way, and only 04.3 charges for the slip.
+ * The direction in which a limiter gets `LAST_TOKEN` wrong, if it does. Few stories can avoid the last token of a
+ * bucket, so the later checks leave out a run that is right with one token of slack, and only 04.3 charges for the slip.
  */
-export const slackOf = (parts: Parts): number =>
-  quietly(() => {
-    const isHeard = createOf(parts)(PEERS_MAX);
-    const isExact = LAST_TOKEN.messages.every(
-      ({ atMs, peer, trust }, sent) =>
-        isHeard(STARTED_MS + atMs, peer, trust) === sent < RATES[trust].burst,
-    );
-    return isExact ? 0 : 1;
-  });
+export const slackOf = (parts: Parts): Slack | undefined => {
+  const answers = quietly(() => play(createOf(parts), LAST_TOKEN));
+  const { burst } = RATES.Isolated;
+  if (answers.every((answer, sent) => answer === sent < burst)) return undefined;
+  const isShort = answers.slice(0, burst).some((answer) => answer !== true);
+  return { fewer: isShort ? 1 : 0, more: !isShort && answers.includes(true, burst) ? 1 : 0 };
+};
 
 /** What a limiter did in a story, and its slack. */
 export interface Played<Seen = Answers> {
   readonly seen: Seen;
-  readonly slack: number;
+  readonly slack?: Slack | undefined;
 }
+
+/** Judges with slack first, and then without. 04.3 is the cause of what only the second finds. */
+export const judgingTwice = <Input, Seen>(
+  judge: (input: Input, played: Played<Seen>) => Finding | undefined,
+): Pick<Check<Input, Played<Seen>>, 'judge' | 'causes'> => ({
+  judge: (input, played) =>
+    judge(input, played) ?? (played.slack && judge(input, { seen: played.seen })),
+  causes: ({ input, observation }) =>
+    observation?.slack && !judge(input, observation) ? [{ check: '04.3' }] : [],
+});
 
 interface Task extends Pick<Check, 'id' | 'law' | 'points' | 'after'> {
   readonly stories: (draw: Draw) => readonly Story[];
@@ -71,7 +79,7 @@ export const storyCheck = ({ stories, judge, ...task }: Task): Check =>
       seen: play(createOf(load()), story),
       slack: slackOf(load()),
     }),
-    judge: (story, { seen, slack }) => judge({ ...story, slack }, seen),
+    ...judgingTwice((story: Story, { seen, slack }: Played) => judge({ ...story, slack }, seen)),
     smaller: (story) => smaller(story),
     inputText: storyText,
     describe: (story, { seen }) => timeLine(story, seen),

@@ -24,9 +24,16 @@ export interface Story {
   readonly jumps?: readonly Jump[];
   /** Before each message, a small limiter of the same program is flooded. Its clock is ahead by so much. */
   readonly beside?: { readonly aheadMs: number };
-  /** For the judge: a bucket may hold so many tokens more or fewer than the burst of its class. */
-  readonly slack?: number;
+  readonly slack?: Slack | undefined;
 }
+
+/** For the judge: a bucket may hold so many tokens fewer or more than its burst, and an answer may be no boolean. */
+export interface Slack {
+  readonly fewer: number;
+  readonly more: number;
+}
+
+export const NO_SLACK: Slack = { fewer: 0, more: 0 };
 
 /** `true` and `false` as they came back, anything else as text. */
 export type Answers = readonly (boolean | string)[];

@@ -1,5 +1,5 @@
 /** Mutants of lab 04: what people write who have misunderstood something, as edits of the solution. */
-import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, type Mutant, type MutantPair } from '#labs/harness/matrix/mutant.ts';
 import { evictionMutants } from './eviction.ts';
 import { rateMutants } from './rates.ts';
 import { ruleMutants } from './rules.ts';
@@ -55,5 +55,16 @@ export const mutants: readonly Mutant[] = [
     edits: inAnswers('[index + 1]', '[index]'),
     killedBy: '04.8',
     diagnosis: 'no-list',
+  },
+];
+
+export const pairs: readonly MutantPair[] = [
+  { names: ['keeps-the-last-token', 'goes-on-as-a-friend'] },
+  { names: ['drops-without-an-answer', 'forgets-too-early'] },
+  { names: ['half-a-token-is-enough', 'new-class-new-start'] },
+  {
+    names: ['keeps-the-last-token', 'forgets-too-early'],
+    exception:
+      'A new stranger spends one token of its two, so strangers really keep to their limit.',
   },
 ];
