@@ -2,7 +2,7 @@
 import type { Parts } from '#checkpoint';
 import type { Entry, Past } from '#given/lab-05-mini-ledger';
 import { named } from '#labs/harness/checks/calling.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { createPast as createReference } from '../reference/past.ts';
 import { amountText, copyOf } from './arguments.ts';
 import { entriesOf, hashed, pays, shownEntriesOf, type Move } from './history.ts';

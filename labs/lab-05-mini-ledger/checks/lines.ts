@@ -1,10 +1,10 @@
 /** 05.2 and 05.3: what is wrong with the lines of an entry. */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { LINES_MAX } from '#contracts/records.ts';
-import type { Entry } from '#given/lab-05-mini-ledger';
+import { passesQuietly } from '#labs/harness/checks/quietly.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { hoursText, NAMES } from './history.ts';
-import { hasWrongSums } from './misreading.ts';
+import { ledgerOf, sumsIn } from './misreading.ts';
 import {
   accountsOf,
   changeOf,
@@ -16,8 +16,12 @@ import {
   type Signed,
 } from './signed.ts';
 
-/** What `objection` returns, as it is written in code; null if an earlier check reports the mistake. */
-type Observed = string | null;
+interface Observed {
+  /** What `objection` returns, as it is written in code. */
+  readonly answer: string;
+  /** The check whose mistake explains this answer, if the answer is wrong. */
+  readonly cause?: string;
+}
 
 const shown = (answer: unknown): string =>
   typeof answer === 'string' ? `'${answer}'` : String(answer);
@@ -25,18 +29,42 @@ const shown = (answer: unknown): string =>
 const NONE = shown(undefined);
 const UNBALANCED = shown('unbalanced');
 
-const observeObjection = (parts: Parts, signed: Signed): Observed => {
-  const isUnusual = new Set(accountsOf(signed)).size < signed.lines.length;
-  if (isUnusual && hasWrongSums(parts, entryOf(signed))) return null;
-  return shown((parts['ledger']!['objection'] as (entry: Entry) => unknown)(entryOf(signed)));
+const answerTo = (parts: Parts, signed: Signed): string =>
+  shown(ledgerOf(parts).objection(entryOf(signed)));
+
+/** Whether `balancesOf` is wrong about an account with several lines, and the answer is right for those sums. */
+const followsWrongSums = (parts: Parts, signed: Signed, answer: string): boolean => {
+  const accounts = accountsOf(signed);
+  if (new Set(accounts).size === accounts.length) return false;
+  const sums = new Map(ledgerOf(parts).balancesOf([entryOf(signed)]));
+  if (accounts.every((name) => (sums.get(name) ?? 0n) === changeOf(signed, name))) return false;
+  if (answer === UNBALANCED) return [...sums.values()].reduce((all, sum) => all + sum) !== 0n;
+  return [...sums].some(([name, sum]) => sum < 0n && name !== signed.author) === (answer !== NONE);
+};
+
+/** What both checks have in common. */
+const OBJECTING: Pick<Check<Signed, Observed>, 'place' | 'uses' | 'observe' | 'causes'> = {
+  place: { file: 'ledger.ts', symbol: 'objection' },
+  uses: [sumsIn('ledger', 'objection')],
+  observe(parts, signed) {
+    const answer = answerTo(parts, signed);
+    if (passesQuietly(() => followsWrongSums(parts, signed, answer)))
+      return { answer, cause: '05.1' };
+    // Signed by its victim, an entry with two faults has only the one that 05.2 is about.
+    const author = changeOf(signed) !== 0n && victimOf(signed);
+    const missesSides =
+      author && passesQuietly(() => answerTo(parts, { ...signed, author }) === NONE);
+    return missesSides ? { answer, cause: '05.2' } : { answer };
+  },
+  causes: ({ observation }) => (observation?.cause ? [{ check: observation.cause }] : []),
 };
 
 // --- 05.2 ---------------------------------------------------------------------------------------------
 
-const judgeBalance = (signed: Signed, answer: Observed): Finding | undefined => {
+const judgeBalance = (signed: Signed, { answer }: Observed): Finding | undefined => {
   const sum = changeOf(signed);
   const right = sum === 0n ? NONE : UNBALANCED;
-  if (answer === null || answer === right) return undefined;
+  if (answer === right) return undefined;
   const [debits, credits] = [sideOf(signed, 'debit'), sideOf(signed, 'credit')];
   const size = hoursText(sum < 0n ? -sum : sum);
   const said = {
@@ -103,13 +131,12 @@ export const balanceCheck: Check = check({
   id: '05.2',
   law: 'The debits and the credits of an entry are equal',
   points: 6,
-  place: { file: 'ledger.ts', symbol: 'objection' },
+  ...OBJECTING,
   inputs: ({ random }) => [
     ...EQUAL,
     ...Array.from({ length: 12 }, (_, index) => drawPayment(random, index % 2 === 0)),
     ...AWKWARD_SIDES,
   ],
-  observe: observeObjection,
   judge: judgeBalance,
   // The node refuses an entry with one line before it asks the code of this lab.
   probes: [
@@ -128,8 +155,7 @@ export const balanceCheck: Check = check({
 const victimOf = (signed: Signed): string | undefined =>
   accountsOf(signed).find((account) => account !== signed.author && changeOf(signed, account) < 0n);
 
-const judgeTheft = (signed: Signed, answer: Observed): Finding | undefined => {
-  if (answer === null) return undefined;
+const judgeTheft = (signed: Signed, { answer }: Observed): Finding | undefined => {
   const { author } = signed;
   const victim = victimOf(signed);
   if (changeOf(signed) !== 0n) {
@@ -211,20 +237,13 @@ export const theftCheck: Check = check({
   id: '05.3',
   law: 'Only the author can lose by an entry',
   points: 10,
-  place: { file: 'ledger.ts', symbol: 'objection' },
+  ...OBJECTING,
   inputs: ({ random }) => [
     ...THEFTS,
     BOTH,
     ...Array.from({ length: 16 }, () => drawSigned(random)),
     ...AWKWARD_THEFTS,
   ],
-  observe(parts, signed: Signed): Observed {
-    // Signed by its victim, an entry with two faults has only the one that 05.2 is about.
-    const missesSides =
-      changeOf(signed) !== 0n &&
-      observeObjection(parts, { ...signed, author: victimOf(signed)! }) === NONE;
-    return missesSides ? null : observeObjection(parts, signed);
-  },
   judge: judgeTheft,
   inputText: signedText,
   proves: (count) => `${count} entries with equal sides, some of them thefts`,

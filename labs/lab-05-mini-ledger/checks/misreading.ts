@@ -1,39 +1,81 @@
 /**
- * Whether `balancesOf` or `objection` is wrong about unusual lines. That fails one of 05.1 to 05.3. Later functions may
- * call these two, so a later check leaves out its inputs with such lines, and the mistake costs points once.
+ * A slip in `balancesOf` or `objection` fails one of 05.1 to 05.3, and later checks run again with the reference's. That
+ * does not reach a helper which several functions share, so there a check leaves out the lines that these two misread.
  */
-import { Unfinished, type Parts } from '#checkpoint';
+import type { Cause, FailedInput, Parts, Replaceable } from '#checkpoint';
 import type { Entry } from '#given/lab-05-mini-ledger';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
-import { balancesOf, objection } from '../reference/ledger.ts';
+import { passesQuietly } from '#labs/harness/checks/quietly.ts';
+import * as reference from '../reference/ledger.ts';
 import { copyOf } from './arguments.ts';
 import { entriesOf, type Move } from './history.ts';
+import { by, entryOf, paid } from './signed.ts';
 
-const fails = (isRight: () => boolean): boolean => {
-  try {
-    return !quietly(isRight);
-  } catch (error) {
-    return (error as Error | undefined)?.name !== Unfinished.name;
-  }
+export const ledgerOf = (parts: Parts) => parts['ledger'] as unknown as typeof reference;
+
+const hasRightSums = (parts: Parts, entry: Entry): boolean => {
+  const sums = new Map(ledgerOf(parts).balancesOf([copyOf(entry)]));
+  return [...reference.balancesOf([entry])].every(([name, sum]) => (sums.get(name) ?? 0n) === sum);
 };
 
-/** The entries of a history that are no plain payments. */
-export const unusualIn = (moves: readonly Move[]): readonly Entry[] =>
-  entriesOf(
-    moves.filter(({ shape, fault }) => shape ?? fault).map((move) => ({ ...move, sees: [] })),
-  );
+export const SUMS: Replaceable = {
+  file: 'ledger.ts',
+  symbols: ['balancesOf'],
+  checks: ['05.1'],
+  hasTheIdea: (parts) =>
+    [paid('ann', 'ben', 5), paid('cleo', 'dora', 7)].every((each) =>
+      hasRightSums(parts, entryOf(each)),
+    ),
+};
 
-/** Whether `balancesOf` is wrong about this entry. */
-export const hasWrongSums = (parts: Parts, entry: Entry): boolean =>
-  fails(() => {
-    const sums = new Map((parts['ledger']!['balancesOf'] as typeof balancesOf)([copyOf(entry)]));
-    return [...balancesOf([entry])].every(([account, sum]) => (sums.get(account) ?? 0n) === sum);
+export const OBJECTION: Replaceable = {
+  file: 'ledger.ts',
+  symbols: ['objection'],
+  checks: ['05.2', '05.3'],
+  hasTheIdea(parts) {
+    const [fair, ...wrong] = ['ann 5', 'ann 2', 'ann 9', 'cleo 5'].map((credit) =>
+      ledgerOf(parts).objection(entryOf(by('ann', 'debit ben 5', `credit ${credit}`))),
+    );
+    return !fair && wrong.some(Boolean);
+  },
+};
+
+/** A function that does not name `balancesOf` may share a helper with it, so the check's `causes` apply instead. */
+export const sumsIn = (file: string, caller: string): Replaceable => ({
+  ...SUMS,
+  hasTheIdea: (parts) =>
+    String(parts[file]![caller]).includes(`${ledgerOf(parts).balancesOf.name}(`) &&
+    SUMS.hasTheIdea(parts),
+});
+
+/** For each entry of a history: the checks whose function is wrong about it. A plain payment has none. */
+export interface Misreadings {
+  readonly misread?: readonly (readonly string[])[];
+}
+
+export const misreadingsIn = (
+  parts: Parts,
+  moves: readonly Move[],
+  isSumsOnly = false,
+): Misreadings => ({
+  misread: moves.map((move) => {
+    if (!move.shape && !move.fault) return [];
+    const entry = entriesOf([{ ...move, sees: [] }])[0]!;
+    if (!passesQuietly(() => hasRightSums(parts, entry))) return SUMS.checks;
+    const isRight = () => reference.objection(entry) === ledgerOf(parts).objection(entry);
+    return isSumsOnly || passesQuietly(isRight) ? [] : OBJECTION.checks;
+  }),
+});
+
+/** The history must pass with plain payments in place of the misread entries. A throw must come from the same line. */
+export const causesInLines = <Input extends { readonly moves: readonly Move[] }>(
+  failed: FailedInput<Input, Misreadings>,
+): readonly Cause<Input>[] => {
+  const { input, observation: { misread = [] } = {}, thrownAt } = failed;
+  const moves = input.moves.map((move, place) => {
+    const { shape: _shape, fault: _fault, ...plain } = move;
+    return thrownAt || misread[place]?.length ? plain : move;
   });
-
-/** Whether one of the two is wrong about an unusual entry of this history. */
-export const misreads = (parts: Parts, moves: readonly Move[]): boolean => {
-  const own = parts['ledger']!['objection'] as typeof objection;
-  return unusualIn(moves).some(
-    (entry) => hasWrongSums(parts, entry) || fails(() => own(copyOf(entry)) === objection(entry)),
-  );
+  const checks = thrownAt ? [...SUMS.checks, ...OBJECTION.checks] : [...new Set(misread.flat())];
+  const isSame = (theirs: FailedInput): boolean => !thrownAt || theirs.thrownAt === thrownAt;
+  return checks.map((check) => ({ check, isSame, control: { ...input, moves } }));
 };

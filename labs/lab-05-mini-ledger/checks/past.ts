@@ -13,7 +13,7 @@ import {
   smallerMoves,
   type Move,
 } from './history.ts';
-import { hasWrongSums, unusualIn } from './misreading.ts';
+import { causesInLines, misreadingsIn, sumsIn, type Misreadings } from './misreading.ts';
 import { askedText, judgePast } from './past-reasons.ts';
 
 /** More digits make a large amount, which is the subject of 05.8. */
@@ -107,14 +107,16 @@ const REFUSED = { isRefused: true };
 
 /** What both checks have in common. */
 const ASKING: Pick<
-  CheckDefinition<Asked, Observed>,
-  'place' | 'observe' | 'judge' | 'inputText' | 'smaller'
+  CheckDefinition<Asked, Observed & Misreadings>,
+  'place' | 'uses' | 'observe' | 'causes' | 'judge' | 'inputText' | 'smaller'
 > = {
   place: { file: 'past.ts', symbol: 'balance' },
-  observe: (parts, asked, _, load = () => parts) =>
-    unusualIn(asked.moves).some((entry) => hasWrongSums(parts, entry))
-      ? {}
-      : observePast(asked, load),
+  uses: [sumsIn('past', 'createPast')],
+  observe: (parts, asked, _, load = () => parts) => ({
+    ...observePast(asked, load),
+    ...misreadingsIn(parts, asked.moves, true),
+  }),
+  causes: causesInLines,
   judge: (asked, observed) => withoutLocation(judgePast(asked, observed)),
   inputText: askedText,
   smaller({ text: _, ...asked }) {

@@ -2,12 +2,12 @@
 import { check, TOP, type Check, type Finding, type Parts } from '#checkpoint';
 import type { Past } from '#given/lab-05-mini-ledger';
 import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { balancesOf } from '../reference/ledger.ts';
 import { createPast } from '../reference/past.ts';
 import { pays, shownEntriesOf, smallerMoves, verdictsOf, type Move } from './history.ts';
 import { createPastOf } from './asking.ts';
-import { misreads } from './misreading.ts';
+import { causesInLines, misreadingsIn, type Misreadings } from './misreading.ts';
 import { createOf, DRAFT, play, READS_IDS, type Step } from './play.ts';
 import {
   figureOf,
@@ -34,7 +34,7 @@ import {
   TRIANGLE,
 } from './waiting.ts';
 
-export interface Observed {
+export interface Observed extends Misreadings {
   readonly steps: readonly Step[];
   /** The same arrivals with short ids, without drafts and without a second ledger. */
   readonly plain?: readonly Step[];
@@ -203,7 +203,6 @@ const ownPast = (parts: Parts): Past => {
 const observeNode = (node: Node, load: () => Parts): Observed => {
   const { moves, isBeside, isHashed = false, hasDrafts = false, isAskedEarly = false } = node;
   if (node.isPriced) return { steps: [], price: priceOf(createPastOf(load())) };
-  if (misreads(load(), moves)) return { steps: [] };
   const balances = node.isAskedSeldom ? 'ends' : true;
   const run = (parts: Parts, history: readonly Move[], asking = {}) =>
     play(createOf(parts), hasDrafts ? ownPast(parts) : createPast(), history, {
@@ -214,9 +213,10 @@ const observeNode = (node: Node, load: () => Parts): Observed => {
   const meanwhile = () => void (isBeside && quietly(() => run(parts, OTHER)));
   meanwhile();
   const steps = run(parts, moves, { isHashed, hasDrafts, isAskedEarly, meanwhile });
+  const seen = { steps, ...misreadingsIn(load(), moves) };
   return isBeside || isHashed || hasDrafts
-    ? { steps, plain: quietly(() => run(load(), moves)) }
-    : { steps };
+    ? { ...seen, plain: quietly(() => run(load(), moves)) }
+    : seen;
 };
 
 /** Copies at every stage, and unusual lines that a peer can send. */
@@ -261,7 +261,7 @@ const AWKWARD: readonly Node[] = [
 const priceIn = (observed: readonly Observed[]): Price =>
   observed.find(({ price }) => price)!.price!;
 
-export const sameCheck: Check = check({
+export const sameCheck: Check = check<Node, Observed>({
   id: '05.8',
   law: 'Same entries, same verdicts, same balances, with any ids and amounts',
   points: 10,
@@ -295,6 +295,8 @@ export const sameCheck: Check = check({
   },
   observe: (parts, node: Node, _, load) => observeNode(node, load ?? (() => parts)),
   judge: judgeNode,
+  // The samples of this check judge every function, so none can be replaced.
+  causes: causesInLines,
   // In the node, no entry waits for one that is not yet signed.
   probes: [
     {

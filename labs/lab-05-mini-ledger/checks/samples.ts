@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Check, Finding, Parts, Place, Probe } from '#checkpoint';
 import { AMOUNT_MAX } from '#contracts/ledger.ts';
 import type { Entry } from '#given/lab-05-mini-ledger';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { passesQuietly } from '#labs/harness/checks/quietly.ts';
 import * as ledger from '../reference/ledger.ts';
 import { createPast } from '../reference/past.ts';
 import { amountText, copyOf } from './arguments.ts';
@@ -105,11 +105,7 @@ export interface Observed {
 const observe = (sample: Sample, load: () => Parts): Observed => {
   const ordinary = { row: sample.row };
   const right = resultOf(REFERENCE, ordinary);
-  try {
-    if (quietly(() => resultOf(load(), ordinary)) !== right) return {};
-  } catch {
-    return {};
-  }
+  if (!passesQuietly(() => resultOf(load(), ordinary) === right)) return {};
   const entries = entriesIn(sample);
   const saw = resultOf(load(), sample, entries);
   return { saw, isChanged: !isDeepStrictEqual(entries, entriesIn(sample)) };
@@ -138,8 +134,16 @@ const sampleText = (sample: Sample): string => {
 
 const judge = (sample: Sample, { saw }: Observed): Finding | undefined => {
   const expected = resultOf(REFERENCE, sample);
-  if (saw === undefined || saw === expected) return undefined;
-  const said = { input: sampleText(sample), saw, expected, place: placeOf(sample) };
+  if (saw === expected) return undefined;
+  const said = { input: sampleText(sample), saw: saw ?? '', expected, place: placeOf(sample) };
+  if (saw === undefined) {
+    return {
+      ...judge({ row: sample.row }, { saw: 'another result, or an error' })!,
+      diagnosis: 'another-balance',
+      headline: `${subjectOf(sample)} is wrong for these entries`,
+      because: 'the same entries give the same result on every node',
+    };
+  }
   return sample.amount === undefined
     ? {
         ...said,
@@ -171,6 +175,7 @@ export const ODD_ACCOUNT: Probe<Sample, Observed> = {
       samplesWith({ account }),
     ),
   text: (sample) => `${subjectOf(sample)} fails for an account named "${sample.account}"`,
+  judge: (sample, seen) => (seen.saw === undefined ? undefined : judge(sample, seen)),
 };
 
 /** A change that leads to a wrong result fails a check. Any other one is only bad practice. */
@@ -192,6 +197,14 @@ export const CHANGED_ARGUMENT: Probe<Sample, Observed> = {
       : undefined,
 };
 
+/** The checks that judge a function with ordinary values, and those of the functions that it may call. */
+const checksOf = (name: Name): readonly string[] => {
+  if (name === 'balancesOf') return ['05.1'];
+  if (name === 'balance') return ['05.4', '05.1'];
+  if (name === 'objection') return ['05.2', '05.3', '05.1'];
+  return ['05.6', ...(name === 'verdictOf' ? [] : ['05.7']), ...checksOf('objection')];
+};
+
 export const isSample = (input: unknown): input is Sample => Object.hasOwn(input as object, 'row');
 
 /** The same check, with one more probe, and with these samples after its own inputs. */
@@ -207,6 +220,12 @@ export const withSamples = (
     isSample(input) ? observe(input, load) : own.observe(parts, input, others, load),
   judge: (input, seen) =>
     isSample(input) ? judge(input, seen as Observed) : own.judge(input, seen),
+  causes(failed) {
+    if (!isSample(failed.input)) return own.causes?.(failed) ?? [];
+    const seen = failed.observation as Observed | undefined;
+    const checks = seen && seen.saw === undefined ? checksOf(rowOf(failed.input)[0]) : [];
+    return checks.map((check) => ({ check }));
+  },
   inputText: (input) => (isSample(input) ? sampleText(input) : own.inputText!(input)),
   smaller: (input) => (isSample(input) ? [] : own.smaller!(input)),
 });

@@ -3,7 +3,7 @@ import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { LINES_MAX } from '#contracts/records.ts';
 import type { Entry } from '#given/lab-05-mini-ledger';
 import { named } from '#labs/harness/checks/calling.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { balancesOf } from '../reference/ledger.ts';
 import { amountText } from './arguments.ts';
 import { ENTRIES_MAX, hoursText } from './history.ts';

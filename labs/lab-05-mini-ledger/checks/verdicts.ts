@@ -1,7 +1,7 @@
 /** 05.6: an entry that comes after its parents gets the verdict that its causal history gives it. */
 import { check, type Check } from '#checkpoint';
 import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { createPast } from '../reference/past.ts';
 import { takesLinks } from './arguments.ts';
 import {
@@ -13,7 +13,7 @@ import {
   verdictsOf,
   type Move,
 } from './history.ts';
-import { misreads } from './misreading.ts';
+import { causesInLines, misreadingsIn, OBJECTION, sumsIn, type Misreadings } from './misreading.ts';
 import { createOf, play, type Step } from './play.ts';
 import {
   ASKING_CHANGES,
@@ -32,7 +32,7 @@ export interface History {
   readonly isAskedAgain?: boolean;
 }
 
-export interface Observed {
+export interface Observed extends Misreadings {
   /** `verdictOf` is asked before each `add`. */
   readonly steps: readonly Step[];
   /** If `add` and `verdictOf` differ: the same history, and `verdictOf` is never asked. */
@@ -163,6 +163,7 @@ export const verdictCheck: Check = check<History, Observed>({
   points: 16,
   place: { file: 'ledger.ts', symbol: 'verdictOf' },
   after: ['05.1', '05.2', '05.3'],
+  uses: [sumsIn('ledger', 'objection'), OBJECTION],
   inputs: ({ random }): readonly History[] => {
     const drawHistory = (unusual: number) => ({
       moves: drawMoves(random, 40, () => ({
@@ -183,15 +184,16 @@ export const verdictCheck: Check = check<History, Observed>({
     ];
   },
   observe(parts, { moves, ...asking }: History, _, load): Observed {
-    if (misreads(parts, moves)) return { steps: [] };
     const run = (verdicts: boolean) =>
       play(createOf(load?.() ?? parts), createPast(), moves, { ...asking, verdicts });
     const steps = run(true);
     const isAlike = steps.every(
       ({ asked, decided }) => decided.length === 1 && decided[0]![1] === asked,
     );
-    return isAlike ? { steps } : { steps, unasked: quietly(() => run(false)) };
+    const seen = { steps, ...misreadingsIn(parts, moves) };
+    return isAlike ? seen : { ...seen, unasked: quietly(() => run(false)) };
   },
+  causes: causesInLines,
   judge: (history, observed) => withoutLocation(judgeVerdicts(history, observed)),
   // The node asks for a verdict only before it adds the entry, and reads the list of `add` at once.
   probes: [

@@ -19,7 +19,7 @@ import {
   verdictsOf,
   type Move,
 } from './history.ts';
-import { misreads } from './misreading.ts';
+import { OBJECTION, SUMS } from './misreading.ts';
 import { createOf, play, type Step } from './play.ts';
 import { misfiled, noList, wordsOfVerdict } from './verdict-reasons.ts';
 
@@ -269,6 +269,7 @@ export const waitingCheck: Check = check({
   points: 14,
   place: { file: 'ledger.ts', symbol: 'add' },
   after: ['05.6'],
+  uses: [SUMS, OBJECTION],
   inputs: ({ random }): readonly Arrivals[] => {
     const drawn = Array.from({ length: 10 }, (_, index) =>
       shuffled(random, draw(random, index < 5 ? 6 : 30, index % 2 === 0 ? 0 : 0.2), 0),
@@ -296,7 +297,7 @@ export const waitingCheck: Check = check({
     ];
   },
   observe: (parts, { moves }: Arrivals, _, load) =>
-    misreads(parts, moves) ? [] : play(createOf(load?.() ?? parts), createPast(), moves),
+    play(createOf(load?.() ?? parts), createPast(), moves),
   judge: ({ moves }, steps) => withoutLocation(judgeArrivals(moves, steps)),
   // The node refuses a record with so many parents.
   probes: [

@@ -1,12 +1,6 @@
 /** A run of a ledger up to its first mistake: the entries with their verdicts, and the order of arrival. */
 import type { Finding } from '#checkpoint';
-import {
-  entryGraph,
-  expectedBy,
-  nearest,
-  SKIPPED,
-  truncated,
-} from '#labs/harness/checks/entry-graph.ts';
+import { entryGraph, expectedBy, nearest, truncated } from '#labs/harness/checks/entry-graph.ts';
 import type { Located } from '#labs/harness/checks/located.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Box, Chip, Graph, Timeline, TimelineRow } from '#reference/picture/drawing.ts';
@@ -107,9 +101,7 @@ export const verdictGraph = (
       : '';
   return entryGraph({
     title: 'The entries and their verdicts',
-    caption: last
-      ? `"had" is the correct balance of the author in the causal history of the entry, and "limit" is what the author may owe after it.${conditionsText(input, 'ledger', last.emptiedBy)}${asking}`
-      : SKIPPED,
+    caption: `"had" is the correct balance of the author in the causal history of the entry, and "limit" is what the author may owe after it.${conditionsText(input, 'ledger', last?.emptiedBy)}${asking}`,
     legend: LEGEND,
     boxes,
     focus: [last && boxes[last.place]!.name],

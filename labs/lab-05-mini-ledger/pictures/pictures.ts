@@ -1,6 +1,6 @@
 /** The pictures of lab 05: causal histories, verdicts, and orders of arrival. */
 import type { Finding } from '#checkpoint';
-import { entryGraph, expectedBy, SKIPPED, truncated } from '#labs/harness/checks/entry-graph.ts';
+import { entryGraph, expectedBy, truncated } from '#labs/harness/checks/entry-graph.ts';
 import type { Located } from '#labs/harness/checks/located.ts';
 import type { Picture, Pictures } from '#labs/pictures.ts';
 import type { Drawing } from '#reference/picture/drawing.ts';
@@ -54,7 +54,7 @@ const drawSample = (
     title: `The result of ${name}`,
     caption:
       saw === undefined
-        ? SKIPPED
+        ? 'The result is also wrong with small amounts and short names.'
         : `The result is right with small amounts and short names.${limit}${account}`,
     legend: { active: 'call' },
     boxes: [

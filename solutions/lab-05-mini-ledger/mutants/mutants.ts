@@ -1,5 +1,5 @@
 /** Mutants of lab 05: what people write who have misunderstood something, as edits of the solution. */
-import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, type Mutant, type MutantPair } from '#labs/harness/matrix/mutant.ts';
 import { lineMutants } from './line.ts';
 import { pastMutants } from './past.ts';
 import { verdictMutants } from './verdict.ts';
@@ -44,4 +44,10 @@ export const mutants: readonly Mutant[] = [
     killedBy: '05.9',
     diagnosis: 'trace-balance-wrong',
   },
+];
+
+export const pairs: readonly MutantPair[] = [
+  { names: ['one-line-for-each-account', 'first-line-of-the-author'] },
+  { names: ['equal-sides-are-enough', 'wrong-lines-do-not-wait'] },
+  { names: ['one-line-for-each-account', 'amounts-as-numbers'] },
 ];
