@@ -207,7 +207,6 @@ export const drawSigned = (random: Random, isFirst: boolean): readonly Claim[] =
       story: 'dora is the author of a record, and has a small-order key',
       expected: 'signature_invalid',
       because: 'a signature that is valid for every message proves nothing (06.4)',
-      isUnusual: true,
       genuine: record,
     },
   ];

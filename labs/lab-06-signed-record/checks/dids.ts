@@ -6,12 +6,13 @@ import {
   INHERITED_NAMES,
   type ByteForm,
 } from '#labs/harness/checks/awkward.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { decodeBase58, encodeBase58 } from '#reference/layers/records/base58.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { fromBase58 } from '../given.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import * as reference from '../reference/did.ts';
+import { DID_OF } from './earlier.ts';
 import { quoted } from './watched.ts';
 
 const START = 'did:key:z';
@@ -281,6 +282,7 @@ const keyCheck: Check = check({
   law: 'Each key has exactly one DID, and any other string is refused',
   points: 12,
   place: { file: 'did.ts', symbol: 'keyOf' },
+  uses: [DID_OF],
   inputs({ random }): readonly Text[] {
     const keys = Array.from({ length: 6 }, () => random.bytes(32));
     return [

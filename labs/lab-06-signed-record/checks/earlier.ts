@@ -1,12 +1,42 @@
-/** Each function of this lab calls the one before. A mistake with an unusual input costs points only where it is made. */
-import { Unfinished } from '#checkpoint';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+/** Each function of this lab may call those before it. A slip costs points only where it is made. */
+import type { Replaceable } from '#checkpoint';
+import { createRandom } from '#reference/sim/random.ts';
+import { functionsOf } from '../parts.ts';
+import { drawPeople, signed } from '../people.ts';
+import { didOf } from '../reference/did.ts';
+import { tools } from '../tools.ts';
 
-/** Whether something that an earlier check judges is wrong, or throws. Code that is not written yet is not wrong. */
-export const failsEarlier = (isRight: () => boolean): boolean => {
-  try {
-    return !quietly(isRight);
-  } catch (error) {
-    return (error as Error | undefined)?.name !== Unfinished.name;
-  }
+const keys = (): readonly Uint8Array[] =>
+  ['ann', 'ben'].map((seed) => createRandom(seed).bytes(32));
+
+export const DID_OF: Replaceable = {
+  file: 'did.ts',
+  symbols: ['didOf'],
+  checks: ['06.1'],
+  hasTheIdea(parts) {
+    const [one, other] = keys().map(functionsOf(parts).didOf);
+    return one !== other && String(one).startsWith('did:key:');
+  },
+};
+
+export const KEY_OF: Replaceable = {
+  file: 'did.ts',
+  symbols: ['keyOf'],
+  checks: ['06.2'],
+  hasTheIdea: (parts) =>
+    keys().every((key) => didOf(functionsOf(parts).keyOf(didOf(key)) as Uint8Array) === didOf(key)),
+};
+
+export const IS_SIGNED_BY: Replaceable = {
+  file: 'record.ts',
+  symbols: ['isSignedBy'],
+  checks: ['06.3', '06.4'],
+  hasTheIdea(parts) {
+    const { ann, ben } = drawPeople(createRandom('06.3'));
+    const text = 'ann owes ben 5 hours';
+    const [genuine, forged] = [ann, ben].map((signer) =>
+      functionsOf(parts).isSignedBy(tools, ann.did, text, signed(signer, text)),
+    );
+    return Boolean(genuine) && !forged;
+  },
 };

@@ -7,6 +7,7 @@ import type { Verdict } from '../given.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { recordText } from '../people.ts';
 import { tools } from '../tools.ts';
+import { DID_OF, IS_SIGNED_BY, KEY_OF } from './earlier.ts';
 import { FIRST_CALL, repeat, type Repeated } from './repeating.ts';
 import { type Call, cut, linesOf, watch } from './watched.ts';
 
@@ -19,7 +20,7 @@ export interface Claim {
   readonly because: string;
   /** Of a forgery: the record that it was made of. */
   readonly genuine?: SignedRecord;
-  /** 06.6 leaves it out if the mistake is one that an earlier check finds. */
+  /** 06.6 leaves it out if `open` is wrong about its id, which 06.5 reports. */
   readonly isUnusual?: boolean;
 }
 
@@ -113,15 +114,17 @@ export const wrongVerdict = (claim: Claim, { first: verdict, calls }: Opened): F
   };
 };
 
-/** What both checks of `open` have in common. null stands for a record that was left out. */
+/** What both checks of `open` have in common. */
 export const OPENING: Pick<
-  CheckDefinition<Claim, Opened | null>,
-  'place' | 'inputText' | 'describe'
+  CheckDefinition<Claim, Opened>,
+  'place' | 'uses' | 'inputText' | 'describe'
 > = {
   place: { file: 'record.ts', symbol: 'open' },
+  uses: [DID_OF, KEY_OF, IS_SIGNED_BY],
   inputText: ({ story }) => story,
   describe: ({ record }, seen) => [
     { text: `the record has the id ${cut(record.id) || '""'}` },
-    ...(seen ? [...linesOf(seen.calls, record), { text: `open returns ${seen.first}` }] : []),
+    ...linesOf(seen.calls, record),
+    { text: `open returns ${seen.first}` },
   ],
 };

@@ -1,11 +1,8 @@
 /** 06.5 and 06.6: an id is computed, and only the author signs. */
-import { check, type Check, type Parts } from '#checkpoint';
-import { asJson, type SignedRecord } from '#contracts/records.ts';
+import { check, type Check } from '#checkpoint';
+import { asJson } from '#contracts/records.ts';
 import { createReadShape } from '#reference/layers/records/shape.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
-import { functionsOf } from '../parts.ts';
-import { recordText } from '../people.ts';
-import { keyOf } from '../reference/did.ts';
 import {
   drawChanged,
   drawSigned,
@@ -13,10 +10,8 @@ import {
   drawUnusual,
   drawUnusualForgeries,
 } from './claims.ts';
-import { failsEarlier } from './earlier.ts';
 import { observeOpen, OPENING, wrongVerdict, type Claim, type Opened } from './opening.ts';
 import { judgeRepeated } from './repeating.ts';
-import { watch } from './watched.ts';
 
 const readShape = createReadShape(() => true);
 
@@ -73,30 +68,9 @@ const idCheck = check<Claim, Opened>({
   proves: (count) => `${count} records: honest ones, and others with one changed field each`,
 });
 
-/** Whether `isSignedBy` is right about the signatures of these records, in this order. */
-const verifies = (parts: Parts, records: readonly SignedRecord[]): boolean =>
-  records.every(({ author, id, signature }) => {
-    const { tools } = watch();
-    const text = recordText(id);
-    const fits = (message: string): boolean => tools.fits(keyOf(author)!, message, signature);
-    const isGenuine = fits(text) && !fits(`${text}!`);
-    return Boolean(functionsOf(parts).isSignedBy(tools, author, text, signature)) === isGenuine;
-  });
-
-/** Leaves out what 06.3 to 06.5 report: a wrong `isSignedBy`, and a wrong id for an unusual record. */
-const observeAuthor = (claim: Claim, load: () => Parts): Opened | null => {
-  const { record, genuine = record, expected } = claim;
-  const ofId: Claim = expected === 'signature_invalid' ? { ...claim, record: genuine } : claim;
-  const isPrepared = (): boolean =>
-    verifies(load(), [record]) && isIdRight(ofId, observeOpen(load(), ofId));
-  if (claim.isUnusual && failsEarlier(isPrepared)) return null;
-  const isRepeated = !failsEarlier(() => verifies(load(), [record, record, genuine, record]));
-  return observeOpen(load(), claim, isRepeated);
-};
-
 const unusual = (claim: Claim): Claim => ({ ...claim, isUnusual: true });
 
-const authorCheck = check<Claim, Opened | null>({
+const authorCheck = check<Claim, Opened>({
   ...OPENING,
   id: '06.6',
   law: 'Only the author can sign a record, whatever records came before',
@@ -111,9 +85,12 @@ const authorCheck = check<Claim, Opened | null>({
         ...drawChanged(random, false),
       ].map(unusual),
     ].filter(isWellFormed),
-  observe: (parts, claim, _, load = () => parts) => observeAuthor(claim, load),
+  observe: (parts, claim, _, load = () => parts) => observeOpen(load(), claim, true),
+  causes({ input, observation, thrownAt }) {
+    if (!input.isUnusual || (observation && isIdRight(input, observation))) return [];
+    return [{ check: '06.5', isSame: (theirs) => !thrownAt || theirs.thrownAt === thrownAt }];
+  },
   judge(claim, opened) {
-    if (!opened) return undefined;
     if (opened.first !== claim.expected) return wrongVerdict(claim, opened);
     const terms = { symbol: 'open', diagnosis: 'remembers-a-record', accepted: 'accepted' };
     return judgeRepeated(opened, { ...terms, story: claim.story });

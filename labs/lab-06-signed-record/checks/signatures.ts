@@ -7,7 +7,7 @@ import { createRandom, type Random } from '#reference/sim/random.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { didOf, keyOf } from '../reference/did.ts';
 import { drawPeople, signed } from '../people.ts';
-import { failsEarlier } from './earlier.ts';
+import { DID_OF, KEY_OF } from './earlier.ts';
 import { FIRST_CALL, judgeRepeated, repeat, type Repeated } from './repeating.ts';
 import { briefly, linesOf, quoted, refusal, watch, type Call } from './watched.ts';
 
@@ -131,6 +131,7 @@ export const signatureCheck: Check = check({
   points: 10,
   place: { file: 'record.ts', symbol: 'isSignedBy' },
   after: ['06.2'],
+  uses: [DID_OF, KEY_OF],
   inputs: ({ random }): readonly Case[] =>
     ['ann owes ben 5 hours', `ann owes cleo ${2 + random.integer(8)} hours`, LONG].flatMap((text) =>
       drawCases(random, text),
@@ -148,9 +149,7 @@ export const signatureCheck: Check = check({
         `isSignedBy fails for the ${keyOf(author) ? `signature ${briefly(signature)}` : `author ${briefly(author)}`}`,
     },
   ],
-  observe(parts, given: Case, _, load): Observed | null {
-    const refusesAuthor = (): boolean => functionsOf(parts).keyOf(given.author) === undefined;
-    if (!keyOf(given.author) && failsEarlier(refusesAuthor)) return null;
+  observe(parts, given: Case, _, load): Observed {
     const { isSignedBy } = functionsOf(load?.() ?? parts);
     const { tools, calls } = watch();
     let firstCalls: readonly Call[] | undefined;
@@ -162,7 +161,6 @@ export const signatureCheck: Check = check({
     return { ...repeat(ask, given, given.forged?.genuine), calls: firstCalls! };
   },
   judge(given, observed): Finding | undefined {
-    if (!observed) return undefined;
     const { story, forged } = given;
     const { first, calls } = observed;
     const said = { input: story, saw: first, expected: String(!forged), call: FIRST_CALL };
@@ -183,7 +181,9 @@ export const signatureCheck: Check = check({
     };
   },
   inputText: ({ story }) => story,
-  describe: (given, seen) =>
-    seen ? [...linesOf(seen.calls, given), { text: `isSignedBy returns ${seen.first}` }] : [],
+  describe: (given, seen) => [
+    ...linesOf(seen.calls, given),
+    { text: `isSignedBy returns ${seen.first}` },
+  ],
   proves: (count) => `${count} signatures, genuine and forged`,
 });

@@ -8,6 +8,7 @@ import { createSigner } from '#reference/layers/records/signer.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
 import { didOf, keyOf } from '../reference/did.ts';
 import { drawHex, recordText, signed } from '../people.ts';
+import { DID_OF, KEY_OF } from './earlier.ts';
 import { linesOf, quoted, refusal, watch, type Call } from './watched.ts';
 
 const fromHex = (hex: string): Uint8Array => new Uint8Array(Buffer.from(hex, 'hex'));
@@ -136,6 +137,7 @@ export const weakKeyCheck: Check = check({
   points: 10,
   place: { file: 'record.ts', symbol: 'isSignedBy' },
   after: ['06.3'],
+  uses: [DID_OF, KEY_OF],
   inputs({ random }): readonly Trial[] {
     const forgeries = SMALL_ORDER.map((key): Trial => {
       // n * B in front, and n behind: the equation holds wherever the key adds nothing.

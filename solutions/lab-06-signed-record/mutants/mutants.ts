@@ -1,5 +1,5 @@
 /** Mutants of lab 06: what people write who have misunderstood something, as edits of the solution. */
-import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
+import { inFile, type Mutant, type MutantPair } from '#labs/harness/matrix/mutant.ts';
 import { didMutants } from './did.ts';
 import { helloMutants } from './hello.ts';
 import { recordMutants } from './record.ts';
@@ -52,4 +52,10 @@ export const mutants: readonly Mutant[] = [
     killedBy: '06.9',
     diagnosis: 'explain-own-hello',
   },
+];
+
+export const pairs: readonly MutantPair[] = [
+  { names: ['it-fits', 'asks-the-tool'] },
+  { names: ['key-without-its-kind', 'length-is-enough'] },
+  { names: ['a-signature-counts-once', 'remembers-forged-ids'] },
 ];
