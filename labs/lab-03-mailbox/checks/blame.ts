@@ -63,12 +63,21 @@ const shownBy = ({ controls }: Subject, story: Story, played: Played): readonly 
     breachesIn(each, played.controls[index]!).map(({ diagnosis }) => diagnosis),
   );
 
+/** Such a mailbox would keep most laws without being tried. Few slots are a border of 03.3. */
+const acceptsNothing = ({ placesMax }: Story, { events, controls }: Played): boolean =>
+  placesMax >= 4 &&
+  [events, ...controls].every((run) =>
+    run.every((event) => event.on === 'post' && event.answer !== 'accepted'),
+  );
+
 /** The breaches that belong to this subject. Beside a second mailbox, that is any which does not show alone. */
 export const chargedKinds = (
   subject: Subject,
   story: Story,
   played: Played,
 ): readonly BreachKind[] => {
+  if (acceptsNothing(story, played))
+    return [...KINDS.fatal, ...OWN[subject.id]!, 'refuses-when-idle'];
   const { id, borrowed } = subject;
   const shown = shownBy(subject, story, played);
   const isNew = (kind: BreachKind): boolean => !shown.some((kinds) => kinds.includes(kind));
