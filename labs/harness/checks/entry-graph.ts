@@ -107,7 +107,3 @@ export const entryGraph = ({
     boxes: drawn.length > 0 ? drawn : [{ name: 'no entries' }],
   };
 };
-
-/** The caption for an input that a check skips. */
-export const SKIPPED =
-  'No result is drawn, because an earlier check reports a mistake that affects this input.';

@@ -80,19 +80,28 @@ const failureOf = async (id: string, inquiry: Inquiry): Promise<Miss | undefined
   return miss?.judgement.verdict === 'fail' ? miss : undefined;
 };
 
-const hasTheIdea = (used: Replaceable, { loaded, check }: Inquiry): Promise<boolean> => {
+/** A function that calls one with a slip may show its idea only beside that stand-in. */
+const hasTheIdea = async (
+  used: Replaceable,
+  { loaded, check }: Inquiry,
+  earlier: readonly StandIn[],
+): Promise<boolean> => {
   const input: IdeaInput = { check: check.id, use: check.uses!.indexOf(used) };
-  return evidence(loaded, used, async () => {
-    const { value: reply } = await loaded.runner.observe(IDEA, [input], [], []).next();
+  const tryWith = async (standIns: readonly StandIn[]): Promise<boolean> => {
+    const { value: reply } = await loaded.runner.observe(IDEA, [input], [], standIns).next();
     return reply?.kind === 'observed' && reply.observation === true;
-  });
+  };
+  if (await evidence(loaded, used, () => tryWith([]))) return true;
+  return (
+    earlier.length > 0 && evidence(loaded, JSON.stringify([input, earlier]), () => tryWith(earlier))
+  );
 };
 
 /** A function has a slip if it has the idea, and fails a check of its own. */
 const standInsFor = async (inquiry: Inquiry): Promise<readonly StandIn[]> => {
   const standIns: StandIn[] = [];
   for (const used of inquiry.check.uses ?? []) {
-    if (!(await hasTheIdea(used, inquiry))) continue;
+    if (!(await hasTheIdea(used, inquiry, standIns))) continue;
     for (const id of used.checks) {
       if (!inquiry.waiting?.includes(id) && !(await failureOf(id, inquiry))) continue;
       standIns.push(...used.symbols.map((symbol) => ({ file: used.file, symbol, fails: id })));

@@ -57,5 +57,6 @@ export const mutants: readonly Mutant[] = [
 export const pairs: readonly MutantPair[] = [
   { names: ['it-fits', 'asks-the-tool'] },
   { names: ['key-without-its-kind', 'length-is-enough'] },
+  { names: ['key-without-its-kind', 'it-fits'] },
   { names: ['a-signature-counts-once', 'remembers-forged-ids'] },
 ];
