@@ -27,6 +27,10 @@ export const stepText = (step: string): string => {
       return 'from now on messages take some time';
     case 'copy':
       return `late copies of all messages from ${first} reach ${second}`;
+    case 'newest':
+      return `the newest message that waits from ${first} reaches ${second}`;
+    case 'exchange':
+      return `messages arrive among ${listed([...names, 'the clients'])}`;
     case 'empty':
       return `a heartbeat of ${first} with prevLogIndex 0 reaches ${second}`;
     case 'pay':

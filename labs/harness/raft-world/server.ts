@@ -162,7 +162,8 @@ export const createServer = (options: ServerOptions): Server => {
     timeline.note(cause);
     whileHearing(print, () => perform(call, act()));
     const status = usable('status', statusForm, raft.status());
-    const next = { ...storedOf(status), role: status.role, commitIndex: status.commitIndex };
+    const { currentTerm: term, votedFor, role, commitIndex } = status;
+    const next = { term, votedFor, log: status.log.map(entryOf), role, commitIndex };
     if (!isSame(state, next)) timeline.note({ on: 'state', node, state: (state = next) });
     if (timers.size === 0) timeline.note({ on: 'idle', node });
   };

@@ -8,11 +8,13 @@ export const CLIENTS = ['ann', 'ben', 'cleo'] as const;
 export type ReadStep =
   | { readonly verb: 'heal' | 'hold' | 'release' | 'slow' }
   | {
-      readonly verb: 'timeout' | 'heartbeat' | 'propose' | 'stop' | 'restart' | 'split';
+      readonly verb:
+        'timeout' | 'heartbeat' | 'propose' | 'stop' | 'restart' | 'split' | 'exchange';
       readonly servers: readonly string[];
     }
   | {
-      readonly verb: 'pass' | 'lose' | 'twice' | 'late' | 'copy' | 'empty' | 'cut' | 'mend';
+      readonly verb:
+        'pass' | 'newest' | 'lose' | 'twice' | 'late' | 'copy' | 'empty' | 'cut' | 'mend';
       readonly from: string;
       readonly to: string;
       /** Which of the undecided messages in that direction, from 1. */
@@ -34,9 +36,9 @@ const GRAMMAR = new RegExp(
   `^(?:${[
     'heal|hold|release|slow|heartbeat|propose',
     `(?:timeout|heartbeat|propose|stop|restart) ${SERVER}`,
-    `split(?: ${SERVER})+`,
+    `(?:split|exchange)(?: ${SERVER})+`,
     `(?:cut|mend) ${SERVER} ${SERVER}`,
-    `(?:copy|empty) ${WAY}`,
+    `(?:copy|empty|newest) ${WAY}`,
     String.raw`(?:pass|lose|twice|late) ${WAY}(?: [1-9]\d{0,2})?`,
     String.raw`wait \d\d?(?:\.\d)?`,
     String.raw`(?:pay ${CLIENT} ${CLIENT} \d{1,3}|(?:read|retry) ${CLIENT})(?: at ${SERVER})?`,

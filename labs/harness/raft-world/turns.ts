@@ -101,10 +101,12 @@ export const receivedIn = <Type extends Said['type']>(
 export const sentIn = <Type extends Said['type']>(
   turn: Turn,
   type: Type,
-): readonly SaidOf<Type>[] =>
-  eventsIn(turn, 'say')
-    .map(({ said }) => said)
-    .filter((said): said is SaidOf<Type> => said.type === type);
+): readonly SaidOf<Type>[] => {
+  const sent: SaidOf<Type>[] = [];
+  for (const event of turn.events)
+    if (event.on === 'say' && event.said.type === type) sent.push(event.said as SaidOf<Type>);
+  return sent;
+};
 
 export const isElected = ({ before, after }: Turn): boolean =>
   after.role === 'leader' && (before.role !== 'leader' || before.term !== after.term);

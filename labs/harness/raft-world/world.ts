@@ -75,6 +75,11 @@ export const createWorld = (
   let proposals = 0;
   let isSlow = false;
   let newsAtMs = 0;
+  /** During the step `exchange`, no message among these servers and clients waits. */
+  let exchanging: readonly string[] = [];
+
+  const isExchanged = ({ from, to }: Pick<InFlight<string>, 'from' | 'to'>): boolean =>
+    exchanging.includes(from) && exchanging.includes(to);
 
   const sentBy = (from: string, to: string): Map<string, number> => {
     const way = `${from} ${to}`;
@@ -99,7 +104,8 @@ export const createWorld = (
       timeline.note({ on: 'say', node: from, to, said, fate: 'is lost' });
     } else {
       network.send(from, to, message, said);
-      if (!isSlow && 'held' in timeline.events.at(-1)!) limit.acts += ACTS_PER_HELD;
+      if (isExchanged({ from, to })) network.pass(isExchanged);
+      else if (!isSlow && 'held' in timeline.events.at(-1)!) limit.acts += ACTS_PER_HELD;
     }
   };
 
@@ -209,13 +215,24 @@ export const createWorld = (
       case 'late':
         network.decide(step.from, step.to, FATES[step.verb], step.place);
         break;
+      case 'newest': {
+        const newest = network
+          .waiting()
+          .findLast(({ from, to }) => from === step.from && to === step.to);
+        network.pass((each) => each === newest);
+        break;
+      }
+      case 'exchange':
+        exchanging = [...step.servers, ...CLIENTS];
+        network.pass(isExchanged);
+        break;
       case 'cut':
       case 'mend':
         network[step.verb](step.from, step.to);
         break;
       case 'copy':
         for (const [message, of] of new Map(sentBy(step.from, step.to)))
-          deliver({ ...step, message, of }, true);
+          deliver({ from: step.from, to: step.to, message, of }, true);
         break;
       case 'empty':
         deliverEmpty(step.from, step.to);
@@ -244,6 +261,7 @@ export const createWorld = (
       repeats.clear();
       take(step);
       loop.settle();
+      exchanging = [];
     },
     wait,
     repeatingMs: () =>

@@ -14,7 +14,8 @@ import type { Timeline } from './timeline.ts';
 const LATE_MS = 500;
 
 /** A name for two nodes, whichever is named first. */
-export const pairName = (left: string, right: string): string => [left, right].sort().join(' ');
+export const pairName = (left: string, right: string): string =>
+  left < right ? `${left} ${right}` : `${right} ${left}`;
 
 /** What a step decides about one message. */
 export const FATES = {
@@ -63,6 +64,10 @@ export interface Network<Message, Said> {
    * about, messages that wait before those that will be sent. One that arrives need not be waited for.
    */
   decide(from: string, to: string, fate: Exclude<Fate, 'waits'>, place: number): void;
+  /** The messages that wait, oldest first. */
+  waiting(): readonly InFlight<Message>[];
+  /** Those of the waiting messages arrive that are meant. */
+  pass(isMeant: (inFlight: InFlight<Message>) => boolean): void;
   /** From now on messages wait. */
   hold(): void;
   /** Every message that waits arrives, and none waits any more. */
@@ -171,6 +176,8 @@ export const createNetwork = <Message, Said>(
       next[at] = fate;
       fates.set(way, Array.from(next));
     },
+    waiting: () => waiting,
+    pass: (isMeant) => settle(isMeant, 'arrives'),
     hold: () => void (isHolding = true),
     release() {
       isHolding = false;

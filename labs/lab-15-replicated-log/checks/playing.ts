@@ -20,6 +20,7 @@ import type { Law } from './laws/law.ts';
 import { drawSchedules } from './nemesis.ts';
 import { smaller } from './smaller.ts';
 import { TASKS, type Task } from './tasks.ts';
+import { drawWalks } from './walks.ts';
 
 /**
  * How a run is judged that first breaks a law which an earlier check already reports. Most of what follows is damage
@@ -81,7 +82,17 @@ const withInput = (schedule: Schedule, finding: Finding | undefined): Finding | 
   finding && { ...finding, input: scheduleText(schedule) };
 
 const checkOf = (task: Task, place: number): Check => {
-  const { subject, laws: ownLaws, scenes, nemesis, tried, probe, ...stated } = task;
+  const {
+    subject,
+    laws: ownLaws,
+    scenes,
+    nemesis,
+    lastScenes = [],
+    walks,
+    tried,
+    probe,
+    ...stated
+  } = task;
   const laws = lawsUpTo(place);
   const judge = ({ kind }: Input, run: Run): Finding | undefined =>
     kind && run.isExcused && !EXCUSED[kind](run, ownLaws) ? undefined : judgeRun(run, laws);
@@ -91,6 +102,11 @@ const checkOf = (task: Task, place: number): Check => {
       ...scenes.map((scene, index): Input => ({ ...scene, kind: index === 0 ? 'first' : 'scene' })),
       ...(nemesis ? drawSchedules(random, nemesis) : []).map((drawn): Input => ({
         ...drawn,
+        kind: 'random',
+      })),
+      ...lastScenes.map((scene): Input => ({ ...scene, kind: 'scene' })),
+      ...(walks ? drawWalks(random.fork('walks'), walks) : []).map((walk): Input => ({
+        ...walk,
         kind: 'random',
       })),
     ],

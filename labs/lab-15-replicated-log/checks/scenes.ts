@@ -137,6 +137,9 @@ export const ECHOES = [
   ),
 ];
 
+/** Late requests find entries that are acknowledged, and not committed. */
+export const UNCOMMITTED_ECHOES = [scene(5, `${LED}, split s1 s2, ${times(3, ENTRY)}, copy s1 s2`)];
+
 export const CANDIDATES = [
   scene(3, `${LED}, split s3, ${ENTRY}, heal, timeout s3`, 'leader'),
   ...[
@@ -216,6 +219,14 @@ export const FIGURE_8 = [
   scene([ofTerm(1, 130), [], [2]], `stop s3, timeout s1, propose s1, ${SYNC}`),
 ];
 
+/** A reply proves only an entry of an earlier term, and the leader has appended one of its own since the request. */
+export const COMMAND_BEFORE_REPLY = [
+  scene(
+    [[1], [1], [2]],
+    'split s3, hold, timeout s1, pass s1 s2, pass s2 s1, propose s1, pass s1 s2, pass s2 s1',
+  ),
+];
+
 export const RETRIES = [
   'timeout s1, pay ann ben 3 at s1, pay ann ben 3 at s1, pay ben cleo 2 at s2',
   'timeout s1, lose s1 ann, pay ann ben 3 at s1, pay ben ann 1 at s1, retry ann at s1',
@@ -262,4 +273,16 @@ export const READS = [
     restart s3, timeout s2, pay ann ben 5 at s2, ${SYNC}, read ben at s1, copy s2 s1`,
     'answers',
   ),
+];
+
+export const UNCONFIRMED_READS = [
+  // The new leader has the payment, and does not know that it is committed.
+  scene(
+    3,
+    `timeout s1, split s3, pay ann ben 5 at s1, split s1, hold, timeout s2, pass s2 s3, pass s3 s2,
+    read ben at s2, pass ben s2, release`,
+    'answers',
+  ),
+  // The old leader still has one follower.
+  scene(5, 'timeout s1, split s1 s2, timeout s3, pay ann ben 5 at s3, read ben at s1', 'answers'),
 ];

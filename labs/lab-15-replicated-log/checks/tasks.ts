@@ -12,6 +12,7 @@ import * as storage from './laws/storage.ts';
 import * as timers from './laws/timers.ts';
 import type { Nemesis } from './nemesis.ts';
 import * as scenes from './scenes.ts';
+import type { Walks } from './walks.ts';
 
 type Definition = CheckDefinition<Schedule, RaftRun>;
 
@@ -24,6 +25,9 @@ export interface Task extends Pick<
   readonly laws: readonly Law[];
   readonly scenes: readonly Schedule[];
   readonly nemesis?: Nemesis;
+  /** A token holds the place of its input, so these scenes and the walks come after the schedules of the nemesis. */
+  readonly lastScenes?: readonly Schedule[];
+  readonly walks?: Walks;
   /** What the schedules contain, for the message of a pass. */
   readonly tried: string;
   /** A departure from figure 2 that breaks no property. It costs no points. */
@@ -111,6 +115,7 @@ export const TASKS: readonly Task[] = [
     laws: [logs.deletesOnlyConflicts, storage.storesLog],
     scenes: scenes.ECHOES,
     nemesis: { runs: 4, load: 'commands', echoes: true, goal: 'logs' },
+    lastScenes: scenes.UNCOMMITTED_ECHOES,
     tried: 'copies of old requests and replies',
   },
   {
@@ -154,7 +159,9 @@ export const TASKS: readonly Task[] = [
     laws: [commits.commitsOwnTerm, commits.leaderCompleteness],
     scenes: scenes.FIGURE_8,
     nemesis: { runs: 6, load: 'commands', restarts: true, echoes: true, goal: 'applied' },
-    tried: 'figure 8, and many changes of leader',
+    lastScenes: scenes.COMMAND_BEFORE_REPLY,
+    walks: { runs: 42, load: 'commands' },
+    tried: 'figure 8, many leaders, and messages in any order',
   },
   {
     id: '15.10',
@@ -176,6 +183,8 @@ export const TASKS: readonly Task[] = [
     laws: [],
     scenes: scenes.READS,
     nemesis: { runs: 8, load: 'clients', restarts: true, echoes: true, goal: 'answers' },
+    lastScenes: scenes.UNCONFIRMED_READS,
+    walks: { runs: 20, load: 'clients' },
     tried: 'three clients and every kind of fault',
   },
 ];

@@ -2,6 +2,37 @@
 import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
 
 const edit = inFile('service.ts');
+const inRaft = inFile('raft.ts');
+
+/** ReadIndex. A leader takes a read if `isReady`, notes a reply if it `confirms`, and answers when it has `enough`. */
+const readIndex = ({
+  isReady = 'termAt(commitIndex) === currentTerm',
+  confirms = 'reply.round >= read.round && !read.acks.includes(from)',
+  enough = 'isMajority(read.acks.length)',
+}): Mutant['edits'] => [
+  ...edit(
+    'raft.propose(command);',
+    "raft.propose(command.operation.type === 'read' ? { ...command, run: () => answer(command, execute(command.operation)) } : command);",
+  ),
+  ...inRaft('  let commitIndex = 0;', '  let commitIndex = 0, round = 0, reads = [];'),
+  ...inRaft(
+    'log.push({ term: currentTerm, command });',
+    `if (command.run && ${isReady}) reads.push({ round: ++round, acks: [self], run: command.run });
+    else log.push({ term: currentTerm, command });`,
+  ),
+  ...inRaft("role = 'leader';", "role = 'leader';\n    reads = [];"),
+  ...inRaft('leaderId: self,', 'leaderId: self, round,'),
+  ...inRaft('success: true,', 'success: true, round: request.round,'),
+  ...inRaft(
+    'return onAppendEntriesReply(from, message);',
+    `const reply = message;
+    if (role !== 'leader' || reply.term !== currentTerm) return [];
+    for (const read of reads) if (${confirms}) read.acks.push(from);
+    const due = reads.filter((read) => ${enough});
+    reads = reads.filter((read) => !due.includes(read));
+    return [...due.map((read) => read.run()), ...onAppendEntriesReply(from, reply)];`,
+  ),
+];
 
 export const clientMutants: readonly Mutant[] = [
   {
@@ -82,5 +113,33 @@ export const clientMutants: readonly Mutant[] = [
     killedBy: '15.11',
     diagnosis: 'stale-answer',
     listedAs: ['A leader can answer'],
+  },
+  {
+    name: 'reads-before-own-commit',
+    misconception: 'A new leader knows which of its entries are committed.',
+    edits: readIndex({ isReady: 'true' }),
+    killedBy: '15.11',
+    diagnosis: 'stale-answer',
+  },
+  {
+    name: 'one-reply-confirms-read',
+    misconception: 'A server that has a follower still leads.',
+    edits: readIndex({ enough: 'read.acks.length > 1' }),
+    killedBy: '15.11',
+    diagnosis: 'stale-answer',
+  },
+  {
+    name: 'doubled-reply-confirms-read',
+    misconception: 'Each reply to a round comes from another follower.',
+    edits: readIndex({ confirms: 'reply.round >= read.round' }),
+    killedBy: '15.11',
+    diagnosis: 'stale-answer',
+  },
+  {
+    name: 'old-reply-confirms-read',
+    misconception: 'A reply that arrives after a read was sent after it.',
+    edits: readIndex({ confirms: '!read.acks.includes(from)' }),
+    killedBy: '15.11',
+    diagnosis: 'stale-answer',
   },
 ];

@@ -68,6 +68,26 @@ export const commitmentMutants: readonly Mutant[] = [
     diagnosis: 'commits-without-majority',
   },
   {
+    name: 'counts-acknowledgements',
+    misconception: 'Each success comes from another follower.',
+    edits: [
+      ...edit(
+        '  let lastApplied = 0;',
+        '  let lastApplied = 0;\n  const successes: AppendEntriesReply[] = [];',
+      ),
+      ...edit(
+        '    if (reply.matchIndex <= matchIndex',
+        '    successes.push(reply);\n    advanceCommitIndex();\n    if (reply.matchIndex <= matchIndex',
+      ),
+      ...edit(
+        'peers.filter((peer) => matchIndex.get(peer)! >= index)',
+        'successes.filter((each) => each.term === currentTerm && each.matchIndex >= index)',
+      ),
+    ],
+    killedBy: '15.8',
+    diagnosis: 'commits-without-majority',
+  },
+  {
     name: 'one-copy-is-enough',
     misconception: 'An entry that a follower has is safe.',
     edits: edit('isMajority(replicas)', 'replicas > 1'),
@@ -176,5 +196,13 @@ export const commitmentMutants: readonly Mutant[] = [
     ],
     killedBy: '15.9',
     diagnosis: 'commits-older-term',
+  },
+  {
+    name: 'figure-8-by-last-term',
+    misconception: 'A leader may count copies as soon as its log ends in its own term.',
+    edits: edit('termAt(index) === currentTerm', 'termAt(log.length) === currentTerm'),
+    killedBy: '15.9',
+    diagnosis: 'commits-older-term',
+    isSlip: true,
   },
 ];

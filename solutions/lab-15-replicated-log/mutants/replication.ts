@@ -136,6 +136,17 @@ export const replicationMutants: readonly Mutant[] = [
     listedAs: ['A request replaces'],
   },
   {
+    name: 'late-request-cuts-uncommitted',
+    misconception: 'A follower may drop any entry that is not committed.',
+    edits: edit(
+      'if (entries.some(',
+      'if ((entries.length > 0 && prevLogIndex >= commitIndex) || entries.some(',
+    ),
+    killedBy: '15.6',
+    diagnosis: 'deletes-without-conflict',
+    isSlip: true,
+  },
+  {
     name: 'entries-in-memory',
     misconception: 'The leader has stored the entries.',
     edits: edit('      effects.push(store());\n', ''),

@@ -1,7 +1,7 @@
 /** What clients may expect (§8): a payment takes effect once, and their history is linearizable. */
 import type { Finding } from '#checkpoint';
 import { historyOf, VILLAGE, witnessLines } from '#labs/harness/raft-world/history.ts';
-import { commandOf, type RaftRun } from '#labs/harness/raft-world/run.ts';
+import { commandOf, nameOf, type RaftRun } from '#labs/harness/raft-world/run.ts';
 import { eventsIn, type Turn } from '#labs/harness/raft-world/turns.ts';
 import { checkLinearizability } from '#reference/sim/linearizability/check.ts';
 import { firstOf, inService, type Law } from './law.ts';
@@ -40,19 +40,23 @@ export const executesOnce: Law = (turns) => {
 };
 
 export const whyNotLinearizable = (run: RaftRun, turns: readonly Turn[]): Finding | undefined => {
-  const checked = checkLinearizability(VILLAGE, historyOf(run));
+  const history = historyOf(run);
+  const checked = checkLinearizability(VILLAGE, history);
   if (checked.verdict === 'linearizable') return undefined;
   if (checked.verdict === 'undecided') throw new Error('the history is too long for the checker');
   const { witness, culprit } = checked;
   const { at, output } = culprit.response!;
   const { from } = run.events[at] as { readonly from: string };
-  const answering = turns.findLast(
-    (turn) =>
-      turn.node === from &&
-      turn.place < at &&
-      eventsIn(turn, 'say').some(({ to }) => to === culprit.client),
-  )!;
-  const isFromLog = eventsIn(answering, 'apply').length > 0;
+  // The event before a result is the arrival of its answer, which may have waited behind others.
+  const { of } = run.events[at - 1] as { readonly of: number };
+  const answering = turns.findLast(({ place }) => place < of)!;
+  const serial = history.filter(
+    ({ client, invokedAt }) => client === culprit.client && invokedAt < at,
+  ).length;
+  const name = nameOf({ client: String(culprit.client), serial });
+  const isFromLog =
+    answering.after.log.some((entry) => commandOf(entry) === name) &&
+    eventsIn(answering, 'apply').length > 0;
   return {
     diagnosis: isFromLog ? 'wrong-result' : 'stale-answer',
     headline: `The history is not linearizable: no order explains the answer to ${culprit.client}`,
