@@ -74,14 +74,21 @@ const findingOf = (violation: Violation, turns: readonly Turn[]): Finding => {
   };
 };
 
-/** The law that breaks first, because later damage may follow from it. Of two in one turn, the first in the list. */
-export const firstBroken = (laws: readonly Law[], turns: readonly Turn[]): Law | undefined =>
+/** The laws that break, in the order of their first bad turns. Two in one turn keep the order of the list. */
+export const brokenIn = (
+  laws: readonly Law[],
+  turns: readonly Turn[],
+): readonly { readonly law: Law; readonly place: number }[] =>
   laws
     .flatMap((law) => {
       const violation = law(turns);
       return violation ? { law, place: violation.turn.place } : [];
     })
-    .sort((left, right) => left.place - right.place)[0]?.law;
+    .sort((left, right) => left.place - right.place);
+
+/** A finding is about this law, because later damage may follow from it. */
+const firstBroken = (laws: readonly Law[], turns: readonly Turn[]): Law | undefined =>
+  brokenIn(laws, turns)[0]?.law;
 
 /** A run fails if it breaks one of the laws, has a history that is not linearizable, or misses its goal. */
 export const judgeRun = (run: RaftRun, laws: readonly Law[]): Finding | undefined => {

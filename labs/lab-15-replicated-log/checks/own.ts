@@ -5,7 +5,7 @@
  * the code has come, and the laws and goals of later steps are left out.
  */
 import { check, type Check, type OwnInputs } from '#checkpoint';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { linesOf } from '#labs/harness/raft-world/describe.ts';
 import { recordingOf } from '#labs/harness/raft-world/recording.ts';
 import type { Goal, RaftRun, Schedule } from '#labs/harness/raft-world/run.ts';

@@ -2,41 +2,32 @@
  * Makes the checks of the tasks: each plays schedules in a world in which every server runs the learner's code.
  *
  * A check judges its own laws and those of the checks before it, because some mistakes need a log or a client to show.
- * But a slip is charged once: see `EXCUSED`.
+ * But a slip is charged once: see `slips.ts`.
  */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import type { CreateRaft, CreateService } from '#contracts/raft.ts';
-import { quietly } from '#labs/harness/grading/child/printed.ts';
+import { passesQuietly, quietly } from '#labs/harness/checks/quietly.ts';
 import { linesOf, scheduleText } from '#labs/harness/raft-world/describe.ts';
 import { play } from '#labs/harness/raft-world/play.ts';
 import { recordingOf } from '#labs/harness/raft-world/recording.ts';
 import type { RaftRun, Schedule } from '#labs/harness/raft-world/run.ts';
 import type { Program } from '#labs/harness/raft-world/server.ts';
-import { turnsOf } from '#labs/harness/raft-world/turns.ts';
 import { noteSharing, whySharing } from '#labs/harness/world/shared-state.ts';
 import { create as referenceRaft } from '#reference/layers/raft/raft.ts';
-import { firstBroken, judgeRun, judgeSafety } from './judge.ts';
+import { judgeRun, judgeSafety } from './judge.ts';
 import type { Law } from './laws/law.ts';
 import { drawSchedules } from './nemesis.ts';
+import {
+  causesFor,
+  findingFor,
+  lawsBrokenIn,
+  withEvidence,
+  type Input,
+  type Run,
+} from './slips.ts';
 import { smaller } from './smaller.ts';
 import { TASKS, type Task } from './tasks.ts';
 import { drawWalks } from './walks.ts';
-
-/**
- * How a run is judged that first breaks a law which an earlier check already reports. Most of what follows is damage
- * of that mistake. So only the check's own laws count, and only in its scenes. The first scene must also make progress,
- * so that code which does nothing gets no points.
- */
-const EXCUSED = { first: judgeRun, scene: judgeSafety, random: () => undefined };
-
-interface Input extends Schedule {
-  /** None once the check has failed, and the schedule is shrunk. */
-  readonly kind?: keyof typeof EXCUSED;
-}
-
-interface Run extends RaftRun {
-  readonly isExcused?: boolean;
-}
 
 const programOf = (parts: Parts, { subject }: Task): Program => ({
   raft: subject === 'service' ? referenceRaft : (parts['raft']!['create'] as CreateRaft),
@@ -55,36 +46,41 @@ const copiesBy = (load: () => Parts): Parts => {
 const playTask = (parts: Parts, task: Task, schedule: Schedule): RaftRun => {
   const run = play(schedule, () => programOf(parts, task));
   if (task.subject !== 'service' || !run.missed) return run;
-  try {
-    const own = quietly(() => play(schedule, () => programOf(parts, { ...task, subject: 'both' })));
-    return judgeRun(own, task.laws) ? run : own;
-  } catch {
-    // The checks of Raft report what it throws.
-    return run;
-  }
+  let own = run;
+  const passes = passesQuietly(() => {
+    own = play(schedule, () => programOf(parts, { ...task, subject: 'both' }));
+    return !judgeRun(own, task.laws);
+  });
+  return passes ? own : run;
 };
 
-const lawsUpTo = (place: number): readonly Law[] => [
-  ...new Set(TASKS.slice(0, place + 1).flatMap(({ laws }) => laws)),
-];
+/** By the loader of a program. Shrinking needs the same evidence for each schedule that it tries. */
+const sceneLaws = new WeakMap<() => Parts, Map<Task, readonly Law[]>>();
 
-/** Whether the first law that this run breaks also breaks in a scene of an earlier check that judges it. */
-const isExcused = (parts: Parts, run: RaftRun, place: number): boolean => {
-  const law = firstBroken(lawsUpTo(place - 1), turnsOf(run));
-  if (!law) return false;
-  const owner = TASKS.findIndex(({ laws }) => laws.includes(law));
-  return TASKS.slice(owner, place).some((task) =>
-    task.scenes.some((scene) => law(turnsOf(quietly(() => playTask(parts, task, scene))))),
-  );
+/** The laws that a program breaks in the scenes of a task. */
+const brokenInScenes = (load: () => Parts, task: Task): readonly Law[] => {
+  const known = sceneLaws.get(load) ?? new Map<Task, readonly Law[]>();
+  sceneLaws.set(load, known);
+  if (!known.has(task)) {
+    const laws: Law[] = [];
+    // A scene in which the code throws gives no evidence.
+    for (const scene of [...task.scenes, ...(task.lastScenes ?? [])])
+      passesQuietly(() => {
+        laws.push(...lawsBrokenIn(playTask(copiesBy(load), task, scene), task));
+        return true;
+      });
+    known.set(task, laws);
+  }
+  return known.get(task)!;
 };
 
 const withInput = (schedule: Schedule, finding: Finding | undefined): Finding | undefined =>
   finding && { ...finding, input: scheduleText(schedule) };
 
-const checkOf = (task: Task, place: number): Check => {
+const checkOf = (task: Task): Check => {
   const {
     subject,
-    laws: ownLaws,
+    laws: _,
     scenes,
     nemesis,
     lastScenes = [],
@@ -93,9 +89,6 @@ const checkOf = (task: Task, place: number): Check => {
     probe,
     ...stated
   } = task;
-  const laws = lawsUpTo(place);
-  const judge = ({ kind }: Input, run: Run): Finding | undefined =>
-    kind && run.isExcused && !EXCUSED[kind](run, ownLaws) ? undefined : judgeRun(run, laws);
   return check<Input, Run>({
     ...stated,
     inputs: ({ random }) => [
@@ -110,25 +103,27 @@ const checkOf = (task: Task, place: number): Check => {
         kind: 'random',
       })),
     ],
-    observe(parts, input, _others, load) {
-      const copies = load ? copiesBy(load) : parts;
+    observe(parts, input, _others, load = () => parts) {
       const playOn = (code: Parts): Run => {
         const run = playTask(code, task, input);
-        return { ...run, isExcused: input.kind !== undefined && isExcused(copies, run, place) };
+        return input.kind
+          ? withEvidence(run, task, (earlier) => brokenInScenes(load, earlier))
+          : run;
       };
-      if (subject !== 'both') return playOn(copies);
+      if (subject !== 'both') return playOn(copiesBy(load));
       // Only the last check shows a variable outside `create`.
       return noteSharing(
         playOn(parts),
-        () => playOn(copies),
-        (run) => judge(input, run),
+        () => playOn(copiesBy(load)),
+        (run) => findingFor(input, run, task),
       );
     },
     judge(input, run) {
-      const finding = withInput(input, judge(input, run));
+      const finding = withInput(input, findingFor(input, run, task));
       return finding && run.shares ? whySharing(finding, 'raft.ts') : finding;
     },
-    smaller: ({ kind: _, ...schedule }) => smaller(schedule),
+    causes: (failed) => causesFor(failed, task),
+    smaller,
     inputText: scheduleText,
     describe: (_, run) => linesOf(run),
     recording: (_, run) => recordingOf(run),

@@ -1,5 +1,5 @@
 /** Wrong programs for lab 15: what students of Raft are known to write. */
-import type { Mutant } from '#labs/harness/matrix/mutant.ts';
+import type { Mutant, MutantPair } from '#labs/harness/matrix/mutant.ts';
 import { answerMutants } from './answers.ts';
 import { clientMutants } from './clients.ts';
 import { commitmentMutants } from './commitment.ts';
@@ -12,4 +12,12 @@ export const mutants: readonly Mutant[] = [
   ...commitmentMutants,
   ...clientMutants,
   ...answerMutants,
+];
+
+export const pairs: readonly MutantPair[] = [
+  // The second mutant of these two breaks its law in nearly every run.
+  { names: ['believes-old-reply', 'vote-in-memory'] },
+  { names: ['doubled-reply-confirms-read', 'vote-in-memory'] },
+  // 15.2 reports only one of these, and later checks meet both.
+  { names: ['follower-clears-vote', 'counts-replies'] },
 ];

@@ -37,6 +37,19 @@ const commitsIn = (turns: readonly Turn[]): readonly Turn[] => {
   return commits;
 };
 
+/** Those, and the turns in which a replaced leader commits an entry at an index that is committed with another one. */
+const decisionsIn = (turns: readonly Turn[]): readonly Turn[] => {
+  const commits = commitsIn(turns);
+  return turns.filter((turn) => {
+    const { before, after, place } = turn;
+    if (!leads(turn) || after.commitIndex <= before.commitIndex) return false;
+    const last = commits.findLast((each) => each.place <= place)!;
+    return (
+      last === turn || last.after.log[after.commitIndex - 1] !== after.log[after.commitIndex - 1]
+    );
+  });
+};
+
 /** How far a reply of this term proves a log. A leader may also know which request it answers. */
 const provenBy = (turn: Turn, term: number): number => {
   const reply = receivedIn(turn, 'AppendEntriesReply');
@@ -46,7 +59,7 @@ const provenBy = (turn: Turn, term: number): number => {
 };
 
 export const commitsByMajority: Law = (turns) =>
-  firstOf(commitsIn(turns), (turn): Found => {
+  firstOf(decisionsIn(turns), (turn): Found => {
     const { node, after, stored, place } = turn;
     const { commitIndex: index, term } = after;
     const replies = turns.filter(
@@ -84,7 +97,7 @@ export const commitsByMajority: Law = (turns) =>
 
 /** Figure 8. An older entry may be committed where no server can overwrite it, as when all have it. */
 export const commitsOwnTerm: Law = (turns) =>
-  firstOf(commitsIn(turns), (turn) => {
+  firstOf(decisionsIn(turns), (turn) => {
     const { node, after, cluster, place } = turn;
     const index = after.commitIndex;
     const term = termAt(after.log, index);

@@ -1,0 +1,67 @@
+/** Which of the laws that one run breaks are mistakes of their own, and which may only follow from an earlier one. */
+import { sharedLength } from '#labs/harness/raft-world/run.ts';
+import type { Turn } from '#labs/harness/raft-world/turns.ts';
+import { brokenIn } from './judge.ts';
+import * as commits from './laws/commits.ts';
+import * as elections from './laws/elections.ts';
+import type { Law } from './laws/law.ts';
+import * as logs from './laws/logs.ts';
+import * as storage from './laws/storage.ts';
+import * as timers from './laws/timers.ts';
+
+/** Breaking one of these can stop progress, but damages no vote and no log. */
+const ONLY_DELAY = [
+  timers.keepsATimer,
+  timers.timesOut,
+  timers.waitsForTimeout,
+  elections.grantsToEqualLog,
+  elections.grantsToNewerLog,
+];
+
+/** Breaking one of these does no damage until a server votes twice, or loses a term or an entry in a restart. */
+const ONLY_FORGET = [
+  elections.keepsVote,
+  storage.storesVote,
+  storage.restoresVote,
+  storage.storesLog,
+  storage.keepsStored,
+];
+
+/** A server can keep these however damaged the cluster is. */
+const INDEPENDENT = [
+  elections.electedByMajority,
+  logs.checksConsistency,
+  commits.commitsByMajority,
+  commits.commitsOwnTerm,
+];
+
+const losesState = ({ cause, before, after }: Turn): boolean =>
+  cause.on === 'start' &&
+  (after.term < Math.max(before.term, cause.stored.term) ||
+    sharedLength(before.log, after.log) < before.log.length);
+
+export interface Mistakes {
+  /** The law that breaks first, then each broken law that cannot be a consequence. */
+  readonly laws: readonly Law[];
+  /** Whether the broken laws can explain a history that is not linearizable. */
+  readonly mayDamage: boolean;
+  /** Whether they can explain a missed goal. */
+  readonly mayStall: boolean;
+}
+
+export const mistakesIn = (turns: readonly Turn[], judged: readonly Law[]): Mistakes => {
+  const laws: Law[] = [];
+  /** The place of the first event at which the cluster may be damaged. */
+  let damage = Infinity;
+  for (const { law, place } of brokenIn(judged, turns)) {
+    const isForgottenVote =
+      law === elections.oneVote && laws.some((each) => ONLY_FORGET.includes(each));
+    if ((place < damage && !isForgottenVote) || INDEPENDENT.includes(law)) laws.push(law);
+    if (ONLY_FORGET.includes(law)) {
+      const loss = turns.find((turn) => turn.place >= place && losesState(turn));
+      damage = Math.min(damage, loss?.place ?? Infinity);
+    } else if (!ONLY_DELAY.includes(law)) damage = Math.min(damage, place);
+  }
+  const mayDamage = damage < Infinity;
+  return { laws, mayDamage, mayStall: mayDamage || laws.some((law) => ONLY_DELAY.includes(law)) };
+};
