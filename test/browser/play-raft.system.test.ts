@@ -86,6 +86,24 @@ describe.skipIf(browserMissing)('the page of a play of Raft', () => {
     expect(page.complaints).toEqual([]);
   });
 
+  it.each([
+    [1280, 800],
+    [390, 844],
+  ])('keeps an old message that waits in view, at %i by %i', async (width, height) => {
+    const { page, showing, take } = await start('15 play', 'figure-8');
+    await page.resize(width, height);
+    await take('Deliver to s2', 'Deliver to s1', 'Propose: s1', 'Propose: s1', 'Heartbeat: s1');
+    const seen = await page.evaluate(`(() => {
+      const { x, y, width, height } = document.querySelector('.letters button').getBoundingClientRect();
+      return document.elementFromPoint(x + width / 2, y + height / 2).closest('button').textContent;
+    })()`);
+    expect(seen).toBe('s1 → s3 RequestVote');
+    await page.click('.letters button:nth-child(2)');
+    await page.click('.tray [aria-label^=Lose]');
+    await showing('leaderCommit 0) from s1 to s2 is lost');
+    expect(page.complaints).toEqual([]);
+  });
+
   it('opens the run of a check before any code is written', async () => {
     const { page, showing } = await start('15.9 play');
     await showing('Task 15.1 is not written yet');

@@ -1,4 +1,5 @@
 /** The footer: the chosen moment as a sentence, what can be done there, and the way to other moments. */
+import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Moments } from '../moments.ts';
 import { momentAt } from '../moments.ts';
@@ -13,12 +14,13 @@ interface BarProps {
   readonly at: number;
   readonly layout: Layout;
   readonly actions: readonly ButtonAction[];
+  readonly children?: ComponentChildren;
   readonly differs?: Difference | undefined;
   /** Chooses a row of the drawing. */
   readonly go: (row: number) => void;
 }
 
-export const Bar = ({ all, at, layout, actions, differs, go }: BarProps) => {
+export const Bar = ({ all, at, layout, actions, differs, go, children }: BarProps) => {
   const { moments, bad } = all;
   const { rows, rowOf } = layout;
   const here = rowOf(at).place;
@@ -74,6 +76,7 @@ export const Bar = ({ all, at, layout, actions, differs, go }: BarProps) => {
             →
           </button>
         </div>
+        {children}
       </div>
     </footer>
   );

@@ -40,6 +40,8 @@ export interface ViewProps {
   readonly ofMessage?: ((event: number) => readonly ButtonAction[]) | undefined;
   /** What stands beside the drawing; on a phone above it. */
   readonly aside?: ComponentChildren;
+  /** One more line of the footer. */
+  readonly tray?: ComponentChildren;
   readonly differs?: Difference | undefined;
   /** What is wrong with a run that does not show it yet, in one line. */
   readonly found?: string | undefined;
@@ -54,6 +56,7 @@ export const View = (props: ViewProps) => {
     ofNode,
     ofMessage,
     aside,
+    tray,
     differs,
     found,
   } = props;
@@ -114,10 +117,11 @@ export const View = (props: ViewProps) => {
     const row = rowOf(at);
     const above = top.current?.offsetHeight ?? 0;
     const fieldPx = (field.current?.getBoundingClientRect().top ?? 0) + scrollY;
-    const freePx = innerHeight - above - FOOTER_PX;
+    const footerPx = tray ? document.querySelector('footer')!.offsetHeight + 20 : FOOTER_PX;
+    const freePx = innerHeight - above - footerPx;
     const [from, to] = [fieldPx + row.top * scale, fieldPx + row.bottom * scale];
     const more = at === all.bad ? notePx * scale : 0;
-    if (from < scrollY + above + 8 || to + more > scrollY + innerHeight - FOOTER_PX) {
+    if (from < scrollY + above + 8 || to + more > scrollY + innerHeight - footerPx) {
       // The cards of servers are tall, and the messages that wait stand above the end.
       const isLow = ofMessage && recording.replicas && more === 0 && row === rows.at(-1);
       scrollTo({ top: from - above - freePx * (isLow ? 0.8 : 0.4) });
@@ -167,7 +171,7 @@ export const View = (props: ViewProps) => {
         )}
         <Text recording={recording} isPrinted={isPrinting} />
       </main>
-      <Bar {...{ all, at, layout, actions, differs, go }} />
+      <Bar {...{ all, at, layout, actions, differs, go }}>{tray}</Bar>
     </div>
   );
 };

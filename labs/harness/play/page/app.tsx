@@ -25,6 +25,7 @@ import { Links } from './links.tsx';
 import { News } from './news.tsx';
 import { RAFT } from './raft.tsx';
 import { Steps } from './steps.tsx';
+import { Tray } from './tray.tsx';
 
 interface AppProps {
   readonly view: View;
@@ -98,11 +99,12 @@ const Board = ({
 
   const letters = lettersOf(played.recording);
   const waiting = letters.filter(({ fate }) => fate === 'waits');
-  /** The message that the keys are about: the one at the chosen moment, or else the first that waits. */
-  const meant =
-    amending.length > 0
-      ? undefined
-      : (waiting.find(({ event }) => event === moment.event) ?? waiting[0]);
+  const [picked, pick] = useState<{ readonly of: unknown; readonly event: number }>();
+  /** The message that is picked in the tray, or the one at the chosen moment, or else the first that waits. */
+  const wanted = picked?.of === moment ? picked.event : moment.event;
+  const marked = waiting.find(({ event }) => event === wanted) ?? waiting[0];
+  /** The message that the keys are about. */
+  const meant = amending.length > 0 ? undefined : marked;
   const decide = (event: number): readonly ButtonAction[] => {
     const letter = waiting.find((each) => each.event === event);
     if (!letter || showsEnding) return [];
@@ -171,6 +173,21 @@ const Board = ({
         ...(amending.length > 0 ? amending : passing),
         { label: 'Undo', key: 'z', off: !view.canUndo, run: () => void session.undo() },
       ]}
+      tray={
+        recording.replicas &&
+        !showsEnding && (
+          <Tray
+            waiting={waiting}
+            meant={marked}
+            pick={({ event }) => pick({ of: moment, event })}
+            actions={
+              marked
+                ? decide(marked.event)
+                : DECISIONS.map(([, label]) => ({ label, off: true, run() {} }))
+            }
+          />
+        )
+      }
       aside={
         <>
           <p class="of">
