@@ -86,6 +86,7 @@ export const hints: Hints = {
   ],
 };
 
+/** A law can break first in a later check than its own, so every diagnosis of a law has an entry. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
   unusable: [
     ['The line saw has the path to the wrong value, with effects counted from 0.', 'undefined: a function lacks its return. A list: spread it with three dots.', 'An index that is NaN: set nextIndex when you win. A negative one: keep nextIndex at 1 or more.'].join('\n'),
@@ -93,6 +94,14 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   'shares-between-nodes': ['Move each variable that changes into create.'],
   endless: ['Send again at once only if the reply has changed what you send. Leave all other repetitions to a timer.'],
   // Step 1
+  'no-leader': hints['15.1']!,
+  'leader-does-not-last': hints['15.1']!,
+  'ignores-newer-term': hints['15.2']!,
+  'obeys-older-term': hints['15.2']!,
+  'election-postponed': hints['15.3']!,
+  'term-not-stored': hints['15.4']!,
+  'vote-not-restored': hints['15.4']!,
+  'overwrites-stored': ['Each store replaces all that was stored, and of two in one list the last counts. Give it the present currentTerm, votedFor and log.'],
   'split-votes': ['Draw each timeout anew with random(), between the two limits in settings.'],
   'no-timer': [
     'A timer runs out once. The trace shows when this server took its role: which timer did it get then, and who sets the next one?',
@@ -109,12 +118,34 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   'sends-out-of-role': ['A timer or a reply can come after the server has stepped down, so look at the role first. Put currentTerm into every reply.'],
   'vote-not-stored': ['store() takes the values at the moment of its call. Call it after you have set votedFor, and return its effect.'],
   // Step 2
+  'accepts-what-does-not-fit': hints['15.5']!,
+  'never-catches-up': hints['15.5']!,
+  'refuses-what-fits': ['A request of your term fits if termAt(prevLogIndex) equals prevLogTerm. Index 0 has term 0, so it fits every log.'],
+  'changes-own-log': ['Only a leader appends commands, with its currentTerm, and it never deletes. Any other server changes its log only in onAppendEntries.'],
+  'command-not-appended': ['In propose, a leader adds an entry with currentTerm and the command to the log that status returns.'],
+  'logs-do-not-match': [
+    'Write the index above each entry of the marked request. Where does your follower put them, and what stays behind them?',
+    'The first entry of a request belongs at prevLogIndex + 1. At the first conflict, delete that entry and all after it. Then append the rest.',
+  ],
+  'deletes-without-conflict': [
+    'The leader may have counted the entry that was deleted. What in the marked request shows that this entry is wrong?',
+    'Only a conflict deletes entries: the same index with another term. A request that is late, short or refused proves nothing about other entries.',
+    'Leave the log as it is when you refuse. Otherwise go through the entries of the request, skip those that you have, and cut the log only at a conflict.',
+  ],
   'log-not-restored': ['In start, take the log from what was stored.'],
   'log-not-stored': ['Return store() after each change of the log, also if its length stays the same.'],
   'sends-another-log': ['prevLogIndex is nextIndex - 1. Arrays count from 0, so the entries after it are log.slice(prevLogIndex).'],
   'next-index-beyond-log': ['Ignore replies of other terms, and reset nextIndex in each term that you lead. Set it from the reply, and do not add to it.'],
   'claims-too-much': ['A request proves your log only up to its last entry. An entry that you have at the same index, with another term, must be replaced.'],
   // Step 3
+  'votes-for-older-log': hints['15.7']!,
+  'never-commits': hints['15.8']!,
+  'figure-8': hints['15.9']!,
+  'commits-older-term': hints['15.9']!,
+  'leader-lacks-entry': [
+    'A majority had this entry, so one of the voters had it too. Why did that server vote for a log without it?',
+    'Compare the logs before you set votedFor, also for a request that comes twice. And count copies only for an entry of your current term.',
+  ],
   'commits-without-majority': [
     'Print matchIndex before you count. Is the count wrong, or does matchIndex claim more than a reply of this term has proved?',
     'Set each matchIndex to 0 on winning. Take it only from the matchIndex of a successful reply of your term. Commit with more than half of all servers.',
@@ -126,5 +157,18 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   'misstates-log': ['In onElectionTimeout, lastLogIndex is log.length, and lastLogTerm is the term of that entry.'],
   'applies-out-of-order': ['lastApplied begins at 0 after each start. While it is below commitIndex, add 1 and apply log[lastApplied - 1] with that index.'],
   // Step 4
+  'executes-twice': hints['15.10']!,
+  'executes-outside-log': ['In request, only propose a payment. Execute it in apply, which every server calls in the same order.'],
+  'no-answer': [
+    'Follow the last retry in the trace. Does it get into the log, is it committed, and what does apply return for it?',
+    'Propose each request, also a retry, because its first entry may have been overwritten. In apply, answer a repeated serial with the kept result.',
+  ],
+  'stale-answer': [
+    ...hints['15.11']!.slice(0, 2),
+    [
+      'Send every command through the log, also a read, and answer it in apply.',
+      'A read without the log (ReadIndex) needs an applied entry of your term, and replies from a majority to requests that you sent after the read arrived.',
+    ].join('\n'),
+  ],
   'wrong-result': ["Keep each client's own serial and result. A retry gets the kept result, and a new serial is executed even if its operation is the same."],
 };

@@ -27,18 +27,32 @@ export const scheduleText = ({ size, logs, steps, goal }: Schedule): string => {
   return `${begin ?? `${size} servers`}: ${all.join(', then ') || 'they start'}`;
 };
 
+/** `, leaderCommit 2` for each field that has a number. */
+const fieldsText = (fields: Readonly<Record<string, unknown>>): string =>
+  Object.entries(fields)
+    .map(([name, value]) => (typeof value === 'number' ? `, ${name} ${value}` : ''))
+    .join('');
+
+/** Each field that a rule reads. Index 0 with term 0 names no entry, and is left out. */
 export const messageText = (said: Said): string => {
   switch (said.type) {
-    case 'RequestVote':
-      return `RequestVote(term ${said.term})`;
+    case 'RequestVote': {
+      const { term, lastLogIndex, lastLogTerm } = said;
+      const last = lastLogIndex > 0 || lastLogTerm > 0 ? { lastLogIndex, lastLogTerm } : {};
+      return `RequestVote(term ${term}${fieldsText(last)})`;
+    }
     case 'RequestVoteReply':
       return `${said.voteGranted ? 'vote' : 'no vote'}(term ${said.term})`;
-    case 'AppendEntries':
-      return `AppendEntries(term ${said.term}, ${logText(said.entries)} after ${said.prevLogIndex})`;
+    case 'AppendEntries': {
+      const { term, entries, prevLogIndex, prevLogTerm, leaderCommit } = said;
+      const fields =
+        prevLogIndex > 0 || prevLogTerm > 0 ? { prevLogTerm, leaderCommit } : { leaderCommit };
+      return `AppendEntries(term ${term}, ${logText(entries)} after ${prevLogIndex}${fieldsText(fields)})`;
+    }
     case 'AppendEntriesReply':
       return said.success
         ? `success(term ${said.term}, match ${said.matchIndex})`
-        : `refusal(term ${said.term})`;
+        : `refusal(term ${said.term}${fieldsText({ conflictIndex: said.conflictIndex, conflictTerm: said.conflictTerm })})`;
     case 'other':
       return said.text;
   }

@@ -227,6 +227,12 @@ export const COMMAND_BEFORE_REPLY = [
   ),
 ];
 
+/** A candidate that lacks a committed entry asks twice. */
+export const REPEATED_CANDIDATE = scene(
+  3,
+  `${LED}, split s3, ${ENTRY}, heal, twice s3 s2, timeout s3`,
+);
+
 export const RETRIES = [
   'timeout s1, pay ann ben 3 at s1, pay ann ben 3 at s1, pay ben cleo 2 at s2',
   'timeout s1, lose s1 ann, pay ann ben 3 at s1, pay ben ann 1 at s1, retry ann at s1',

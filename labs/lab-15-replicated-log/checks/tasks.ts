@@ -159,7 +159,7 @@ export const TASKS: readonly Task[] = [
     laws: [commits.commitsOwnTerm, commits.leaderCompleteness],
     scenes: scenes.FIGURE_8,
     nemesis: { runs: 6, load: 'commands', restarts: true, echoes: true, goal: 'applied' },
-    lastScenes: scenes.COMMAND_BEFORE_REPLY,
+    lastScenes: [...scenes.COMMAND_BEFORE_REPLY, scenes.REPEATED_CANDIDATE],
     walks: { runs: 42, load: 'commands' },
     tried: 'figure 8, many leaders, and messages in any order',
   },

@@ -185,6 +185,19 @@ export const commitmentMutants: readonly Mutant[] = [
     listedAs: ['An entry on a majority'],
   },
   {
+    name: 'refusal-sets-vote',
+    misconception:
+      'votedFor is the first candidate that has asked, and asking again needs no second look.',
+    edits: edit(
+      '    if (request.term < currentTerm || !isFree',
+      `    if (request.term === currentTerm && votedFor === null && !isUpToDate) return (votedFor = from), [store(), reply(false)];
+    if (request.term === currentTerm && votedFor === from) return [restartElectionTimer(), reply(true)];
+    if (request.term < currentTerm || !isFree`,
+    ),
+    killedBy: '15.9',
+    diagnosis: 'leader-lacks-entry',
+  },
+  {
     name: 'figure-8-with-no-op',
     misconception: 'A no-op makes the rule about terms needless.',
     edits: [

@@ -6,6 +6,8 @@ import { commitmentMutants } from './commitment.ts';
 import { electionMutants } from './election.ts';
 import { replicationMutants } from './replication.ts';
 
+export const covers: readonly string[] = ['labs/lab-15-replicated-log'];
+
 export const mutants: readonly Mutant[] = [
   ...electionMutants,
   ...replicationMutants,

@@ -3,8 +3,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
 import { grade, replay, stop } from '#labs/harness/grading/grade.ts';
 import { writeToken } from '#labs/harness/grading/token.ts';
-import { unreachedBy } from '#labs/harness/matrix/diagnoses.ts';
-import { mutants } from '#solutions/lab-15-replicated-log/mutants/mutants.ts';
+import { inFile } from '#labs/harness/matrix/mutant.ts';
 import { sectionOf } from '#test/docs/manual/page.ts';
 import { afterStep, editsOf } from './unwritten.ts';
 
@@ -33,10 +32,21 @@ it('charges two mistakes once each, and the first does not hide the second', asy
   ]);
 });
 
-it('has a mutant for each diagnosis but one, which an earlier law always precedes', () => {
-  expect(unreachedBy({ mutants, covers: [`labs/${lab.name}`] }, [])).toEqual([
-    'no mutant reaches the diagnosis leader-lacks-entry',
-  ]);
+describe('a slip that no scene of its check shows', () => {
+  const edit = inFile('raft.ts');
+  const keepsVotes = [
+    ...edit("role = 'candidate';", "if (role === 'candidate') votes.clear();\nrole = 'candidate';"),
+    ...edit('votes = new Set([self]);', 'votes.add(self);'),
+  ];
+
+  it.each([
+    ['is charged once', [], ['15.2']],
+    ['is charged once beside a mistake in every run', editsOf('vote-in-memory'), ['15.2', '15.4']],
+  ])('%s', async (_, more, failing) => {
+    const { checks } = await grade({ ...terms, seed: '1', edits: [...keepsVotes, ...more] });
+    expect(checks.filter(({ verdict }) => verdict !== 'pass').map(({ id }) => id)).toEqual(failing);
+    expect(checks.find(({ id }) => id === '15.9').leftOut.reportedBy).toContain('15.2');
+  });
 });
 
 describe.each(lab.steps.map((step, index) => ({ ...step, index })))(

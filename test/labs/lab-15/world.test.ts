@@ -36,6 +36,9 @@ describe('steps', () => {
     ['cut s1 s3, late s1 s2, timeout s1, wait 0.4', 'c1[] f0[] f0[]'],
     ['cut s1 s3, late s1 s2, timeout s1, wait 0.5', 'l1[] f1[] f0[]'],
     ['cut s1 s3, mend s3 s1, timeout s1', 'l1[] f1[] f1[]'],
+    ['hold, timeout s1, timeout s1, newest s1 s2, newest s3 s1', 'c2[] f2[] f0[]'],
+    ['hold, timeout s1, exchange s1 s2, propose s1', 'l1[1] f1[] f0[]'],
+    ['timeout s1, hold, read ann at s1, exchange s1 s3', 'l1[1] f1[] f1[1]'],
     ['slow, timeout s1', 'c1[] f0[] f0[]'],
     ['slow, timeout s1, wait 0.1', 'l1[] f1[] f1[]'],
   ])('%s', (steps, expected) => {
@@ -48,6 +51,12 @@ describe('steps', () => {
       expect(readStep(text, ['s1', 's2', 's3'])).toBeUndefined();
     },
   );
+
+  it('shows the fields that decide about a vote, a request and a commit', () => {
+    const text = textsOf('timeout s1, propose, propose, heartbeat, timeout s2').join('\n');
+    expect(text).toContain('AppendEntries(term 1, [] after 2, prevLogTerm 1, leaderCommit 2)');
+    expect(text).toContain('RequestVote(term 2, lastLogIndex 2, lastLogTerm 1)');
+  });
 
   it('refuses the second half of a double spend', () => {
     const texts = textsOf('timeout s1, pay ann ben 10 at s1, timeout s2, pay ann cleo 10 at s2');
