@@ -106,7 +106,7 @@ const checkOf = (task: Task): Check => {
     observe(parts, input, _others, load = () => parts) {
       const playOn = (code: Parts): Run => {
         const run = playTask(code, task, input);
-        return input.kind
+        return input.kind && subject !== 'service'
           ? withEvidence(run, task, (earlier) => brokenInScenes(load, earlier))
           : run;
       };
@@ -115,7 +115,8 @@ const checkOf = (task: Task): Check => {
       return noteSharing(
         playOn(parts),
         () => playOn(copiesBy(load)),
-        (run) => findingFor(input, run, task),
+        // Without a broken law, only the history and the goal are left to judge.
+        (run) => (run.shownBy?.length === 0 ? judgeRun(run, []) : findingFor(input, run, task)),
       );
     },
     judge(input, run) {

@@ -291,4 +291,10 @@ export const UNCONFIRMED_READS = [
   ),
   // The old leader still has one follower.
   scene(5, 'timeout s1, split s1 s2, timeout s3, pay ann ben 5 at s3, read ben at s1', 'answers'),
+  // It has committed in its term, and gets doubled and old replies.
+  scene(
+    5,
+    `${LED}, pay cleo ben 1 at s1, split s1 s2, timeout s3, pay ann ben 5 at s3, twice s2 s1, read ben at s1,
+    copy s4 s1`,
+  ),
 ];

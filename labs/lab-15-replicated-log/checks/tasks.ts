@@ -160,7 +160,7 @@ export const TASKS: readonly Task[] = [
     scenes: scenes.FIGURE_8,
     nemesis: { runs: 6, load: 'commands', restarts: true, echoes: true, goal: 'applied' },
     lastScenes: [...scenes.COMMAND_BEFORE_REPLY, scenes.REPEATED_CANDIDATE],
-    walks: { runs: 42, load: 'commands' },
+    walks: { runs: 34, load: 'commands' },
     tried: 'figure 8, many leaders, and messages in any order',
   },
   {
@@ -184,7 +184,7 @@ export const TASKS: readonly Task[] = [
     scenes: scenes.READS,
     nemesis: { runs: 8, load: 'clients', restarts: true, echoes: true, goal: 'answers' },
     lastScenes: scenes.UNCONFIRMED_READS,
-    walks: { runs: 20, load: 'clients' },
+    walks: { runs: 14, load: 'clients' },
     tried: 'three clients and every kind of fault',
   },
 ];

@@ -259,7 +259,7 @@ export const drawWalks = (random: Random, { runs, load }: Walks): readonly Sched
       size,
       ...(start !== 'empty' && { logs }),
       steps: drawSteps(random, logs, leaders, load),
-      ...(run % GOAL_EVERY === 0 && { goal: load === 'clients' ? 'answers' : 'applied' }),
+      ...((run + 1) % GOAL_EVERY === 0 && { goal: load === 'clients' ? 'answers' : 'applied' }),
       seed: String(random.integer(1_000_000)),
     };
   });

@@ -17,7 +17,7 @@ export const mutants: readonly Mutant[] = [
 ];
 
 export const pairs: readonly MutantPair[] = [
-  // The second mutant of these two breaks its law in nearly every run.
+  // A vote in memory breaks its law in nearly every run.
   { names: ['believes-old-reply', 'vote-in-memory'] },
   { names: ['doubled-reply-confirms-read', 'vote-in-memory'] },
   // 15.2 reports only one of these, and later checks meet both.
