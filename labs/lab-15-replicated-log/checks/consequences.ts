@@ -9,13 +9,14 @@ import * as logs from './laws/logs.ts';
 import * as storage from './laws/storage.ts';
 import * as timers from './laws/timers.ts';
 
-/** Breaking one of these can stop progress, but damages no vote and no log. */
+/** Breaking one of these can stop progress, but does no damage while the other laws hold. */
 const ONLY_DELAY = [
   timers.keepsATimer,
   timers.timesOut,
   timers.waitsForTimeout,
   elections.grantsToEqualLog,
   elections.grantsToNewerLog,
+  elections.statesItsLog,
 ];
 
 /** Breaking one of these does no damage until a server votes twice, or loses a term or an entry in a restart. */
@@ -54,9 +55,10 @@ export const mistakesIn = (turns: readonly Turn[], judged: readonly Law[]): Mist
   /** The place of the first event at which the cluster may be damaged. */
   let damage = Infinity;
   for (const { law, place } of brokenIn(judged, turns)) {
-    const isForgottenVote =
-      law === elections.oneVote && laws.some((each) => ONLY_FORGET.includes(each));
-    if ((place < damage && !isForgottenVote) || INDEPENDENT.includes(law)) laws.push(law);
+    const isWrongVote =
+      (law === elections.oneVote && laws.some((each) => ONLY_FORGET.includes(each))) ||
+      (law === elections.electionRestriction && laws.includes(elections.statesItsLog));
+    if ((place < damage && !isWrongVote) || INDEPENDENT.includes(law)) laws.push(law);
     if (ONLY_FORGET.includes(law)) {
       const loss = turns.find((turn) => turn.place >= place && losesState(turn));
       damage = Math.min(damage, loss?.place ?? Infinity);

@@ -93,15 +93,11 @@ const checkOf = (task: Task): Check => {
     ...stated,
     inputs: ({ random }) => [
       ...scenes.map((scene, index): Input => ({ ...scene, kind: index === 0 ? 'first' : 'scene' })),
-      ...(nemesis ? drawSchedules(random, nemesis) : []).map((drawn): Input => ({
-        ...drawn,
-        kind: 'random',
-      })),
-      ...lastScenes.map((scene): Input => ({ ...scene, kind: 'scene' })),
-      ...(walks ? drawWalks(random.fork('walks'), walks) : []).map((walk): Input => ({
-        ...walk,
-        kind: 'random',
-      })),
+      ...[
+        ...(nemesis ? drawSchedules(random, nemesis) : []),
+        ...lastScenes,
+        ...(walks ? drawWalks(random.fork('walks'), walks) : []),
+      ].map((schedule): Input => ({ ...schedule, kind: 'further' })),
     ],
     observe(parts, input, _others, load = () => parts) {
       const playOn = (code: Parts): Run => {

@@ -13,8 +13,8 @@ import type { Law } from './laws/law.ts';
 import { TASKS, type Task } from './tasks.ts';
 
 export interface Input extends Schedule {
-  /** `first` is the first scene of a check. The learner's own schedules have no kind, and are never left out. */
-  readonly kind?: 'first' | 'scene' | 'random';
+  /** The first of a task's `scenes`, another of them, or any input after them. The learner's own schedules have no kind. */
+  readonly kind?: 'first' | 'scene' | 'further';
 }
 
 export interface Run extends RaftRun {
@@ -68,7 +68,7 @@ const chargeOf = ({ kind }: Input, run: Run, task: Task): Charge | undefined => 
   if (!finding) return undefined;
   if (!kind) return { finding, isOwn: true };
   const { laws, mayDamage, mayStall } = mistakesIn(turnsOf(run), lawsUpTo(task));
-  const isScene = kind !== 'random';
+  const isScene = kind !== 'further';
   const own = isScene && (kind === 'first' ? judgeRun : judgeSafety)(run, task.laws);
   const [law] = laws;
   const shownBy = run.shownBy?.[0];
@@ -98,7 +98,7 @@ const mistakeOf = (failed: FailedInput<Input, Run>, task: Task): Law | string | 
   chargeFor(failed, task)?.law ?? failed.finding?.diagnosis ?? failed.thrownAt;
 
 export const causesFor = (failed: FailedInput<Input, Run>, task: Task): readonly Cause<Input>[] => {
-  const { law, shownBy, isOwn = failed.input.kind !== 'random' } = chargeFor(failed, task) ?? {};
+  const { law, shownBy, isOwn = failed.input.kind !== 'further' } = chargeFor(failed, task) ?? {};
   if (isOwn || failed.observation?.shares) return [];
   const reports = (law ? judgesOf(law, task) : tasksBefore(task)).map((earlier): Cause<Input> => ({
     check: earlier.id,
