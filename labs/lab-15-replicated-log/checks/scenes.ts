@@ -297,4 +297,10 @@ export const UNCONFIRMED_READS = [
     `${LED}, pay cleo ben 1 at s1, split s1 s2, timeout s3, pay ann ben 5 at s3, twice s2 s1, read ben at s1,
     copy s4 s1`,
   ),
+  // A late copy of an earlier read follows the new one, and then the replies that confirmed the earlier one.
+  scene(
+    3,
+    `${LED}, pay ann ben 1 at s1, read cleo at s1, split s1, timeout s2, pay ann ben 5 at s2, read ben at s1,
+    copy cleo s1, copy s3 s1`,
+  ),
 ];

@@ -4,9 +4,10 @@ import { inFile, type Mutant } from '#labs/harness/matrix/mutant.ts';
 const edit = inFile('service.ts');
 const inRaft = inFile('raft.ts');
 
-/** ReadIndex. A leader takes a read if `isReady`, notes a reply if it `confirms`, and answers when it has `enough`. */
+/** ReadIndex. A leader begins the `next` round if `isReady`, notes a reply if it `confirms`, and answers when it has `enough`. */
 const readIndex = ({
   isReady = 'termAt(commitIndex) === currentTerm',
+  next = '++round',
   confirms = 'reply.round >= read.round && !read.acks.includes(from)',
   enough = 'isMajority(read.acks.length)',
 }): Mutant['edits'] => [
@@ -17,7 +18,7 @@ const readIndex = ({
   ...inRaft('  let commitIndex = 0;', '  let commitIndex = 0, round = 0, reads = [];'),
   ...inRaft(
     'log.push({ term: currentTerm, command });',
-    `if (command.run && ${isReady}) reads.push({ round: ++round, acks: [self], run: command.run });
+    `if (command.run && ${isReady}) reads.push({ round: ${next}, acks: [self], run: command.run });
     else log.push({ term: currentTerm, command });`,
   ),
   ...inRaft("role = 'leader';", "role = 'leader';\n    reads = [];"),
@@ -139,6 +140,17 @@ export const clientMutants: readonly Mutant[] = [
     name: 'old-reply-confirms-read',
     misconception: 'A reply that arrives after a read was sent after it.',
     edits: readIndex({ confirms: '!read.acks.includes(from)' }),
+    killedBy: '15.11',
+    diagnosis: 'stale-answer',
+  },
+  {
+    name: 'command-names-the-round',
+    misconception: 'Each read arrives once, so its name can stand for its round.',
+    edits: readIndex({
+      next: '(round = command.client + command.serial)',
+      confirms:
+        'reads.slice(reads.indexOf(read)).some((each) => each.round === reply.round) && !read.acks.includes(from)',
+    }),
     killedBy: '15.11',
     diagnosis: 'stale-answer',
   },
