@@ -225,6 +225,11 @@ export const COMMAND_BEFORE_REPLY = [
     [[1], [1], [2]],
     'split s3, hold, timeout s1, pass s1 s2, pass s2 s1, propose s1, pass s1 s2, pass s2 s1',
   ),
+  // The same for servers that hold a pre-vote first.
+  scene(
+    [[1], [1], [2]],
+    `split s3, hold, timeout s1, ${times(2, 'pass s1 s2, pass s2 s1')}, propose s1, pass s1 s2, pass s2 s1`,
+  ),
 ];
 
 /** A candidate that lacks a committed entry asks twice. */

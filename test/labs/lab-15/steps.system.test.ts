@@ -45,7 +45,7 @@ describe('a slip that no scene of its check shows', () => {
   ])('%s', async (_, more, failing) => {
     const { checks } = await grade({ ...terms, seed: '1', edits: [...keepsVotes, ...more] });
     expect(checks.filter(({ verdict }) => verdict !== 'pass').map(({ id }) => id)).toEqual(failing);
-    expect(checks.find(({ id }) => id === '15.9').leftOut.reportedBy).toContain('15.2');
+    expect(checks.find(({ id }) => id === '15.9').leftOut.reportedBy).toContain(failing.at(-1));
   });
 });
 
