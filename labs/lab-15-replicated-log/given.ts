@@ -19,6 +19,9 @@ export interface TestCluster {
   readonly service?: CreateService;
 }
 
+/** The traces of a verdict have these fields too. A test may quote a whole line, so the lines here keep their short form. */
+const DETAILS = /, (?:lastLog(?:Index|Term)|prevLogTerm|leaderCommit|conflict(?:Index|Term)) [-\w.]+(?=[,)])/g;
+
 /**
  * Plays steps on servers that run your Raft: see "Schedules" in lookup.md. Returns the states at the end, and one line
  * for each event. It judges no law, and throws if a step is unknown or the run cannot go on.
@@ -35,7 +38,7 @@ export const playSchedule = async (
   const unusable = run.events.find((event) => event.on === 'unusable');
   if (unusable) throw new Error(`${unusable.node}: ${unusable.saw}; expected ${unusable.expected}`);
   if (run.endless) throw new Error('the servers never stop sending');
-  return { states: statesOf(run), trace: linesOf(run).map(({ text }) => text) };
+  return { states: statesOf(run), trace: linesOf(run).map(({ text }) => text.replaceAll(DETAILS, '')) };
 };
 
 /** A server. 15.13 and 15.14 have only the first three. */

@@ -15,6 +15,8 @@ import { TASKS, type Task } from './tasks.ts';
 export interface Input extends Schedule {
   /** The first of a task's `scenes`, another of them, or any input after them. The learner's own schedules have no kind. */
   readonly kind?: 'first' | 'scene' | 'further';
+  /** A known mistake may show in every run. A control passes if it shows nothing else. */
+  readonly isControl?: boolean;
 }
 
 export interface Run extends RaftRun {
@@ -61,9 +63,9 @@ interface Charge {
 
 /**
  * A check's own laws always count in its scenes. Its first scene must also make progress, so that code which does nothing
- * gets no points. That is all which the first scene asks beside a known mistake, because a check needs one input that passes.
+ * gets no points.
  */
-const chargeOf = ({ kind }: Input, run: Run, task: Task): Charge | undefined => {
+const chargeOf = ({ kind, isControl }: Input, run: Run, task: Task): Charge | undefined => {
   const finding = judgeRun(run, lawsUpTo(task));
   if (!finding) return undefined;
   if (!kind) return { finding, isOwn: true };
@@ -77,7 +79,7 @@ const chargeOf = ({ kind }: Input, run: Run, task: Task): Charge | undefined => 
   if (second) return { finding: judgeRun(run, [second])!, law: second, isOwn: Boolean(own) };
   const outcome = !mayDamage && (mayStall ? judgeSafety : judgeRun)(run, []);
   if (outcome) return { finding: outcome, isOwn: isScene };
-  return own || kind !== 'first' ? { finding, law, shownBy, isOwn: Boolean(own) } : undefined;
+  return own || !isControl ? { finding, law, shownBy, isOwn: Boolean(own) } : undefined;
 };
 
 /** The grader asks about one failure many times, for each later failure that it may explain. */
@@ -105,5 +107,9 @@ export const causesFor = (failed: FailedInput<Input, Run>, task: Task): readonly
     isSame: (theirs) =>
       mistakeOf(theirs as FailedInput<Input, Run>, earlier) === mistakeOf(failed, task),
   }));
-  return shownBy ? [{ check: shownBy }, ...reports] : reports;
+  if (!shownBy) return reports;
+  const control = failed.input.kind === 'first' && {
+    control: { ...failed.input, isControl: true },
+  };
+  return [{ check: shownBy, ...control }, ...reports];
 };

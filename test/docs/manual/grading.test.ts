@@ -83,6 +83,8 @@ describe('its tables of fields', () => {
         verdict: 0,
         sameCode: 0,
         isKept: 0,
+        reportedBy: 0,
+        standIns: 0,
         finding: 0,
         reason: 0,
         input: 0,

@@ -60,6 +60,12 @@ it('15.14 shows lines that no other server or fault would give', () => {
 });
 
 describe('playSchedule', () => {
+  it("keeps the lines that a learner's tests may quote", async () => {
+    const { trace } = await playSchedule(create, ['timeout s1'], { logs: [[1], [1], []] });
+    for (const message of ['RequestVote(term 2)', ' after 1)', 'refusal(term 2)'])
+      expect(trace.join('\n')).toContain(message);
+  });
+
   it('plays the steps of clients on a service', async () => {
     const { trace } = await playSchedule(create, ['timeout s1', 'pay ann ben 3'], { service });
     expect(trace).toContain('ann gets the answer from s1: -3');
