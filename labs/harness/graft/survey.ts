@@ -1,6 +1,8 @@
 /** What is known of a layer before it goes into a node: which tasks are unfinished, which checks fail. */
 import { drawFor, type Loaded } from '../grading/target.ts';
-import { judgeReply, type Failure, type Judgement } from '../grading/judge.ts';
+import type { Failure, Judgement } from '../grading/judge.ts';
+import { runCheck } from '../grading/run.ts';
+import { decide } from '../grading/slips.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { Check } from '#checkpoint';
 
@@ -18,16 +20,14 @@ export interface Survey {
   readonly first?: Failure;
 }
 
-/** The first judgement that is no pass, and whether the child died over it. */
-const judgeFirst = async ({ code, runner }: Loaded, check: Check, inputsMax: number) => {
+/** The first judgement that counts against the code, and whether the child died over it. */
+const judgeFirst = async (loaded: Loaded, check: Check, inputsMax: number) => {
   const inputs = check.inputs(drawFor(check, SEEDS)).slice(0, inputsMax);
-  let index = 0;
-  for await (const reply of runner.observe(check.id, inputs)) {
-    const judgement = judgeReply(code, check, inputs[index++], reply);
-    if (judgement.verdict === 'defect') throw new Error(judgement.reason);
-    if (judgement.verdict !== 'pass') return { judgement, died: reply.kind === 'died' };
-  }
-  return undefined;
+  const { miss } = await decide({ loaded, check, seeds: SEEDS }, (standIns) =>
+    runCheck(loaded, check, inputs, standIns),
+  );
+  if (miss?.judgement.verdict === 'defect') throw new Error(miss.judgement.reason);
+  return miss && { judgement: miss.judgement, died: miss.reply.kind === 'died' };
 };
 
 /** Looks at the code alone, not at answers; gives up early over code that does not come back. */

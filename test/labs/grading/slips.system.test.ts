@@ -9,6 +9,7 @@ import { illustrate } from '#labs/harness/grading/illustration.ts';
 import { inputOf } from '#labs/harness/grading/replay.ts';
 import { readToken } from '#labs/harness/grading/token.ts';
 import { withLoaded } from '#labs/harness/grading/with-loaded.ts';
+import { survey } from '#labs/harness/graft/survey.ts';
 import { context } from '../commands/results.ts';
 import { checkpoint } from './fixture/causes.ts';
 import { checkOf, lab as sums, makeFolder, TERMS } from './fixture/lab.ts';
@@ -126,6 +127,12 @@ describe('causes', () => {
       verdict: 'fail',
       reportedBy: '01.1',
     });
+  });
+
+  it('count in the survey before a graft as in a verdict', async () => {
+    const terms = wrongIf('n < 0');
+    const surveyed = await withLoaded(terms, (loaded) => survey(terms.lab, loaded));
+    expect(surveyed).toMatchObject({ value: { failing: ['01.1', '01.3'] } });
   });
 
   it('cannot make two checks excuse each other', async () => {
