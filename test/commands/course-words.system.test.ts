@@ -15,7 +15,7 @@ let course: string;
 let kit: string;
 let installed: ReturnType<typeof textsIn>;
 
-/** The learner has solved labs 01 and 07, but for one mistake in the vector clock. */
+/** The learner has solved labs 01 and 07, but for one mistake in the vector clock, and one in the gossip. */
 beforeAll(async () => {
   course = await installedCourse();
   kit = join(course, 'node_modules', KIT);
@@ -26,6 +26,8 @@ beforeAll(async () => {
   }
   const clock = join(course, 'lab-07-gossip-sync/clock.ts');
   writeFileSync(clock, readFileSync(clock, 'utf8').replace('Math.max(', 'Math.min('));
+  const gossip = join(course, 'lab-07-gossip-sync/gossip.ts');
+  writeFileSync(gossip, readFileSync(gossip, 'utf8').replace(', ...ask(lacking, from)]', ']'));
   const ofClass = { schema: 'murmuration/class/1', class: 'test', seed: '0'.repeat(32) };
   writeFileSync(join(course, 'class.json'), JSON.stringify(ofClass));
 });
