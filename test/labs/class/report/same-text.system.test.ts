@@ -71,12 +71,14 @@ it('takes no correct program of the kit for a copy of another one, unless it is 
       if (match) copies.push(`${lab.number} ${name}: ${match.kit}`);
     }
   }
-  // These have whole functions of the solution.
+  // These have whole functions of the solution, and the last two extend one program.
   expect(copies).toEqual([
     '06 correct program "by-identity": solution',
     '07 correct program "by-hints": solution',
     '07 correct program "many-pulls": solution',
     '15 correct program "by-hints": solution',
+    '15 correct program "pre-vote": correct program "read-index"',
+    '15 correct program "read-index": correct program "pre-vote"',
   ]);
 });
 
