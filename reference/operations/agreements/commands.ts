@@ -7,6 +7,7 @@ import { accepted } from '#contracts/outcome.ts';
 import { counted, pairs, table } from '#reference/terminal/text.ts';
 import type { ParsedArgs } from '#reference/terminal/words.ts';
 import { ask } from '../ask.ts';
+import { keyWarningLines } from '../credit/advice.ts';
 import type { Home } from '../home/home.ts';
 import type { ResultOf } from '../methods.ts';
 import { warnOfOddText } from '../odd-text.ts';
@@ -84,6 +85,7 @@ const printRun = ({
   currency,
   lines,
   id,
+  keyWarning,
 }: ResultOf<'contract.run'>): readonly string[] => [
   `${rule} of ${name}, in ${currency}:`,
   ...table(
@@ -91,6 +93,7 @@ const printRun = ({
     lines.map((line) => [line.name, line.change, line.did]),
   ),
   id === null ? 'nothing was signed' : `entry ${short(id)} is signed and stored here`,
+  ...keyWarningLines(keyWarning),
 ];
 
 const run = async (home: Home, args: ParsedArgs): Promise<number> => {

@@ -6,12 +6,14 @@ import {
   type Contract,
   type Parameter,
 } from '#contracts/contract-language.ts';
-import type { Json } from '#contracts/identifiers.ts';
+import { ledgerTopic, type Json } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Outcome } from '#contracts/outcome.ts';
-import { MEMO_BYTES_MAX, type EntryLine } from '#contracts/records.ts';
+import { MEMO_BYTES_MAX, netsOf, type EntryLine } from '#contracts/records.ts';
 import { memoOf, ownCapability, readAgreement, stateOf } from './agreements.ts';
 import { formatAmount, parseAmount } from '../amounts.ts';
+import { keyWarningOf } from '../credit/forks.ts';
+import { explainRefusal } from '../credit/refusals.ts';
 import { nameOf } from '../people.ts';
 import { peopleIn, change, currencyOf, method, ok, who } from '../method.ts';
 import type { PersonStatus } from '../resolve-person.ts';
@@ -166,10 +168,13 @@ const run = async (node: Node, asked: z.infer<typeof ruleCall>) => {
     lines: accounts.map((line) => lineView(node, line, decimals)),
     state: { ...ran.value.state } as Json,
     fuelUsed,
+    ...keyWarningOf(node, ledgerTopic(contract.currency)),
   };
   if (asked.dry) return ok({ ...view, id: null, body: body as unknown as Json });
   const entered = await node.enter(contract.currency, body);
-  return entered.ok ? ok({ ...view, id: entered.value, body: null }) : entered;
+  if (entered.ok) return ok({ ...view, id: entered.value, body: null });
+  const cost = -(netsOf(accounts).get(node.did) ?? 0n);
+  return explainRefusal(node, { name: contract.currency, decimals }, cost, entered);
 };
 
 const state = (node: Node, asked: { readonly document: Json }) => {

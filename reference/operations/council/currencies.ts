@@ -4,6 +4,7 @@ import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { currencyNamed, currencyOfText } from '#reference/layers/shared/names/currency.ts';
+import { formatAmount } from '../amounts.ts';
 import { ok } from '../method.ts';
 import { creditOf, limits } from './grants.ts';
 import { announce } from './notices.ts';
@@ -40,5 +41,7 @@ export const addCurrency = async (node: Node, asked: z.infer<typeof currencyWish
   const proposed = await announce(node, { currency, ...promise });
   if (!proposed.ok) return proposed;
   const { fact: _, ...answer } = proposed.value;
-  return ok(answer);
+  const text = (units: number): string => formatAmount(BigInt(units), currency.decimals);
+  const change = `limit of each member in ${shown ?? currency.name}: before ${text(0)}, after ${text(credit.value.baseline)} (cap ${text(credit.value.cap)})`;
+  return ok({ ...answer, notes: known ? answer.notes : [change, ...answer.notes] });
 };

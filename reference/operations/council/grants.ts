@@ -11,7 +11,10 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { formatAmount, parseAmount } from '../amounts.ts';
-import { nameOf } from '../people.ts';
+import { defaultTerms, presentTermsIn } from '../credit/defaults.ts';
+import { NO_END, termsOf, type Terms } from '../credit/leases.ts';
+import { limitChanges } from '../credit/limit-changes.ts';
+import { nameOf, someOf } from '../people.ts';
 import { people, peopleIn, currency, currencyOf } from '../method.ts';
 import { memberOf } from './member.ts';
 
@@ -23,13 +26,12 @@ const amount = z.string().max(64);
 export const limits = { baseline: amount.optional(), cap: amount.optional() };
 type Limits = z.infer<z.ZodObject<typeof limits>>;
 
-/** The same lease for each of these people. */
+/** A lease for each of these people. */
 export const grantWish = z.strictObject({
   kind: z.literal('grant'),
   accounts: z.array(people).min(1, 'nobody is named').max(COUNCIL_GRANTS_MAX),
   currency,
-  baseline: amount,
-  cap: amount,
+  ...limits,
   /** The last number of their own chains in which it counts; no end unless told. */
   until: z.int().min(1).max(Number.MAX_SAFE_INTEGER).optional(),
   anyway: z.boolean().optional(),
@@ -39,9 +41,10 @@ export type GrantWish = z.infer<typeof grantWish>;
 /** Minor units of a limit, 0 among them. */
 const unitsOf = (
   name: 'baseline' | 'cap',
-  typed: string,
+  typed: string | undefined,
   decimals: number,
-): Outcome<number, 'amount_malformed'> => {
+): Outcome<number | undefined, 'amount_malformed'> => {
+  if (typed === undefined) return accepted(undefined);
   if (/^0+([.]0+)?$/.test(typed)) return accepted(0);
   const amount = parseAmount(typed, decimals);
   if (!amount.ok) return refused(amount.status, `${name}: ${amount.reason}`);
@@ -50,27 +53,32 @@ const unitsOf = (
     : refused('amount_malformed', `${name}: ${typed} is above the largest limit`);
 };
 
-/** Credit in a currency, from the limits that were typed. */
+/** Credit in a currency, from the typed limits. A missing one is that of `present`, moved as far as the other requires. */
 export const creditOf = (
-  { name, decimals }: Currency,
-  { baseline: first = '100', cap: most = '1000' }: Limits,
+  currency: Currency,
+  typed: Limits,
+  present: Terms = defaultTerms(currency),
 ): Outcome<PromisedCredit, 'amount_malformed' | 'decision_invalid'> => {
-  const baseline = unitsOf('baseline', first, decimals);
-  if (!baseline.ok) return baseline;
-  const cap = unitsOf('cap', most, decimals);
-  if (!cap.ok) return cap;
-  if (baseline.value > cap.value) {
-    return refused('decision_invalid', `a baseline of ${first} ${name} is above the cap of ${most}: raise it with "cap AMOUNT"`); // prettier-ignore
+  const { name, decimals } = currency;
+  const first = unitsOf('baseline', typed.baseline, decimals);
+  if (!first.ok) return first;
+  const most = unitsOf('cap', typed.cap, decimals);
+  if (!most.ok) return most;
+  const cap = most.value ?? Math.max(Number(present.cap), first.value ?? 0);
+  const baseline = first.value ?? Math.min(Number(present.baseline), cap);
+  if (baseline > cap) {
+    return refused('decision_invalid', `a baseline of ${typed.baseline} ${name} is above the cap of ${typed.cap}: raise it with "cap AMOUNT"`); // prettier-ignore
   }
-  if (cap.value === 0) return refused('decision_invalid', 'a cap of 0 lends nothing');
-  return accepted({ currency: name, baseline: baseline.value, cap: cap.value });
+  if (cap === 0) {
+    const way = typed.cap === undefined ? ': add "baseline AMOUNT"' : '';
+    return refused('decision_invalid', `a cap of 0 lends nothing${way}`);
+  }
+  return accepted({ currency: name, baseline, cap });
 };
 
 export const grantDecisionOf = (node: Node, asked: GrantWish) => {
   const found = currencyOf(node, asked.currency);
   if (!found.ok) return found;
-  const credit = creditOf(found.value, asked);
-  if (!credit.ok) return credit;
   const accounts = new Set<Did>();
   for (const each of peopleIn(node, asked.accounts, COUNCIL_GRANTS_MAX)) {
     const did = memberOf(node, each);
@@ -78,13 +86,31 @@ export const grantDecisionOf = (node: Node, asked: GrantWish) => {
     if (accounts.has(did.value)) return refused('person_twice', `${each} is named twice`);
     accounts.add(did.value);
   }
-  const untilSequence = asked.until ?? Number.MAX_SAFE_INTEGER;
-  const grants = [...accounts].map((account): Grant => ({
-    account,
-    ...credit.value,
-    untilSequence,
-  }));
+  const untilSequence = asked.until ?? NO_END;
+  const presentOf = presentTermsIn(node, found.value, untilSequence);
+  const grants: Grant[] = [];
+  for (const account of accounts) {
+    const credit = creditOf(found.value, asked, presentOf(account));
+    if (!credit.ok) return credit;
+    grants.push({ account, ...credit.value, untilSequence });
+  }
   return accepted<Decision>({ kind: 'grant', grants });
+};
+
+/** The limits before and after the grants of `grantDecisionOf`, and a warning if some of them change nothing. */
+export const grantNotes = (node: Node, { grants }: GrantDecision): readonly string[] => {
+  const { genesis } = node.network;
+  const { lines, unchanged } = limitChanges(
+    node,
+    genesis.currencies.find(({ name }) => name === grants[0]!.currency)!,
+    grants.map((each) => ({
+      account: each.account,
+      name: nameOf(each.account, genesis),
+      terms: termsOf(each),
+    })),
+  );
+  const warning = `warning: this grant changes nothing for ${someOf(unchanged)}. The highest grant that has not ended counts, and nobody can lower a limit`;
+  return unchanged.length > 0 ? [...lines, warning] : lines;
 };
 
 /** What somebody with this credit may owe, in a few words. */
@@ -103,7 +129,7 @@ export const creditWords = (
 /** One lease in a few words. */
 const leaseGist = (node: Node, grant: Grant): string => {
   const { account, untilSequence } = grant;
-  const end = untilSequence === Number.MAX_SAFE_INTEGER ? '' : `, up to record ${untilSequence}`;
+  const end = untilSequence === NO_END ? '' : `, up to record ${untilSequence}`;
   return `${nameOf(account, node.network.genesis)} may owe ${creditWords(node, grant)}${end}`;
 };
 

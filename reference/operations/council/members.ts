@@ -7,6 +7,9 @@ import { accepted, refused, type Refused } from '#contracts/outcome.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { looksOf, nameFault, normalName } from '#reference/layers/shared/names/names.ts';
 import { counted, quoted } from '#reference/terminal/text.ts';
+import { newcomerTerms } from '../credit/defaults.ts';
+import { NO_CREDIT, termsOf } from '../credit/leases.ts';
+import { limitChanges } from '../credit/limit-changes.ts';
 import { currency, currencyOf, ok, person } from '../method.ts';
 import { personNamed } from '../people.ts';
 import { creditOf, limits } from './grants.ts';
@@ -78,7 +81,7 @@ export const nameMembers = async (
   const found = currencyOf(node, asked.currency);
   if (!found.ok) return found;
   const { topic } = found.value;
-  const credit = creditOf(found.value, asked);
+  const credit = creditOf(found.value, asked, newcomerTerms(node, found.value));
   if (!credit.ok) return credit;
 
   const named = new Set<Did>(Object.values(node.network.genesis.names));
@@ -92,6 +95,14 @@ export const nameMembers = async (
   const twin = twinIn(claims);
   if (twin) return refused('person_twice', twin);
 
+  const changes = limitChanges(
+    node,
+    found.value,
+    claims.map((claim) => {
+      const wasLent = node.council.wasLent(claim.account, found.value.name);
+      return { ...claim, terms: wasLent ? NO_CREDIT : termsOf(credit.value) };
+    }),
+  );
   const first = await nameSome(node, claims, credit.value);
   if (!first.ok) return first;
   let left = claims.slice(first.value.names);
@@ -112,6 +123,7 @@ export const nameMembers = async (
   return ok({
     ...answer,
     notes: [
+      ...(isWanted || changes.unchanged.length < claims.length ? changes.lines : []),
       ...answer.notes,
       ...(isWanted && !isLent
         ? ['no limit changes, because credit was granted before: "npm run node council propose grant WHO baseline AMOUNT" changes it'] // prettier-ignore

@@ -4,11 +4,14 @@ import type { CertificateFile, ProposalView } from '#contracts/certificates.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
+import { obstacleLines } from '../credit/advice.ts';
+import { obstaclesIn } from '../credit/shortfalls.ts';
 import { idPrefix, onlyOne } from '../entries.ts';
 import { change, method, none, notRunning, ok, type MethodAnswer } from '../method.ts';
 import { voteWanted } from './calls.ts';
 import { addCurrency } from './currencies.ts';
 import { decisionOf, gist, wish, withNamesIn } from './decisions.ts';
+import { grantNotes } from './grants.ts';
 import { nameMembers } from './members.ts';
 import { reopen, reopenWish } from './reopen.ts';
 import { replace, unconfirmedList } from './replacements.ts';
@@ -34,19 +37,26 @@ const propose = async (node: Node, asked: z.infer<typeof wish>) => {
   const unconfirmed = asked.anyway ? undefined : unconfirmedList(node, decision.value);
   if (unconfirmed) return unconfirmed;
   const words = gist(node, decision.value);
+  const limits = decision.value.kind === 'grant' ? grantNotes(node, decision.value) : [];
+  const isChoice = asked.kind === 'checkpoint' && (asked.deciding ?? []).length > 0;
   const proposed = await node.council.propose(decision.value);
   if (!proposed.ok) return withNames(node, proposed);
   // A running node votes for a plain checkpoint in its turn. All else is a vote of the person who proposes it.
-  const byHand =
-    asked.kind !== 'checkpoint' || (asked.deciding ?? []).length > 0 || node.address === undefined;
+  const byHand = asked.kind !== 'checkpoint' || isChoice || node.address === undefined;
   const voted = byHand ? await node.council.vote(proposed.value) : undefined;
+  const movedBalances =
+    (isChoice || asked.kind === 'ruling') && certificateOf(node, proposed.value);
   return ok({
     id: proposed.value,
     gist: words,
     voted: voted?.ok ?? false,
     refused: voted && !voted.ok ? `${voted.status}: ${voted.reason}` : null,
     peers: node.peers().length,
-    notes: byHand ? callToVote(node, proposed.value) : [],
+    notes: [
+      ...limits,
+      ...(byHand ? callToVote(node, proposed.value) : []),
+      ...(movedBalances ? obstacleLines(obstaclesIn(node), true) : []),
+    ],
   });
 };
 

@@ -13,6 +13,7 @@ import type { ParamsOf, ResultOf } from '../methods.ts';
 import { newer } from '../newer.ts';
 import { short } from '../phrases.ts';
 import { show, subcommand, type Older } from '../subcommand.ts';
+import { forRunningNode } from './older-limits.ts';
 
 const proposalWords: OptionSpec = {
   deciding: {
@@ -23,8 +24,16 @@ const proposalWords: OptionSpec = {
   to: { value: 'WHO', summary: 'ruling: the account whose balance rises' },
   amount: { value: 'N', summary: 'ruling: the amount that moves' },
   reason: { value: 'TEXT', summary: 'ruling: the reason' },
-  baseline: { value: 'AMOUNT', summary: 'the credit limit at the start', byDefault: '100' },
-  cap: { value: 'AMOUNT', summary: 'the highest credit limit', byDefault: '1000' },
+  baseline: {
+    value: 'AMOUNT',
+    summary: 'the credit limit at the start',
+    byDefault: 'the present or founding one',
+  },
+  cap: {
+    value: 'AMOUNT',
+    summary: 'the highest credit limit',
+    byDefault: 'the present or founding one',
+  },
   until: {
     value: 'N',
     summary: 'grant: valid up to record N of each account',
@@ -138,8 +147,7 @@ const wishOf = async (args: ParsedArgs): Promise<ParamsOf<'council.propose'>> =>
         kind,
         accounts: listedByCommas(operand),
         currency,
-        baseline: values.get('baseline') ?? '100',
-        cap: values.get('cap') ?? '1000',
+        ...limitsOf(args),
         until: until === undefined ? undefined : Number(until),
       };
     }
@@ -163,7 +171,7 @@ const TERMS: { readonly [kind in Kind]: readonly string[] } = {
 };
 
 /**
- * Refuses a term that the decision would not have: `grant bob amount 500` would sign a limit of 100. A reason changes
+ * Refuses a term that the decision would not have: `grant bob amount 500` would raise no limit. A reason changes
  * no decision, and a checkpoint has no terms but its extent, so such words get a warning.
  */
 const checkTerms = (kind: Kind, args: ParsedArgs): void => {
@@ -198,8 +206,10 @@ export const propose = subcommand({
   async run(home, args) {
     const wish = await wishOf(args);
     checkTerms(wish.kind, args);
+    const complete = await forRunningNode(home, wish);
+    if (!complete.ok) return show(complete, args);
     const asked = {
-      ...wish,
+      ...complete.value,
       ...(args.values.has('anyway') && { anyway: true }),
     };
     const answer = newer(await ask(home, 'council.propose', asked));

@@ -16,6 +16,8 @@ export type Shown = Older<
   | 'covered'
   | 'suspended'
   | 'ordering'
+  | 'forks'
+  | 'shortfalls'
 >;
 
 const REOPEN = 'npm run node council reopen';

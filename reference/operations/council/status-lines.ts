@@ -1,6 +1,7 @@
 /** `council status` for people. */
 import { time } from '#reference/terminal/printable.ts';
 import { counted, pairs, table } from '#reference/terminal/text.ts';
+import { obstacleLines } from '../credit/advice.ts';
 import type { ResultOf } from '../methods.ts';
 import { councilWaitLine, short } from '../phrases.ts';
 import { brokenLines } from './broken.ts';
@@ -85,6 +86,7 @@ const agendaLines = (council: Shown): readonly string[] => {
           `${counted(unnamed.length, 'member has', 'members have')} no name. To give one: npm run node council propose member ${unnamed[0]} name NAME`,
         ]
       : []),
+    ...obstacleLines(council, isSteward),
     ...(open.length > 0 ? proposalTable(open, quorum) : ['no open proposal']),
     ...awaitedLines(council),
     ...passedOverLines(council),

@@ -10,6 +10,7 @@ import type {
 import type { Genesis } from '#contracts/genesis.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
+import { obstaclesIn } from '../credit/shortfalls.ts';
 import { ok } from '../method.ts';
 import { nameOf } from '../people.ts';
 import { gist, named, subjectOf, withNamesIn } from './decisions.ts';
@@ -161,6 +162,7 @@ export const status = (node: Node) => {
     promised: council.promised().map((decision) => gist(node, decision)),
     /** Founding members without a name. */
     unnamed: unnamedIn(genesis),
+    ...obstaclesIn(node),
     undecidable: view.undecidable,
     broken: view.broken ? { ...view.broken } : null,
     evidence: view.evidence.slice(0, SHOWN_MAX).map((each) => evidenceView(node, each)),

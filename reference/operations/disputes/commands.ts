@@ -3,6 +3,7 @@ import { Fault } from '#contracts/faults.ts';
 import { counted, table } from '#reference/terminal/text.ts';
 import { asWritten } from '#reference/terminal/commands-here.ts';
 import { openNode } from '../ask.ts';
+import { keyWarningLines } from '../credit/advice.ts';
 import type { ResultOf } from '../methods.ts';
 import { short, signedAt, withTimes } from '../phrases.ts';
 import { currencyWord, question, show, showJson, subcommand, type Older } from '../subcommand.ts';
@@ -129,9 +130,10 @@ export const refund = question({
     memo: values.get('memo'),
     anyway: values.has('anyway') || undefined,
   }),
-  print: ({ amount, to, refunds, id, dated, ...unit }) => [
+  print: ({ amount, to, refunds, id, dated, keyWarning, ...unit }) => [
     `you gave ${to} ${amount} ${unitText(unit)} back for entry ${short(refunds)}; entry ${short(id)} is stored here`,
     ...(dated ? [dated] : []),
+    ...keyWarningLines(keyWarning),
   ],
 });
 

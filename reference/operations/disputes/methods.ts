@@ -14,6 +14,8 @@ import { entryOf, idPrefix, refundableOf } from '../entries.ts';
 import { change, currencyOf, currency, memo, method, none, ok } from '../method.ts';
 import { gist } from '../council/decisions.ts';
 import { replacedAlready } from '../council/replacements.ts';
+import { keyWarningOf } from '../credit/forks.ts';
+import { explainFork, explainRefusal } from '../credit/refusals.ts';
 import { rulingsIn } from '../payments/journal.ts';
 import { short } from '../phrases.ts';
 import { notFollowed, unitOf, unitText } from '../units.ts';
@@ -55,7 +57,9 @@ const file = async (node: Node, asked: z.infer<typeof objection>) => {
     ? [found.value.record.topic, found.value.record.id]
     : [first.value.topic, asked.entry as RecordId];
   const filed = await node.dispute(...about, asked.reason);
-  return filed.ok ? ok({ id: filed.value, entry: about[1], peers: node.peers().length }) : filed;
+  return filed.ok
+    ? ok({ id: filed.value, entry: about[1], peers: node.peers().length })
+    : explainFork(node, about[0], filed);
 };
 
 const disputeView = (
@@ -170,7 +174,7 @@ const refund = async (node: Node, asked: z.infer<typeof giving>) => {
     refunds: record.id,
     ...(asked.memo === undefined ? {} : { memo: asked.memo }),
   });
-  if (!paid.ok) return paid;
+  if (!paid.ok) return explainRefusal(node, currency, change, paid);
   return ok({
     id: paid.value,
     refunds: record.id,
@@ -179,6 +183,7 @@ const refund = async (node: Node, asked: z.infer<typeof giving>) => {
     ...unitOf(currency),
     peers: node.peers().length,
     ...dateOf(node, paid.value),
+    ...keyWarningOf(node, record.topic),
   });
 };
 

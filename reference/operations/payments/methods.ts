@@ -2,6 +2,7 @@
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { formatAmount, limitOf } from '../amounts.ts';
+import { obstaclesIn } from '../credit/shortfalls.ts';
 import { change, currencyOf, inCurrency, method, ok, type InCurrency } from '../method.ts';
 import { membersOf, nameOf } from '../people.ts';
 import { unitOf } from '../units.ts';
@@ -35,6 +36,7 @@ const balancesIn = (node: Node, asked: InCurrency) => {
     /** Members whom no entry names. */
     idle: [...membersOf(node)].filter((did) => !balances.has(did)).map(rowOf),
     sum: formatAmount(sum, decimals),
+    ...obstaclesIn(node, [found.value]),
     others: othersThan(node, asked.currency).map((each) => ({ ...unitOf(each) })),
   });
 };

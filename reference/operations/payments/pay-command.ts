@@ -1,10 +1,15 @@
 /** `pay` at a terminal. */
 import { Fault } from '#contracts/faults.ts';
 import { ask } from '../ask.ts';
-import type { ResultOf } from '../methods.ts';
+import { keyWarningLines } from '../credit/advice.ts';
+import type { Home } from '../home/home.ts';
+import type { MethodAnswer } from '../method.ts';
+import type { ParamsOf, ResultOf } from '../methods.ts';
+import { newer } from '../newer.ts';
 import { short, toldTo } from '../phrases.ts';
 import { show, subcommand, type Older } from '../subcommand.ts';
 import { unitText } from '../units.ts';
+import { canConfirm, confirm } from './confirm.ts';
 
 const print = ({
   amount,
@@ -14,13 +19,28 @@ const print = ({
   dated,
   note,
   isRunning,
+  keyWarning,
   ...unit
 }: Older<ResultOf<'ledger.pay'>, 'note' | 'isRunning'>): readonly string[] => [
   `you owe ${to} ${amount} ${unitText(unit)} more; entry ${short(id)} is stored here`,
   ...(note ? [note] : []),
   ...(dated ? [dated] : []),
   toldTo(peers, isRunning),
+  ...keyWarningLines(keyWarning),
 ];
+
+/** Pays at once if the payee can spend the payment, and otherwise asks first. */
+const payConfirmed = async (
+  home: Home,
+  payment: ParamsOf<'ledger.pay'>,
+): Promise<MethodAnswer<ResultOf<'ledger.pay'>>> => {
+  const first = newer(await ask(home, 'ledger.pay', { ...payment, spendable: true }));
+  if (first.ok) return first;
+  if (first.status === 'key_forked')
+    return (await confirm(first.reason)) ?? ask(home, 'ledger.pay', payment);
+  // A running node of an earlier version cannot check that.
+  return first.status === 'method_unknown' ? ask(home, 'ledger.pay', payment) : first;
+};
 
 const USAGE = 'TO AMOUNT [CURRENCY]';
 
@@ -62,7 +82,7 @@ export const pay = subcommand({
     }
     const ofList = ['dry', 'as-new', 'as-paid'].find((word) => values.has(word));
     if (ofList) throw new Fault('usage', `"${ofList}" goes with "from FILE"`);
-    const answer = await ask(home, 'ledger.pay', {
+    const payment = {
       to,
       amount,
       currency,
@@ -70,7 +90,10 @@ export const pay = subcommand({
       refunds: values.get('refunds'),
       // Only where it was typed: a node that was started before an update may not know it.
       anyway: values.has('anyway') || undefined,
-    });
+    };
+    const answer = await (canConfirm(args)
+      ? payConfirmed(home, payment)
+      : ask(home, 'ledger.pay', payment));
     return show(answer, args, print);
   },
 });

@@ -1,17 +1,17 @@
 /** One payment: this node acknowledges a debt. */
 import * as z from 'zod';
-import type { Currency } from '#contracts/genesis.ts';
-import type { Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
 import { counted } from '#reference/terminal/text.ts';
-import { formatAmount, limitOf, parseAmount } from '../amounts.ts';
+import { formatAmount, parseAmount } from '../amounts.ts';
+import { keyWarningOf, paysUnspendably } from '../credit/forks.ts';
+import { explainRefusal } from '../credit/refusals.ts';
 import { dateOf } from '../entry-date.ts';
 import { idPrefix, refundableOf } from '../entries.ts';
 import { currency, currencyOf, memo, ok, person } from '../method.ts';
 import { nameOf } from '../people.ts';
 import { short } from '../phrases.ts';
-import { unitOf, unitText } from '../units.ts';
+import { unitOf } from '../units.ts';
 import { earlierPayments, transfersOf, type Earlier } from './earlier.ts';
 import { createFindPayee } from './payee.ts';
 
@@ -25,6 +25,8 @@ export const payment = z.strictObject({
   anyway: z.boolean().optional(),
   /** Only if this member has signed fewer than `nth` payments with exactly this payee, amount and memo since then. */
   once: z.strictObject({ since: z.int(), nth: z.int().min(1) }).optional(),
+  /** Only if the payee could spend it. */
+  spendable: z.boolean().optional(),
 });
 
 /** A payment that is made twice within this time may be a mistake. */
@@ -40,7 +42,7 @@ const twiceText = (payee: string, before: Signed, entry: Signed): string => {
 export const pay = async (node: Node, asked: z.infer<typeof payment>) => {
   const found = currencyOf(node, asked.currency);
   if (!found.ok) return found;
-  const { name, decimals } = found.value;
+  const { name, decimals, topic } = found.value;
   const to = createFindPayee(node)(asked.to, asked.anyway === true);
   if (!to.ok) return to;
   const amount = parseAmount(asked.amount, decimals);
@@ -57,6 +59,9 @@ export const pay = async (node: Node, asked: z.infer<typeof payment>) => {
   const before = once
     ? undefined
     : equalSince(node.now() - TWICE_MS).findLast(({ isGivenBack }) => !isGivenBack);
+  if (asked.spendable && paysUnspendably(node, topic)) {
+    return refused('key_forked', keyWarningOf(node, topic).keyWarning!);
+  }
   const paid = await node.pay({
     currency: name,
     to: did,
@@ -85,24 +90,8 @@ export const pay = async (node: Node, asked: z.infer<typeof payment>) => {
       isRunning: node.address !== undefined,
       ...dated,
       ...(note !== undefined && { note }),
+      ...keyWarningOf(node, topic),
     });
   }
-  return paid.status === 'over_limit'
-    ? refused('over_limit', overLimit(node, found.value, amount.value))
-    : paid;
-};
-
-/** The ledger's reason, in the units that people write. */
-export const overLimit = (
-  node: Node,
-  { topic, decimals, ...currency }: Currency & { readonly topic: Topic },
-  amount: bigint,
-): string => {
-  const balance = node.balances(topic).get(node.did) ?? 0n;
-  const limit = limitOf(node.credit(topic, node.did), balance);
-  const [now, after] = [balance, balance - amount].map((each) => formatAmount(each, decimals));
-  const isNamed = Object.values(node.network.genesis.names).includes(node.did);
-  const wish = isNamed ? `grant ${node.did} ${currency.name}` : `member ${node.did} name NAME`;
-  const way = limit === 0n ? `. Ask a steward to type "npm run node council propose ${wish}"` : '';
-  return `your balance is ${now} ${unitText(unitOf(currency))} and would be ${after}; you may owe ${formatAmount(limit, decimals)} at most${way}`;
+  return explainRefusal(node, found.value, amount.value, paid);
 };

@@ -3,10 +3,19 @@ import { accepted } from '#contracts/outcome.ts';
 import { counted, pairs, table, time, timeInText } from '#reference/terminal/text.ts';
 import type { ParsedArgs } from '#reference/terminal/words.ts';
 import { openNode } from '../ask.ts';
+import { forkLine } from '../credit/advice.ts';
 import type { Home } from '../home/home.ts';
 import type { ResultOf } from '../methods.ts';
 import { short } from '../phrases.ts';
-import { choice, currencyWord, question, show, showJson, subcommand } from '../subcommand.ts';
+import {
+  choice,
+  currencyWord,
+  question,
+  show,
+  showJson,
+  subcommand,
+  type Older,
+} from '../subcommand.ts';
 
 type Item = ResultOf<'ledger.quarantine.list'>['items'][number];
 
@@ -42,20 +51,33 @@ const printReport = (report: ResultOf<'ledger.merge.report'>): readonly string[]
   ];
 };
 
-const printConflicts = (proofs: ResultOf<'ledger.conflicts'>): readonly string[] => {
-  if (proofs.length === 0) return ['no forks: nobody signed two records after the same record'];
-  const lines = proofs.map(({ author, topic, previous, records, decided }) => {
-    const after = previous === null ? 'the start' : short(previous);
-    const state = decided === null ? 'undecided' : `the stewards decided for ${short(decided)}`;
-    return `${author} in ${topic}, after ${after}: ${records.map(({ id }) => id).join(' and ')}; ${state}`;
-  });
-  return proofs.some(({ decided }) => decided === null)
+type Proof = Older<ResultOf<'ledger.conflicts'>[number], 'key'>;
+
+const stateText = ({ decided, key }: Proof): string => {
+  if (decided !== null) return `the stewards decided for ${short(decided)}`;
+  if (key?.state === 'frozen') return 'frozen by its owner, so leave it undecided';
+  return key?.isReplaced ? 'the key is replaced, so leave it undecided' : 'undecided';
+};
+
+const adviceFor = ({ decided, key }: Proof): readonly string[] => {
+  if (key?.isReplaced) return [];
+  if (key && key.state !== 'undecided') return [forkLine(key, false)];
+  return decided === null
     ? [
-        ...lines,
         'a steward proposes which one counts: npm run node council propose checkpoint deciding ID',
         'if the key was stolen, leave the fork undecided, and replace the key: npm run node council propose replace OLD by NEW',
       ]
-    : lines;
+    : [];
+};
+
+const printConflicts = (proofs: readonly Proof[]): readonly string[] => {
+  if (proofs.length === 0) return ['no forks: nobody signed two records after the same record'];
+  const lines = proofs.map((proof) => {
+    const { author, topic, previous, records } = proof;
+    const after = previous === null ? 'the start' : short(previous);
+    return `${author} in ${topic}, after ${after}: ${records.map(({ id }) => id).join(' and ')}; ${stateText(proof)}`;
+  });
+  return [...lines, ...new Set(proofs.flatMap(adviceFor))];
 };
 
 /** The forks in the currency that was typed, or in all. JSON has those of the first currency as its result. */

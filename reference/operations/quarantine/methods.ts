@@ -3,7 +3,8 @@ import * as z from 'zod';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Outcome } from '#contracts/outcome.ts';
 import { QUARANTINE_ITEMS_MAX, type QuarantineRecord } from '#contracts/quarantine.ts';
-import { decisionView, itemView, proofViews, recordView } from './views.ts';
+import { decisionView, itemViews, proofViews, recordView } from './views.ts';
+import { forkedKeys, forkView, keysToReplace } from '../credit/forks.ts';
 import { idPrefix, onlyOne } from '../entries.ts';
 import { change, currencyOf, inCurrency, method, none, ok, type InCurrency } from '../method.ts';
 
@@ -40,11 +41,24 @@ const report = (node: Node) => {
 const conflicts = (node: Node, asked: InCurrency) => {
   const found = currencyOf(node, asked.currency);
   if (!found.ok) return found;
-  return ok(node.conflicts(found.value.topic).flatMap((view) => proofViews(node, view)));
+  const { topic } = found.value;
+  const keys = new Map(
+    forkedKeys(node)
+      .filter((key) => key.topic === topic)
+      .map((key) => [key.did, forkView(node, key)]),
+  );
+  const unreplaced = new Set(keysToReplace(node).map(({ did }) => did));
+  return ok(
+    node.conflicts(topic).flatMap((view) => {
+      const { author } = view.conflict;
+      const key = { ...keys.get(author)!, isReplaced: !unreplaced.has(author) };
+      return proofViews(node, view).map((proof) => ({ ...proof, key }));
+    }),
+  );
 };
 
 const list = (node: Node) => {
-  const items = node.quarantine.list().map((item) => itemView(node, item));
+  const items = itemViews(node, node.quarantine.list());
   return ok({ items, count: items.length, itemsMax: QUARANTINE_ITEMS_MAX });
 };
 

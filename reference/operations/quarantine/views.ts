@@ -3,12 +3,13 @@ import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
 import type { MergeDecision } from '#contracts/merge.ts';
 import type { ConflictView, Node } from '#contracts/node.ts';
 import type { QuarantineItem, QuarantineRecord } from '#contracts/quarantine.ts';
+import { frozenKeys } from '../credit/forks.ts';
 import { nameOf } from '../people.ts';
 
 const name = (node: Node, did: Did): string => nameOf(did, node.network.genesis);
 
 /** An item without its claim. */
-export const itemView = (node: Node, item: QuarantineItem) => ({
+const itemView = (node: Node, item: QuarantineItem, frozen: ReadonlySet<Did>) => ({
   key: item.key,
   id: item.id,
   topic: item.topic,
@@ -17,13 +18,21 @@ export const itemView = (node: Node, item: QuarantineItem) => ({
   peer: item.peer === null ? null : name(node, item.peer),
   reason: item.reason,
   status: item.status,
-  detail: item.detail,
+  detail:
+    item.status === 'fork' && frozen.has(item.author)
+      ? 'its owner has frozen the account'
+      : item.detail,
   observedAt: item.observedAt,
 });
 
-/** The same with everything. */
+export const itemViews = (node: Node, items: readonly QuarantineItem[]) => {
+  const frozen = items.some(({ status }) => status === 'fork') ? frozenKeys(node) : new Set<Did>();
+  return items.map((item) => itemView(node, item, frozen));
+};
+
+/** An item with everything. */
 export const recordView = (node: Node, record: QuarantineRecord) => ({
-  ...itemView(node, record),
+  ...itemView(node, record, frozenKeys(node)),
   expiresAt: record.expiresAt,
   claim: record.claim,
 });
@@ -33,7 +42,7 @@ export const decisionView = (node: Node, decision: MergeDecision) => ({
   tips: decision.tips.map(({ author, ...tip }) => ({ ...tip, author: name(node, author) })),
   accepted: decision.accepted,
   discarded: decision.discarded.map((discard) => ({ ...discard })),
-  quarantined: decision.quarantined.map((item) => itemView(node, item)),
+  quarantined: itemViews(node, decision.quarantined),
   pending: decision.pending,
   conflicts: decision.conflicts.map(({ author, ...pair }) => ({
     ...pair,

@@ -1,9 +1,10 @@
 /** The page on disputes agrees with the code. */
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { DISPUTE_STATES } from '#contracts/ledger.ts';
 import { RESOLUTIONS } from '#contracts/merge.ts';
 import { QUARANTINE_REASONS, statusesOf, type QuarantineReason } from '#contracts/quarantine.ts';
-import { resultOf, type Ran } from '#test/support/command.ts';
+import { inProcess, resultOf, temporary, type Ran } from '#test/support/command.ts';
 import {
   code,
   codesIn,
@@ -54,7 +55,19 @@ beforeAll(async () => {
   await coop.show('alice', 'disputes');
   dispute = coop.block();
 
-  await coop.must('bob', 'freeze account');
+  const [backup, copy, books] = ['backup', 'copy', 'books'].map((name) => join(temporary(), name));
+  await coop.must('bob', `backup "${backup}"`);
+  await coop.must('bob', 'pay alice 1');
+  for (const words of [
+    ['restore', backup!],
+    ['claim', 'anyway'],
+    ['pay', 'alice', '1', 'memo', 'again'],
+    ['export', books!],
+  ]) {
+    expect(await inProcess(...words, 'data', copy!)).toMatchObject({ code: 0 });
+  }
+  await coop.must('bob', `import "${books}"`);
+  await coop.must('bob', 'claim anyway');
   forked = await coop.run('bob', 'pay alice 1');
   await coop.carry('bob', 'alice');
   const [, rival = ''] = / and (\w{8})/.exec(await coop.show('alice', 'ledger conflicts'))!;

@@ -4,13 +4,15 @@ import type { Node } from '#contracts/node.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { formatAmount, parseAmount } from '../../amounts.ts';
+import { keyWarningOf, paysUnspendably } from '../../credit/forks.ts';
+import { overLimit } from '../../credit/refusals.ts';
 import { LIST_PAYMENTS_MAX } from '../../limits.ts';
 import { currencyOf, ok } from '../../method.ts';
 import { nameOf } from '../../people.ts';
 import { short } from '../../phrases.ts';
 import { unitOf } from '../../units.ts';
 import { earlierPayments, transfersOf, type Earlier } from '../earlier.ts';
-import { overLimit, payment } from '../pay.ts';
+import { payment } from '../pay.ts';
 import { createFindMember, createFindPayee } from '../payee.ts';
 import { createObjections } from './columns.ts';
 import { matchLines, type Match } from './match.ts';
@@ -29,7 +31,7 @@ export const paymentList = z.strictObject({
   title: z.string().optional(),
 });
 
-const listed = payment.omit({ once: true }).extend({
+const listed = payment.omit({ once: true, spendable: true }).extend({
   /** What a person wrote in the column `anyway` is true only if it confirms the payment. */
   anyway: z.boolean('expected "yes" or an empty cell').optional(),
   /** A cell for each of `columns`. */
@@ -106,6 +108,7 @@ const totalOf = (node: Node, payments: readonly Checked[]) => {
     sum: formatAmount(sum, currency.decimals),
     balance: formatAmount(balance, currency.decimals, true),
     after: formatAmount(balance - sum, currency.decimals, true),
+    ...(sum > 0n && paysUnspendably(node, currency.topic) && keyWarningOf(node, currency.topic)),
   });
 };
 

@@ -12,6 +12,7 @@ import { counted, printable, table } from '#reference/terminal/text.ts';
 import { nearest, type ParsedArgs } from '#reference/terminal/words.ts';
 import { printError, printWarning } from '#reference/terminal/print.ts';
 import { openNode, type OpenNode } from '../../ask.ts';
+import { keyWarningLines } from '../../credit/advice.ts';
 import type { Home } from '../../home/home.ts';
 import { BATCH_PAYMENTS_MAX } from '../../limits.ts';
 import type { ResultOf } from '../../methods.ts';
@@ -21,6 +22,7 @@ import { toldTo } from '../../phrases.ts';
 import { warnOfUnread } from '../../read-table.ts';
 import { show } from '../../subcommand.ts';
 import { unitText } from '../../units.ts';
+import { canConfirm, confirm } from '../confirm.ts';
 import { askAbout, readAnswers, type Answers } from './doubts.ts';
 import { readList, type Listed, type PaymentList } from './read.ts';
 
@@ -225,10 +227,16 @@ export const payList = async (home: Home, args: ParsedArgs): Promise<number> => 
     }
     if (!values.has('json')) show(checked, args, (value) => printList(listed, value));
     const before = payments.filter(({ paid }) => paid !== null).length;
+    const keyWarning = totals.find((each) => each.keyWarning)?.keyWarning;
     if (values.has('dry')) {
-      const shown = { dry: true, ids: [], skipped: before, payments, totals };
-      return show(accepted(shown), args, () => ['nothing is paid: "dry" only shows']);
+      const shown = { dry: true, ids: [], skipped: before, payments, totals, keyWarning };
+      return show(accepted(shown), args, () => [
+        'nothing is paid: "dry" only shows',
+        ...keyWarningLines(keyWarning),
+      ]);
     }
+    const declined = keyWarning && canConfirm(args) && (await confirm(keyWarning));
+    if (declined) return show(declined, args);
     const stored = await storeAnswers(node, checked.value);
     if (!stored.ok) return show(stored, args);
     // A second Ctrl-C ends the process.
@@ -240,14 +248,19 @@ export const payList = async (home: Home, args: ParsedArgs): Promise<number> => 
     }
     const { ids, elsewhere, peers, isRunning } = paid.value;
     const skipped = payments.length - ids.length;
-    const code = show(accepted({ dry: false, ids, skipped, payments, totals }), args, () => {
-      const others = `${counted(elsewhere, 'payment was', 'payments were')} made by another command at the same time`;
-      const made = `${counted(ids.length, 'payment is', 'payments are')} signed and stored here`;
-      return [
-        ...(elsewhere > 0 ? [others] : []),
-        ...(ids.length > 0 ? [made, toldTo(peers, isRunning)] : ['nothing is left to pay']),
-      ];
-    });
+    const code = show(
+      accepted({ dry: false, ids, skipped, payments, totals, keyWarning }),
+      args,
+      () => {
+        const others = `${counted(elsewhere, 'payment was', 'payments were')} made by another command at the same time`;
+        const made = `${counted(ids.length, 'payment is', 'payments are')} signed and stored here`;
+        return [
+          ...(elsewhere > 0 ? [others] : []),
+          ...(ids.length > 0 ? [made, toldTo(peers, isRunning)] : ['nothing is left to pay']),
+          ...keyWarningLines(keyWarning),
+        ];
+      },
+    );
     if (skipped > 0) warnOfSkipped(skipped, payments.length);
     return code;
   } finally {

@@ -9,13 +9,14 @@ import { ledgerTopic, type Did, type RecordId } from '#contracts/identifiers.ts'
 import type { Node, Payment } from '#contracts/node.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { parseAmount } from '../../amounts.ts';
+import { explainFork } from '../../credit/refusals.ts';
 import { BATCH_PAYMENTS_MAX } from '../../limits.ts';
 import { currencyOf, ok } from '../../method.ts';
 import { payment } from '../pay.ts';
 import { createFindPayee, type FindPayee } from '../payee.ts';
 import { TAG_PATTERN } from './match.ts';
 
-const listed = payment.omit({ once: true, refunds: true }).extend({
+const listed = payment.omit({ once: true, refunds: true, spendable: true }).extend({
   /** That of `ledger.pay.check`. */
   tag: z.string().regex(TAG_PATTERN).optional(),
 });
@@ -61,6 +62,11 @@ const paymentOf = (
   });
 };
 
+const payOne = async (node: Node, payment: Payment): Promise<Outcome<RecordId, string>> => {
+  const paid = await node.pay(payment);
+  return paid.ok ? paid : explainFork(node, ledgerTopic(payment.currency), paid);
+};
+
 /** Stops at the first payment that is refused. The answer has the entries before it, and the refusal. */
 export const payBatch = async (node: Node, { payments, signed }: z.infer<typeof paymentBatch>) => {
   const countSigned = createCountSigned(node);
@@ -73,7 +79,7 @@ export const payBatch = async (node: Node, { payments, signed }: z.infer<typeof 
         : refused('paid_already', 'another command may have paid it: check the list again');
     const found = paymentOf(node, findPayee, asked);
     const before = countSigned();
-    const outcome = found.ok ? node.pay({ ...found.value, objection }) : Promise.resolve(found);
+    const outcome = found.ok ? payOne(node, { ...found.value, objection }) : Promise.resolve(found);
     outcomes.push(outcome);
     // If the store fails, that is thrown below.
     outcome.catch(() => undefined);

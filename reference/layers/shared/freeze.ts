@@ -1,0 +1,14 @@
+/** A freeze is a fork that the owner of a stolen key signs on purpose. Its two entries are known by their memos. */
+import { netsOf, type SignedRecord } from '#contracts/records.ts';
+
+/** Every release with `freeze account` writes these memos. */
+export const FREEZE_MEMOS: readonly string[] = [
+  'the owner stops this account: one of two',
+  'the owner stops this account: two of two',
+];
+
+/** Whether a record is an entry of a freeze. A payment with the same memo is not. */
+export const isFreeze = ({ body }: SignedRecord): boolean =>
+  'accounts' in body &&
+  FREEZE_MEMOS.includes(body.memo ?? '') &&
+  [...netsOf(body.accounts).values()].every((net) => net === 0n);

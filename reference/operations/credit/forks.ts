@@ -1,0 +1,105 @@
+/** Keys with a fork: what state they are in, and what their owners and the stewards should do. */
+import { currencyIn, ledgerTopic, type Did, type Topic } from '#contracts/identifiers.ts';
+import type { ConflictView, Node } from '#contracts/node.ts';
+import { isFreeze } from '#reference/layers/shared/freeze.ts';
+import { nameOf } from '../people.ts';
+
+/**
+ * - `frozen`: the owner has stopped the account, in any currency. Nobody should decide a fork of this key.
+ * - `undecided`: the key cannot pay until the stewards choose a branch.
+ * - `decided`: a checkpoint has chosen a branch. Later payments count in balances, but their payees cannot spend them.
+ */
+export type ForkState = 'frozen' | 'undecided' | 'decided';
+
+export interface ForkedKey {
+  readonly did: Did;
+  readonly topic: Topic;
+  readonly state: ForkState;
+  /** The earliest first. */
+  readonly forks: readonly ConflictView[];
+}
+
+/** A freeze holds until the stewards choose one of its own entries. */
+const isFrozenBy = ({ records, decided }: ConflictView): boolean => {
+  const entries = records.filter(isFreeze);
+  return entries.length > 0 && entries.every(({ id }) => id !== decided);
+};
+
+/** A fork on an excluded branch needs no decision. */
+export const needsDecision = (node: Node, { conflict, decided }: ConflictView): boolean =>
+  decided === undefined &&
+  (conflict.previous === null || node.judged(conflict.previous).standing === 'stands');
+
+/** One item for each key and each currency in which it has a fork. */
+export const forkedKeys = (node: Node): readonly ForkedKey[] => {
+  const all = node.network.genesis.currencies
+    .map(({ name }) => ledgerTopic(name))
+    .filter((topic) => node.knowledge(topic).forked().length > 0)
+    .flatMap((topic) => node.conflicts(topic));
+  const frozen = new Set(all.filter(isFrozenBy).map(({ conflict }) => conflict.author));
+  const chains = new Map<string, ConflictView[]>();
+  for (const fork of all) {
+    const chain = `${fork.conflict.topic} ${fork.conflict.author}`;
+    if (!chains.has(chain)) chains.set(chain, []);
+    chains.get(chain)!.push(fork);
+  }
+  return [...chains.values()].map((forks) => {
+    forks.sort((one, other) => one.records[0]!.sequence - other.records[0]!.sequence);
+    const { author: did, topic } = forks[0]!.conflict;
+    const state = forks.some((each) => needsDecision(node, each)) ? 'undecided' : 'decided';
+    return { did, topic, forks, state: frozen.has(did) ? 'frozen' : state };
+  });
+};
+
+export const frozenKeys = (node: Node): ReadonlySet<Did> =>
+  new Set(forkedKeys(node).flatMap(({ did, state }) => (state === 'frozen' ? did : [])));
+
+/** The forked keys that the stewards have not replaced. */
+export const keysToReplace = (node: Node): readonly ForkedKey[] => {
+  const forked = forkedKeys(node);
+  if (forked.length === 0) return [];
+  const replaced = new Set(node.council.replacements().map(({ replaces }) => replaces));
+  return forked.filter(({ did }) => !replaced.has(did));
+};
+
+export const replaceCommand = (did: Did): string =>
+  `npm run node council propose replace ${did} by NEW`;
+
+/** For the answers of methods. */
+export const forkView = (node: Node, { did, topic, state }: ForkedKey) => ({
+  name: nameOf(did, node.network.genesis),
+  did,
+  currency: currencyIn(topic),
+  state,
+});
+export type ForkView = ReturnType<typeof forkView>;
+
+const ownAdvice = (node: Node, { did, topic, state }: ForkedKey): string => {
+  if (!keysToReplace(node).some((each) => each.did === did)) {
+    return 'the stewards have replaced this key, and nobody could spend what it pays. Pay from the data directory of your new key';
+  }
+  const currency = currencyIn(topic);
+  const cause = {
+    frozen: 'this account is frozen, so nobody could spend what this key pays',
+    undecided: `this key has a fork, so it cannot pay ${currency} until the stewards decide`,
+    decided: `this key has a fork, so nobody can spend the ${currency} that it pays, unless the stewards grant the amount`,
+  }[state];
+  return state === 'undecided'
+    ? `${cause}. After that, get the key replaced. To see the fork: npm run node ledger conflicts`
+    : `${cause}. Make a new key with "npm run node init data DIR", join with it, and ask a steward: ${replaceCommand(did)}`;
+};
+
+/** The field of an answer that warns of this node's own key, if it has a fork in this topic or, by default, in any. */
+export const keyWarningOf = (node: Node, only?: Topic): { keyWarning?: string } => {
+  const own = forkedKeys(node).filter(
+    ({ did, topic }) => did === node.did && topic === (only ?? topic),
+  );
+  const first = own.find(({ state }) => state === 'undecided') ?? own[0];
+  return first ? { keyWarning: ownAdvice(node, first) } : {};
+};
+
+/** Whether this node's key has forks and still signs payments, because all of them are decided. */
+export const paysUnspendably = (node: Node, topic: Topic): boolean => {
+  const own = node.conflicts(topic).filter(({ conflict }) => conflict.author === node.did);
+  return own.length > 0 && own.every(({ decided }) => decided !== undefined);
+};
