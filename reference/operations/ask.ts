@@ -14,6 +14,7 @@ import { noteLoss } from './loss.ts';
 import type { MethodAnswer } from './method.ts';
 import type { MethodName, ParamsOf, ResultOf } from './methods.ts';
 import { callNode, readControl, type Control } from './serving/client.ts';
+import { warningOfSilence } from './serving/silence.ts';
 
 const hasCode = (error: unknown, code: Fault['code']): error is Fault =>
   error instanceof Fault && error.code === code;
@@ -43,7 +44,7 @@ export const runningOr = async <Value>(
   let silence: Fault | undefined;
   try {
     const control = await readControl(controlPath);
-    if (control) return await running(control);
+    if (control) return await warningOfSilence(control, running(control));
   } catch (error) {
     // A node that was killed leaves its control file; its store is free then.
     if (!hasCode(error, 'node_not_running')) throw error;

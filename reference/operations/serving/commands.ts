@@ -3,7 +3,7 @@ import chalk from 'chalk';
 import { accepted } from '#contracts/outcome.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import type { ParsedArgs } from '#reference/terminal/words.ts';
-import { printError, printLine } from '#reference/terminal/print.ts';
+import { printError, printLine, printWarning } from '#reference/terminal/print.ts';
 import type { Home } from '../home/home.ts';
 import { nobodyRuns } from '../home/running-nodes.ts';
 import { show, subcommand } from '../subcommand.ts';
@@ -19,6 +19,7 @@ import {
 } from './client.ts';
 import type { EventView } from './events.ts';
 import { createPrinter } from './printing.ts';
+import { isSilent, resumeAdvice, warningOfSilence } from './silence.ts';
 
 const controlOf = async (home: Home): Promise<Control> => {
   const control = await readControl(home.controlPath);
@@ -32,6 +33,9 @@ export const page = subcommand({
     const control = await controlOf(home);
     const port = portOf(control);
     if (isBlockedPort(port)) printError(`${chalk.yellow('warning')}: ${blockedPortAdvice(port)}`);
+    if (await isSilent(control)) {
+      printWarning(`the page opens only when the node answers again. ${resumeAdvice(control)}`);
+    }
     return show(accepted({ page: pageOf(control) }), args, ({ page: address }) => [address]);
   },
 });
@@ -43,7 +47,7 @@ const RESUME_MS = 500;
 const runWatch = async (home: Home, args: ParsedArgs): Promise<number> => {
   const control = await controlOf(home);
   // A wrong address is known at once, not after the first event.
-  await callNode(control, 'network.status');
+  await warningOfSilence(control, callNode(control, 'network.status'));
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     process.once(signal, () => stop.abort());
@@ -60,7 +64,7 @@ const runWatch = async (home: Home, args: ParsedArgs): Promise<number> => {
     if (stop.signal.aborted) break;
     await new Promise((resolve) => setTimeout(resolve, RESUME_MS));
     // Throws where it is gone: there is nothing more to see.
-    await callNode(control, 'network.status');
+    await warningOfSilence(control, callNode(control, 'network.status'));
   }
   return EXIT.ok;
 };
