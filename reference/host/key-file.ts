@@ -204,7 +204,7 @@ const readText = async (
     if ((cause as NodeJS.ErrnoException).code === 'ENOENT') {
       throw new Fault(
         'key_missing',
-        `there is no key file ${path}: "npm run node init" makes one, and "npm run node restore FILE data DIR" brings back an old one, into a new directory`,
+        `there is no key file ${path}: if you never had a key, "npm run node init" makes one. If it is lost, use a new directory: "npm run node restore FILE data DIR" brings it back from a backup. Without a backup, type "npm run node join FILE data DIR" with the network.json, and ask the stewards to replace your key`,
         { cause },
       );
     }

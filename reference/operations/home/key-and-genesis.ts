@@ -29,6 +29,7 @@ import { fromRoot } from '#start/working-folder.mjs';
 import { warnOfOddText } from '../odd-text.ts';
 import { readNamed } from '../read-input.ts';
 import { hideFromGit, makeDirectory, type Home } from './home.ts';
+import { hasDataOfKey, lostKey } from './lost-key.ts';
 import { askSecret } from './prompt.ts';
 
 /** What to type next where there is no network. */
@@ -105,9 +106,10 @@ const readSealed = async (home: Home): Promise<Uint8Array> => {
  */
 export const readIdentity = async (home: Home): Promise<{ seed: Uint8Array; signer: Signer }> => {
   const secrets = await passphrases(home);
-  const seed = await readSeed(home.keyPath, secrets).catch((error: unknown) => {
+  const seed = await readSeed(home.keyPath, secrets).catch(async (error: unknown) => {
     const code = error instanceof Fault ? error.code : undefined;
     if (code === 'key_missing' && existsSync(home.restoringPath)) throw unfinished(home);
+    if (code === 'key_missing' && (await hasDataOfKey(home))) throw lostKey(home);
     const isAsked = secrets.length === 0 && home.passphrase === undefined;
     if (code !== 'passphrase_wrong' || !isAsked) throw error;
     return readSealed(home);
@@ -181,7 +183,7 @@ export const peekNotes = async ({ directory }: Home): Promise<HomeNotes> => {
 export const isOldKey = async (home: Home, did: Did): Promise<boolean> =>
   !(await hasStore(home.storePath)) && isKeyCopiedIn(await peekNotes(home), did);
 
-/** Makes a key where none is; gives its DID, and whether it is new. */
+/** Makes a key where none is; gives its DID, and whether it is new. Throws `key_missing` beside the data of a lost key. */
 export const ensureIdentity = async (
   home: Home,
   { sealed }: { readonly sealed: boolean },
@@ -193,6 +195,7 @@ export const ensureIdentity = async (
     throw new Fault('usage', `${home.keyPath} is there already: "sealed" is for a new key`);
   } catch (error) {
     if (!(error instanceof Fault && error.code === 'key_missing')) throw error;
+    if (await hasDataOfKey(home)) throw error;
   }
   const secret = sealed ? await newPassphrase('the new key') : await passphrase(home);
   const options = secret === undefined ? {} : { passphrase: secret };
