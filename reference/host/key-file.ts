@@ -27,10 +27,11 @@ import {
 } from 'node:crypto';
 import { constants, open } from 'node:fs/promises';
 import * as z from 'zod';
-import { Fault, messageOf } from '#contracts/faults.ts';
+import { Fault } from '#contracts/faults.ts';
 import { quoted } from '#reference/terminal/quoted.ts';
 import { diskAdvice } from './disk-advice.ts';
 import { writeFileDurably } from './durable-file.ts';
+import { whyUnreadable, whyUnwritable } from './file-reason.ts';
 import { isOpenMode, isOpenToOthers } from './private-file.ts';
 import { unmarked } from './plain-text.ts';
 
@@ -208,7 +209,7 @@ const readText = async (
         { cause },
       );
     }
-    throw unreadable(path, messageOf(cause), cause);
+    throw unreadable(path, whyUnreadable(cause), cause);
   }
 };
 
@@ -271,6 +272,6 @@ const creationFault = (path: string, cause: unknown): Fault => {
     const message = `${path} exists: a key is never overwritten; choose another name`;
     return new Fault('usage', message, { cause });
   }
-  const message = `the key file ${path} cannot be written (${messageOf(cause)}): ${diskAdvice(cause)}`;
+  const message = `the key file ${path} cannot be written (${whyUnwritable(cause)}): ${diskAdvice(cause)}`;
   return new Fault('key_unreadable', message, { cause });
 };

@@ -7,9 +7,10 @@
 import { randomBytes } from 'node:crypto';
 import * as fs from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { Fault, messageOf, type FaultCode } from '#contracts/faults.ts';
+import { Fault, type FaultCode } from '#contracts/faults.ts';
 import { removeFile, renameSync } from '#start/busy-files.mjs';
 import { fileAdvice } from './disk-advice.ts';
+import { whyUnwritable } from './file-reason.ts';
 import { unmarked } from './plain-text.ts';
 
 export interface OutputKind {
@@ -34,24 +35,12 @@ const NEW_FILE_MODE = 0o666;
 /** Permission bits of a temporary file, until it has those of the file that it replaces. */
 const PRIVATE_MODE = 0o600;
 
-const REASONS: { readonly [code: string]: string } = {
-  EACCES: 'you may not write there',
-  EPERM: 'you may not write there',
-  EROFS: 'this disk can only be read',
-  ENOENT: 'there is no such folder',
-  ENOTDIR: 'there is no such folder',
-  EISDIR: 'it is a folder',
-  ENAMETOOLONG: 'the name is too long',
-};
-
 const codeOf = (error: unknown): string => (error as NodeJS.ErrnoException).code ?? '';
 
 /** What to throw if the system cannot write an output. A Fault stays as it is. */
 export const notWritten = (file: string, kind: OutputKind, cause: unknown): Fault => {
   if (cause instanceof Fault) return cause;
-  const code = codeOf(cause);
-  const reason = Object.hasOwn(REASONS, code) ? `${REASONS[code]} (${code})` : messageOf(cause);
-  const message = `${file} cannot be written: ${reason}. ${fileAdvice(cause)}`;
+  const message = `${file} cannot be written: ${whyUnwritable(cause)}. ${fileAdvice(cause)}`;
   return new Fault(kind.failure ?? 'store_failed', message, { cause });
 };
 

@@ -4,6 +4,7 @@
  */
 import { isUtf8 } from 'node:buffer';
 import { createReadStream } from 'node:fs';
+import { whyUnreadable } from '#reference/host/file-reason.ts';
 import { plainText } from '#reference/host/plain-text.ts';
 
 /** Everything up to `bytesMax`, and one byte more where there is more: whoever reads it refuses that. */
@@ -22,12 +23,14 @@ export const readAll = async (
 };
 
 const readWhole = async (input: AsyncIterable<Buffer>, bytesMax: number): Promise<Buffer> => {
-  const bytes = await readAll(input, bytesMax);
+  const bytes = await readAll(input, bytesMax).catch((cause: unknown) => {
+    throw new Error(whyUnreadable(cause), { cause });
+  });
   if (bytes.length > bytesMax) throw new Error(`it has more than ${bytesMax} bytes`);
   return bytes;
 };
 
-/** The bytes of a named file. Rejects with the system's error, or because it is too long. */
+/** The bytes of a named file. Rejects with the cause, in words that can follow the name of the file. */
 export const readNamed = (path: string, bytesMax: number): Promise<Buffer> =>
   readWhole(createReadStream(path), bytesMax);
 

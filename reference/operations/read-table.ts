@@ -58,9 +58,7 @@ export const readTableText = async (file: string): Promise<string> => {
   if (/\.(?:xlsx?|ods|numbers)$/i.test(file)) {
     throw new Error('it is a workbook. Save the sheet as "CSV UTF-8"');
   }
-  return readNamedText(file, BYTES_MAX).then(String, (error: NodeJS.ErrnoException) => {
-    throw error.code === 'ENOENT' ? new Error('there is no such file', { cause: error }) : error;
-  });
+  return readNamedText(file, BYTES_MAX).then(String);
 };
 
 /** Characters without width that come with copied text. Joiners belong to words and to emoji. */

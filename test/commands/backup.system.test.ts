@@ -204,7 +204,7 @@ describe('a backup of a stopped node', () => {
     expect(readFileSync(backup)).toEqual(older);
     expect(await say('nobody', 'backup', at('x'))).toEqual(refusal(1, 'key_missing', /no key/));
     expect(await say('alice', 'backup', at('no/such/x'))).toEqual(
-      refusal(4, 'store_failed', /ENOENT.*Name a file that can be written/),
+      refusal(4, 'store_failed', /no such folder. Name a file that can be written/),
     );
   });
 
@@ -268,7 +268,7 @@ describe('a restore', () => {
     writeFileSync(at('unpacked'), text());
     await ask('unpacked-home', 'restore', at('unpacked'));
     expect((await selfOf('unpacked-home')).did).toBe(wanted.did);
-    expect(await say('x', 'restore', at('nowhere'))).toEqual(refusal(64, 'usage', /ENOENT.*"npm run node backup FILE" wrote/)); // prettier-ignore
+    expect(await say('x', 'restore', at('nowhere'))).toEqual(refusal(64, 'usage', /nowhere: there is no such file.*"npm run node backup FILE" wrote/)); // prettier-ignore
   });
 
   it('goes into a new directory only', async () => {

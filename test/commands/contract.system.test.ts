@@ -45,8 +45,8 @@ describe('contract check', () => {
   });
 
   it.each<[string, () => string, number, string, RegExp]>([
-    ['no file', () => '/nowhere/contract.json', 64, 'usage', /ENOENT/],
-    ['a folder', () => temporary(), 64, 'usage', /EISDIR/],
+    ['no file', () => '/nowhere/contract.json', 64, 'usage', /there is no such file/],
+    ['a folder', () => temporary(), 64, 'usage', /it is a folder/],
     ['no JSON', () => file('hello'), 64, 'usage', /is not strict JSON/],
     ['a key said twice', () => file('{"kind":1,"kind":2}'), 64, 'usage', /every key once/],
     ['something else', () => file('{}'), 1, 'malformed', /expected the keys kind/],

@@ -50,7 +50,7 @@ describe('node council', () => {
     [['propose', 'ruling', 'abc'], /from WHO to WHO/],
     [['vote'], /vote ID/],
     [['export'], /export FILE/],
-    [['verify', '/no/such/file'], /ENOENT.*Expected a file that "council export" wrote/],
+    [['verify', '/no/such/file'], /no such file.*Expected a file that "council export" wrote/],
   ] as const)('%j is refused with what is expected', async (words, expected) => {
     expect(await ask(...words)).toEqual(refusal(64, 'usage', expected));
   });

@@ -358,10 +358,15 @@ describe('two nodes', () => {
         ['export', '/nowhere/file'],
         4,
         'store_failed',
-        /file cannot be written: .*ENOENT.*Name a file that can be/,
+        /file cannot be written: there is no such folder. Name a file that can be/,
       ],
-      [['import', '/nowhere/file'], 64, 'usage', /file: ENOENT.*"npm run node export FILE" wrote/],
-      [['import', '/tmp'], 64, 'usage', /EISDIR/],
+      [
+        ['import', '/nowhere/file'],
+        64,
+        'usage',
+        /file: there is no such file.*"npm run node export FILE" wrote/,
+      ],
+      [['import', '/tmp'], 64, 'usage', /it is a folder/],
       [['import', '/dev/null', 'currency', 'gold'], 1, 'currency_unknown', /got "gold"/],
       [['pay', 'bob'], 64, 'usage', /expected: npm run node pay TO AMOUNT \[CURRENCY\]/],
       [['pay', 'bob', '1', 'hours', 'x'], 64, 'usage', /"x" means nothing here/],
@@ -854,7 +859,9 @@ describe('a home', () => {
       refusal(1, 'passphrase_wrong', /is sealed: put its passphrase in MURMURATION_PASSPHRASE, or/),
     );
     expect(wrong).toEqual(refusal(1, 'passphrase_wrong', /this is not the passphrase of the key/));
-    expect(missing).toEqual(refusal(1, 'key_unreadable', /the passphrase file .*nowhere: ENOENT/));
+    expect(missing).toEqual(
+      refusal(1, 'key_unreadable', /the passphrase file .*nowhere: there is no such file/),
+    );
     const opened = await run([...status, 'json'], { env: { MURMURATION_PASSPHRASE_FILE: file } });
     expect(resultOf(opened)).toMatchObject({ did });
   });
@@ -914,7 +921,11 @@ describe('a home', () => {
       refusal(1, 'network_invalid', /kind/),
     );
     expect(await inProcess('join', join(root, 'no'), 'data', home)).toEqual(
-      refusal(1, 'network_missing', /ENOENT.*Expected the network\.json of the founder/),
+      refusal(
+        1,
+        'network_missing',
+        /there is no such file.*Expected the network\.json of the founder/,
+      ),
     );
     expect(existsSync(home)).toBe(false);
     await ask('join', join(good, 'network.json'), 'data', home);

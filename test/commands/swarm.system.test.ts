@@ -206,7 +206,7 @@ describe('what is refused, with the reason', () => {
     ]);
     expect(refused).toMatchObject({ code: 64, out: '' });
     expect(unwritten.code).toBe(4);
-    expect(unwritten.err).toContain('ENOENT');
+    expect(unwritten.err).toContain('there is no such folder');
   });
 });
 

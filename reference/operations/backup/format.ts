@@ -18,6 +18,7 @@ import { Fault, messageOf } from '#contracts/faults.ts';
 import { SNAPSHOT_BYTES_MAX } from '#contracts/snapshot.ts';
 import type { OutputKind } from '#reference/host/output-file.ts';
 import { plainText } from '#reference/host/plain-text.ts';
+import { whyUnreadable } from '#reference/host/file-reason.ts';
 import { readLines } from '../read-input.ts';
 
 const KIND = 'murmuration/backup/';
@@ -230,7 +231,7 @@ export const readBackup = async (
     // Of the file system, and not of what is in the file.
     const isUnreadable = error instanceof Error && 'syscall' in error;
     if (!isUnreadable) throw damaged(path, messageOf(error), error);
-    throw new Fault('usage', `${messageOf(error)}: expected a file that "npm run node backup FILE" wrote`); // prettier-ignore
+    throw new Fault('usage', `${path}: ${whyUnreadable(error)}. Expected a file that "npm run node backup FILE" wrote`); // prettier-ignore
   }
   if (!header || !isClosed) throw damaged(path, 'it is cut off');
   return header;

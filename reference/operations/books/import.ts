@@ -6,10 +6,11 @@
  * something enters, which is hardly ever necessary.
  */
 import { createReadStream } from 'node:fs';
-import { Fault, messageOf } from '#contracts/faults.ts';
+import { Fault } from '#contracts/faults.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import { accepted, refused, type Refused } from '#contracts/outcome.ts';
 import { RECORD_BYTES_MAX } from '#contracts/records.ts';
+import { whyUnreadable } from '#reference/host/file-reason.ts';
 import { claimedBy } from './claims.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import type { ParsedArgs } from '#reference/terminal/words.ts';
@@ -82,7 +83,7 @@ const parsed = (text: string): Json | undefined => {
 
 const BACKUP_MEANT = 'is a backup, not an export: type "npm run node restore FILE data DIR"';
 
-const EXPECTED = 'expected a file that "npm run node export FILE" wrote';
+const AN_EXPORT = 'a file that "npm run node export FILE" wrote';
 
 /** Why a line of an export may be no JSON, and what to do; '' if nothing shows it. */
 const damageOf = (text: string): string => {
@@ -94,7 +95,10 @@ const damageOf = (text: string): string => {
 };
 
 const notJson = (file: string, { number, text }: TextLine): Refused<string> =>
-  refused('json_malformed', `${file}: line ${number} is not JSON: ${EXPECTED}${damageOf(text)}`);
+  refused(
+    'json_malformed',
+    `${file}: line ${number} is not JSON: expected ${AN_EXPORT}${damageOf(text)}`,
+  );
 
 /** The records of a file up to the first line that is none. `count` and `fault` are right when they have ended. */
 const readRecords = (file: string) => {
@@ -116,7 +120,7 @@ const readRecords = (file: string) => {
         yield { ...line, claimed: claimedBy(record) };
       }
     } catch (error) {
-      source.fault = refused('usage', `${file}: ${messageOf(error)}: ${EXPECTED}`);
+      source.fault = refused('usage', `${file}: ${whyUnreadable(error)}. Expected ${AN_EXPORT}`);
     }
   }
   return source;

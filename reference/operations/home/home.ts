@@ -15,11 +15,12 @@
 import { existsSync } from 'node:fs';
 import { mkdir, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { Fault, messageOf } from '#contracts/faults.ts';
+import { Fault } from '#contracts/faults.ts';
 import { diskAdvice } from '#reference/host/disk-advice.ts';
 import { writeFileDurably } from '#reference/host/durable-file.ts';
 import { typedPath } from '#reference/terminal/path.ts';
 import { quoted } from '#reference/terminal/text.ts';
+import { whyUnwritable } from '#reference/host/file-reason.ts';
 
 export interface Home {
   readonly directory: string;
@@ -79,7 +80,7 @@ export const makeDirectory = async ({ directory }: Home): Promise<void> => {
   await makeFolder(directory).catch((error: unknown) => {
     throw new Fault(
       'store_failed',
-      `${directory} cannot be a data directory (${messageOf(error)}): ${diskAdvice(error, { otherwise: 'choose another' })}`,
+      `${directory} cannot be a data directory (${whyUnwritable(error)}): ${diskAdvice(error, { otherwise: 'choose another' })}`,
     );
   });
 };

@@ -14,6 +14,7 @@ import { create as createContent } from '#reference/layers/content/content.ts';
 import { diskAdvice } from '#reference/host/disk-advice.ts';
 import { writeFileDurably } from '#reference/host/durable-file.ts';
 import { openAcknowledged } from '#reference/host/acknowledged-file.ts';
+import { whyUnreadable, whyUnwritable } from '#reference/host/file-reason.ts';
 import { createKeyFile, readKeyFile } from '#reference/host/key-file.ts';
 import { unmarked } from '#reference/host/plain-text.ts';
 import { readRegular } from '#reference/host/regular-file.ts';
@@ -139,7 +140,7 @@ export const newPassphrase = async (what: string): Promise<string> => {
 const unwritable = (path: string, cause: unknown): Fault =>
   new Fault(
     'store_failed',
-    `${path} cannot be written (${messageOf(cause)}): ${diskAdvice(cause)}`,
+    `${path} cannot be written (${whyUnwritable(cause)}): ${diskAdvice(cause)}`,
     { cause },
   );
 
@@ -253,7 +254,7 @@ export const readHomeNetwork = async (home: Home): Promise<Network> => {
         'network_missing',
         error.code === 'ENOENT'
           ? `no network in ${home.directory}. ${hintFor(home)}`
-          : `${home.networkPath} cannot be read (${messageOf(error)}): put a good copy in its place`,
+          : `${home.networkPath} cannot be read (${whyUnreadable(error)}): ${error.code === 'ENOTDIR' ? 'name a directory after "data"' : 'put a good copy in its place'}`,
       );
     },
   );

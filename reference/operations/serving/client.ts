@@ -6,6 +6,7 @@ import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import { readRegular } from '#reference/host/regular-file.ts';
 import type { Scene, Wish } from '#reference/picture/live/scene.ts';
+import { whyUnreadable } from '#reference/host/file-reason.ts';
 import type { Loss } from '../loss.ts';
 import type { MethodAnswer } from '../method.ts';
 import type { ParamsOf, ResultOf } from '../methods.ts';
@@ -63,7 +64,7 @@ export const readControl = async (path: string): Promise<Control | undefined> =>
     if (error.code === 'ENOENT') return undefined;
     throw new Fault(
       'node_not_running',
-      `${path} cannot be read (${messageOf(error)}): delete it; if the node runs, stop it and start it again`,
+      `${path} cannot be read (${whyUnreadable(error)}): delete it; if the node runs, stop it and start it again`,
     );
   });
   if (text === undefined) return undefined;
