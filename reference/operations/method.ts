@@ -5,7 +5,7 @@ import type { Node } from '#contracts/node.ts';
 import { refused, type Accepted, type Outcome, type Refused } from '#contracts/outcome.ts';
 import { MEMO_BYTES_MAX } from '#contracts/records.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
-import { currencyNamed } from '#reference/layers/shared/names/currency.ts';
+import { currencyMeant, currencyNamed } from '#reference/layers/shared/names/currency.ts';
 import { listed } from '#reference/terminal/lists.ts';
 import { knownTo } from './accounts.ts';
 import type { Loss } from './loss.ts';
@@ -65,14 +65,20 @@ export type InCurrency = z.infer<typeof inCurrency>;
 
 export const ok = <Value extends Json>(value: Value): Accepted<Value> => ({ ok: true, value });
 
-/** The currency that was typed, as its code or as people write it; the first of the network if none was. */
-export const currencyOf = (node: Node, typed: string | undefined) => {
+/**
+ * The currency that was typed, as its code, as people write it or in the singular; the first of the network if none was.
+ * `find` searches all currencies, so that the name of one that this node has left is not taken for a singular.
+ */
+export const currencyOf = (node: Node, typed: string | undefined, find = currencyMeant) => {
   const { currencies } = node.network.genesis;
-  const found = typed === undefined ? currencies[0] : currencyNamed(currencies, typed);
+  const meant =
+    typed === undefined
+      ? currencies[0]
+      : (currencyNamed(currencies, typed) ?? find(node.currencies(), typed));
+  const found = currencies.find(({ name }) => name === meant?.name);
   if (found) return { ok: true, value: { ...found, topic: ledgerTopic(found.name) } } as const;
-  const hidden = currencyNamed(node.currencies(), typed ?? '');
-  if (hidden) {
-    return refused('currency_unknown', `this node does not follow ${hidden.name}: type "npm run node currencies follow ${hidden.name}"`); // prettier-ignore
+  if (meant) {
+    return refused('currency_unknown', `this node does not follow ${meant.name}: type "npm run node currencies follow ${meant.name}"`); // prettier-ignore
   }
   const names = currencies.map(({ name, shown }) => (shown === undefined ? name : `${name} (${shown})`)); // prettier-ignore
   return refused('currency_unknown', `expected one of ${names.join(', ')}, got ${asTyped(typed ?? '')}`); // prettier-ignore

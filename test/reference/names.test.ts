@@ -1,7 +1,11 @@
 /** Names and currencies as people write them. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { currencyNamed, currencyOfText } from '#reference/layers/shared/names/currency.ts';
+import {
+  currencyMeant,
+  currencyNamed,
+  currencyOfText,
+} from '#reference/layers/shared/names/currency.ts';
 import {
   foldedName,
   lookOf,
@@ -113,6 +117,20 @@ describe('a currency', () => {
     ['a b', undefined],
     ['', undefined],
   ])('typed as %j has a code', (text, currency) => expect(currencyOfText(text)).toEqual(currency));
+
+  it.each([
+    ['Hour', 'hours eur', 'hours'],
+    ['box', 'boxes', 'boxes'],
+    ['penny', 'pennies', 'pennies'],
+    ['HOUR', 'hours hour', 'hour'],
+    ['hour', 'hours Hours', undefined],
+    ['HOUR', 'hour Hour hours', undefined],
+    ['not', 'notes', undefined],
+    ['', 's', undefined],
+  ])('typed as "%s" among %s is %s', (typed, names, meant) => {
+    const all = names.split(' ').map((name) => ({ name }));
+    expect(currencyMeant(all, typed)?.name).toBe(meant);
+  });
 
   it('is found by its code and by its sign, in any case', () => {
     const all = [{ name: 'hours' }, { name: 'eur', shown: '€' }, { name: 'stuck', shown: 'Stück' }];

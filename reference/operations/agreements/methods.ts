@@ -10,6 +10,7 @@ import { ledgerTopic, type Json } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Outcome } from '#contracts/outcome.ts';
 import { MEMO_BYTES_MAX, netsOf, type EntryLine } from '#contracts/records.ts';
+import { currencyNamed } from '#reference/layers/shared/names/currency.ts';
 import { memoOf, ownCapability, readAgreement, stateOf } from './agreements.ts';
 import { formatAmount, parseAmount } from '../amounts.ts';
 import { keyWarningOf } from '../credit/forks.ts';
@@ -118,7 +119,8 @@ const lineView = (node: Node, { account, debit, credit }: EntryLine, decimals: n
 const agreementOf = (node: Node, given: Json) => {
   const read = readAgreement(given, node.isDid);
   if (!read.ok) return read;
-  const currency = currencyOf(node, read.value.currency);
+  // Other nodes read the same document, so a singular does not count here.
+  const currency = currencyOf(node, read.value.currency, currencyNamed);
   return currency.ok
     ? ({ ok: true, value: { contract: read.value, ...currency.value } } as const)
     : currency;

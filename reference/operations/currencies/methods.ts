@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import type { CurrencyView } from '#contracts/currencies.ts';
 import type { Node } from '#contracts/node.ts';
-import { currencyNamed } from '#reference/layers/shared/names/currency.ts';
+import { currencyMeant } from '#reference/layers/shared/names/currency.ts';
 import { change, method, none, ok } from '../method.ts';
 
 const viewOf = ({
@@ -29,7 +29,7 @@ const one = z.strictObject({ currency: z.string().max(64) });
 const follows =
   (isFollowed: boolean) =>
   async (node: Node, { currency }: z.infer<typeof one>) => {
-    const found = currencyNamed(node.currencies(), currency);
+    const found = currencyMeant(node.currencies(), currency);
     const followed = await node.follow(found?.name ?? currency, isFollowed);
     return followed.ok ? ok(viewOf({ ...found!, isFollowed })) : followed;
   };

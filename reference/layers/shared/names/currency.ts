@@ -10,6 +10,11 @@ import { foldedName, nameFault, normalName, plainName } from './names.ts';
 /** Letters of what people see. */
 export const CURRENCY_LENGTH_MAX = 32;
 
+interface Spelled {
+  readonly name: string;
+  readonly shown?: string;
+}
+
 /** Signs that stand for one currency, or mostly for one. */
 const SIGNS: ReadonlyMap<string, string> = new Map(
   Object.entries({
@@ -23,9 +28,7 @@ const SIGNS: ReadonlyMap<string, string> = new Map(
  * The code of a currency, and how people write it if that is something else: `{ name: 'eur', shown: '€' }`. Undefined
  * for several words, and for a word without letters from A to Z.
  */
-export const currencyOfText = (
-  text: string,
-): { readonly name: string; readonly shown?: string } | undefined => {
+export const currencyOfText = (text: string): Spelled | undefined => {
   const shown = normalName(text);
   if (CURRENCY_PATTERN.test(shown)) return { name: shown };
   const sign = SIGNS.get(shown.normalize('NFKC'));
@@ -36,17 +39,44 @@ export const currencyOfText = (
   return name === undefined ? undefined : { name, shown };
 };
 
+/** The currency with one of these folded spellings, unless several have one. */
+const onlyOneOf = <Named extends Spelled>(
+  currencies: readonly Named[],
+  typed: readonly string[],
+): Named | undefined => {
+  const found = currencies.filter(({ name, shown = name }) =>
+    [name, shown].some((each) => typed.includes(foldedName(each))),
+  );
+  // A founding document may have both `hours` and `Hours`.
+  return found.length === 1 ? found[0] : undefined;
+};
+
 /** The currency that a text names, in any case, by its code or as people write it. */
-export const currencyNamed = <Named extends { readonly name: string; readonly shown?: string }>(
+export const currencyNamed = <Named extends Spelled>(
   currencies: readonly Named[],
   text: string,
 ): Named | undefined => {
   const exact = currencies.find(({ name }) => name === text);
   if (exact) return exact;
   const typed = [text, currencyOfText(text)?.name ?? text].map(foldedName);
-  const found = currencies.filter(({ name, shown = name }) =>
-    [name, shown].some((each) => typed.includes(foldedName(each))),
-  );
-  // A founding document may have both `hours` and `Hours`.
-  return found.length === 1 ? found[0] : undefined;
+  return onlyOneOf(currencies, typed);
+};
+
+/** The regular English plurals that a word in lower case may have: hours, boxes, pennies. */
+const pluralsOf = (word: string): readonly string[] => [
+  word.replace(/(?<=.)$/, 's'),
+  word.replace(/(?<=[osxz]|[cs]h)$/, 'es'),
+  word.replace(/y$/, 'ies'),
+];
+
+/**
+ * The currency that a person means: the named one, or else the only one with this singular. It is not for documents or
+ * for the name of a new currency, where `hour` and `hours` are two currencies.
+ */
+export const currencyMeant = <Named extends Spelled>(
+  currencies: readonly Named[],
+  text: string,
+): Named | undefined => {
+  const word = foldedName(text);
+  return currencyNamed(currencies, text) ?? onlyOneOf(currencies, [word, ...pluralsOf(word)]);
 };
