@@ -1,6 +1,7 @@
 /** Tables as a terminal shows them. */
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
+import { peopleTable } from '#reference/operations/people-table.ts';
 import { explained, fittedMessage } from '#reference/terminal/fitted.ts';
 import { allPrintable, table } from '#reference/terminal/text.ts';
 import { commandsHere, asWritten } from '#reference/terminal/commands-here.ts';
@@ -47,6 +48,21 @@ describe('a table', () => {
       names.map((name) => [name, 'x']),
     );
     expect(lines.slice(1)).toEqual(['李小龍   x', 'Zoe\u0308      x', '👩‍🔬 Ada   x']);
+  });
+});
+
+describe('a table of people', () => {
+  it.each([
+    [Infinity, `anna     ${DID}`],
+    [40, 'anna     ...wWsdvktH'],
+    [19, 'anna'],
+  ])('has one line for a row in %d columns', (width, line) => {
+    expect(peopleTable(['account', 'did'], [['anna', DID]], width).slice(1)).toEqual([line]);
+  });
+
+  it('shows where two DIDs with the same end differ', () => {
+    const rows = [DID, DID.replace('RoAn', 'RoBn')].map((did) => ['...wWsdvktH', did] as const);
+    expect(peopleTable(['account', 'did'], rows, 20).join()).toMatch(/\.AnwWsdvktH.*\.BnwWsdvktH/);
   });
 });
 

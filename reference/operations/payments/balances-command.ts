@@ -1,7 +1,8 @@
 /** `balances` at a terminal. */
-import { quoted, table } from '#reference/terminal/text.ts';
+import { quoted } from '#reference/terminal/text.ts';
 import { ask } from '../ask.ts';
 import type { ResultOf } from '../methods.ts';
+import { peopleTable } from '../people-table.ts';
 import { show, subcommand, type Older } from '../subcommand.ts';
 import { unitText } from '../units.ts';
 import { askInEach, withOthers } from './others.ts';
@@ -11,7 +12,7 @@ import { sheetWords, showSheet, wantsSheet } from './sheet.ts';
 type Balances = Older<ResultOf<'ledger.balance'>, 'idle' | 'others'>;
 
 const print = ({ accounts, idle = [], sum, others = [], ...unit }: Balances): readonly string[] => [
-  ...table(
+  ...peopleTable(
     ['account', 'balance', 'may owe', 'did'],
     [...accounts, ...idle].map(({ name, balance, limit, did }) => [name, balance, limit, did]),
   ),

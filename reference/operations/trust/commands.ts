@@ -6,6 +6,7 @@ import { wholeNumber } from '#reference/terminal/words.ts';
 import type { ResultOf } from '../methods.ts';
 import { conductText, short, toldTo } from '../phrases.ts';
 import { choice, question } from '../subcommand.ts';
+import { peopleTable } from '../people-table.ts';
 
 type Trusted = ResultOf<'trust.list'>[number];
 
@@ -20,9 +21,13 @@ const why = ({ direct, vouchers: [best, ...others], score }: Trusted): string =>
   return `vouched by ${best.by}${more}, ${until(best.expiresAt)}`;
 };
 
+/** Somebody without a name may be no account, and then commands need the whole DID. */
+const tableFor = (trusted: readonly Trusted[]): typeof peopleTable =>
+  trusted.some(({ name }) => name.startsWith('...')) ? table : peopleTable;
+
 const printList = (trusted: readonly Trusted[]): readonly string[] =>
   trusted.length > 0
-    ? table(
+    ? tableFor(trusted)(
         ['who', 'score', 'class', 'because', 'conduct', 'did'],
         trusted.map((each) => [
           each.name,
