@@ -5,7 +5,6 @@ type Reasons = { readonly [code: string]: string };
 
 const OF_PATH: Reasons = {
   EISDIR: 'it is a folder',
-  ENOTDIR: 'a part of its path is not a folder',
   ENAMETOOLONG: 'the name is too long',
   ELOOP: 'its symbolic links form a loop',
 };
@@ -13,6 +12,7 @@ const OF_PATH: Reasons = {
 const OF_READING: Reasons = {
   ...OF_PATH,
   ENOENT: 'there is no such file',
+  ENOTDIR: 'a part of its path is not a folder',
   EACCES: 'you may not read it',
   EPERM: 'you may not read it',
 };
@@ -20,6 +20,7 @@ const OF_READING: Reasons = {
 const OF_WRITING: Reasons = {
   ...OF_PATH,
   ENOENT: 'there is no such folder',
+  ENOTDIR: 'there is no such folder',
   EACCES: 'you may not write there',
   EPERM: 'you may not write there',
   EROFS: 'this disk can only be read',

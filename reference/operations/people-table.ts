@@ -40,7 +40,7 @@ export const peopleTable = (
 
   const didOf = (row: Row): string => String(row.at(-1));
   const ends = endsOf(rows.map(didOf));
-  const shortRows = rows.map((row) => row.with(-1, ends.get(didOf(row))!));
+  const shortRows = rows.map((row) => [...row.slice(0, -1), ends.get(didOf(row))!]);
   const short = table(headings, shortRows, terminalWidth);
   if (fits(short) || new Set(rows.map(([name]) => name)).size < rows.length) return short;
 

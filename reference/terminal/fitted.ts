@@ -52,7 +52,7 @@ export const fitted = (lines: readonly string[], columns = terminalColumns()): s
   lines.flatMap((line) => wrapped(commandsHere(line), columns));
 
 /** A command in a message: up to the end of its quotes, which may hold quoted words, or of the line. */
-const COMMAND = /(?<=")(?:npm|npx)(?= )(?: "[^"]*"|[^"])*(?=")|(?:npm run|npx) .*/g;
+const COMMAND = /(?<=")(?:npm|npx|kill)(?= )(?: "[^"]*"|[^"])*(?=")|(?:npm run|npx) .*/g;
 /** What a person copies from a line of its own stands behind as many spaces. */
 const COPIED = /^ {4}/;
 

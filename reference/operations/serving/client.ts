@@ -211,7 +211,7 @@ export const sceneOf = async (
 const silent = (address: string, cause: unknown): Fault =>
   new Fault(
     'node_unreachable',
-    `the node at ${address} stopped answering (${messageOf((cause as Error).cause ?? cause)}): the request may be done or not, and a suspended node may still do it when it continues; check before you repeat it`,
+    `the node at ${address} stopped answering (${messageOf((cause as Error).cause ?? cause)}): the request may be done or not; check before you repeat it. A suspended node may still do it when it continues`,
     { cause },
   );
 
