@@ -69,6 +69,8 @@ export interface SettledLedgers {
   readonly genesis: Pick<Genesis, 'currencies' | 'grants'>;
   readonly accepted: readonly Certified[];
   readonly entriesOf: (topic: Topic, account: Did) => readonly OldEntry[];
+  /** How much of an account's entries verdicts ignore, because their payers have forks. Earlier versions take 0. */
+  readonly ignoredOf?: (topic: Topic, account: Did) => bigint;
   /** Heads of a checkpoint that had no room for all chains. */
   readonly headsMax: number;
 }
@@ -93,7 +95,7 @@ const settledIn = (entries: readonly OldEntry[]): readonly OldEntry[] =>
 
 /** The lease that lets another account owe what this one could still spend; undefined if that is nothing. */
 const leaseAfter = (
-  { genesis, accepted, entriesOf }: SettledLedgers,
+  { genesis, accepted, entriesOf, ignoredOf }: SettledLedgers,
   currency: string,
   { replaces, account }: Replaced,
 ): Grant | undefined => {
@@ -109,22 +111,30 @@ const leaseAfter = (
     (grant) =>
       grant.account === replaces && grant.currency === currency && grant.untilSequence >= next,
   );
-  const limits = leases.map(({ baseline, cap }) =>
-    Math.min(cap, baseline + Number(provided / PROVIDED_PER_LIMIT_UNIT)),
-  );
-  const limit = Math.max(0, ...limits);
-  const baseline = Number(given) + limit;
-  const growth = Math.max(0, ...leases.map(({ cap }) => cap)) - limit;
+  /** A certified grant may have made up for the ignored amount already, so it is worth that much less. */
+  const termsWith = (ignored: bigint): Pick<Grant, 'baseline' | 'cap'> => {
+    const worth = leases.map((lease) => {
+      const less = genesis.grants.includes(lease) ? 0n : ignored;
+      const earned = lease.baseline + Number((provided - less) / PROVIDED_PER_LIMIT_UNIT);
+      return { limit: Math.min(lease.cap, earned) - Number(less), cap: lease.cap - Number(less) };
+    });
+    return {
+      baseline: Number(given) + Math.max(0, ...worth.map(({ limit }) => limit)),
+      cap: Number(given) + Math.max(0, ...worth.map(({ cap }) => cap)),
+    };
+  };
+  // All versions must agree on whether there is a grant, because it ends the replacement.
+  if (termsWith(0n).baseline <= 0) return undefined;
+  const { baseline, cap } = termsWith(ignoredOf?.(ledgerTopic(currency), replaces) ?? 0n);
   const ends = leases.map(({ untilSequence }) =>
     untilSequence === Number.MAX_SAFE_INTEGER ? untilSequence : untilSequence - next + 1,
   );
-  if (baseline <= 0) return undefined;
   const most = (units: number): number => Math.min(units, Number.MAX_SAFE_INTEGER);
   return {
     account,
     currency,
-    baseline: most(baseline),
-    cap: most(baseline + growth),
+    baseline: most(Math.max(0, baseline)),
+    cap: most(Math.max(1, cap)),
     untilSequence: Math.max(1, ...ends),
   };
 };

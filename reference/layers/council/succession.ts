@@ -15,7 +15,7 @@ import {
   type Replacement,
 } from '#contracts/certificates.ts';
 import type { CouncilLayerOptions, Succession } from '#contracts/council.ts';
-import { ledgerTopic, type Did, type Json } from '#contracts/identifiers.ts';
+import { ledgerTopic, type Did, type Json, type Topic } from '#contracts/identifiers.ts';
 import { createFacts } from './facts.ts';
 import { NO_DISPUTE, NOTICE_HEADS_MAX, noticeIn, noticeOf } from './notices.ts';
 import { createCredits, grantsAfter, type CreditPromise } from './promises.ts';
@@ -28,7 +28,7 @@ import {
 } from './replacements.ts';
 
 export interface SuccessionOptions extends Omit<CouncilLayerOptions, 'swarm'> {
-  readonly chain: Pick<Council, 'proposal'>;
+  readonly chain: Pick<Council, 'proposal' | 'office'>;
   /** The certificates that this node has accepted. The list grows. */
   readonly certificates: readonly Certified[];
   readonly checkpoint: NodeCouncil['checkpoint'];
@@ -68,10 +68,20 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
       settled,
     }));
 
+  /** Earlier versions compute a grant without it, and two different grants could split direct votes. */
+  const ignoredOf = (topic: Topic, account: Did): bigint => {
+    const maySplit = chain.office.stewards.length > 1 && !options.isOrdering();
+    if (maySplit || ledger.conflicts(topic).length === 0) return 0n;
+    const booked = entriesOf(topic, account).reduce((sum, { change }) => sum + change, 0n);
+    const ignored = booked - ledger.credit(topic, account).balance;
+    return ignored > 0n ? ignored : 0n;
+  };
+
   const founding: Accounts = {
     genesis,
     accepted: certificates,
     entriesOf,
+    ignoredOf,
     headsMax: HEADS_MAX,
     checkpoint: () => options.checkpoint([]),
     carry: (decision) => decision,
@@ -89,6 +99,7 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
           genesis: { currencies: [currency], grants: [] },
           accepted: [...grants, ...decided],
           entriesOf,
+          ignoredOf,
           headsMax: NOTICE_HEADS_MAX,
           checkpoint: () => options.added!.checkpoint(topic, []),
           carry: (decision, about) =>
@@ -130,6 +141,12 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
 
   const carried = ({ accounts, replacement, decision }: Step): Decision =>
     accounts.carry(decision, replacement.replaces);
+
+  /** The step as earlier versions compute it. This node approves that too, so a mixed council finishes. */
+  const asEarlier = (step: Step): Decision => {
+    const decision = nextStepOf({ ...step.accounts, ignoredOf: () => 0n }, step.replacement)!;
+    return carried({ ...step, decision });
+  };
 
   /** The checkpoint that a step needs first, or its decision. */
   const beginning = (step: Step): Decision => {
@@ -199,7 +216,10 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
       const isCheckpoint = options.added?.carriedBy(decision)?.decision.kind === 'checkpoint';
       const isExpected = fact
         ? fault === undefined && facts.isRespelling(fact)
-        : isCheckpoint || nextSteps(carried).some((each) => isSame(each.decision, decision));
+        : isCheckpoint ||
+          [carried, asEarlier].some((way) =>
+            nextSteps(way).some((each) => isSame(each.decision, decision)),
+          );
       if (!isExpected) return false;
       // Else the ruling could end a dispute of somebody else.
       return (

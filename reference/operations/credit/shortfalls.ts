@@ -8,7 +8,7 @@ import { nameOf, someOf } from '../people.ts';
 import { short } from '../phrases.ts';
 import { unitOf, type Unit } from '../units.ts';
 import { cureOf, inheritedFrom, type Cover } from './cure.ts';
-import { forkedKeys, forkView, keysToReplace, replaceCommand, type ForkView } from './forks.ts';
+import { forkedKeys, forkView, keysToReplace, type ForkView } from './forks.ts';
 import { gapChangesIn, type Cause, type CausedChange } from './gaps.ts';
 import { creditLinesIn, NO_END, type Terms } from './leases.ts';
 
@@ -62,10 +62,8 @@ export const shortfallsIn = (node: Node, currency: Currency): readonly Shortfall
   const commandFor = (did: Did, terms: Terms): string | null => {
     // A grant by hand would end the replacement.
     if (replacements.some(({ account, step }) => account === did && step !== 'done')) return null;
-    const own = forked.filter((each) => each.did === did);
-    if (own.length === 0) return grantCommand(node, currency, did, terms);
-    // A new key gets credit for all settled payments, so a grant before that would count them twice.
-    return own.every(({ state }) => state === 'decided') ? replaceCommand(did) : null;
+    const isStopped = forked.some((key) => key.did === did && key.state !== 'decided');
+    return isStopped ? null : grantCommand(node, currency, did, terms);
   };
 
   const accounts = new Set([...changes.keys(), ...replacements.map(({ account }) => account)]);

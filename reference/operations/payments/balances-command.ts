@@ -1,6 +1,7 @@
 /** `balances` at a terminal. */
 import { quoted } from '#reference/terminal/text.ts';
 import { ask } from '../ask.ts';
+import { obstacleLines } from '../credit/advice.ts';
 import type { ResultOf } from '../methods.ts';
 import { peopleTable } from '../people-table.ts';
 import { show, subcommand, type Older } from '../subcommand.ts';
@@ -9,14 +10,23 @@ import { askInEach, withOthers } from './others.ts';
 import { sheetWords, showSheet, wantsSheet } from './sheet.ts';
 
 /** A node of an earlier version names only accounts that are in an entry. */
-type Balances = Older<ResultOf<'ledger.balance'>, 'idle' | 'others'>;
+type Balances = Older<ResultOf<'ledger.balance'>, 'idle' | 'others' | 'forks' | 'shortfalls'>;
 
-const print = ({ accounts, idle = [], sum, others = [], ...unit }: Balances): readonly string[] => [
+const print = ({
+  accounts,
+  idle = [],
+  sum,
+  others = [],
+  forks = [],
+  shortfalls = [],
+  ...unit
+}: Balances): readonly string[] => [
   ...peopleTable(
     ['account', 'balance', 'may owe', 'did'],
     [...accounts, ...idle].map(({ name, balance, limit, did }) => [name, balance, limit, did]),
   ),
   `sum ${sum} ${unitText(unit)}`,
+  ...obstacleLines({ forks, shortfalls }),
   ...others.map(
     (each) => `also ${unitText(each)}: npm run node balances ${quoted(unitText(each))}`,
   ),
