@@ -7,6 +7,8 @@ import type { Topic } from '#contracts/identifiers.ts';
 export interface CommandLines {
   /** Lets this data directory go on signing, whatever it lacks. */
   readonly claimHome: string;
+  /** The same, with the word that accepts the risk. */
+  readonly claimAnyway: string;
   /** Links with another node. It contains a placeholder for the address. */
   readonly dialPeer: string;
   readonly showConflicts: string;

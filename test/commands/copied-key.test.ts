@@ -20,7 +20,7 @@ const GRANT = 'council propose grant bob baseline 200';
 const REFUSED = refusal(
   1,
   'home_copied',
-  /may have signed before.*"npm run node claim data "?[^"]+"/,
+  /may have signed before.*"npm run node claim anyway data "?[^"]+"/,
 );
 let founding: string;
 const joining = 'join ./alice/network.json';

@@ -8,6 +8,7 @@
  *   timestamps.ts        its date, also if the clock of this computer is ahead
  *   own-chain.ts         waits for what linked peers know of the own records, before the first signature
  *   signing-guard.ts     a copied or damaged home signs nothing before it knows what the key has signed
+ *   witnesses.ts         the peers that such a home believes
  *   council-recovery.ts  a steward with such a home also waits for the answers of other stewards
  *   attestations.ts      whom members trust: what this node signs, and what others sign
  *   contest.ts           a dispute that every node accepts
@@ -17,7 +18,7 @@
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { CouncilLayer } from '#contracts/council.ts';
 import type { Host } from '#contracts/host.ts';
-import type { Did } from '#contracts/identifiers.ts';
+import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import type { Network, Node } from '#contracts/node.ts';
 import type { Reconciliation } from '#contracts/reconciliation.ts';
 import type { Records, Signer } from '#contracts/records.ts';
@@ -39,12 +40,14 @@ import { createAuthor, type Author } from './author.ts';
 import { createContests } from './contest.ts';
 import { createCouncilRecovery } from './council-recovery.ts';
 import { createFreezing } from './freezing.ts';
+import { createMembers } from './members.ts';
 import { createOwnChain, type OwnChain } from './own-chain.ts';
 import { createPublisher, type Publish } from './publisher.ts';
 import { createSigningGuard, type SigningGuard } from './signing-guard.ts';
 import { createStatements, type Statements } from './statements.ts';
 import { createTags } from './tags.ts';
 import { createTimestampFor } from './timestamps.ts';
+import { createWitnesses } from './witnesses.ts';
 
 export interface AuthoringOptions {
   readonly host: Pick<Host, 'after' | 'now' | 'monotonic' | 'randomBytes' | 'log' | 'store'>;
@@ -97,6 +100,8 @@ export const createAuthoring = (options: AuthoringOptions): Authoring => {
     peers,
     commandLines,
   });
+  const members = createMembers(council);
+  const isSteward = (did: Did): boolean => council.chain.office.stewards.includes(did);
   const guard = createSigningGuard({
     self,
     host,
@@ -110,7 +115,20 @@ export const createAuthoring = (options: AuthoringOptions): Authoring => {
     emit,
     commandLines,
     pullBytesMax: settings.gossip.pullBytesMax,
-    isSteward: () => council.chain.office.stewards.includes(self),
+    members,
+    witnesses: createWitnesses({
+      self,
+      host,
+      gossips,
+      store,
+      write: effectRunner.write,
+      members,
+      isSteward,
+    }),
+    isFounding: (topic) =>
+      topic === COUNCIL_TOPIC ||
+      network.genesis.currencies.some(({ name }) => ledgerTopic(name) === topic),
+    isSteward: () => isSteward(self),
     isWitnessed: () => ownChain.isWitnessed(COUNCIL_TOPIC),
   });
   const ownChain: OwnChain = createOwnChain({

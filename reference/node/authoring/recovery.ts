@@ -4,6 +4,8 @@
  * The request is an ordinary pull for everything from the last own record on, so peers of every version answer it. If
  * an answer contains that last record and all that follows it, this node knows how many own records there are. If the
  * key has signed nothing in a topic, it is enough that a peer holds the same records as this node.
+ *
+ * Only a witness is believed (`witnesses.ts`). In a topic without any records, every peer is.
  */
 import type { Host } from '#contracts/host.ts';
 import type { Did, Json, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -11,6 +13,7 @@ import type { Digest, PullRequest, TopicMessage } from '#contracts/messages.ts';
 import type { Reconciliation } from '#contracts/reconciliation.ts';
 import type { RecordStore } from '../durable/record-store.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
+import type { Witnesses } from './witnesses.ts';
 
 /** Pause until the same peer is asked about the same topic again. */
 const ASK_AGAIN_MS = 1_000;
@@ -21,6 +24,9 @@ export interface RecoveryOptions {
   readonly gossips: Gossips;
   readonly reconciliation: Pick<Reconciliation, 'summarise'>;
   readonly store: Pick<RecordStore, 'ownEnd'>;
+  readonly witnesses: Witnesses;
+  /** Whether every node has a topic. A node need not follow an added currency. */
+  readonly isFounding: (topic: Topic) => boolean;
   /** Peers linked now. */
   readonly peers: () => readonly Did[];
   readonly send: (peer: Did, request: PullRequest) => void;
@@ -31,7 +37,7 @@ export interface RecoveryOptions {
 export interface Recovery {
   /** A peer has sent its digest. Only such peers are asked. */
   onDigest(peer: Did, digest: Digest): void;
-  /** Asks linked peers for the own records of a topic. */
+  /** Asks linked witnesses for the own records of a topic. */
   request(topic: Topic): void;
   /**
    * The message for gossip. Gossip did not send the request, so it would refuse the answer. The new records of the
@@ -49,13 +55,15 @@ interface PendingPull {
   readonly topic: Topic;
   /** The record that the answer must contain. */
   readonly end: RecordId;
+  /** The first number that was asked for. */
+  readonly from: number;
   containsEnd: boolean;
   /** The highest number that came. */
   length: number;
 }
 
 export const createRecovery = (options: RecoveryOptions): Recovery => {
-  const { self, host, gossips, store, peers } = options;
+  const { self, host, gossips, store, witnesses, isFounding, peers } = options;
   /** By nonce. */
   const pulls = new Map<string, PendingPull>();
   /** When a peer may be asked again, by topic and peer. */
@@ -74,6 +82,13 @@ export const createRecovery = (options: RecoveryOptions): Recovery => {
     return knowledgeOf(topic).run(self, length, length)[0] ?? store.ownEnd(topic)?.id;
   };
 
+  /** Whether a peer is a witness, and has sent the digests that could show the opposite. */
+  const isBelieved = (peer: Did, topic: Topic): boolean =>
+    witnesses.has(peer, topic) &&
+    [topic, ...witnesses.topics().filter(isFounding)].every((each) =>
+      fingerprints.has(`${each} ${peer}`),
+    );
+
   return {
     onDigest: (peer, { topic, fingerprint }) =>
       void fingerprints.set(`${topic} ${peer}`, fingerprint),
@@ -83,12 +98,12 @@ export const createRecovery = (options: RecoveryOptions): Recovery => {
       if (end === undefined) return;
       for (const peer of peers()) {
         const key = `${topic} ${peer}`;
-        if (!fingerprints.has(key) || host.monotonic() < (nextAt.get(key) ?? 0)) continue;
+        if (!isBelieved(peer, topic) || host.monotonic() < (nextAt.get(key) ?? 0)) continue;
         nextAt.set(key, host.monotonic() + ASK_AGAIN_MS);
         const nonce = Buffer.from(host.randomBytes(16)).toString('base64url');
-        pulls.set(nonce, { peer, topic, end, containsEnd: false, length: 0 });
         const from = Math.max(1, lengthOf(topic));
         const ranges = [{ author: self, from, to: Number.MAX_SAFE_INTEGER }];
+        pulls.set(nonce, { peer, topic, end, from, containsEnd: false, length: 0 });
         const maxBytes = options.pullBytesMax;
         options.send(peer, { type: 'pull-request', topic, ranges, maxBytes, nonce });
       }
@@ -107,7 +122,8 @@ export const createRecovery = (options: RecoveryOptions): Recovery => {
         pulls.delete(message.nonce);
         if (message.truncated) {
           nextAt.set(`${topic} ${peer}`, host.monotonic() + (message.waitMs ?? 0));
-        } else if (pull.containsEnd) lengths.set(topic, pull.length);
+        } else if (pull.length === 0) witnesses.onOwnLacking(peer, topic, pull.from);
+        else if (pull.containsEnd && witnesses.has(peer, topic)) lengths.set(topic, pull.length);
       }
       const { has } = knowledgeOf(topic);
       const isNew = (record: Json): boolean => !has((Object(record) as { id: RecordId }).id);
@@ -119,7 +135,12 @@ export const createRecovery = (options: RecoveryOptions): Recovery => {
       if (length !== undefined) return lengthOf(topic) >= length;
       if (endOf(topic) !== undefined) return false;
       const { fingerprint } = options.reconciliation.summarise(knowledgeOf(topic));
-      return peers().some((peer) => fingerprints.get(`${topic} ${peer}`) === fingerprint);
+      const isEmpty = knowledgeOf(topic).count === 0;
+      return peers().some(
+        (peer) =>
+          fingerprints.get(`${topic} ${peer}`) === fingerprint &&
+          (isEmpty || isBelieved(peer, topic)),
+      );
     },
 
     restart: () => lengths.clear(),

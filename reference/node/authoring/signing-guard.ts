@@ -3,7 +3,7 @@
  *
  * A home is the data directory of a node. If it was copied, damaged or restored from a backup, it may lack own records.
  * The next record would then get a number that was used before, and that stops the account. So the node first gets its
- * own records from peers (`recovery.ts`).
+ * own records from a member who can know them (`recovery.ts`).
  *
  * A key that was copied into a new home lacks all its records. So that node asks peers too, and waits for the answer.
  *
@@ -27,10 +27,17 @@ import type { RecordStore } from '../durable/record-store.ts';
 import { isDurable } from '../topics/policies.ts';
 import { gossipOf } from '../topics/gossips.ts';
 import type { CouncilRecovery } from './council-recovery.ts';
+import type { Members } from './members.ts';
+import { recoveryReason } from './recovery-reason.ts';
 import { createRecovery, type RecoveryOptions } from './recovery.ts';
 
+/** How many different reasons one wait reports. Strangers who come and go must not fill the log. */
+const REPORTS_MAX = 16;
+
 /** Why nothing is signed, and what the operator can do. `claim` is the command that overrules the guard. */
-const reasonsWith = (claim: string): { readonly [Status in HomeStatus]: string } => ({
+const reasonsWith = (
+  claim: string,
+): { readonly [Status in Exclude<HomeStatus, 'home_copied'>]: string } => ({
   key_elsewhere:
     'another machine runs with the same key. If both sign, this account stops. ' +
     `Stop the other node, then type "${claim}" here`,
@@ -39,18 +46,7 @@ const reasonsWith = (claim: string): { readonly [Status in HomeStatus]: string }
     'A new record would get the same number, and this account would stop. ' +
     'Start the node, so that a peer can bring the record back, import an export, or restore a backup. ' +
     `If nobody has the record: "${claim}"`,
-  home_copied:
-    'this directory was copied, moved or restored, so it may lack records that this key has signed. ' +
-    'A new record could get the number of a missing one, and this account would stop. ' +
-    `Start the node, so that it can ask a peer. If no peer is left: "${claim}"`,
 });
-
-/** The reason for `home_copied` if only the key was copied. */
-const copiedKeyReason = (claim: string): string =>
-  'this key may have signed before, and this directory is new, so it may lack those records. ' +
-  'A new record or vote could get the number of a missing one. ' +
-  'Start the node, so that it can ask a peer, or restore a backup. ' +
-  `If the key has signed nothing in this network, or no peer is left: "${claim}"`;
 
 const lossReason = (records: number, claim: string): string =>
   `${records} acknowledged ${records === 1 ? 'record is' : 'records are'} missing from the store, ` +
@@ -64,7 +60,8 @@ export interface SigningGuardOptions extends RecoveryOptions {
   readonly councilRecovery: CouncilRecovery;
   readonly store: Pick<RecordStore, 'ownEnd' | 'missing' | 'accept'>;
   readonly emit: (event: NodeEvent) => void;
-  readonly commandLines: Pick<CommandLines, 'claimHome'>;
+  readonly commandLines: Pick<CommandLines, 'claimHome' | 'claimAnyway' | 'dialPeer'>;
+  readonly members: () => Members;
   /** Whether the key is that of a steward, by the certificates that this node has. */
   readonly isSteward: () => boolean;
   /** Whether the own chain in the council's topic needs no more answer of a peer (`own-chain.ts`). */
@@ -98,12 +95,15 @@ export interface SigningGuard {
 export const createSigningGuard = (options: SigningGuardOptions): SigningGuard => {
   const { self, host, gossips, reconciliation, home, store, peers, send, pullBytesMax } = options;
   const { councilRecovery, emit, commandLines, isSteward, isWitnessed } = options;
+  const { witnesses, isFounding, members } = options;
   const recovery = createRecovery({
     self,
     host,
     gossips,
     reconciliation,
     store,
+    witnesses,
+    isFounding,
     peers,
     send,
     pullBytesMax,
@@ -114,14 +114,20 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
   /** Topics in which all own records are known to be here. A later claim of a liar changes nothing. */
   const known = new Set<Topic>();
   let reported: HomeStatus | undefined;
+  /** The reasons that were reported with that status. */
+  const reportedReasons = new Set<string>();
+  let isRunning = false;
   let isClaimed = false;
 
   /** Whether this home has no reason to ask peers for its own records. */
   const isSettled = (): boolean => home.isOriginal && !home.isKeyCopied;
-  const reasonFor = (status: HomeStatus): string =>
-    status === 'home_copied' && home.isKeyCopied
-      ? copiedKeyReason(commandLines.claimHome)
-      : reasons[status];
+  const reasonFor = (status: HomeStatus): string => {
+    if (status !== 'home_copied') return reasons[status];
+    const { isKeyCopied } = home;
+    const { isStale } = witnesses;
+    const wait = { self, isKeyCopied, isRunning, members: members(), isStale, peers: peers() };
+    return recoveryReason(wait, commandLines);
+  };
 
   const knowledgeOf = (topic: Topic) => gossipOf(gossips, topic).knowledge;
   const lengthOf = (topic: Topic): number => knowledgeOf(topic).clock().get(self) ?? 0;
@@ -160,16 +166,28 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
       .map(statusIn)
       .find((status) => status !== undefined);
 
+  const report = (reason: string): void => {
+    reportedReasons.add(reason);
+    host.log(reported === undefined ? 'info' : 'warn', reported ?? 'signing', { reason });
+    emit({ event: 'signing', status: reported, reason });
+  };
+
+  /** Reports why a linked peer does not end the wait. */
+  const explain = (peer: Did, topic: Topic): void => {
+    if (reported !== 'home_copied' || witnesses.has(peer, topic)) return;
+    const reason = reasonFor(reported);
+    if (!reportedReasons.has(reason) && reportedReasons.size < REPORTS_MAX) report(reason);
+  };
+
   /** Reports if the node has stopped signing, or signs again. */
   const review = (): void => {
     const status = statusNow();
     if (status === reported) return;
     reported = status;
+    reportedReasons.clear();
     const wait = councilRecovery.view();
     const exception = wait ? `, except in the council: ${wait.reason}` : '';
-    const reason = status === undefined ? `this node signs again${exception}` : reasonFor(status);
-    host.log(status === undefined ? 'info' : 'warn', status ?? 'signing', { reason });
-    emit({ event: 'signing', status, reason });
+    report(status === undefined ? `this node signs again${exception}` : reasonFor(status));
   };
 
   /** Asks peers about the topics in which own records may be missing. If there are none left, the node may sign. */
@@ -177,7 +195,9 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
     if (isSettled()) return;
     const open = durable().filter((topic) => !isKnown(topic));
     for (const topic of open) recovery.request(topic);
-    if (open.length === 0) home.markOriginal(() => undefined);
+    if (open.length > 0) return;
+    home.markOriginal(() => undefined);
+    witnesses.clear();
   };
 
   const noteDuplicateKey = (): void => {
@@ -203,16 +223,20 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
     sequence > (store.ownEnd(topic)?.sequence ?? 0);
 
   /** The key has signed more than this home knew, so there may be still more. */
-  const doubt = (): void => {
+  const doubt = (own: readonly SignedRecord[]): void => {
     known.clear();
     recovery.restart();
     home.requireAnswers();
     home.markRestored(() => undefined);
+    if (peers().length > 0) witnesses.require(own);
     review();
   };
 
   return {
     start() {
+      isRunning = true;
+      // A crash or an earlier version may have left what a finished recovery had stored.
+      if (isSettled()) witnesses.clear();
       const loss = lossNow();
       if (loss) host.log('warn', 'records_lost', loss);
       review();
@@ -233,18 +257,23 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
       if (digest.topic === COUNCIL_TOPIC) councilRecovery.onDigest(peer, digest);
       // A steward who answers later may bring own records. The recovery then begins again, and needs the digests.
       if ((isSettled() && !home.answeredStewards) || !isDurable(digest.topic)) return;
+      if (!isSettled()) witnesses.observe(peer, digest);
       recovery.onDigest(peer, digest);
       proceed();
       countAnswers();
       review();
+      explain(peer, digest.topic);
     },
-    onRecoveryResponse: recovery.onResponse,
+    onRecoveryResponse(peer, message) {
+      if (!isSettled() && message.type !== 'digest') witnesses.observe(peer, message);
+      return recovery.onResponse(peer, message);
+    },
     beforeRemoteEffects(effects) {
       // A home that asks for its own records expects them.
       if (!home.isOriginal) return;
       const own = ownIn(effects);
       if (own.some(isForeign)) noteDuplicateKey();
-      else if (own.some(isBeyondOwnEnd)) doubt();
+      else if (own.some(isBeyondOwnEnd)) doubt(own);
     },
     afterRemoteEffects() {
       proceed();
@@ -274,6 +303,7 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
       );
       store.accept(ends);
       isClaimed = true;
+      witnesses.clear();
       if (home.answeredStewards) home.saveAnswers(undefined);
       await new Promise<void>((resolve, reject) =>
         home.claim((error) => (error ? reject(error) : resolve())),

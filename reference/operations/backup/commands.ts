@@ -63,15 +63,14 @@ export const restore = subcommand({
   restMin: 1,
   restMax: 1,
   async run(home, args) {
-    const { restore: unpack, stewardLines } = await import('./restore.ts');
+    const { restore: unpack, waitLines } = await import('./restore.ts');
     const restored = await unpack(home, args.rest[0]!);
-    const forStewards = await stewardLines(home);
+    const waiting = await waitLines(home);
     return show(accepted(restored), args, (made) => [
       ...pairs(made),
       'Only one copy of a data directory may run: stop the old node, and never start it again.',
       `next: npm run node start data ${quoted(made.directory)}`,
-      'The restored node signs again after it has compared its records with a peer.',
-      ...forStewards,
+      ...waiting,
     ]);
   },
 });

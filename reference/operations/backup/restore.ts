@@ -16,6 +16,7 @@ import { isPlainKey } from '#reference/host/key-file.ts';
 import { openStore } from '#reference/host/level-store.ts';
 import { isOpenToOthers } from '#reference/host/private-file.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
+import { commandLines } from '../command-lines.ts';
 import { openOffline } from '../daemon/daemon.ts';
 import { GIT_IGNORE, hideFromGit, makeDirectory, type Home } from '../home/home.ts';
 import { councilWaitLine } from '../phrases.ts';
@@ -125,11 +126,17 @@ const viewOf = async (home: Home): Promise<HomeView | undefined> => {
   return view;
 };
 
-/** Whom the steward of a restored home waits for. If the node cannot be opened, the next command reports why. */
-export const stewardLines = async (home: Home): Promise<readonly string[]> => {
+/** Whom a restored home waits for. If the node cannot be opened, the next command reports why. */
+export const waitLines = async (home: Home): Promise<readonly string[]> => {
   const view = await viewOf(home).catch(() => undefined);
-  if (view) return view.councilWait ? [councilWaitLine(view.councilWait)] : [];
+  if (view) {
+    return [
+      ...(view.objection ? [`this node signs nothing for now: ${view.objection.reason}`] : []),
+      ...(view.councilWait ? [councilWaitLine(view.councilWait)] : []),
+    ];
+  }
   return [
+    `The restored node signs again after a member who already holds its records has answered. If no such member is left: "${commandLines.claimAnyway}"`,
     'A steward votes again after other stewards have answered. To see their names: npm run node status',
   ];
 };

@@ -1,0 +1,55 @@
+/** What the operator reads while the recovery waits: for whom, why other peers do not count, and the way out. */
+import type { Did } from '#contracts/identifiers.ts';
+import type { CommandLines } from '../command-lines.ts';
+import type { Members } from './members.ts';
+
+const NAMES_MAX = 3;
+
+export interface RecoveryWait {
+  readonly self: Did;
+  readonly isKeyCopied: boolean;
+  readonly isRunning: boolean;
+  readonly members: Members;
+  readonly isStale: (peer: Did) => boolean;
+  /** Peers linked now. */
+  readonly peers: readonly Did[];
+}
+
+const DIRECTORY_COPIED =
+  'this directory was copied, moved or restored, so it may lack records that this key has signed. ' +
+  'A new record could get the number of a missing one, and this account would stop.';
+
+const KEY_COPIED =
+  'this key may have signed before, and this directory is new, so it may lack those records. ' +
+  'A new record or vote could get the number of a missing one. If you have a backup, restore it.';
+
+/** The reason of the objection `home_copied`. */
+export const recoveryReason = (
+  { self, isKeyCopied, isRunning, members, isStale, peers }: RecoveryWait,
+  { claimAnyway, dialPeer }: Pick<CommandLines, 'claimAnyway' | 'dialPeer'>,
+): string => {
+  const named = (dids: readonly Did[], conjunction: 'and' | 'or'): string => {
+    const names = dids.slice(0, NAMES_MAX).map((did) => members.get(did) ?? `...${did.slice(-8)}`);
+    const last = dids.length > NAMES_MAX ? `${dids.length - NAMES_MAX} more` : names.pop()!;
+    return names.length > 0 ? `${names.join(', ')} ${conjunction} ${last}` : last;
+  };
+  const others = [...members.keys()].filter((did) => did !== self);
+  const awaited = others.filter((did) => !isStale(did));
+  const stale = others.filter(isStale);
+  const strangers = peers.filter((did) => !members.has(did));
+
+  const sentences = [
+    isKeyCopied ? KEY_COPIED : DIRECTORY_COPIED,
+    awaited.length > 0
+      ? `The node waits for a member who can know what is missing: ${named(awaited, 'or')}.`
+      : 'The node waits for a member who can know what is missing, but knows of none.',
+    isRunning && awaited.length > 0 && `It needs a direct link with that peer: "${dialPeer}".`,
+    stale.length > 0 &&
+      `The node cannot rely on ${named(stale, 'and')}, who lacked records of this directory when they first linked.`,
+    stale.length > 0 && 'If those records had never been sent, waiting does not help.',
+    strangers.length > 0 && `Linked, but not known as a member: ${named(strangers, 'and')}.`,
+    !isRunning && 'Start the node, so that it can ask a peer.',
+    `If this key has signed nothing that is missing here, or nobody has it: "${claimAnyway}"`,
+  ];
+  return sentences.filter(Boolean).join(' ');
+};
