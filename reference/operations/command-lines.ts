@@ -3,7 +3,7 @@ import type { CommandLines } from '#reference/node/command-lines.ts';
 
 export const commandLines: CommandLines = {
   claimHome: 'npm run node claim data DIR',
-  claimAnyway: 'npm run node claim anyway',
+  claimAnyway: 'npm run node claim anyway data DIR',
   dialPeer: 'npm run node dial HOST:PORT',
   showConflicts: 'npm run node ledger conflicts',
   showCouncil: 'npm run node council status',

@@ -10,6 +10,7 @@ import type { Json, Topic } from '#contracts/identifiers.ts';
 import type { Ledger } from '#contracts/ledger.ts';
 import type { Network, Node } from '#contracts/node.ts';
 import type { Records, SignedRecord, Signer } from '#contracts/records.ts';
+import { FREEZE_MEMOS } from '#reference/layers/shared/freeze.ts';
 import type { ResumePointWriter } from '../durable/resume-point-writer.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import { isLedger } from '../topics/policies.ts';
@@ -42,8 +43,8 @@ export const createFreezing = (options: FreezingOptions): Node['freeze'] => {
     const { knowledge } = gossipOf(gossips, topic);
     const { previousTimestamp, ...links } = linksFor(knowledge, self, read, end);
     const timestamp = Math.max(timestampFor(links.parents), previousTimestamp);
-    return ['one', 'two'].map((which) => {
-      const body = movingNothing(self, `the owner stops this account: ${which} of two`);
+    return FREEZE_MEMOS.map((memo) => {
+      const body = movingNothing(self, memo);
       return records.sign(
         {
           kind: 'icn/entry/1',
