@@ -20,6 +20,7 @@ import { exportRecords, importRecords, verify } from '#reference/operations/book
 import { council } from '#reference/operations/council/commands.ts';
 import { currencies } from '#reference/operations/currencies/commands.ts';
 import { start } from '#reference/operations/daemon/commands.ts';
+import { sync } from '#reference/operations/daemon/sync-command.ts';
 import { dispute, disputes, freeze, refund } from '#reference/operations/disputes/commands.ts';
 import { claim, init, join } from '#reference/operations/home/commands.ts';
 import { forgetLoss } from '#reference/operations/loss.ts';
@@ -56,7 +57,7 @@ import { readFlags, readWords, type Flags, type OptionSpec } from '../terminal/w
 export const groups: Groups<Subcommand> = {
   'Set up and run': { init, join, start, status },
   Payments: { pay, balances, history, currencies, contract },
-  Network: { peers, dial, fault },
+  Network: { sync, peers, dial, fault },
   'Topics and trust': { topics, invitations, open, close, publish, read, trust },
   'Disputes and forks': { dispute, disputes, refund, ledger, quarantine },
   'Stewards and keys': { council, freeze },

@@ -14,6 +14,10 @@ export interface Tip {
   readonly id: RecordId;
 }
 
+/** The text whose hash is the fingerprint in a digest. The tips are sorted as by `Knowledge.tips`. */
+export const tipsText = (tips: readonly Tip[]): string =>
+  tips.map(({ author, sequence, id }) => `${author} ${sequence} ${id}\n`).join('');
+
 /**
  * An index of ids by prefix. A `prefix` has a few lower-case hex digits, and `''` selects all ids. Equal sets have
  * equal fingerprints. To find where two sets differ, compare the fingerprints of longer and longer prefixes.

@@ -6,6 +6,7 @@ import type { HomeStatus, HomeView } from './acknowledged.ts';
 import type { NodeCouncil } from './certificates.ts';
 import type { CouncilEvent } from './council.ts';
 import type { NodeCurrencies } from './currencies.ts';
+import type { NodeDelivery } from './delivery.ts';
 import type { GossipEvent } from './effects.ts';
 import type { Genesis } from './genesis.ts';
 import type { Cancel, Candidate } from './host.ts';
@@ -242,7 +243,7 @@ export interface TopicView extends TopicPolicy {
 }
 
 /** A node, for callers in the same process. The control server offers nearly the same functions to other processes. */
-export interface Node extends NodeCurrencies {
+export interface Node extends NodeCurrencies, NodeDelivery {
   readonly did: Did;
   /**
    * The network with its current genesis. It includes the keys that the stewards replaced, the members that they named

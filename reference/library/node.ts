@@ -28,6 +28,10 @@ export type { Founding, FoundingCurrency, Home, KeyOptions } from './nodes/homes
 export type { Account, Currency, Entry, NodeMethods, Proposal, Trust } from './nodes/methods.ts';
 export { NodeError };
 
+const DELIVERY_MS_DEFAULT = 15_000;
+/** How long `stop` waits for a peer to confirm the payments of this run. */
+const GRACE_MS = 1_500;
+
 /** The options of `startNode`. */
 export interface NodeOptions extends KeyOptions {
   /**
@@ -70,7 +74,16 @@ export interface RunningNode {
   ): Promise<ReturnType<NodeMethods[Name]>>;
   /** All events from this call on, for a `for await` loop. The loop ends when the node stops. */
   events(): AsyncIterableIterator<NodeEvent>;
-  /** Closes every link, file and port. Safe to call twice. */
+  /**
+   * Resolves when a peer is known to hold each payment that this node has made so far, also in earlier runs. Rejects
+   * with a `NodeError`: `deadline_exceeded` after `timeoutMs` (default: 15 000), or `node_not_running` if the node stops
+   * first. The payments then stay stored and go out with a later link, so do not pay again.
+   */
+  waitForDelivery(options?: { readonly timeoutMs?: number | undefined }): Promise<void>;
+  /**
+   * Closes every link, file and port. Safe to call twice. If the node has paid in this run, and has a peer or looks for
+   * one, it first waits up to 1.5 seconds for the delivery. Only `waitForDelivery` reports whether that succeeded.
+   */
   stop(): Promise<void>;
   /**
    * Resolves when the node has ended: with undefined after `stop`, or with the error that ended the node. If a part of
@@ -127,7 +140,9 @@ const start = async (directory: string, options: NodeOptions): Promise<RunningNo
   // The daemon forgets its node when it closes.
   const { node, address } = daemon;
   const readers = new Set<Reader>();
+  let hasSigned = false;
   node.watch((event) => {
+    hasSigned ||= event.event === 'delivered' && event.record.author === node.did;
     if (readers.size === 0) return;
     const view = eventView(node, event);
     if ('reason' in view) view.reason &&= commandsHere(view.reason);
@@ -143,6 +158,16 @@ const start = async (directory: string, options: NodeOptions): Promise<RunningNo
       ? new NodeError('deadline_exceeded', `not closed after ${END_MS_MAX} ms: ${overdue.join()}`)
       : asNodeError(cause);
   });
+
+  const stop = async (): Promise<void> => {
+    isStopping = true;
+    changes.close();
+    if (hasSigned && (mdns !== false || node.peers().length + node.dials().length > 0)) {
+      // If the node has failed, `stopped` reports it.
+      await node.waitForDelivery(GRACE_MS).catch(() => false);
+    }
+    await daemon.stop();
+  };
 
   return {
     did: node.did,
@@ -164,11 +189,20 @@ const start = async (directory: string, options: NodeOptions): Promise<RunningNo
       else readers.add(reader);
       return reader.events;
     },
-    async stop() {
-      isStopping = true;
-      changes.close();
-      await daemon.stop();
+    async waitForDelivery({ timeoutMs = DELIVERY_MS_DEFAULT } = {}) {
+      if (!Number.isFinite(timeoutMs) || timeoutMs < 0) {
+        throw new NodeError(
+          'params_invalid',
+          `timeoutMs: expected a finite number from 0, got ${timeoutMs}`,
+        );
+      }
+      if (await withNodeErrors(() => node.waitForDelivery(timeoutMs))) return;
+      throw new NodeError(
+        'deadline_exceeded',
+        `after ${timeoutMs} ms, some of your payments are not known to have reached a peer. They are stored, and go out with a later link: do not pay again`,
+      );
     },
+    stop,
     stopped,
   };
 };

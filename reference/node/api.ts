@@ -1,4 +1,5 @@
 /** The API of a node: which part serves each member of `Node`. What each one promises is in `contracts/node.ts`. */
+import type { NodeDelivery } from '#contracts/delivery.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Ledger } from '#contracts/ledger.ts';
 import type { Network, Node } from '#contracts/node.ts';
@@ -48,6 +49,7 @@ export interface ApiOptions {
   readonly following: Following;
   readonly decisions: Node['decisions'];
   readonly peering: Peering;
+  readonly delivery: NodeDelivery;
   readonly foreigners: Pick<Foreigners, 'meet' | 'list'>;
   readonly lifecycle: Lifecycle;
   readonly merges: Pick<Node, 'mergeReport' | 'quarantine'>;
@@ -57,7 +59,7 @@ export interface ApiOptions {
 export const createApi = (options: ApiOptions): Node => {
   const { network, store, ledger, trust, attestations, events, resumePointWriter } = options;
   const { clocks, guard, statements, queries, named, privateTopics, snapshotter } = options;
-  const { following, peering, foreigners, lifecycle, merges } = options;
+  const { following, peering, delivery, foreigners, lifecycle, merges } = options;
   /** What discovery has reported last. */
   let search: Search | undefined;
 
@@ -152,6 +154,11 @@ export const createApi = (options: ApiOptions): Node => {
     get search() {
       return search;
     },
+
+    // Whether own payments have reached a peer.
+    unconfirmed: delivery.unconfirmed,
+    waitForDelivery: delivery.waitForDelivery,
+    sync: delivery.sync,
 
     // Time.
     clock: clocks.view,

@@ -5,6 +5,7 @@ import type { Node } from '#contracts/node.ts';
 import type { Listener } from '#contracts/transport.ts';
 import type { OwnChain } from './authoring/own-chain.ts';
 import type { SigningGuard } from './authoring/signing-guard.ts';
+import type { Delivery } from './delivery/delivery.ts';
 import type { EffectRunner } from './durable/effect-runner.ts';
 import type { ResumePointWriter } from './durable/resume-point-writer.ts';
 import type { Snapshotter } from './durable/snapshotter.ts';
@@ -32,6 +33,7 @@ export interface LifecycleOptions {
   readonly privateTopics: Pick<PrivateTopics, 'review'>;
   readonly snapshotter: Pick<Snapshotter, 'start' | 'stop'>;
   readonly peering: Pick<Peering, 'accept' | 'add' | 'stop'>;
+  readonly delivery: Pick<Delivery, 'stop'>;
 }
 
 export interface Lifecycle extends Pick<Node, 'start' | 'stop'> {
@@ -41,7 +43,7 @@ export interface Lifecycle extends Pick<Node, 'start' | 'stop'> {
 
 export const createLifecycle = (options: LifecycleOptions): Lifecycle => {
   const { host, notes, events, effectRunner, resumePointWriter, clocks, guard } = options;
-  const { ownChain, steward, topicPeers, privateTopics, snapshotter, peering } = options;
+  const { ownChain, steward, topicPeers, privateTopics, snapshotter, peering, delivery } = options;
   let listener: Listener | undefined;
   let reviewing: Cancel | undefined;
 
@@ -60,6 +62,7 @@ export const createLifecycle = (options: LifecycleOptions): Lifecycle => {
     resumePointWriter.stop();
     ownChain.stop();
     steward.stop();
+    delivery.stop();
     effectRunner.stop();
     peering.stop();
   };

@@ -34,6 +34,7 @@ import { createApi } from './api.ts';
 import { createAuthoring } from './authoring/authoring.ts';
 import { createDecisions } from './currencies/decisions.ts';
 import { createFollowing } from './currencies/following.ts';
+import { createDelivery } from './delivery/delivery.ts';
 import { createLifecycle } from './lifecycle.ts';
 import { withMetrics } from './operator/counters.ts';
 import { registerGauges } from './operator/gauges.ts';
@@ -168,7 +169,21 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     onChange: snapshotter.markDirty,
   });
 
-  // 5. Peers: links, and the messages that arrive on them.
+  // 5. Peers: links, the messages that arrive on them, and what those show about the delivery of own payments.
+  const delivery = createDelivery({
+    self,
+    host,
+    content,
+    gossips,
+    ledger,
+    council: steward,
+    read: store.read,
+    effectRunner,
+    topicPeers,
+    peers,
+    watch: events.watch,
+    tracksDelivery: options.tracksDelivery ?? false,
+  });
   const { peering, foreigners } = createPeers({
     host,
     network: network.id,
@@ -193,6 +208,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     ownChain,
     topicPeers,
     privateTopics,
+    holdings: delivery.holdings,
     performRemote: topics.performRemote,
   });
 
@@ -211,6 +227,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     privateTopics,
     snapshotter,
     peering,
+    delivery,
   });
   registerGauges({
     telemetry: host.telemetry,
@@ -266,6 +283,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     following,
     decisions,
     peering,
+    delivery,
     foreigners,
     lifecycle,
     merges,

@@ -25,6 +25,11 @@ export interface NodeOptions {
   readonly snapshots?: SnapshotStore;
   /** Notes next to the store. Without them, a node does not notice lost records or a copied directory. */
   readonly notes?: HomeNotes | undefined;
+  /**
+   * Whether the node asks a peer about each own payment, and stores the confirmation (`delivery/delivery.ts`). The
+   * simulator leaves it off, so that its runs count only the messages and commits of the protocol.
+   */
+  readonly tracksDelivery?: boolean;
   /** Records in a page of the resume point (`durable/resume-point.ts`). Tests make it small. */
   readonly pageRecords?: number;
 }

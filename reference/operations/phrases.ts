@@ -8,11 +8,17 @@ export const short = (id: string): string => id.slice(0, 16);
 /** As much of an id as finds an entry among thousands, and leaves room for the memo. */
 export const brief = (id: string): string => id.slice(0, 8);
 
-/** How many peers a new record was sent to. `isRunning`: whether the node can be linked as it is. */
+/**
+ * Where a new record is, as far as the node knows: a link may be dead. The text ends with a command, so it ends its
+ * line. `isRunning`: whether the node can be linked as it is.
+ */
 export const toldTo = (peers: number, isRunning = true): string => {
-  if (peers > 0) return `told to ${counted(peers, 'connected peer', 'connected peers')}`;
-  const when = isRunning ? 'as soon as this node is' : 'when this node runs and is';
-  return `no peer has it yet: it goes out ${when} linked with one`;
+  if (peers > 0)
+    return `no peer has confirmed it yet (${peers} linked); to make sure: npm run node sync`;
+  const when = isRunning
+    ? 'as soon as this node is linked; to wait for that'
+    : 'when this node runs; to send it now';
+  return `no peer has it yet: it goes out ${when}: npm run node sync`;
 };
 
 /** `0.85 good` */
@@ -102,6 +108,7 @@ interface Noted {
   readonly author: string;
   readonly refunds?: string | null | undefined;
   readonly disputed?: boolean | undefined;
+  readonly unconfirmed?: boolean | undefined;
   readonly estimate?: number | null;
 }
 
@@ -113,12 +120,14 @@ export const noteOf = ({
   author,
   refunds,
   disputed,
+  unconfirmed,
   estimate,
 }: Noted): string =>
   [
     kind === 'ruling' && 'decided by the stewards',
     refunds && `gives back ${brief(refunds)}`,
     disputed && 'disputed',
+    unconfirmed && 'unconfirmed',
     status !== 'accepted' && `does not count: ${status.replaceAll('_', ' ')}`,
     status === 'accepted' &&
       standing !== 'stands' &&

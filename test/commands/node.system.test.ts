@@ -175,7 +175,9 @@ describe('two nodes', () => {
     expect(paid.out).toMatch(
       /^you owe alice 10.00 hours more; entry [0-9a-f]{16} is stored here\n/,
     );
-    expect(paid.out).toMatch(/told to 1 connected peer\n$/);
+    expect(paid.out).toMatch(
+      /no peer has confirmed it yet \(1 linked\); to make sure: npm run node sync data .*\n$/,
+    );
     await ask('pay', 'alice', '0.50', 'data', b);
     await untilBalances(a, await both('+10.50', '-10.50'));
     const first = await ask<Page>('history', 'bob', 'limit', '1', 'data', a);
@@ -455,7 +457,7 @@ describe('two nodes', () => {
     expect(existsSync(join(a, 'control.json'))).toBe(false);
     const paid = await inProcess('pay', 'bob', '4', 'data', a);
     expect(paid.out).toMatch(
-      /no peer has it yet: it goes out when this node runs and is linked with one\n$/,
+      /no peer has it yet: it goes out when this node runs; to send it now: npm run node sync data .*\n$/,
     );
     for (const words of [
       ['dial', '127.0.0.1:9'],

@@ -302,7 +302,9 @@ it('a running node of the first release gives no half table', async () => {
   const [{ directory }] = await twoHomes();
   await runIn(released, directory);
   const paid = await inProcess('pay', 'bob', '2', 'data', directory);
-  expect(paid.out).toMatch(/it goes out as soon as this node is linked with one\n$/);
+  expect(paid.out).toMatch(
+    /it goes out as soon as this node is linked; to wait for that: npm run node sync data .*\n$/,
+  );
   expect((await inProcess('history', 'data', directory)).out).toMatch(/ -2\.00 +[0-9a-f]{8}\n/);
   const advice = /earlier version.*stop it, start it again/;
   expect(await inProcess('history', 'csv', 'data', directory)).toEqual(refusal(1, 'method_unknown', advice)); // prettier-ignore

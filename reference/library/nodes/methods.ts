@@ -36,6 +36,8 @@ export interface Entry {
   refunds: RecordId | null;
   /** Whether a dispute about it is open. */
   disputed: boolean;
+  /** Whether this node has signed it, and no peer is known to hold it. */
+  unconfirmed?: boolean;
 }
 
 /** How far this node trusts somebody. */
@@ -95,7 +97,8 @@ export type Proposal =
  */
 export interface NodeMethods {
   /**
-   * Signs that somebody provided something: the debt of this node grows by `amount`. Resolves when that is durable.
+   * Signs that somebody provided something: the debt of this node grows by `amount`. Resolves when that is durable
+   * on this node. `waitForDelivery` waits until a peer holds it too.
    *
    * With `once`, a call whose answer was lost can be repeated, also after a restart. Give each payment a `memo` of its own,
    * such as the number of the invoice, and `once: { since: 0, nth: 1 }`. If it is paid, the call rejects with the code
@@ -221,6 +224,8 @@ export interface NodeMethods {
     /** Open links. */
     peers: number;
     records: number;
+    /** How many own payments no peer is known to hold, for each currency that has any. */
+    unconfirmed: { currency: string; count: number }[];
   };
   /** The peers with an open link. */
   'network.peers'(): { name: string; did: Did; address: string; roundTripMs: number | null }[];

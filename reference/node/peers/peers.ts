@@ -17,6 +17,7 @@ import type { NodeSettings } from '#contracts/settings.ts';
 import type { TrustLayer } from '#contracts/trust.ts';
 import type { OwnChain } from '../authoring/own-chain.ts';
 import type { SigningGuard } from '../authoring/signing-guard.ts';
+import type { Holdings } from '../delivery/holdings.ts';
 import type { Acknowledging } from '../durable/acknowledging.ts';
 import type { EffectRunner } from '../durable/effect-runner.ts';
 import type { Counters } from '../operator/counters.ts';
@@ -65,6 +66,7 @@ export interface PeersOptions {
   readonly ownChain: Pick<OwnChain, 'onDigest'>;
   readonly topicPeers: TopicPeers;
   readonly privateTopics: Pick<PrivateTopics, 'takeInvitations' | 'onConnected' | 'onDisconnected'>;
+  readonly holdings: Holdings;
   readonly performRemote: Topics['performRemote'];
 }
 
@@ -94,6 +96,7 @@ export const createPeers = (options: PeersOptions): Peers => {
     perform: options.performRemote,
     isWithinLimits: rateLimits.isWithinLimits,
     takeInvitations: privateTopics.takeInvitations,
+    holdings: options.holdings,
     onDigest(peer, digest) {
       ownChain.onDigest(peer, digest);
       guard.onDigest(peer, digest);

@@ -237,7 +237,7 @@ const onGossip = (context: Context, message: GossipMessage): void => {
   const { options, state, traffic } = context;
   if (state.is !== 'open') return options.count('message_before_hello', message.type);
   if (message.type === 'digest') return onDigest(context, state.proven.peer, message);
-  traffic.received = withMessage(traffic.received, message);
+  traffic.received = withMessage(traffic.received, message, options.signer.did);
   options.onMessage(state.proven.peer, message);
 };
 
@@ -260,7 +260,8 @@ const sendFrame = (context: Context, plain: Uint8Array, message?: GossipMessage)
   if (!outbox.send(frame)) {
     return count('send_dropped', `${outbox.bytes} bytes already wait for this peer`);
   }
-  if (message) traffic.sent = withMessage(traffic.sent, message);
+  const peer = state.is === 'open' ? state.proven.peer : undefined;
+  if (message) traffic.sent = withMessage(traffic.sent, message, peer);
 };
 
 const sendControl = (context: Context, message: Message): void =>

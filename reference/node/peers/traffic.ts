@@ -14,10 +14,12 @@ const isNumbered = (claim: Json): claim is { author: Did; sequence: number } => 
   return isNumber && typeof author === 'string' && DID_PATTERN.test(author);
 };
 
-/** The traffic after one more message. */
-export const withMessage = (traffic: Traffic, message: GossipMessage): Traffic => {
+/** The traffic after one more message. A Response with the receiver's own record only confirms it, and is left out. */
+export const withMessage = (traffic: Traffic, message: GossipMessage, receiver?: Did): Traffic => {
   if (!('records' in message) || !isLedger(message.topic)) return traffic;
-  const records = message.records.filter(isNumbered);
+  const records = message.records
+    .filter(isNumbered)
+    .filter(({ author }) => message.type !== 'response' || author !== receiver);
   const last = records.at(-1);
   if (!last) return traffic;
   const { author, sequence } = last;

@@ -19,6 +19,7 @@ import type {
 import type { NodeCount } from '#contracts/node.ts';
 import { isPrivate } from '#contracts/topics.ts';
 import type { Trust } from '#contracts/trust.ts';
+import type { Holdings } from '../delivery/holdings.ts';
 import type { CountedFields } from '../operator/counters.ts';
 import type { ByteQuotas } from '../peers/byte-quotas.ts';
 import { gossipOf, type Gossips } from './gossips.ts';
@@ -63,6 +64,8 @@ export interface ReceivingOptions {
   readonly takeInvitations?: (peer: Did, message: GossipMessage) => boolean;
   /** Gives the message for gossip. A response to the recovery becomes an Announce (`authoring/recovery.ts`). */
   readonly onRecoveryResponse: (peer: Did, message: TopicMessage) => TopicMessage;
+  /** Learns from messages what peers hold. */
+  readonly holdings?: Pick<Holdings, 'take' | 'review' | 'forget'>;
   /** A peer that may read a topic has sent its digest. */
   readonly onDigest: (peer: Did, digest: Digest) => void;
 }
@@ -71,7 +74,7 @@ export interface ReceivingOptions {
 export type Receive = (peer: Did, message: GossipMessage) => void;
 
 export const createReceiving = (options: ReceivingOptions): Receive => {
-  const { gossips, topicPeers, trust, host, send, byteQuotas, perform, count } = options;
+  const { gossips, topicPeers, trust, host, send, byteQuotas, perform, count, holdings } = options;
 
   /** The message that gossip may have; undefined if it may have none. */
   const permitted = (peer: Did, message: TopicMessage): TopicMessage | undefined => {
@@ -119,12 +122,17 @@ export const createReceiving = (options: ReceivingOptions): Receive => {
       case 'subscribe':
       case 'unsubscribe':
       case 'subscribe-ack':
+        if (message.type === 'unsubscribe') holdings?.forget(peer, message.topics);
         topicPeers.receive(peer, message);
         break;
       default: {
         const allowed = permitted(peer, message);
-        if (allowed?.type === 'digest') options.onDigest(peer, allowed);
-        if (allowed) pass(peer, options.onRecoveryResponse(peer, allowed));
+        if (!allowed || holdings?.take(peer, allowed)) break;
+        if (allowed.type === 'digest') options.onDigest(peer, allowed);
+        pass(peer, options.onRecoveryResponse(peer, allowed));
+        if (allowed.type === 'digest' || (allowed.type === 'pull-response' && allowed.done)) {
+          holdings?.review(peer, allowed.topic);
+        }
       }
     }
   };

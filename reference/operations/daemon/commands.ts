@@ -11,15 +11,7 @@ import { after } from '#reference/host/timer.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { printLine, printWarning } from '#reference/terminal/print.ts';
 import { printable, timeNow } from '#reference/terminal/text.ts';
-import {
-  listed,
-  oneOf,
-  wholeNumber,
-  withoutIdle,
-  type ParsedArgs,
-  type OptionSpec,
-} from '#reference/terminal/words.ts';
-import { formatAddress } from '#reference/host/transport/address.ts';
+import { wholeNumber, type ParsedArgs, type OptionSpec } from '#reference/terminal/words.ts';
 import type { Home } from '../home/home.ts';
 import { importProgram } from '../course-program.ts';
 import { foreignView, joiningLines, searchLine } from '../network/link-advice.ts';
@@ -29,7 +21,7 @@ import { eventView } from '../serving/events.ts';
 import { createPrinter } from '../serving/printing.ts';
 import { show, subcommand, type Subcommand } from '../subcommand.ts';
 import type { Daemon, DaemonOptions } from './daemon.ts';
-import { checkPeers, TRANSPORTS } from './transports.ts';
+import { linkOptionsOf, linkWords } from './link-words.ts';
 
 const startWords: OptionSpec = {
   with: {
@@ -37,28 +29,12 @@ const startWords: OptionSpec = {
     summary: 'runs your layers: those whose labs you have passed, or exactly these',
     mayBeValue: true,
   },
-  port: {
-    value: 'N',
-    summary: 'the port for peers: UDP for QUIC, TCP for WebTransport; 0 is any free port',
-    byDefault: '0',
-  },
-  host: { value: 'ADDRESS', summary: 'the address to listen at', byDefault: '0.0.0.0' },
+  ...linkWords,
   control: {
     value: 'N',
     summary: 'the TCP port of the control server on 127.0.0.1; 0 is any free port',
     byDefault: '0',
   },
-  transport: {
-    value: TRANSPORTS.join('|'),
-    summary: 'the transport of all links',
-    byDefault: 'quic',
-  },
-  peers: {
-    value: 'HOST:PORT,...',
-    summary: 'peers to dial in addition to those that mDNS finds; HOST:PORT/HASH for WebTransport',
-  },
-  interface: { value: 'ADDRESS', summary: 'the IPv4 address of the interface for mDNS' },
-  alone: { summary: 'turns mDNS off' },
   verbose: { summary: 'logs every refusal and every dial, as JSON on standard error' },
 };
 
@@ -167,18 +143,12 @@ export const runNode = async (
   own?: Pick<DaemonOptions, 'layers' | 'layerReport'>,
 ): Promise<number> => {
   const { values } = args;
-  if (values.has('alone')) withoutIdle(args, ['interface'], 'with "alone"');
+  const links = linkOptionsOf(args);
   // Loaded here: a question to a running node passes through this file and needs none of it.
   const { readSettings, settingsSchema } = await import('#reference/config.ts');
   const isSetting = ([word]: readonly [string, string]) =>
     Object.hasOwn(settingsSchema.shape, word);
   const settings = readSettings(Object.fromEntries([...values].filter(isSetting)));
-  const peers = listed(values.get('peers') ?? '').filter((each) => each !== '');
-  const transport = oneOf(args, 'transport', TRANSPORTS) ?? 'quic';
-  const host = values.get('host') ?? '0.0.0.0';
-  const networkInterface = values.get('interface');
-  checkPeers(transport, peers);
-  const port = wholeNumber(args, 'port', 0, [0, 65_535]);
   const controlPort = wholeNumber(args, 'control', 0, [0, 65_535]);
   const { runDaemon } = await import('./daemon.ts');
   const { createCalls } = await import('../council/calls.ts');
@@ -191,15 +161,8 @@ export const runNode = async (
       layers: referenceLayers,
       ...own,
       settings,
-      transport,
-      listen: formatAddress({ host, port }),
+      ...links,
       controlPort,
-      peers: peers.map((address) => ({ address, did: undefined })),
-      multicast: values.has('alone')
-        ? undefined
-        : networkInterface === undefined
-          ? {}
-          : { interface: networkInterface },
       logLevel: values.has('verbose') ? 'debug' : 'warn',
     },
     process.send !== undefined,

@@ -138,6 +138,7 @@ export const componentsOf = (options: DaemonOptions) => {
         settings,
         commandLines,
         notes: await openNotes(home, host.value.store),
+        tracksDelivery: true,
         ...remembered,
       });
       created.watch((event) => {

@@ -19,11 +19,12 @@ import {
   SEPARATED,
 } from './link-advice.ts';
 import { isOffline } from './reachable.ts';
+import { unconfirmedLines } from './unconfirmed.ts';
 
 /** A node that was started before an update says less. */
 type Status = Older<
   ResultOf<'network.status'>,
-  'addresses' | 'home' | 'clock' | 'search' | 'foreign' | 'dials'
+  'addresses' | 'home' | 'clock' | 'search' | 'foreign' | 'dials' | 'unconfirmed'
 >;
 
 /** Facts a line each; below them what is wrong, and what was counted, if anything was. */
@@ -38,6 +39,7 @@ const printStatus = ({
   dials: _,
   clock,
   layers,
+  unconfirmed = [],
   ...facts
 }: Status): readonly string[] => [
   ...pairs({
@@ -50,6 +52,7 @@ const printStatus = ({
   ...(layers?.warnings ?? []),
   ...(search ? [searchLine(search)] : []),
   ...foreignLines(foreign),
+  ...unconfirmedLines(unconfirmed),
   ...(home?.checking ? ['this node is still checking its older records'] : []),
   ...(home?.loss ? [home.loss.reason] : []),
   ...(home?.objection ? [`this node signs nothing for now: ${home.objection.reason}`] : []),

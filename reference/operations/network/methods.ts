@@ -8,6 +8,8 @@ import { nameOf } from '../people.ts';
 import { whyHopeless } from './hopeless-address.ts';
 import { foreignView, reasonText } from './link-advice.ts';
 import { ownHosts, reachableAt } from './reachable.ts';
+import { sync, syncParams } from './sync.ts';
+import { unconfirmedOf } from './unconfirmed.ts';
 import { homeView } from '../home/methods.ts';
 import { clockView } from '../serving/events.ts';
 import { conductView, hundredths } from '../trust/methods.ts';
@@ -40,6 +42,7 @@ const status = async (node: Node) =>
     peers: node.peers().length,
     cut: node.cutPeers.map((did) => nameOf(did, node.network.genesis)),
     records: node.topics().reduce((sum, { records }) => sum + records, 0),
+    unconfirmed: unconfirmedOf(node),
     home: homeView(node),
     clock: node.clock().aheadMs === undefined ? null : clockView(node, node.clock()),
     counters: Object.fromEntries(node.counters()),
@@ -115,6 +118,7 @@ export const networkMethods = {
     status,
   ),
   'network.peers': method('lists the open links', none, peers),
+  'network.sync': method('waits until records are exchanged with peers', syncParams, sync),
   'network.dial': change('dials an address until it answers', toDial, dial),
   'network.fault': change(
     'cuts the links with some peers or allows all links again, for a demonstration',

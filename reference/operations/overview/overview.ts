@@ -5,7 +5,7 @@
  * The files of this folder, and all that they import, also run in a browser.
  */
 import type { Currency } from '#contracts/genesis.ts';
-import { ledgerTopic, type Did, type Topic } from '#contracts/identifiers.ts';
+import { ledgerTopic, type Did, type RecordId, type Topic } from '#contracts/identifiers.ts';
 import type { Node, Traffic } from '#contracts/node.ts';
 import type { EntryBody } from '#contracts/records.ts';
 import type {
@@ -18,6 +18,7 @@ import type {
 } from '#reference/picture/live/scene.ts';
 import { printable } from '#reference/terminal/printable.ts';
 import { formatAmount, limitOf } from '../amounts.ts';
+import { unconfirmedOf, unconfirmedText } from '../network/unconfirmed.ts';
 import {
   disputedIn,
   inOrder,
@@ -170,6 +171,22 @@ const peopleOf = (node: Node, currency: Currency, book: Book, find = ''): Overvi
   return { items, count: found.length };
 };
 
+/** A confirmation changes no ledger, so it is not part of the book. */
+const paymentsOf = (
+  node: Node,
+  topic: Topic,
+  { payments }: Book,
+): Pick<Overview, 'payments' | 'unconfirmed'> => {
+  const counts = unconfirmedOf(node);
+  if (counts.length === 0) return { payments };
+  const ids = node.unconfirmed(topic);
+  const items = payments.items.map((each): ShownPayment =>
+    ids.has(each.id as RecordId) ? { ...each, isUnconfirmed: true } : each,
+  );
+  const text = bounded(`Unconfirmed: ${unconfirmedText(counts)}.`);
+  return { payments: { ...payments, items }, unconfirmed: { text } };
+};
+
 const linksOf = (node: Node, lost: readonly Did[]): Some<Link> => {
   const { genesis } = node.network;
   const carried = ({ count, last }: Traffic = { count: 0 }): Carried => ({
@@ -244,7 +261,7 @@ export const createOverview = (node: Node): Overviews => {
       people: peopleOf(node, currency, book, wish.find),
       peopleCount: book.accounts.length,
       sum: book.sum,
-      payments: book.payments,
+      ...paymentsOf(node, topic, book),
       clock: book.clock,
       fingerprint: book.fingerprint,
       links: linksOf(node, lost),

@@ -8,6 +8,7 @@ import { ask } from '../ask.ts';
 import type { Home } from '../home/home.ts';
 import { HISTORY_ROWS_MAX } from '../limits.ts';
 import type { ResultOf } from '../methods.ts';
+import { unconfirmedLines } from '../network/unconfirmed.ts';
 import { newer } from '../newer.ts';
 import { brief, noteOf, short, signedAt, withTimes } from '../phrases.ts';
 import { currencyWord, show, subcommand, type Older } from '../subcommand.ts';
@@ -18,10 +19,10 @@ import { sheetWords, showSheet, wantsSheet } from './sheet.ts';
 
 type Journal = ResultOf<'ledger.journal'>;
 /** A node of an earlier version only has `ledger.history`. */
-type History = Older<Journal, 'others' | 'isSteward'>;
+type History = Older<Journal, 'others' | 'isSteward' | 'did' | 'balance' | 'idle'>;
 type Entry = Older<
   History['entries'][number],
-  'kind' | 'from' | 'to' | 'amount' | 'balance' | 'lines' | 'refunds' | 'disputed'
+  'kind' | 'from' | 'to' | 'amount' | 'balance' | 'lines' | 'refunds' | 'disputed' | 'unconfirmed'
 >;
 
 /** Whom an account has to do with: `from bob`, `to carol, dan`. A node of an earlier version does not say who was paid. */
@@ -67,7 +68,16 @@ const nextPage = ({ values, rest }: ParsedArgs, cursor: string): string => {
 };
 
 const print = (
-  { account, entries: all, cursor, others = [], isSteward = false, ...unit }: History,
+  {
+    account,
+    entries: all,
+    cursor,
+    balance,
+    idle = [],
+    others = [],
+    isSteward = false,
+    ...unit
+  }: History,
   args: ParsedArgs,
 ): readonly string[] => {
   // A ruling may only move a balance from a replaced key to the new one, and the history is that of both.
@@ -84,15 +94,24 @@ const print = (
   const way = isSteward
     ? `: npm run node council propose checkpoint ${quoted(unitText(unit))}`
     : '';
+  const unconfirmed = entries.filter((entry) => entry.unconfirmed).length;
+  const isPeriod = periodText(args) !== '';
   return [
     `${account}, ${unitText(unit)}: ${count}${periodText(args)}`,
     ...(rows.length > 0
       ? [...withTimes(table(headings, rows), entries), finality(entries, way)]
       : []),
+    ...(rows.length === 0 && balance
+      ? [`balance${isPeriod ? ' at the end' : ''}: ${balance} ${unitText(unit)}`]
+      : []),
+    ...unconfirmedLines(unconfirmed > 0 ? [{ ...unit, count: unconfirmed }] : []),
     ...(cursor === null ? [] : [`more: ${nextPage(args, cursor)}`]),
     ...others.map(
       (each) =>
         `also ${counted(each.count, 'entry', 'entries')} in ${unitText(each)}: add "currency ${quoted(unitText(each))}"`,
+    ),
+    ...idle.map(
+      (each) => `also a balance of ${each.balance} ${unitText(each)}, with no entry in this period`,
     ),
   ];
 };
@@ -130,13 +149,39 @@ const sheetRows = ({ entries, ...unit }: History): readonly (readonly Cell[])[] 
               entry.from,
               entry.to,
               entry.memo ?? '',
-              noteOf(entry),
+              // Every node exports the same sheet.
+              noteOf({ ...entry, unconfirmed: false }),
               entry.id,
               did,
             ],
           ],
     );
   });
+
+/** The statement of one account for a period has a row with the balance in each currency that has no entry. */
+const balanceRows = (
+  { account, did, balance, entries, others = [], idle = [], ...unit }: History,
+  { values }: ParsedArgs,
+): readonly (readonly Cell[])[] => {
+  const day = values.get('to') ?? values.get('from');
+  if (day === undefined || !did || !balance || values.has('after')) return [];
+  const isShown =
+    entries.length === 0 && (Number(balance) !== 0 || others.length + idle.length === 0);
+  return [...(isShown ? [{ ...unit, balance }] : []), ...idle].map((each) => [
+    day,
+    '',
+    account,
+    { amount: '0' },
+    { amount: each.balance },
+    unitText(each),
+    '',
+    '',
+    '',
+    'no entry in this period',
+    '',
+    did,
+  ]);
+};
 
 /** A member may have the name of a word. In capitals it is the name. */
 const hintsAbout = ({ values }: ParsedArgs, { entries }: History): readonly string[] => {
@@ -174,7 +219,8 @@ const run = async (home: Home, args: ParsedArgs): Promise<number> => {
     const all = await askInEach(journal, typed);
     if (!all.ok) return show(all, args);
     all.value.forEach(hint);
-    return showSheet(args, SHEET_HEADINGS, all.value.flatMap(sheetRows));
+    const rows = [...all.value.flatMap(sheetRows), ...balanceRows(all.value[0]!, args)];
+    return showSheet(args, SHEET_HEADINGS, rows);
   }
   // People see rulings among the entries. Programs of earlier versions expect only entries there.
   const isJson = values.has('json');

@@ -104,12 +104,18 @@ const pageOf = (
     counted.length > limit ? rest.slice(0, rest.indexOf(counted[limit - 1]!) + 1) : rest;
   const own = asked.everybody ? undefined : new Set(accounts);
   const disputed = disputedIn(node, topic);
+  const unconfirmed = node.unconfirmed(topic);
+  const closing = rows.reduce((sum, row) => (timeOf(row) < until ? sum + row.change : sum), 0n);
   return ok({
     account: asked.everybody ? 'everybody' : nameOf(did, node.network.genesis),
+    did: own ? did : null,
     ...unitOf(found.value),
+    /** At the end of the period, whatever the page. */
+    balance: own ? formatAmount(closing, decimals, true) : null,
     entries: shown.map((row) => ({
       ...entryView(node, decimals, row, own),
       disputed: disputed.has(row.record.id),
+      unconfirmed: unconfirmed.has(row.record.id),
     })),
     cursor: shown.length < rest.length ? (shown.at(-1)?.record.id ?? null) : null,
   });
@@ -124,12 +130,21 @@ export const journal = (
   const answer = pageOf(node, asked, isCounted);
   if (!answer.ok) return answer;
   // An id that a page begins after belongs to one currency.
-  const others = othersThan(node, asked.currency ?? asked.after).flatMap((each) => {
+  const pages = othersThan(node, asked.currency ?? asked.after).flatMap((each) => {
     const other = pageOf(node, { ...asked, currency: each.name, limit: undefined });
-    const count = other.ok ? other.value.entries.length : 0;
-    return count > 0 ? [{ ...unitOf(each), count }] : [];
+    return other.ok
+      ? [{ unit: unitOf(each), count: other.value.entries.length, balance: other.value.balance }]
+      : [];
   });
-  return ok({ ...answer.value, others, isSteward: node.council.view().isSteward });
+  return ok({
+    ...answer.value,
+    others: pages.flatMap(({ unit, count }) => (count > 0 ? [{ ...unit, count }] : [])),
+    /** Other currencies in which the account has a balance, but no entry in the period. */
+    idle: pages.flatMap(({ unit, count, balance }) =>
+      count === 0 && balance !== null && Number(balance) !== 0 ? [{ ...unit, balance }] : [],
+    ),
+    isSteward: node.council.view().isSteward,
+  });
 };
 
 /** The same with the rulings apart: programs take the id of every entry for one that can be disputed or refunded. */

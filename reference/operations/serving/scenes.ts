@@ -146,8 +146,14 @@ export const createScenes = (node: Node, dataWords: string): Scenes => {
         people: here(`npm run node balances${isFirst ? '' : ` ${currency}`}`),
         payments: here(`npm run node history all${isFirst ? '' : ` currency ${currency}`}`),
       };
+      const unconfirmed = overview.unconfirmed && {
+        unconfirmed: { ...overview.unconfirmed, command: here('npm run node sync') },
+      };
       const more = wish.details && { details: await details() };
-      return { nodes: [{ ...overview, attention, commands, ...more }], canAct: false };
+      return {
+        nodes: [{ ...overview, attention, commands, ...unconfirmed, ...more }],
+        canAct: false,
+      };
     },
     close() {
       unwatch();

@@ -4,7 +4,7 @@ import { partsOf } from '../holding.ts';
 import { Blocks } from '../page/blocks.tsx';
 import type { Look } from '../page/look.ts';
 import { listed } from '../sentences.ts';
-import { More, Time } from './parts.tsx';
+import { Command, More, Time } from './parts.tsx';
 import type { Overview, ShownPayment } from './scene.ts';
 import { namesOf } from './sides.ts';
 
@@ -36,6 +36,8 @@ export const Payments = ({ nodes, unit, look }: PaymentsProps) => {
   const [kept, keep] = useState('');
   const payments = paymentsOf(nodes);
   const count = Math.max(payments.length, ...nodes.map((node) => node.payments.count));
+  // A page with several nodes shows which of them lack a payment, and that is more than one node knows.
+  const unconfirmed = nodes.length === 1 ? nodes[0]!.unconfirmed : undefined;
   return (
     <section class="payments" aria-labelledby="payments">
       <h2 id="payments">
@@ -50,6 +52,7 @@ export const Payments = ({ nodes, unit, look }: PaymentsProps) => {
               key={payment.id}
               {...{ payment, unit, look, keep }}
               without={lacking(nodes, payment)}
+              isUnconfirmed={unconfirmed !== undefined && payment.isUnconfirmed === true}
             />
           ))}
       </ol>
@@ -58,6 +61,12 @@ export const Payments = ({ nodes, unit, look }: PaymentsProps) => {
         command={nodes[0]!.commands?.payments}
         {...{ count, few: FEW, isLong, setLong }}
       />
+      {unconfirmed && (
+        <div class="more">
+          <p>{unconfirmed.text}</p>
+          {unconfirmed.command !== undefined && <Command text={unconfirmed.command} />}
+        </div>
+      )}
     </section>
   );
 };
@@ -66,10 +75,11 @@ interface RowProps extends Omit<PaymentsProps, 'nodes'> {
   readonly payment: ShownPayment;
   /** The nodes that do not hold it. */
   readonly without: readonly string[];
+  readonly isUnconfirmed: boolean;
   readonly keep: (id: string) => void;
 }
 
-const Row = ({ payment, unit, look, without, keep }: RowProps) => {
+const Row = ({ payment, unit, look, without, isUnconfirmed, keep }: RowProps) => {
   const { id, entry, from, to, amount, atMs, memo, note, counts, isFinal } = payment;
   const finality = isFinal
     ? 'It is final: the stewards have certified it.'
@@ -84,6 +94,7 @@ const Row = ({ payment, unit, look, without, keep }: RowProps) => {
             </span>{' '}
             {memo !== undefined && <q dir="auto">{memo}</q>} {note !== undefined && <em>{note}</em>}{' '}
             {without.length > 0 && <em>has not reached {listed(without)}</em>}
+            {isUnconfirmed && <em>unconfirmed</em>}
           </span>
           {entry !== undefined && <Blocks entries={[entry]} as="held" look={look} maxPx={0} />}
           <Time atMs={atMs} />

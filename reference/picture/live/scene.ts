@@ -45,6 +45,8 @@ export interface ShownPayment {
   readonly counts: boolean;
   /** Whether the stewards have certified it. */
   readonly isFinal: boolean;
+  /** Set if the node has signed it, and no peer is known to hold it. */
+  readonly isUnconfirmed?: true;
   /** What is unusual about it: `disputed`, `does not count: over limit`. */
   readonly note?: string;
 }
@@ -97,6 +99,8 @@ export interface Overview {
   readonly sum: string;
   /** Newest first. */
   readonly payments: Some<ShownPayment>;
+  /** About the own payments of all currencies that no peer is known to hold, if there are any. */
+  readonly unconfirmed?: Notice;
   /** The vector clock of the ledger, by name. It is empty if the ledger has more than 7 authors. */
   readonly clock: Counters;
   /** Equal on two nodes if they hold the same records of the ledger. */

@@ -151,6 +151,7 @@ invitations
 peers
 dial BOB
 status
+sync
 dial BOB forget
 stats
 spans

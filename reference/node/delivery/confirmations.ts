@@ -1,0 +1,139 @@
+/**
+ * Confirmations: which own records of a ledger some other node is known to hold.
+ *
+ * A node holds all ancestors of its records, so one confirmed record confirms the chain below it. A record is confirmed
+ * if a peer has shown it, if a record of another author names it, or if another steward has voted to settle it. Only
+ * the first kind needs a note, under `confirmed/TOPIC`. If that note is lost, the records are unconfirmed again.
+ */
+import type { NodeCouncil } from '#contracts/certificates.ts';
+import type { Write } from '#contracts/host.ts';
+import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
+import type { Knowledge } from '#contracts/knowledge.ts';
+import type { Ledger } from '#contracts/ledger.ts';
+import { linksOf } from '#contracts/records.ts';
+import type { RecordStore } from '../durable/record-store.ts';
+import { gossipOf, type Gossips } from '../topics/gossips.ts';
+
+const PREFIX = 'confirmed/';
+
+export interface ConfirmationsOptions {
+  readonly self: Did;
+  readonly gossips: Gossips;
+  readonly ledger: Pick<Ledger, 'isSettled'>;
+  readonly council: Pick<NodeCouncil, 'certificates'>;
+  readonly read: RecordStore['read'];
+  readonly load: (key: string) => string | undefined;
+  readonly save: (write: Write) => void;
+}
+
+export interface Confirmations {
+  /** A peer holds these own records. */
+  confirm(topic: Topic, ids: readonly RecordId[]): void;
+  /** The ends of the own chain that no peer has shown. The cost does not grow with the ledger. */
+  tipsNotShown(topic: Topic): readonly RecordId[];
+  /** The cost grows with the records since the newest confirmed one. */
+  unconfirmed(topic: Topic): ReadonlySet<RecordId>;
+}
+
+/** The ends of an author's chain: one, unless it is empty or forked. */
+export const tipsBy = (knowledge: Knowledge, author: Did): readonly RecordId[] =>
+  knowledge.tips().flatMap((tip) => (tip.author === author ? tip.id : []));
+
+export const createConfirmations = (options: ConfirmationsOptions): Confirmations => {
+  const { self, gossips, ledger, council, read, load, save } = options;
+  /** For each branch of the own chain, the newest record that a peer has shown. */
+  const shown = new Map<Topic, readonly string[]>();
+  const cache = new Map<Topic, { readonly version: string; readonly ids: ReadonlySet<RecordId> }>();
+
+  const shownIn = (topic: Topic): readonly string[] => {
+    if (!shown.has(topic)) shown.set(topic, load(PREFIX + topic)?.split(' ') ?? []);
+    return shown.get(topic)!;
+  };
+
+  const linksIn = (knowledge: Knowledge, id: RecordId): readonly RecordId[] =>
+    knowledge.links?.(id) ?? linksOf(read(id)!);
+
+  /** Follows each own branch back to its newest record that `isEnd` accepts. `newer` has no ancestor of such an end. */
+  const walkBack = (knowledge: Knowledge, isEnd: (id: RecordId) => boolean) => {
+    const newer = new Set<RecordId>();
+    const ends: RecordId[] = [];
+    for (const tip of knowledge.tips().filter(({ author }) => author === self)) {
+      let id: RecordId | undefined = tip.id;
+      for (let sequence = tip.sequence - 1; id !== undefined && !isEnd(id); sequence -= 1) {
+        newer.add(id);
+        const before = knowledge.run(self, sequence, sequence);
+        id =
+          before.length > 1
+            ? linksIn(knowledge, id).find((link) => before.includes(link))
+            : before[0];
+      }
+      if (id !== undefined) ends.push(id);
+    }
+    if (newer.size > 0 && knowledge.forked().includes(self)) {
+      // Branches share their beginning, so the end of one may cover a part of another.
+      const covered = new Set(ends);
+      for (const id of knowledge.run(self, 1, Infinity).toReversed()) {
+        if (!covered.has(id)) continue;
+        newer.delete(id);
+        for (const link of linksIn(knowledge, id)) covered.add(link);
+      }
+    }
+    return { newer, ends };
+  };
+
+  /** Makes a test for whether another author names a record. It reads their chains back only to that record's depth. */
+  const createIsNamed = (knowledge: Knowledge): ((id: RecordId) => boolean) => {
+    const named = new Set<RecordId>();
+    const cursors = [...knowledge.clock()]
+      .filter(([author]) => author !== self)
+      .map(([author, sequence]) => ({ author, sequence, depth: Infinity }));
+    return (id) => {
+      const depth = knowledge.depth(id);
+      for (const cursor of cursors) {
+        for (; cursor.sequence > 0 && cursor.depth > depth; cursor.sequence -= 1) {
+          const ids = knowledge.run(cursor.author, cursor.sequence, cursor.sequence);
+          for (const link of ids.flatMap((each) => linksIn(knowledge, each))) named.add(link);
+          cursor.depth = Math.max(...ids.map((each) => knowledge.depth(each)));
+        }
+      }
+      return named.has(id);
+    };
+  };
+
+  const tipsNotShown = (topic: Topic): readonly RecordId[] =>
+    tipsBy(gossipOf(gossips, topic).knowledge, self).filter((id) => !shownIn(topic).includes(id));
+
+  return {
+    tipsNotShown,
+
+    confirm(topic, ids) {
+      const before = shownIn(topic);
+      if (ids.every((id) => before.includes(id))) return;
+      const known = new Set([...before, ...ids]);
+      const { ends } = walkBack(gossipOf(gossips, topic).knowledge, (id) => known.has(id));
+      if (ends.every((id) => before.includes(id))) return;
+      shown.set(topic, ends);
+      save({ key: PREFIX + topic, value: ends.join(' ') });
+    },
+
+    unconfirmed(topic) {
+      if (tipsNotShown(topic).length === 0) return new Set();
+      const { knowledge } = gossipOf(gossips, topic);
+      const certificates = council.certificates();
+      const version = [certificates.length, shownIn(topic), knowledge.heads()].join(' ');
+      const cached = cache.get(topic);
+      if (cached?.version === version) return cached.ids;
+      // A single steward can settle payments that have never left her computer.
+      const isWitnessed = certificates.every(({ votes }) =>
+        votes.some(({ author }) => author !== self),
+      );
+      const isNamed = createIsNamed(knowledge);
+      const { newer } = walkBack(
+        knowledge,
+        (id) => shownIn(topic).includes(id) || (isWitnessed && ledger.isSettled(id)) || isNamed(id),
+      );
+      cache.set(topic, { version, ids: newer });
+      return newer;
+    },
+  };
+};

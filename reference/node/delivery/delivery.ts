@@ -1,0 +1,201 @@
+/**
+ * Delivery: finds out whether own payments have reached a peer, and waits for that (`contracts/delivery.ts`).
+ *
+ *   confirmations.ts  which own records some other node is known to hold, also after a restart
+ *   holdings.ts       what each linked peer holds, by its digests and its answers to probes
+ *   digest-tips.ts    which records a digest stands for
+ *   exchange.ts       when `sync` is done
+ */
+import type { NodeDelivery } from '#contracts/delivery.ts';
+import { Fault } from '#contracts/faults.ts';
+import type { Cancel, Host } from '#contracts/host.ts';
+import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
+import type { Ledger } from '#contracts/ledger.ts';
+import type { Node } from '#contracts/node.ts';
+import type { EffectRunner } from '../durable/effect-runner.ts';
+import { gossipOf } from '../topics/gossips.ts';
+import { isLedger } from '../topics/policies.ts';
+import type { TopicPeers } from '../topics/topic-peers.ts';
+import { createConfirmations, type ConfirmationsOptions } from './confirmations.ts';
+import { createExchange } from './exchange.ts';
+import { createHoldings, type Holding, type Holdings, type HoldingsOptions } from './holdings.ts';
+
+/** The time between two probes of a peer. It leaves half of a stranger's rate limit to gossip. */
+const ROUND_MS = 200;
+/** If nobody waits, the time between probes doubles up to this. After that, the node relies on digests. */
+const BACK_OFF_MS_MAX = 3_200;
+
+export interface DeliveryOptions
+  extends
+    Pick<ConfirmationsOptions, 'self' | 'gossips' | 'council' | 'read'>,
+    Pick<HoldingsOptions, 'content'> {
+  readonly host: Pick<Host, 'after' | 'monotonic' | 'randomBytes' | 'store'>;
+  readonly ledger: Pick<Ledger, 'isSettled' | 'disputes'>;
+  readonly effectRunner: Pick<EffectRunner, 'perform' | 'write'>;
+  readonly topicPeers: Pick<TopicPeers, 'subscribers'>;
+  /** Peers linked now. */
+  readonly peers: () => readonly Did[];
+  readonly watch: Node['watch'];
+  /** See NodeOptions. */
+  readonly tracksDelivery: boolean;
+}
+
+export interface Delivery extends NodeDelivery {
+  readonly holdings: Holdings;
+  /** Ends all waits and timers. */
+  stop(): void;
+}
+
+export const createDelivery = (options: DeliveryOptions): Delivery => {
+  const { self, host, content, gossips, ledger, council, read } = options;
+  const { effectRunner, topicPeers, peers, tracksDelivery } = options;
+  const confirmations = createConfirmations({
+    self,
+    gossips,
+    ledger,
+    council,
+    read,
+    load: (key) => host.store.get(key),
+    save(write) {
+      // A failed commit ends the node, which reports it.
+      if (tracksDelivery) effectRunner.write([write]).catch(() => undefined);
+    },
+  });
+  const holdings = createHoldings({
+    self,
+    content,
+    gossips,
+    confirmations,
+    isOwn: (id) => read(id)?.author === self,
+    send: (peer, message) =>
+      effectRunner.perform(message.topic, [{ effect: 'send', peer, message }]),
+  });
+  /** The next round of each wait, and how the wait is rejected. */
+  const waits = new Map<Cancel, (error: Error) => void>();
+  let background: { readonly cancel: Cancel; readonly delayMs: number } | undefined;
+  /** When each peer was last probed about each ledger. */
+  const probedAtMs = new WeakMap<Holding, number>();
+  let stopped: Fault | undefined;
+
+  const ledgers = (): readonly Topic[] => [...gossips.keys()].filter(isLedger);
+
+  /** Asks up to `peersMax` peers about own records, those first that have waited longest. Waits share the rounds. */
+  const probeOwn = (peersMax: number, ask: Holdings['probe']): void => {
+    const lastMs = (holding: Holding): number => probedAtMs.get(holding) ?? Number.MIN_SAFE_INTEGER;
+    const all = holdings.all().filter(({ topic }) => isLedger(topic));
+    const nowMs = host.monotonic();
+    const asked = new Set(
+      all.flatMap((each) => (nowMs - lastMs(each) < 0.75 * ROUND_MS ? each.peer : [])),
+    );
+    for (const holding of all.sort((a, b) => lastMs(a) - lastMs(b))) {
+      if (asked.size >= peersMax) return;
+      const ids = confirmations.tipsNotShown(holding.topic);
+      if (ids.length === 0 || asked.has(holding.peer)) continue;
+      asked.add(holding.peer);
+      probedAtMs.set(holding, nowMs);
+      ask(holding, ids);
+    }
+  };
+
+  const probeLater = (delayMs: number): void => {
+    if (stopped || background?.delayMs === delayMs || peers().length === 0) return;
+    background?.cancel();
+    const cancel = host.after(delayMs, () => {
+      background = undefined;
+      if (ledgers().every((topic) => confirmations.tipsNotShown(topic).length === 0)) return;
+      if (waits.size === 0) probeOwn(1, holdings.probe);
+      if (delayMs < BACK_OFF_MS_MAX) probeLater(2 * delayMs);
+    });
+    background = { cancel, delayMs };
+  };
+
+  options.watch((event) => {
+    if (event.event === 'disconnected') holdings.forget(event.peer);
+    const isOwn = event.event === 'delivered' && event.record.author === self;
+    if (tracksDelivery && (isOwn || event.event === 'connected')) probeLater(ROUND_MS);
+  });
+
+  /** Runs rounds until `isOver` holds. False after the timeout. */
+  const repeat = async (
+    timeoutMs: number,
+    isOver: () => boolean,
+    round: () => void,
+  ): Promise<boolean> => {
+    const endMs = host.monotonic() + timeoutMs;
+    for (;;) {
+      if (stopped) throw stopped;
+      if (isOver()) return true;
+      const leftMs = endMs - host.monotonic();
+      if (leftMs <= 0) return false;
+      round();
+      await new Promise<void>((resolve, reject) => {
+        const cancel = host.after(Math.min(ROUND_MS, Math.ceil(leftMs)), () => {
+          waits.delete(cancel);
+          resolve();
+        });
+        waits.set(cancel, reject);
+      });
+    }
+  };
+
+  /** Gossip sends a digest to a peer that joins, within its rate limit. Joining again changes nothing else. */
+  const sendDigest = ({ peer, topic }: Holding): void => {
+    if (!topicPeers.subscribers(topic).includes(peer)) return;
+    effectRunner.perform(topic, gossipOf(gossips, topic).joined(host.monotonic(), peer));
+  };
+
+  return {
+    holdings,
+
+    unconfirmed(topic) {
+      const records = confirmations.unconfirmed(topic);
+      const disputes =
+        records.size === 0 ? [] : ledger.disputes(topic).filter(({ id }) => records.has(id));
+      if (disputes.length === 0) return records;
+      const payments = new Set(records);
+      for (const { id } of disputes) payments.delete(id);
+      return payments;
+    },
+
+    async waitForDelivery(timeoutMs) {
+      if (stopped) throw stopped;
+      const goals = ledgers().flatMap((topic) =>
+        confirmations.tipsNotShown(topic).map((id) => ({ topic, id })),
+      );
+      const isConfirmed = ({ topic, id }: { topic: Topic; id: RecordId }): boolean =>
+        gossips.has(topic) && !confirmations.unconfirmed(topic).has(id);
+      return repeat(
+        timeoutMs,
+        () => goals.every(isConfirmed),
+        () => probeOwn(Infinity, holdings.offer),
+      );
+    },
+
+    async sync(timeoutMs) {
+      const exchange = createExchange({
+        self,
+        host,
+        gossips,
+        holdings,
+        confirmations,
+        peers,
+        sendDigest,
+      });
+      await repeat(timeoutMs, exchange.isOver, exchange.round);
+      const report = exchange.report();
+      // The fetched records and the confirmations are durable before anybody is told.
+      await effectRunner.write([]);
+      return report;
+    },
+
+    stop() {
+      stopped = new Fault('node_not_running', 'the node has stopped');
+      background?.cancel();
+      for (const [cancel, reject] of waits) {
+        cancel();
+        reject(stopped);
+      }
+      waits.clear();
+    },
+  };
+};

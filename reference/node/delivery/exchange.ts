@@ -1,0 +1,117 @@
+/**
+ * One run of `sync`. Gossip moves the records, and this file finds out when it has finished.
+ *
+ * A link can be dead, and its last digest old. So each peer gets our digests, which it answers if it is ahead, and then
+ * a _barrier_: a probe for a random id. A link keeps messages in order, so the peer's digests arrive before that answer.
+ */
+import type { SyncReport } from '#contracts/delivery.ts';
+import type { Host } from '#contracts/host.ts';
+import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
+import { gossipOf, type Gossips } from '../topics/gossips.ts';
+import { isLedger } from '../topics/policies.ts';
+import { tipsBy, type Confirmations } from './confirmations.ts';
+import type { Holding, Holdings } from './holdings.ts';
+
+/** A complete exchange waits this long for a further peer that has not answered, or has stopped fetching. */
+const LINGER_MS = 3_000;
+
+export interface ExchangeOptions {
+  readonly self: Did;
+  readonly host: Pick<Host, 'monotonic' | 'randomBytes'>;
+  readonly gossips: Gossips;
+  readonly holdings: Holdings;
+  readonly confirmations: Pick<Confirmations, 'unconfirmed'>;
+  /** Peers linked now. */
+  readonly peers: () => readonly Did[];
+  readonly sendDigest: (holding: Holding) => void;
+}
+
+export interface Exchange {
+  /** Sends each peer at most one probe or announcement, which even the rate limit of a stranger allows. */
+  round(): void;
+  isOver(): boolean;
+  report(): SyncReport;
+}
+
+export const createExchange = (options: ExchangeOptions): Exchange => {
+  const { self, host, gossips, holdings, confirmations, peers } = options;
+  const randomId = (): RecordId => Buffer.from(host.randomBytes(32)).toString('hex') as RecordId;
+  let barrier = randomId();
+  let topicCount = gossips.size;
+  /** The last round in which each peer got a message about each topic, so that the topics take turns. */
+  const turns = new Map<Holding, number>();
+  let rounds = 0;
+  let progress = { count: 0, atMs: host.monotonic() };
+  /** The tips of each topic when the exchange first looked. A busy node would never be done with its newest ones. */
+  const goals = new Map<
+    Topic,
+    { readonly all: readonly RecordId[]; readonly own: readonly RecordId[] }
+  >();
+
+  const goalIn = (topic: Topic, whose: 'all' | 'own'): readonly RecordId[] => {
+    const { knowledge } = gossipOf(gossips, topic);
+    const goal = goals.get(topic) ?? {
+      all: knowledge.tips().map(({ id }) => id),
+      own: tipsBy(knowledge, self),
+    };
+    goals.set(topic, goal);
+    return goal[whose].filter((id) => knowledge.has(id));
+  };
+
+  const lackedBy = (holding: Holding, whose: 'all' | 'own'): readonly RecordId[] =>
+    goalIn(holding.topic, whose).filter((id) => !holdings.holds(holding, id));
+
+  const hasAnswered = ({ probed }: Holding): boolean => probed.get(barrier) === 'missing';
+  const peersOf = (some: readonly Holding[]): readonly Did[] =>
+    [...new Set(some.map(({ peer }) => peer))].sort();
+
+  /** A topic that no linked peer has open needs no exchange, but a payment always needs a peer. */
+  const isDelivered = (topic: Topic, all: readonly Holding[]): boolean => {
+    const readers = all.filter((holding) => holding.topic === topic);
+    if (readers.length > 0) return readers.some((each) => lackedBy(each, 'own').length === 0);
+    return !isLedger(topic) || confirmations.unconfirmed(topic).size === 0;
+  };
+
+  const report = (): SyncReport => {
+    const all = holdings.all();
+    const answered = peersOf(all.filter(hasAnswered));
+    const ahead = peersOf(all.filter((holding) => !holdings.isCaughtUp(holding)));
+    const unconfirmedIn = [...gossips.keys()].filter((topic) => !isDelivered(topic, all));
+    const isComplete = answered.length > 0 && ahead.length + unconfirmedIn.length === 0;
+    return { isComplete, answered, ahead, unconfirmedIn };
+  };
+
+  for (const holding of holdings.all()) options.sendDigest(holding);
+
+  return {
+    report,
+    round() {
+      rounds += 1;
+      // A certificate that has just arrived may have opened the ledger of a new currency.
+      if (topicCount !== gossips.size) [topicCount, barrier] = [gossips.size, randomId()];
+      const all = holdings.all().toSorted((a, b) => (turns.get(a) ?? 0) - (turns.get(b) ?? 0));
+      for (const peer of peersOf(all)) {
+        const shared = all.filter((holding) => holding.peer === peer);
+        const isAnswered = shared.some(hasAnswered);
+        const next = isAnswered
+          ? shared.find((each) => lackedBy(each, 'all').length > 0)
+          : shared[0];
+        if (!next) continue;
+        turns.set(next, rounds);
+        if (isAnswered) holdings.offer(next, lackedBy(next, 'all'));
+        else holdings.probe(next, [barrier]);
+      }
+    },
+    isOver() {
+      const all = holdings.all();
+      const count = all.reduce((sum, { requests }) => sum + requests, all.length);
+      if (count !== progress.count) progress = { count, atMs: host.monotonic() };
+      const { isComplete, answered } = report();
+      if (!isComplete || topicCount !== gossips.size) return false;
+      const isEverybodyDone =
+        answered.length === peers().length &&
+        all.every((each) => lackedBy(each, 'all').length === 0);
+      return isEverybodyDone || host.monotonic() - progress.atMs >= LINGER_MS;
+    },
+  };
+};

@@ -1,0 +1,142 @@
+/**
+ * Holdings: what each linked peer is known to hold, by the messages of this link.
+ *
+ * The next digest of a peer may be many seconds away. A _probe_ is faster: an ordinary Request for records that this
+ * node has already. Peers of every version answer with those that they have stored, and list the others as missing.
+ */
+import type { Content } from '#contracts/content.ts';
+import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
+import { BATCH_MAX, type Digest, type Response, type TopicMessage } from '#contracts/messages.ts';
+import { gossipOf, type Gossips } from '../topics/gossips.ts';
+import { isDurable, isLedger } from '../topics/policies.ts';
+import type { Confirmations } from './confirmations.ts';
+import { isBehind, tipsOfSender } from './digest-tips.ts';
+
+/** How many probed ids are remembered for each peer and topic. */
+const PROBED_MAX = 8 * BATCH_MAX;
+
+/** One peer in one topic. It begins with the peer's first digest. */
+export interface Holding {
+  readonly peer: Did;
+  readonly topic: Topic;
+  /** The last digest of the peer. */
+  digest: Digest;
+  /** The tips that this digest stands for, once they are known. */
+  tips: ReadonlySet<RecordId> | undefined;
+  /** Whether the peer has answered a pull completely since this digest. */
+  isPulled: boolean;
+  /** How often the peer has asked for records. */
+  requests: number;
+  readonly probed: Map<RecordId, 'asked' | 'held' | 'missing'>;
+}
+
+export interface HoldingsOptions {
+  readonly self: Did;
+  readonly content: Pick<Content, 'hash'>;
+  readonly gossips: Gossips;
+  readonly confirmations: Pick<Confirmations, 'confirm' | 'tipsNotShown'>;
+  readonly isOwn: (id: RecordId) => boolean;
+  readonly send: (peer: Did, message: TopicMessage) => void;
+}
+
+export interface Holdings {
+  /** Takes each message before gossip does. True if it answers a probe, so that gossip does not need it. */
+  take(peer: Did, message: TopicMessage): boolean;
+  /** Compares the peer's digest again, because gossip may have stored the records that it counts. */
+  review(peer: Did, topic: Topic): void;
+  /** The peer has left these topics, by default all. */
+  forget(peer: Did, topics?: readonly Topic[]): void;
+  /** The holdings in open topics. */
+  all(): readonly Holding[];
+  holds(holding: Holding, id: RecordId): boolean;
+  /** Whether this node has fetched all that the peer's digest shows. */
+  isCaughtUp(holding: Holding): boolean;
+  probe(holding: Holding, ids: readonly RecordId[]): void;
+  /** Probes, or announces the ids that the last probe found missing: the push may have been lost. */
+  offer(holding: Holding, ids: readonly RecordId[]): void;
+}
+
+export const createHoldings = (options: HoldingsOptions): Holdings => {
+  const { self, content, gossips, confirmations, isOwn, send } = options;
+  const byPeer = new Map<Did, Map<Topic, Holding>>();
+
+  const tipsOf = (holding: Holding): Holding['tips'] => {
+    if (holding.tips) return holding.tips;
+    const { topic, digest } = holding;
+    const tips = tipsOfSender(content, gossipOf(gossips, topic).knowledge, digest);
+    if (!tips) return undefined;
+    const own = tips.flatMap(({ author, id }) => (author === self ? id : []));
+    if (isLedger(topic)) confirmations.confirm(topic, own);
+    holding.tips = new Set(tips.map(({ id }) => id));
+    return holding.tips;
+  };
+
+  const onDigest = (peer: Did, digest: Digest): void => {
+    const { topic } = digest;
+    const topics = byPeer.get(peer) ?? new Map<Topic, Holding>();
+    byPeer.set(peer, topics);
+    const kept = topics.get(topic) ?? { peer, topic, requests: 0, probed: new Map() };
+    topics.set(topic, Object.assign(kept, { digest, tips: undefined, isPulled: false }));
+  };
+
+  const onResponse = ({ topic, probed }: Holding, { records, missing }: Response): boolean => {
+    const { knowledge } = gossipOf(gossips, topic);
+    const held = records
+      .map((record) => (Object(record) as { readonly id: RecordId }).id)
+      .filter((id) => probed.has(id) && knowledge.has(id));
+    const lacked = missing.filter((id) => probed.has(id));
+    for (const id of held) probed.set(id, 'held');
+    for (const id of lacked) probed.set(id, 'missing');
+    if (isLedger(topic)) confirmations.confirm(topic, held.filter(isOwn));
+    const count = held.length + lacked.length;
+    return count > 0 && count === records.length + missing.length;
+  };
+
+  const probe: Holdings['probe'] = ({ peer, topic, probed }, all) => {
+    const ids = all.slice(0, BATCH_MAX);
+    for (const id of ids) probed.set(id, 'asked');
+    while (probed.size > PROBED_MAX) probed.delete(probed.keys().next().value!);
+    send(peer, { type: 'request', topic, ids });
+  };
+
+  return {
+    take(peer, message) {
+      if (message.type === 'digest') onDigest(peer, message);
+      const holding = byPeer.get(peer)?.get(message.topic);
+      if (!holding) return false;
+      if (message.type === 'request' || message.type === 'pull-request') holding.requests += 1;
+      if (message.type === 'pull-response') holding.isPulled = message.done && !message.truncated;
+      return message.type === 'response' && onResponse(holding, message);
+    },
+    review(peer, topic) {
+      const holding = byPeer.get(peer)?.get(topic);
+      if (!holding?.digest.clock[self] || !isLedger(topic) || !gossips.has(topic)) return;
+      if (confirmations.tipsNotShown(topic).length > 0) tipsOf(holding);
+    },
+    forget(peer, topics) {
+      if (!topics) byPeer.delete(peer);
+      for (const topic of topics ?? []) byPeer.get(peer)?.delete(topic);
+    },
+    all: () =>
+      [...byPeer.values()]
+        .flatMap((topics) => [...topics.values()])
+        .filter(({ topic }) => gossips.has(topic)),
+    holds: (holding, id) => holding.probed.get(id) === 'held' || holding.tips?.has(id) === true,
+    isCaughtUp(holding) {
+      if (tipsOf(holding)) return true;
+      // In a topic with a retention, a clock also counts records that nobody can send any more.
+      const { topic, digest, isPulled } = holding;
+      return (
+        !isDurable(topic) && (isPulled || !isBehind(gossipOf(gossips, topic).knowledge, digest))
+      );
+    },
+    probe,
+    offer(holding, all) {
+      const { peer, topic, probed } = holding;
+      const ids = all.filter((id) => probed.get(id) === 'missing').slice(0, BATCH_MAX);
+      if (ids.length === 0) return probe(holding, all);
+      for (const id of ids) probed.set(id, 'asked');
+      send(peer, { type: 'announce', topic, records: [], ids });
+    },
+  };
+};

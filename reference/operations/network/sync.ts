@@ -1,0 +1,56 @@
+/** `network.sync`: waits for the exchange with the linked peers, and explains what is still missing. */
+import * as z from 'zod';
+import type { Did } from '#contracts/identifiers.ts';
+import type { Node } from '#contracts/node.ts';
+import { refused } from '#contracts/outcome.ts';
+import { notRunning, ok } from '../method.ts';
+import { SYNC_CALL_MS_MAX } from '../limits.ts';
+import { nameOf } from '../people.ts';
+import { foreignLines, foreignView, noLinkLine, reasonText } from './link-advice.ts';
+import { unconfirmedOf, unconfirmedText } from './unconfirmed.ts';
+
+export const syncParams = z.strictObject({ timeoutMs: z.int().min(0).max(SYNC_CALL_MS_MAX) });
+
+/** Why there may be no link. */
+const obstaclesOf = (node: Node): readonly string[] => [
+  ...foreignLines(node.foreigners().map((each) => foreignView(each, node.network.genesis))),
+  ...node
+    .dials()
+    .flatMap(({ address, reason, foreigner }) =>
+      reason === undefined || foreigner ? [] : noLinkLine(address, reasonText(reason)),
+    ),
+];
+
+export const sync = async (node: Node, { timeoutMs }: z.infer<typeof syncParams>) => {
+  const refusal = notRunning(node);
+  if (refusal) return refusal;
+  const { isComplete, answered, ahead, unconfirmedIn } = await node.sync(timeoutMs);
+  const namesOf = (dids: readonly Did[]): string[] =>
+    dids.map((did) => nameOf(did, node.network.genesis)).sort();
+  const unconfirmed = unconfirmedOf(node);
+  // A payment that was made during the exchange may still be unconfirmed.
+  if (isComplete) return ok({ peers: namesOf(answered), unconfirmed });
+
+  const payments =
+    unconfirmed.length > 0
+      ? unconfirmedText(unconfirmed)
+      : 'none of your payments waits for a peer';
+  if (answered.length + ahead.length === 0) {
+    const facts = ['no peer has answered', ...obstaclesOf(node), payments];
+    const advice =
+      node.cutPeers.length > 0
+        ? 'To allow the links that you have cut: npm run node fault heal'
+        : 'Try again while another node runs. If mDNS does not find it, add "peers HOST:PORT"';
+    return refused('no_peer_answered', `${facts.join('; ')}. ${advice}`);
+  }
+  const topics = unconfirmedIn.map((topic) => node.topicName(topic)).join(', ');
+  const facts = [
+    ...(ahead.length > 0 ? [`this node has not caught up with ${namesOf(ahead).join(', ')}`] : []),
+    ...(topics ? [`no linked peer has confirmed your records in ${topics}`] : []),
+    payments,
+  ];
+  return refused(
+    'sync_incomplete',
+    `${facts.join('; ')}. Try again with a longer "timeout", or with another peer`,
+  );
+};
