@@ -20,7 +20,7 @@ export interface SyncReport {
 
 /** The waits reject with the Fault `node_not_running` if the node stops first. */
 export interface NodeDelivery {
-  /** The unconfirmed payments of this node's key in an open ledger. */
+  /** The unconfirmed payments of this node's key in a ledger, also in that of a currency that it has left. */
   unconfirmed(topic: Topic): ReadonlySet<RecordId>;
   /** Waits until all that this node has signed in ledgers so far is confirmed. False after the timeout. */
   waitForDelivery(timeoutMs: number): Promise<boolean>;

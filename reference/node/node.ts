@@ -178,6 +178,8 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     ledger,
     council: steward,
     read: store.read,
+    ownEnd: store.ownEnd,
+    currencies: following.currencies,
     effectRunner,
     topicPeers,
     peers,

@@ -22,6 +22,7 @@ export interface ConfirmationsOptions {
   readonly ledger: Pick<Ledger, 'isSettled'>;
   readonly council: Pick<NodeCouncil, 'certificates'>;
   readonly read: RecordStore['read'];
+  readonly ownEnd: RecordStore['ownEnd'];
   readonly load: (key: string) => string | undefined;
   readonly save: (write: Write) => void;
 }
@@ -103,6 +104,14 @@ export const createConfirmations = (options: ConfirmationsOptions): Confirmation
   const tipsNotShown = (topic: Topic): readonly RecordId[] =>
     tipsBy(gossipOf(gossips, topic).knowledge, self).filter((id) => !shownIn(topic).includes(id));
 
+  /** The ledger of a currency that this node has left is closed, but the store still has the own chain. */
+  const unconfirmedInStore = (topic: Topic): ReadonlySet<RecordId> => {
+    const ids = new Set<RecordId>();
+    let id: RecordId | null | undefined = options.ownEnd(topic)?.id;
+    for (; id && !shownIn(topic).includes(id); id = read(id)?.previous) ids.add(id);
+    return ids;
+  };
+
   return {
     tipsNotShown,
 
@@ -117,6 +126,7 @@ export const createConfirmations = (options: ConfirmationsOptions): Confirmation
     },
 
     unconfirmed(topic) {
+      if (!gossips.has(topic)) return unconfirmedInStore(topic);
       if (tipsNotShown(topic).length === 0) return new Set();
       const { knowledge } = gossipOf(gossips, topic);
       const certificates = council.certificates();

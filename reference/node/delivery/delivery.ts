@@ -9,7 +9,7 @@
 import type { NodeDelivery } from '#contracts/delivery.ts';
 import { Fault } from '#contracts/faults.ts';
 import type { Cancel, Host } from '#contracts/host.ts';
-import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
+import { ledgerTopic, type Did, type Topic } from '#contracts/identifiers.ts';
 import type { Ledger } from '#contracts/ledger.ts';
 import type { Node } from '#contracts/node.ts';
 import type { EffectRunner } from '../durable/effect-runner.ts';
@@ -27,7 +27,7 @@ const BACK_OFF_MS_MAX = 3_200;
 
 export interface DeliveryOptions
   extends
-    Pick<ConfirmationsOptions, 'self' | 'gossips' | 'council' | 'read'>,
+    Pick<ConfirmationsOptions, 'self' | 'gossips' | 'council' | 'read' | 'ownEnd'>,
     Pick<HoldingsOptions, 'content'> {
   readonly host: Pick<Host, 'after' | 'monotonic' | 'randomBytes' | 'store'>;
   readonly ledger: Pick<Ledger, 'isSettled' | 'disputes'>;
@@ -35,6 +35,7 @@ export interface DeliveryOptions
   readonly topicPeers: Pick<TopicPeers, 'subscribers'>;
   /** Peers linked now. */
   readonly peers: () => readonly Did[];
+  readonly currencies: Node['currencies'];
   readonly watch: Node['watch'];
   /** See NodeOptions. */
   readonly tracksDelivery: boolean;
@@ -55,6 +56,7 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
     ledger,
     council,
     read,
+    ownEnd: options.ownEnd,
     load: (key) => host.store.get(key),
     save(write) {
       // A failed commit ends the node, which reports it.
@@ -77,7 +79,7 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
   const probedAtMs = new WeakMap<Holding, number>();
   let stopped: Fault | undefined;
 
-  const ledgers = (): readonly Topic[] => [...gossips.keys()].filter(isLedger);
+  const ledgers = (): readonly Topic[] => options.currencies().map(({ name }) => ledgerTopic(name));
 
   /** Asks up to `peersMax` peers about own records, those first that have waited longest. Waits share the rounds. */
   const probeOwn = (peersMax: number, ask: Holdings['probe']): void => {
@@ -102,7 +104,8 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
     background?.cancel();
     const cancel = host.after(delayMs, () => {
       background = undefined;
-      if (ledgers().every((topic) => confirmations.tipsNotShown(topic).length === 0)) return;
+      const open = [...gossips.keys()].filter(isLedger);
+      if (open.every((topic) => confirmations.tipsNotShown(topic).length === 0)) return;
       if (waits.size === 0) probeOwn(1, holdings.probe);
       if (delayMs < BACK_OFF_MS_MAX) probeLater(2 * delayMs);
     });
@@ -150,7 +153,9 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
     unconfirmed(topic) {
       const records = confirmations.unconfirmed(topic);
       const disputes =
-        records.size === 0 ? [] : ledger.disputes(topic).filter(({ id }) => records.has(id));
+        records.size === 0 || !gossips.has(topic)
+          ? []
+          : ledger.disputes(topic).filter(({ id }) => records.has(id));
       if (disputes.length === 0) return records;
       const payments = new Set(records);
       for (const { id } of disputes) payments.delete(id);
@@ -159,16 +164,16 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
 
     async waitForDelivery(timeoutMs) {
       if (stopped) throw stopped;
-      const goals = ledgers().flatMap((topic) =>
-        confirmations.tipsNotShown(topic).map((id) => ({ topic, id })),
-      );
-      const isConfirmed = ({ topic, id }: { topic: Topic; id: RecordId }): boolean =>
-        gossips.has(topic) && !confirmations.unconfirmed(topic).has(id);
-      return repeat(
-        timeoutMs,
-        () => goals.every(isConfirmed),
-        () => probeOwn(Infinity, holdings.offer),
-      );
+      const goals = ledgers().map((topic) => ({
+        topic,
+        ids: [...confirmations.unconfirmed(topic)],
+      }));
+      const isOver = (): boolean =>
+        goals.every(({ topic, ids }) => {
+          const left = confirmations.unconfirmed(topic);
+          return !ids.some((id) => left.has(id));
+        });
+      return repeat(timeoutMs, isOver, () => probeOwn(Infinity, holdings.offer));
     },
 
     async sync(timeoutMs) {
@@ -179,6 +184,7 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
         holdings,
         confirmations,
         peers,
+        ledgers,
         sendDigest,
       });
       await repeat(timeoutMs, exchange.isOver, exchange.round);

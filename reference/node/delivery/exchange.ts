@@ -23,6 +23,8 @@ export interface ExchangeOptions {
   readonly confirmations: Pick<Confirmations, 'unconfirmed'>;
   /** Peers linked now. */
   readonly peers: () => readonly Did[];
+  /** The ledgers of all currencies, also closed ones. */
+  readonly ledgers: () => readonly Topic[];
   readonly sendDigest: (holding: Holding) => void;
 }
 
@@ -76,7 +78,8 @@ export const createExchange = (options: ExchangeOptions): Exchange => {
     const all = holdings.all();
     const answered = peersOf(all.filter(hasAnswered));
     const ahead = peersOf(all.filter((holding) => !holdings.isCaughtUp(holding)));
-    const unconfirmedIn = [...gossips.keys()].filter((topic) => !isDelivered(topic, all));
+    const topics = new Set([...gossips.keys(), ...options.ledgers()]);
+    const unconfirmedIn = [...topics].filter((topic) => !isDelivered(topic, all));
     const isComplete = answered.length > 0 && ahead.length + unconfirmedIn.length === 0;
     return { isComplete, answered, ahead, unconfirmedIn };
   };

@@ -1,6 +1,6 @@
 /** `network.sync`: waits for the exchange with the linked peers, and explains what is still missing. */
 import * as z from 'zod';
-import type { Did } from '#contracts/identifiers.ts';
+import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
 import { notRunning, ok } from '../method.ts';
@@ -49,8 +49,14 @@ export const sync = async (node: Node, { timeoutMs }: z.infer<typeof syncParams>
     ...(topics ? [`no linked peer has confirmed your records in ${topics}`] : []),
     payments,
   ];
-  return refused(
-    'sync_incomplete',
-    `${facts.join('; ')}. Try again with a longer "timeout", or with another peer`,
-  );
+  const left = node
+    .currencies()
+    .find(
+      ({ name, isFollowed, isFounding }) =>
+        !isFollowed && !isFounding && unconfirmedIn.includes(ledgerTopic(name)),
+    );
+  const advice = left
+    ? `This node has left ${left.name}, so first type: npm run node currencies follow ${left.name}`
+    : 'Try again with a longer "timeout", or with another peer';
+  return refused('sync_incomplete', `${facts.join('; ')}. ${advice}`);
 };

@@ -5,9 +5,10 @@ import { unitOf, unitText, type Unit } from '../units.ts';
 
 export type Unconfirmed = Unit & { readonly count: number };
 
-/** The followed currencies that have such payments. */
+/** The currencies that have such payments. */
 export const unconfirmedOf = (node: Node) =>
-  node.network.genesis.currencies
+  node
+    .currencies()
     .map((each) => ({ ...unitOf(each), count: node.unconfirmed(ledgerTopic(each.name)).size }))
     .filter(({ count }) => count > 0);
 
