@@ -122,7 +122,7 @@ it.each(['grant bob amount 500', 'stewards alice quorum 1 until 9', 'checkpoint 
 it('advice names the data directory, and a memo stays as it was written', async () => {
   const memo = 'npm run node status';
   await inProcess('pay', 'bob', '7', 'memo', memo, 'data', at('alice'));
-  expect((await say('alice', 'history')).out).toContain(` ${memo}\n`);
+  expect((await say('alice', 'history')).out).toContain(` ${memo}  unconfirmed\n`);
   const data = `data ${quoted(at('alice'))}`;
   expect((await say('alice', 'balances')).out).toContain(`npm run node balances eur ${data}\n`);
   expect((await say('alice', 'freeze')).err).toContain(`npm run node freeze account ${data}\n`);

@@ -224,8 +224,6 @@ export interface NodeMethods {
     /** Open links. */
     peers: number;
     records: number;
-    /** How many own payments no peer is known to hold, for each currency that has any. */
-    unconfirmed: { currency: string; count: number }[];
   };
   /** The peers with an open link. */
   'network.peers'(): { name: string; did: Did; address: string; roundTripMs: number | null }[];

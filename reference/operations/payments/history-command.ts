@@ -19,7 +19,7 @@ import { sheetWords, showSheet, wantsSheet } from './sheet.ts';
 
 type Journal = ResultOf<'ledger.journal'>;
 /** A node of an earlier version only has `ledger.history`. */
-type History = Older<Journal, 'others' | 'isSteward' | 'did' | 'balance' | 'idle'>;
+type History = Older<Journal, 'others' | 'isSteward' | 'did' | 'balance' | 'idle' | 'unconfirmed'>;
 type Entry = Older<
   History['entries'][number],
   'kind' | 'from' | 'to' | 'amount' | 'balance' | 'lines' | 'refunds' | 'disputed' | 'unconfirmed'
@@ -74,6 +74,7 @@ const print = (
     cursor,
     balance,
     idle = [],
+    unconfirmed = [],
     others = [],
     isSteward = false,
     ...unit
@@ -94,7 +95,6 @@ const print = (
   const way = isSteward
     ? `: npm run node council propose checkpoint ${quoted(unitText(unit))}`
     : '';
-  const unconfirmed = entries.filter((entry) => entry.unconfirmed).length;
   const isPeriod = periodText(args) !== '';
   return [
     `${account}, ${unitText(unit)}: ${count}${periodText(args)}`,
@@ -104,7 +104,7 @@ const print = (
     ...(rows.length === 0 && balance
       ? [`balance${isPeriod ? ' at the end' : ''}: ${balance} ${unitText(unit)}`]
       : []),
-    ...unconfirmedLines(unconfirmed > 0 ? [{ ...unit, count: unconfirmed }] : []),
+    ...unconfirmedLines(unconfirmed),
     ...(cursor === null ? [] : [`more: ${nextPage(args, cursor)}`]),
     ...others.map(
       (each) =>

@@ -7,6 +7,7 @@ import { formatAmount } from '../amounts.ts';
 import { idPrefix, onlyOne } from '../entries.ts';
 import { HISTORY_ROWS_MAX } from '../limits.ts';
 import { currency, currencyOf, ok, person, who } from '../method.ts';
+import { unconfirmedOf } from '../network/unconfirmed.ts';
 import { nameOf } from '../people.ts';
 import { unitOf } from '../units.ts';
 import { disputedIn, journalOf, timeOf, transferOf, type JournalRow } from './journal.ts';
@@ -136,8 +137,12 @@ export const journal = (
       ? [{ unit: unitOf(each), count: other.value.entries.length, balance: other.value.balance }]
       : [];
   });
+  const { did, entries } = answer.value;
+  const isAboutSelf = did === null || did === node.did || entries.some((each) => each.unconfirmed);
   return ok({
     ...answer.value,
+    /** Of all pages and currencies. */
+    unconfirmed: isAboutSelf ? unconfirmedOf(node) : [],
     others: pages.flatMap(({ unit, count }) => (count > 0 ? [{ ...unit, count }] : [])),
     /** Other currencies in which the account has a balance, but no entry in the period. */
     idle: pages.flatMap(({ unit, count, balance }) =>

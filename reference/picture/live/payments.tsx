@@ -94,7 +94,7 @@ const Row = ({ payment, unit, look, without, isUnconfirmed, keep }: RowProps) =>
             </span>{' '}
             {memo !== undefined && <q dir="auto">{memo}</q>} {note !== undefined && <em>{note}</em>}{' '}
             {without.length > 0 && <em>has not reached {listed(without)}</em>}
-            {isUnconfirmed && <em>unconfirmed</em>}
+            {isUnconfirmed && <em>not confirmed by a peer</em>}
           </span>
           {entry !== undefined && <Blocks entries={[entry]} as="held" look={look} maxPx={0} />}
           <Time atMs={atMs} />
