@@ -94,7 +94,8 @@ const historyOf = (node: Node) => {
     memo: entry.memo ?? undefined,
     counts: entry.status === 'accepted' && entry.standing === 'stands',
     isFinal: entry.settled,
-    note: noteOf(entry) || undefined,
+    note: noteOf({ ...entry, unconfirmed: false }) || undefined,
+    isUnconfirmed: entry.unconfirmed || undefined,
   }));
   return { items: items.slice(0, 100), count: items.length };
 };

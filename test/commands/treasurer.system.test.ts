@@ -252,7 +252,7 @@ it('a dispute about an entry that gave its filer something says so, and how it e
     new RegExp(`given back +lea +${entry} +nothing +0.00 +hours +too much\n$`),
   );
   expect((await ask('lea', 'history')).out).toMatch(
-    new RegExp(` -2\\.00 .* to anna .* gives back ${id.slice(0, 8)}\n`),
+    new RegExp(` -2\\.00 .* to anna .* gives back ${id.slice(0, 8)}; unconfirmed\n`),
   );
 });
 

@@ -122,6 +122,7 @@ balances €
 history
 history all currency €
 history all
+status
 currencies
 currencies leave €
 currencies follow €
@@ -151,7 +152,7 @@ invitations
 peers
 dial BOB
 status
-sync
+sync alone host 127.0.0.1
 dial BOB forget
 stats
 spans
@@ -249,6 +250,8 @@ describe('with real commands', () => {
     for (const line of SCRIPT.slice(0, first)) await ask('alice', line);
     await ask('again', 'restore ./alice.backup');
     for (const line of [...SCRIPT.slice(first), 'watch']) {
+      // It would run a node of its own, and wait for a peer.
+      if (line.startsWith('sync')) continue;
       const { status } = await answerTo('again', line);
       if (status === 'node_not_running')
         refusedWithoutNode.add(commandIn(NEED_A_NODE, line) ?? line);
