@@ -33,18 +33,27 @@ export const checkStoreIdentity = (
       `the store has layout ${found.version}, this program reads layout ${STORE_VERSION}: update the program`,
     );
   }
-  for (const [name, file] of [
-    ['network', 'network.json'],
-    ['owner', 'key.json'],
-  ] as const) {
-    if (found[name] !== wanted[name]) {
-      throw new Fault(
-        'network_other',
-        `the store belongs to ${name} ${found[name]}, not ${wanted[name]}: use another data directory. If this directory is the right one, put a good copy of its ${file} in place. If that changes nothing, the store is damaged: ${DAMAGED_ADVICE}`,
-      );
-    }
+  if (found.network !== network) {
+    throw new Fault(
+      'network_other',
+      `the store belongs to network ${found.network}, not ${network}: use another data directory. If this directory is the right one, put a good copy of its network.json in place. If that changes nothing, the store is damaged: ${DAMAGED_ADVICE}`,
+    );
   }
+  if (found.owner !== owner) throw otherOwner(found.owner, owner);
   return [];
+};
+
+/** Released versions made a new key beside the store of a lost one. The stewards may know the new key, so it is kept. */
+const otherOwner = (stored: Did, present: Did): Fault => {
+  const sentences = [
+    `the store belongs to owner ${stored}, not ${present}`,
+    'If you have a good copy of its key.json, rename the present file, and put the copy in its place',
+    'If you have a backup, type "npm run node restore FILE data DIR" with a new directory',
+    'If the old key is lost, move key.json into a new directory, and type "npm run node join FILE data DIR" with the network.json of the old directory',
+    `Then a steward types: "npm run node council propose replace ${stored} by ${present}"`,
+    `If the key was never changed, the store is damaged: ${DAMAGED_ADVICE}`,
+  ];
+  return new Fault('network_other', sentences.join('. '));
 };
 
 const DAMAGED_ADVICE =

@@ -32,6 +32,7 @@ import type { RestartPolicy } from '#reference/host/supervision/supervision.ts';
 import { createMetricStore } from '#reference/host/telemetry/metric-store.ts';
 import { observeProcess } from '#reference/host/telemetry/process.ts';
 import { parseAddress } from '#reference/host/transport/address.ts';
+import { checkStoreIdentity } from '#reference/node/durable/store-identity.ts';
 import type { Home } from '../home/home.ts';
 import { openNotes, readHomeNetwork, readIdentity } from '../home/key-and-genesis.ts';
 import { recall } from '../home/remembered.ts';
@@ -128,6 +129,8 @@ export const componentsOf = (options: DaemonOptions) => {
     needs: [identity, host],
     async open(died) {
       const { network, signer } = identity.value;
+      // With a wrong key the snapshot is refused too, but moving it away would not help.
+      checkStoreIdentity(storage.value, network.id, signer.did);
       const remembered = await recall(home, layers, signer.did, host.value.log);
       const created = await createNode({
         host: host.value,

@@ -1,5 +1,5 @@
 /** The network at a terminal: `status`, `peers`, `dial`, `fault`. */
-import { quoted, allPrintable, pairs, printable, table } from '#reference/terminal/text.ts';
+import { quoted, allPrintable, pairs, printable } from '#reference/terminal/text.ts';
 import { ask } from '../ask.ts';
 import type { Home } from '../home/home.ts';
 import type { ResultOf } from '../methods.ts';
@@ -20,6 +20,7 @@ import {
 } from './link-advice.ts';
 import { isOffline } from './reachable.ts';
 import { unconfirmedLines } from './unconfirmed.ts';
+import { peopleTable } from '../people-table.ts';
 
 /** A node that was started before an update says less. */
 type Status = Older<
@@ -69,7 +70,7 @@ export const status = question({
 });
 
 const linkTable = (links: ResultOf<'network.peers'>): readonly string[] =>
-  table(
+  peopleTable(
     ['peer', 'address', 'we are', 'round trip ms', 'class', 'conduct', 'did'],
     links.map((link) => [
       link.name,
