@@ -240,6 +240,8 @@ export interface Ledger {
   /** What people see in place of `balances`, if a learner's ledger runs beside this one. */
   shownBalances?(topic: Topic): ReadonlyMap<Did, bigint> | undefined;
   credit(topic: Topic, account: Did): Credit;
+  /** What others have paid to an account, as `credit` counts it, in minor units. */
+  provided?(topic: Topic, account: Did): bigint;
 
   /**
    * The tips of all chains, or of the chains of `authors`, sorted. A tip is a linked record without a linked child by

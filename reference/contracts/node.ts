@@ -321,6 +321,8 @@ export interface Node extends NodeCurrencies, NodeDelivery {
   /** The balances by a learner's ledger, if one runs. They are only for people to see. */
   shownBalances?(topic: Topic): ReadonlyMap<Did, bigint> | undefined;
   credit(topic: Topic, account: Did): Credit;
+  /** What others have paid to an account, as `credit` counts it. 0 if the ledger does not report that. */
+  provided(topic: Topic, account: Did): bigint;
   /** The entries that name an account, oldest first. With `since`, only the entries dated at or after that time. */
   history(topic: Topic, account: Did, since?: number): readonly HistoryRow[];
   /** The entries, disputes and notes of a topic in reading order. The cost grows with the size of the topic. */

@@ -31,7 +31,7 @@ export interface ApiOptions {
   readonly snapshots: SnapshotStore | undefined;
   readonly isDid: Node['isDid'];
   readonly store: Pick<RecordStore, 'read'>;
-  readonly ledger: Pick<Ledger, 'balances' | 'shownBalances' | 'credit' | 'verdict'>;
+  readonly ledger: Pick<Ledger, 'balances' | 'shownBalances' | 'credit' | 'provided' | 'verdict'>;
   readonly trust: Pick<TrustLayer, 'trusted'>;
   readonly attestations: Pick<Attestations, 'view'>;
   readonly events: Pick<Events, 'emit' | 'watch' | 'counts'>;
@@ -92,6 +92,7 @@ export const createApi = (options: ApiOptions): Node => {
     balances: (topic) => ledger.balances(topic),
     shownBalances: (topic) => ledger.shownBalances?.(topic),
     credit: (topic, account) => ledger.credit(topic, account),
+    provided: (topic, account) => ledger.provided?.(topic, account) ?? 0n,
     verdict: (id) => ledger.verdict(id),
     history: queries.history,
     judged: queries.judged,

@@ -184,6 +184,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     topicPeers,
     peers,
     watch: events.watch,
+    isRecovering: () => guard.view().objection?.status === 'home_copied',
     tracksDelivery: options.tracksDelivery ?? false,
   });
   const { peering, foreigners } = createPeers({

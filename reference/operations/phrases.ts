@@ -108,6 +108,8 @@ interface Noted {
   readonly author: string;
   readonly refunds?: string | null | undefined;
   readonly disputed?: boolean | undefined;
+  /** Whether the author has frozen the account. */
+  readonly frozen?: boolean | undefined;
   readonly unconfirmed?: boolean | undefined;
   readonly estimate?: number | null;
 }
@@ -120,6 +122,7 @@ export const noteOf = ({
   author,
   refunds,
   disputed,
+  frozen,
   unconfirmed,
   estimate,
 }: Noted): string =>
@@ -131,7 +134,7 @@ export const noteOf = ({
     status !== 'accepted' && `does not count: ${status.replaceAll('_', ' ')}`,
     status === 'accepted' &&
       standing !== 'stands' &&
-      `does not count: ${author} signed two entries with the same number`,
+      `does not count: ${author} ${frozen ? 'has frozen the account' : 'signed two entries with the same number'}`,
     typeof estimate === 'number' && 'date estimated',
   ]
     .filter((each) => typeof each === 'string')

@@ -52,7 +52,8 @@ const hasDataWord = (command: string): boolean =>
 export const withDataWords = (text: string, words: string): string =>
   text.replaceAll(OF_NODE, (command: string, at: number) => {
     // A node does not know its directory, and `claim` is always about the one that refuses to sign.
-    if (/ claim (?:anyway )?data DIR$/.test(command)) return command.replace(' data DIR', () => words);
+    if (/ claim (?:anyway )?data DIR$/.test(command))
+      return command.replace(' data DIR', () => words);
     const [before, after] = [text.slice(0, at), text.slice(at + command.length)];
     const isComplete = hasDataWord(command) || NOT_FOR_READER.test(before) || ELSEWHERE.test(after);
     return isComplete ? command : `${command}${words}`;

@@ -49,6 +49,7 @@ import { referenceValidator, type Validator } from './validation.ts';
 import { createLimits } from './limits.ts';
 import { packRows, unpackRows } from './packing.ts';
 import { insert, remove } from './insert.ts';
+import { totalReceived } from './receipts.ts';
 import { createSettlement } from './settlement.ts';
 import { standsWithin, lastStanding } from './frontier.ts';
 import { createState, ROOT, type TopicState, type Row } from './state.ts';
@@ -201,6 +202,12 @@ export const ledgerWith =
         const { balance, limit } = creditAfter(state, query);
         return { balance, limit };
       },
+      provided: (topic, account) =>
+        totalReceived(
+          rows,
+          stateOf(topic).accounts.get(account),
+          settlement.frontierWithoutCheckpoints,
+        ),
       tips: (topic, authors) => tipsIn(rows, stateOf(topic), authors),
       conflicts: (topic, authors) => conflictsIn(rows, stateOf(topic), authors),
       disputes: disputes.inTopic,

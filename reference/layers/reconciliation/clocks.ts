@@ -6,7 +6,7 @@
  */
 import type { Content } from '#contracts/content.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
-import type { Knowledge, Tip } from '#contracts/knowledge.ts';
+import { tipsText, type Knowledge, type Tip } from '#contracts/knowledge.ts';
 import { CLOCK_COMPONENTS_MAX, type SequenceRange } from '#contracts/messages.ts';
 import type { Summary } from '#contracts/reconciliation.ts';
 
@@ -22,8 +22,7 @@ export const fingerprintOf = (content: Content, knowledge: Knowledge): string =>
   const tips = knowledge.tips();
   const known = fingerprints.get(tips);
   if (known !== undefined) return known;
-  const lines = tips.map(({ author, sequence, id }) => `${author} ${sequence} ${id}\n`);
-  const fingerprint = content.hash(lines.join(''));
+  const fingerprint = content.hash(tipsText(tips));
   fingerprints.set(tips, fingerprint);
   return fingerprint;
 };

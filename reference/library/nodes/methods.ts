@@ -120,7 +120,15 @@ export interface NodeMethods {
     };
     /** The entry that this one gives back. */
     refunds?: string;
-  }): { id: RecordId; to: string; amount: string; currency: string; timestamp: number };
+  }): {
+    id: RecordId;
+    to: string;
+    amount: string;
+    currency: string;
+    timestamp: number;
+    /** Set if this key has a fork, so that the payee cannot spend the payment. */
+    keyWarning?: string;
+  };
   /** Every account that an entry names, and the `idle` members whom none names. */
   'ledger.balance'(params?: { currency?: string }): {
     currency: string;

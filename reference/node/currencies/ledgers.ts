@@ -117,6 +117,7 @@ export const createLedgers = (options: LedgersOptions): Ledgers => {
     balances: (topic) => of(topic).balances(topic),
     shownBalances: (topic) => of(topic).shownBalances?.(topic),
     credit: (topic, account) => of(topic).credit(topic, account),
+    provided: (topic, account) => of(topic).provided?.(topic, account) ?? 0n,
     tips: (topic, authors) => of(topic).tips(topic, authors),
     conflicts: (topic, authors) => of(topic).conflicts(topic, authors),
     disputes: (topic) => of(topic).disputes(topic),

@@ -37,6 +37,8 @@ export interface DeliveryOptions
   readonly peers: () => readonly Did[];
   readonly currencies: Node['currencies'];
   readonly watch: Node['watch'];
+  /** Whether a restored node still waits for a member's answer. */
+  readonly isRecovering: () => boolean;
   /** See NodeOptions. */
   readonly tracksDelivery: boolean;
 }
@@ -187,7 +189,7 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
         ledgers,
         sendDigest,
       });
-      await repeat(timeoutMs, exchange.isOver, exchange.round);
+      await repeat(timeoutMs, () => exchange.isOver() && !options.isRecovering(), exchange.round);
       const report = exchange.report();
       // The fetched records and the confirmations are durable before anybody is told.
       await effectRunner.write([]);

@@ -12,6 +12,8 @@
  *   point, point/NUMBER       what was computed from the older records, for a quick start (resume-point.ts)
  *   council/accepted          how many certificates this node accepted
  *   council/timer             when the current time-out of ordering began (../steward/automatic-ordering.ts)
+ *   recovery/witnesses        the peers that a restored node does not believe (../authoring/witnesses.ts)
+ *   confirmed/TOPIC           the newest own records that a peer is known to hold (../delivery/confirmations.ts)
  *   tag/ID                    the tags of an own payment (../authoring/tags.ts)
  *   own/TOPIC                 the end of the own chain in a topic that forgets, so that no number is signed twice
  *   said/ID, left/TOPIC/AUTHOR  what topics that forget still have (recent-records.ts)

@@ -48,9 +48,9 @@ const otherOwner = (stored: Did, present: Did): Fault => {
   const sentences = [
     `the store belongs to owner ${stored}, not ${present}`,
     'If you have a good copy of its key.json, rename the present file, and put the copy in its place',
-    'If you have a backup, type "npm run node restore FILE data DIR" with a new directory',
-    'If the old key is lost, move key.json into a new directory, and type "npm run node join FILE data DIR" with the network.json of the old directory',
-    `Then a steward types: "npm run node council propose replace ${stored} by ${present}"`,
+    'If you have a backup, restore it into a new directory',
+    'If the old key is lost, move key.json into a new directory, and join there with the network.json of the old directory',
+    'Then ask a steward to replace the old key by the new one',
     `If the key was never changed, the store is damaged: ${DAMAGED_ADVICE}`,
   ];
   return new Fault('network_other', sentences.join('. '));

@@ -1,5 +1,4 @@
 /** Where balances differ from what verdicts count: each ruling, and each payment after a decided fork. */
-import type { ProposalBody } from '#contracts/certificates.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { HistoryRow, Node } from '#contracts/node.ts';
 import { netsOf, type SignedRecord } from '#contracts/records.ts';
@@ -81,7 +80,7 @@ const ruledChanges = (node: Node, topic: Topic): readonly CausedChange[] =>
       account,
       amount,
       provided: 0n,
-      certificate: (record.body as ProposalBody).number,
+      certificate: record.body.number,
       atMs: 0,
       cause: movesBalance(ruling) ? 'replacement' : 'ruling',
     })),

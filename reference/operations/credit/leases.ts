@@ -86,12 +86,7 @@ export const creditLinesIn = (node: Node, currency: string): ((account: Did) => 
   const clock = node.knowledge(topic).clock();
   return (account) => ({
     leases: leases.get(account) ?? [],
-    provided: node
-      .history(topic, account)
-      .reduce(
-        (rest, { record, change }) => (record.author === account ? rest - change : rest),
-        node.credit(topic, account).balance,
-      ),
+    provided: node.provided(topic, account),
     sequence: (clock.get(account) ?? 0) + 1,
   });
 };

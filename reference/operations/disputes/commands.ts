@@ -1,11 +1,11 @@
 /** Disputes at a terminal: `dispute`, `disputes`, `refund`, `freeze`. */
 import { Fault } from '#contracts/faults.ts';
-import { counted, table } from '#reference/terminal/text.ts';
+import { table } from '#reference/terminal/text.ts';
 import { asWritten } from '#reference/terminal/commands-here.ts';
 import { openNode } from '../ask.ts';
 import { keyWarningLines } from '../credit/advice.ts';
 import type { ResultOf } from '../methods.ts';
-import { short, signedAt, withTimes } from '../phrases.ts';
+import { short, signedAt, toldTo, withTimes } from '../phrases.ts';
 import { currencyWord, question, show, showJson, subcommand, type Older } from '../subcommand.ts';
 import { unitText } from '../units.ts';
 
@@ -130,9 +130,10 @@ export const refund = question({
     memo: values.get('memo'),
     anyway: values.has('anyway') || undefined,
   }),
-  print: ({ amount, to, refunds, id, dated, keyWarning, ...unit }) => [
+  print: ({ amount, to, refunds, id, dated, peers, isRunning, keyWarning, ...unit }) => [
     `you gave ${to} ${amount} ${unitText(unit)} back for entry ${short(refunds)}; entry ${short(id)} is stored here`,
     ...(dated ? [dated] : []),
+    toldTo(peers, isRunning),
     ...keyWarningLines(keyWarning),
   ],
 });
@@ -149,8 +150,13 @@ export const freeze = question({
       'freeze: your key could pay nobody any more, and only stewards can change that. If you want it: npm run node freeze account',
     );
   },
-  print: ({ frozen, peers, notIn = [] }: Older<ResultOf<'ledger.freeze'>, 'notIn'>) => [
-    `the account is stopped; told to ${counted(peers, 'peer', 'peers')}`,
+  print: ({
+    frozen,
+    peers,
+    isRunning,
+    notIn = [],
+  }: Older<ResultOf<'ledger.freeze'>, 'notIn' | 'isRunning'>) => [
+    `the account is stopped; ${toldTo(peers, isRunning)}`,
     ...notIn.map(
       (currency) =>
         `except in ${currency}, which this node does not follow. To stop the account there too: "npm run node currencies follow ${currency}", then "npm run node freeze account"`,

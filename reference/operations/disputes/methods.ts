@@ -182,6 +182,7 @@ const refund = async (node: Node, asked: z.infer<typeof giving>) => {
     amount: formatAmount(change, decimals),
     ...unitOf(currency),
     peers: node.peers().length,
+    isRunning: node.address !== undefined,
     ...dateOf(node, paid.value),
     ...keyWarningOf(node, record.topic),
   });
@@ -192,6 +193,7 @@ const freeze = async (node: Node) => {
   return ok({
     frozen: node.did,
     peers: node.peers().length,
+    isRunning: node.address !== undefined,
     /** Currencies in which the account goes on, because this node does not follow them. */
     notIn: notFollowed(node),
   });

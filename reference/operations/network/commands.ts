@@ -2,6 +2,8 @@
 import { quoted, allPrintable, pairs, printable } from '#reference/terminal/text.ts';
 import { ask } from '../ask.ts';
 import type { Home } from '../home/home.ts';
+import { keyWarningLines } from '../credit/advice.ts';
+import { peopleTable } from '../people-table.ts';
 import type { ResultOf } from '../methods.ts';
 import { clockText, councilWaitLine, conductText } from '../phrases.ts';
 import { choice, question, show, showJson, subcommand, type Older } from '../subcommand.ts';
@@ -20,7 +22,6 @@ import {
 } from './link-advice.ts';
 import { isOffline } from './reachable.ts';
 import { unconfirmedLines } from './unconfirmed.ts';
-import { peopleTable } from '../people-table.ts';
 
 /** A node that was started before an update says less. */
 type Status = Older<
@@ -41,6 +42,7 @@ const printStatus = ({
   clock,
   layers,
   unconfirmed = [],
+  keyWarning,
   ...facts
 }: Status): readonly string[] => [
   ...pairs({
@@ -54,6 +56,7 @@ const printStatus = ({
   ...(search ? [searchLine(search)] : []),
   ...foreignLines(foreign),
   ...unconfirmedLines(unconfirmed),
+  ...keyWarningLines(keyWarning),
   ...(home?.checking ? ['this node is still checking its older records'] : []),
   ...(home?.loss ? [home.loss.reason] : []),
   ...(home?.objection ? [`this node signs nothing for now: ${home.objection.reason}`] : []),

@@ -4,6 +4,7 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { Candidate } from '#contracts/host.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
+import { keyWarningOf } from '../credit/forks.ts';
 import { nameOf } from '../people.ts';
 import { whyHopeless } from './hopeless-address.ts';
 import { foreignView, reasonText } from './link-advice.ts';
@@ -43,6 +44,7 @@ const status = async (node: Node) =>
     cut: node.cutPeers.map((did) => nameOf(did, node.network.genesis)),
     records: node.topics().reduce((sum, { records }) => sum + records, 0),
     unconfirmed: unconfirmedOf(node),
+    ...keyWarningOf(node),
     home: homeView(node),
     clock: node.clock().aheadMs === undefined ? null : clockView(node, node.clock()),
     counters: Object.fromEntries(node.counters()),

@@ -28,6 +28,10 @@ export const sync = async (node: Node, { timeoutMs }: z.infer<typeof syncParams>
   const namesOf = (dids: readonly Did[]): string[] =>
     dids.map((did) => nameOf(did, node.network.genesis)).sort();
   const unconfirmed = unconfirmedOf(node);
+  // A restored node has not caught up until a member who can know has answered.
+  const { objection } = node.home();
+  if (isComplete && objection?.status === 'home_copied')
+    return refused('sync_incomplete', objection.reason);
   // A payment that was made during the exchange may still be unconfirmed.
   if (isComplete) return ok({ peers: namesOf(answered), unconfirmed });
 

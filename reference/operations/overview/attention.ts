@@ -8,6 +8,7 @@ import type { Notice } from '#reference/picture/live/scene.ts';
 import { listed } from '#reference/picture/sentences.ts';
 import { counted } from '#reference/terminal/printable.ts';
 import { leftToPerson } from '../council/votes.ts';
+import type { ForkedKey, ForkState } from '../credit/forks.ts';
 import { stateOf } from '../disputes/state.ts';
 import { nameOf } from '../people.ts';
 import { clockText } from '../phrases.ts';
@@ -16,6 +17,8 @@ import { unitOf, unitText } from '../units.ts';
 /** The facts that the caller has already read. */
 export interface Situation {
   readonly council: CouncilView;
+  /** The forked keys that are not replaced. */
+  readonly forked: readonly ForkedKey[];
   /** The peers whose link has ended recently, and was not cut. */
   readonly lost: readonly Did[];
   /** Whether the cooperative has no other member. */
@@ -80,22 +83,15 @@ const lostRecords: Check = (node) => {
 
 const ownLayers: Check = (_node, { warnings }) => warnings.map((text) => ({ text }));
 
-/** The authors with a fork that the stewards must decide. A fork on an excluded branch needs no decision. */
-const forkedAuthors = (node: Node, topics: readonly Topic[]): readonly Did[] => {
-  const replaced = new Set(node.council.replacements().map(({ replaces }) => replaces));
-  return topics
-    .filter((topic) => node.knowledge(topic).forked().length > 0)
-    .flatMap((topic) => node.conflicts(topic))
-    .filter(({ decided }) => decided === undefined)
-    .map(({ conflict }) => conflict)
-    .filter(({ previous }) => previous === null || node.judged(previous).standing === 'stands')
-    .flatMap(({ author }) => (replaced.has(author) ? [] : author));
-};
+const keysIn = ({ forked }: Situation, state: ForkState, topic?: Topic): readonly Did[] =>
+  forked.flatMap((key) =>
+    key.state === state && key.topic === (topic ?? key.topic) ? key.did : [],
+  );
 
 /** Names the first currency that has a fork, because the command lists the forks of one currency. */
-const forks: Check = (node) => {
+const forks: Check = (node, situation) => {
   for (const [place, currency] of node.network.genesis.currencies.entries()) {
-    const authors = forkedAuthors(node, [ledgerTopic(currency.name)]);
+    const authors = keysIn(situation, 'undecided', ledgerTopic(currency.name));
     if (authors.length === 0) continue;
     return notice(
       `${namesOf(node, authors)} signed two entries with the same number. Their later payments in ${unitText(unitOf(currency))} do not count until the stewards decide.`,
@@ -104,6 +100,20 @@ const forks: Check = (node) => {
   }
   return undefined;
 };
+
+const freezes: Check = (node, situation) => {
+  const keys = keysIn(situation, 'frozen');
+  if (keys.length === 0) return undefined;
+  return notice(
+    `The account of ${namesOf(node, keys)} is frozen by its owner, who needs a new key.`,
+    'council status',
+  );
+};
+
+const ownFork: Check = (node, situation) =>
+  keysIn(situation, 'decided').includes(node.did)
+    ? notice('Your key has a fork, so nobody can spend what it pays. Get it replaced.', 'status')
+    : undefined;
 
 const stoppedCouncil: Check = (_node, { council: { broken, hindrance } }) =>
   broken || hindrance?.missing.length === 0
@@ -181,9 +191,9 @@ const votes: Check = (_node, { council }) => {
   );
 };
 
-const quarantine: Check = (node) => {
+const quarantine: Check = (node, situation) => {
   // The notice about a fork already covers the records that it displaced.
-  const forked = new Set(forkedAuthors(node, ledgersOf(node)));
+  const forked = new Set([...keysIn(situation, 'undecided'), ...keysIn(situation, 'frozen')]);
   const { length } = node.quarantine.list().filter(({ author }) => !forked.has(author));
   if (length === 0) return undefined;
   return notice(
@@ -214,6 +224,8 @@ const CHECKS = [
   lostRecords,
   ownLayers,
   forks,
+  freezes,
+  ownFork,
   stoppedCouncil,
   restoredSteward,
   splitVotes,

@@ -18,6 +18,7 @@ import type {
 } from '#reference/picture/live/scene.ts';
 import { printable } from '#reference/terminal/printable.ts';
 import { formatAmount, limitOf } from '../amounts.ts';
+import { frozenKeys, keysToReplace } from '../credit/forks.ts';
 import { unconfirmedOf, unconfirmedText } from '../network/unconfirmed.ts';
 import {
   disputedIn,
@@ -61,7 +62,7 @@ const paymentOf = (
   node: Node,
   decimals: number,
   booking: Booking,
-  disputed: boolean,
+  marks: { readonly disputed: boolean; readonly frozen: boolean },
 ): ShownPayment => {
   const { record, verdict, standing, nets, memo, estimate, isRuling } = booking;
   const lines = [...nets].map(([did, amount]) => ({ did, amount }));
@@ -69,7 +70,7 @@ const paymentOf = (
   const author = nameOf(record.author, node.network.genesis);
   const { refunds } = record.body as EntryBody;
   const kind = isRuling ? 'ruling' : 'entry';
-  const note = noteOf({ kind, ...verdict, standing, author, refunds, disputed, estimate });
+  const note = noteOf({ kind, ...verdict, standing, author, refunds, ...marks, estimate });
   return {
     id: record.id,
     ...(!isRuling && { entry: `${author}#${record.sequence}` }),
@@ -115,6 +116,7 @@ const readBook = (
   const balances = node.shownBalances?.(topic) ?? booked;
   const rulings = rulingsOf(node, topic);
   const disputed = disputedIn(node, topic);
+  const frozen = frozenKeys(node);
   const entries =
     newest.length < PAYMENTS_MAX ? newest.length : held.count - node.disputes(topic).length;
   const clock = held.clock().size > CLOCK_AUTHORS_MAX ? [] : [...held.clock()];
@@ -127,7 +129,12 @@ const readBook = (
     payments: {
       items: inOrder(newest, rulings)
         .slice(-PAYMENTS_MAX)
-        .map((each) => paymentOf(node, decimals, each, disputed.has(each.record.id)))
+        .map((each) =>
+          paymentOf(node, decimals, each, {
+            disputed: disputed.has(each.record.id),
+            frozen: frozen.has(each.record.author),
+          }),
+        )
         .reverse(),
       count: entries + rulings.length,
     },
@@ -266,7 +273,13 @@ export const createOverview = (node: Node): Overviews => {
       fingerprint: book.fingerprint,
       links: linksOf(node, lost),
       ...(report && { layers: { yours: report.yours, reference: report.reference } }),
-      attention: attentionOf(node, { council, lost, isAlone, warnings }),
+      attention: attentionOf(node, {
+        council,
+        forked: keysToReplace(node),
+        lost,
+        isAlone,
+        warnings,
+      }),
     };
   };
 

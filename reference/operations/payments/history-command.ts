@@ -22,7 +22,16 @@ type Journal = ResultOf<'ledger.journal'>;
 type History = Older<Journal, 'others' | 'isSteward' | 'did' | 'balance' | 'idle' | 'unconfirmed'>;
 type Entry = Older<
   History['entries'][number],
-  'kind' | 'from' | 'to' | 'amount' | 'balance' | 'lines' | 'refunds' | 'disputed' | 'unconfirmed'
+  | 'kind'
+  | 'from'
+  | 'to'
+  | 'amount'
+  | 'balance'
+  | 'lines'
+  | 'refunds'
+  | 'disputed'
+  | 'frozen'
+  | 'unconfirmed'
 >;
 
 /** Whom an account has to do with: `from bob`, `to carol, dan`. A node of an earlier version does not say who was paid. */
@@ -158,31 +167,6 @@ const sheetRows = ({ entries, ...unit }: History): readonly (readonly Cell[])[] 
     );
   });
 
-/** The statement of one account for a period has a row with the balance in each currency that has no entry. */
-const balanceRows = (
-  { account, did, balance, entries, others = [], idle = [], ...unit }: History,
-  { values }: ParsedArgs,
-): readonly (readonly Cell[])[] => {
-  const day = values.get('to') ?? values.get('from');
-  if (day === undefined || !did || !balance || values.has('after')) return [];
-  const isShown =
-    entries.length === 0 && (Number(balance) !== 0 || others.length + idle.length === 0);
-  return [...(isShown ? [{ ...unit, balance }] : []), ...idle].map((each) => [
-    day,
-    '',
-    account,
-    { amount: '0' },
-    { amount: each.balance },
-    unitText(each),
-    '',
-    '',
-    '',
-    'no entry in this period',
-    '',
-    did,
-  ]);
-};
-
 /** A member may have the name of a word. In capitals it is the name. */
 const hintsAbout = ({ values }: ParsedArgs, { entries }: History): readonly string[] => {
   const names = new Set(entries.flatMap(({ lines = [] }: Entry) => lines.map(({ name }) => name)));
@@ -219,8 +203,7 @@ const run = async (home: Home, args: ParsedArgs): Promise<number> => {
     const all = await askInEach(journal, typed);
     if (!all.ok) return show(all, args);
     all.value.forEach(hint);
-    const rows = [...all.value.flatMap(sheetRows), ...balanceRows(all.value[0]!, args)];
-    return showSheet(args, SHEET_HEADINGS, rows);
+    return showSheet(args, SHEET_HEADINGS, all.value.flatMap(sheetRows));
   }
   // People see rulings among the entries. Programs of earlier versions expect only entries there.
   const isJson = values.has('json');

@@ -4,6 +4,7 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import type { EntryBody } from '#contracts/records.ts';
 import { formatAmount } from '../amounts.ts';
+import { frozenKeys } from '../credit/forks.ts';
 import { idPrefix, onlyOne } from '../entries.ts';
 import { HISTORY_ROWS_MAX } from '../limits.ts';
 import { currency, currencyOf, ok, person, who } from '../method.ts';
@@ -105,6 +106,7 @@ const pageOf = (
     counted.length > limit ? rest.slice(0, rest.indexOf(counted[limit - 1]!) + 1) : rest;
   const own = asked.everybody ? undefined : new Set(accounts);
   const disputed = disputedIn(node, topic);
+  const frozen = frozenKeys(node);
   const unconfirmed = node.unconfirmed(topic);
   const closing = rows.reduce((sum, row) => (timeOf(row) < until ? sum + row.change : sum), 0n);
   return ok({
@@ -116,6 +118,7 @@ const pageOf = (
     entries: shown.map((row) => ({
       ...entryView(node, decimals, row, own),
       disputed: disputed.has(row.record.id),
+      frozen: frozen.has(row.record.author),
       unconfirmed: unconfirmed.has(row.record.id),
     })),
     cursor: shown.length < rest.length ? (shown.at(-1)?.record.id ?? null) : null,

@@ -99,7 +99,7 @@ const rulingIn = (node: Node, topic: Topic, decision: Decision): Ruling | undefi
 export const rulingsIn = (
   node: Node,
   topic: Topic,
-): readonly { readonly record: SignedRecord; readonly ruling: Ruling }[] =>
+): readonly { readonly record: SignedRecord<'icn/proposal/1'>; readonly ruling: Ruling }[] =>
   node.council
     .certificates()
     .slice(0, node.council.view().accepted)

@@ -36,8 +36,13 @@ const payConfirmed = async (
 ): Promise<MethodAnswer<ResultOf<'ledger.pay'>>> => {
   const first = newer(await ask(home, 'ledger.pay', { ...payment, spendable: true }));
   if (first.ok) return first;
-  if (first.status === 'key_forked')
-    return (await confirm(first.reason)) ?? ask(home, 'ledger.pay', payment);
+  if (first.status === 'key_forked') {
+    const paid = (await confirm(first.reason)) ?? (await ask(home, 'ledger.pay', payment));
+    if (!paid.ok) return paid;
+    // The person has read the warning.
+    const { keyWarning: _, ...value } = paid.value;
+    return { ...paid, value };
+  }
   // A running node of an earlier version cannot check that.
   return first.status === 'method_unknown' ? ask(home, 'ledger.pay', payment) : first;
 };

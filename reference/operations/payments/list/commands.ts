@@ -257,7 +257,7 @@ export const payList = async (home: Home, args: ParsedArgs): Promise<number> => 
         return [
           ...(elsewhere > 0 ? [others] : []),
           ...(ids.length > 0 ? [made, toldTo(peers, isRunning)] : ['nothing is left to pay']),
-          ...keyWarningLines(keyWarning),
+          ...(canConfirm(args) ? [] : keyWarningLines(keyWarning)),
         ];
       },
     );
