@@ -108,7 +108,7 @@ describe('council propose currency', () => {
     const { did } = createSigner(new Uint8Array(32).fill(99));
     const { out } = await propose('member', did, 'name', 'Ида');
     expect(out).toContain(`no credit in eur. To give some, when the stewards have decided this: "npm run node council propose grant ${did} eur data ${anna}"`); // prettier-ignore
-    expect((await propose('grant', did, 'eur')).out).toMatch(/Ида may owe 100\.00 eur/);
+    expect((await propose('grant', did, 'eur')).out).toMatch(/Ида may owe 5\.00 eur/);
   });
 
   it('refuses another form of one that exists, and what is none', async () => {

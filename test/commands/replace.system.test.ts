@@ -111,7 +111,7 @@ describe('freeze', () => {
     expect((await ask('freeze', 'account')).out).toMatch(
       /^the account is stopped.*\n.*a thief can still make one payment count/,
     );
-    expect(await ask('pay', 'ben', '1')).toEqual(refusal(1, 'sequence_conflict', /signed two records with the same number/)); // prettier-ignore
+    expect(await ask('pay', 'ben', '1')).toEqual(refusal(1, 'sequence_conflict', /this account is frozen/)); // prettier-ignore
   });
 });
 

@@ -248,14 +248,14 @@ it('explains an undecided fork, and grants nothing for it, also after a decided 
 });
 
 it('shows a freeze as what it is, and never advises to decide it or to grant for it', async () => {
-  const { run, must, carry, copy, at, exported } = await foundLane();
+  const { run, must, carry, copy, at } = await foundLane();
   await copy('otto', 'thief');
+  await must('otto', 'pay ines 1');
   await must('otto', 'freeze account');
   await must('thief', 'pay pia 4');
   await must('thief', 'pay pia 5');
   await carry('thief', 'ines');
-  // Of three conflicting entries, the import may refuse the largest.
-  await run('ines', 'import', await exported('otto'));
+  await carry('otto', 'ines');
   await carry('ines', 'pia');
   writeFileSync(at('list.csv'), 'to,amount\npia,1\n');
   const seen = [

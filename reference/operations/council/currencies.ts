@@ -43,5 +43,5 @@ export const addCurrency = async (node: Node, asked: z.infer<typeof currencyWish
   const { fact: _, ...answer } = proposed.value;
   const text = (units: number): string => formatAmount(BigInt(units), currency.decimals);
   const change = `limit of each member in ${shown ?? currency.name}: before ${text(0)}, after ${text(credit.value.baseline)} (cap ${text(credit.value.cap)})`;
-  return ok({ ...answer, notes: known ? answer.notes : [change, ...answer.notes] });
+  return ok({ ...answer, limits: known ? [] : [change] });
 };

@@ -13,7 +13,7 @@ import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { formatAmount, parseAmount } from '../amounts.ts';
 import { defaultTerms, presentTermsIn } from '../credit/defaults.ts';
 import { NO_END, termsOf, type Terms } from '../credit/leases.ts';
-import { limitChanges } from '../credit/limit-changes.ts';
+import { limitChanges, limitLines } from '../credit/limit-changes.ts';
 import { nameOf, someOf } from '../people.ts';
 import { people, peopleIn, currency, currencyOf } from '../method.ts';
 import { memberOf } from './member.ts';
@@ -98,9 +98,9 @@ export const grantDecisionOf = (node: Node, asked: GrantWish) => {
 };
 
 /** The limits before and after the grants of `grantDecisionOf`, and a warning if some of them change nothing. */
-export const grantNotes = (node: Node, { grants }: GrantDecision): readonly string[] => {
+export const grantLimitLines = (node: Node, { grants }: GrantDecision): readonly string[] => {
   const { genesis } = node.network;
-  const { lines, unchanged } = limitChanges(
+  const changes = limitChanges(
     node,
     genesis.currencies.find(({ name }) => name === grants[0]!.currency)!,
     grants.map((each) => ({
@@ -109,6 +109,8 @@ export const grantNotes = (node: Node, { grants }: GrantDecision): readonly stri
       terms: termsOf(each),
     })),
   );
+  const lines = limitLines(changes);
+  const unchanged = changes.flatMap(({ name, isRaised }) => (isRaised ? [] : name));
   const warning = `warning: this grant changes nothing for ${someOf(unchanged)}. The highest grant that has not ended counts, and nobody can lower a limit`;
   return unchanged.length > 0 ? [...lines, warning] : lines;
 };

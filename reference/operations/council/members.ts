@@ -9,7 +9,7 @@ import { looksOf, nameFault, normalName } from '#reference/layers/shared/names/n
 import { counted, quoted } from '#reference/terminal/text.ts';
 import { newcomerTerms } from '../credit/defaults.ts';
 import { NO_CREDIT, termsOf } from '../credit/leases.ts';
-import { limitChanges } from '../credit/limit-changes.ts';
+import { limitChanges, limitLines } from '../credit/limit-changes.ts';
 import { currency, currencyOf, ok, person } from '../method.ts';
 import { personNamed } from '../people.ts';
 import { creditOf, limits } from './grants.ts';
@@ -122,8 +122,11 @@ export const nameMembers = async (
     claims.some(({ account }) => node.credit(topic, account).limit === 0n);
   return ok({
     ...answer,
+    limits:
+      isWanted || changes.some(({ isRaised }) => isRaised)
+        ? limitLines(changes.slice(0, claims.length - left.length))
+        : [],
     notes: [
-      ...(isWanted || changes.unchanged.length < claims.length ? changes.lines : []),
       ...answer.notes,
       ...(isWanted && !isLent
         ? ['no limit changes, because credit was granted before: "npm run node council propose grant WHO baseline AMOUNT" changes it'] // prettier-ignore

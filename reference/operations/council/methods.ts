@@ -11,7 +11,7 @@ import { change, method, none, notRunning, ok, type MethodAnswer } from '../meth
 import { voteWanted } from './calls.ts';
 import { addCurrency } from './currencies.ts';
 import { decisionOf, gist, wish, withNamesIn } from './decisions.ts';
-import { grantNotes } from './grants.ts';
+import { grantLimitLines } from './grants.ts';
 import { nameMembers } from './members.ts';
 import { reopen, reopenWish } from './reopen.ts';
 import { replace, unconfirmedList } from './replacements.ts';
@@ -37,7 +37,7 @@ const propose = async (node: Node, asked: z.infer<typeof wish>) => {
   const unconfirmed = asked.anyway ? undefined : unconfirmedList(node, decision.value);
   if (unconfirmed) return unconfirmed;
   const words = gist(node, decision.value);
-  const limits = decision.value.kind === 'grant' ? grantNotes(node, decision.value) : [];
+  const limits = decision.value.kind === 'grant' ? grantLimitLines(node, decision.value) : [];
   const isChoice = asked.kind === 'checkpoint' && (asked.deciding ?? []).length > 0;
   const proposed = await node.council.propose(decision.value);
   if (!proposed.ok) return withNames(node, proposed);
@@ -52,8 +52,8 @@ const propose = async (node: Node, asked: z.infer<typeof wish>) => {
     voted: voted?.ok ?? false,
     refused: voted && !voted.ok ? `${voted.status}: ${voted.reason}` : null,
     peers: node.peers().length,
+    limits,
     notes: [
-      ...limits,
       ...(byHand ? callToVote(node, proposed.value) : []),
       ...(movedBalances ? obstacleLines(obstaclesIn(node), true) : []),
     ],

@@ -189,11 +189,13 @@ const printProposed = ({
   voted,
   refused,
   peers,
+  limits = [],
   notes = [],
-}: Older<ResultOf<'council.propose'>, 'notes'>): readonly string[] => [
+}: Older<ResultOf<'council.propose'>, 'limits' | 'notes'>): readonly string[] => [
   `proposed ${short(id)}: ${gist}; told to ${counted(peers, 'peer', 'peers')}`,
   ...(voted ? ['and voted for'] : []),
   ...(refused === null ? [] : [`not voted for: ${refused}`]),
+  ...limits,
   ...notes,
 ];
 

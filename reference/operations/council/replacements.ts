@@ -70,6 +70,7 @@ export const replace = async (node: Node, asked: z.infer<typeof replaceWish>) =>
   return ok({
     ...answer,
     gist,
+    limits: [],
     notes: [
       ...answer.notes,
       isDone

@@ -21,22 +21,25 @@ export interface Granted {
   readonly terms: Terms;
 }
 
-/**
- * The limits before and after, with one line for accounts that have the same numbers, and the names of those whose
- * limit never changes. Call it before the proposal, which a single steward certifies at once.
- */
+export interface LimitChange {
+  readonly name: string;
+  /** The limits before and after, in words. */
+  readonly change: string;
+  /** Whether the limit is higher now, or can become so. */
+  readonly isRaised: boolean;
+}
+
+/** Call this before the proposal, which a single steward certifies at once. */
 export const limitChanges = (
   node: Node,
   currency: Currency,
   granted: readonly Granted[],
-): { readonly lines: readonly string[]; readonly unchanged: readonly string[] } => {
+): readonly LimitChange[] => {
   const topic = ledgerTopic(currency.name);
   const lineOf = creditLinesIn(node, currency.name);
   const balances = node.balances(topic);
   const text = (units: bigint): string => formatAmount(units, currency.decimals);
-  const names = new Map<string, string[]>();
-  const unchanged: string[] = [];
-  for (const { account, name, terms } of granted) {
+  return granted.map(({ account, name, terms }) => {
     const line = lineOf(account);
     const { balance } = node.credit(topic, account);
     const shown = balances.get(account) ?? 0n;
@@ -47,12 +50,14 @@ export const limitChanges = (
       const mayOwe = `, shown as "may owe ${text(limitOf({ balance, limit }, shown))}"`;
       return `${text(limit)} (cap ${text(cap)}${shown === balance ? '' : mayOwe})`;
     };
-    const change = `before ${limitsText(line.leases)}, after ${limitsText([...line.leases, terms])}`;
-    if (!names.has(change)) names.set(change, []);
-    names.get(change)!.push(name);
-    if (!raisesLimit(line, terms)) unchanged.push(name);
-  }
-  const unit = unitText(unitOf(currency));
-  const lines = [...names].map(([change, all]) => `limit of ${someOf(all)} in ${unit}: ${change}`);
-  return { lines, unchanged };
+    const change = `in ${unitText(unitOf(currency))}: before ${limitsText(line.leases)}, after ${limitsText([...line.leases, terms])}`;
+    return { name, change, isRaised: raisesLimit(line, terms) };
+  });
+};
+
+/** One line for all accounts that have the same numbers. */
+export const limitLines = (changes: readonly LimitChange[]): readonly string[] => {
+  const names = new Map(changes.map(({ change }): [string, string[]] => [change, []]));
+  for (const { name, change } of changes) names.get(change)!.push(name);
+  return [...names].map(([change, all]) => `limit of ${someOf(all)} ${change}`);
 };

@@ -60,8 +60,8 @@ const stateText = ({ decided, key }: Proof): string => {
 };
 
 const adviceFor = ({ decided, key }: Proof): readonly string[] => {
-  if (key?.isReplaced) return [];
-  if (key && key.state !== 'undecided') return [forkLine(key, false)];
+  if (key?.isReplaced || key?.state === 'decided') return [];
+  if (key?.state === 'frozen') return [forkLine(key, false)];
   return decided === null
     ? [
         'a steward proposes which one counts: npm run node council propose checkpoint deciding ID',
