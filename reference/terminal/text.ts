@@ -9,7 +9,17 @@ export { counted, printable, time };
 export { quoted } from './quoted.ts';
 
 /** Fields of answers with sentences of the kit, and so with commands of it. In all others, commands are people's text. */
-const OF_KIT = ['hindrance', 'note', 'notes', 'obstacle', 'reason', 'refused', 'risks'];
+const OF_KIT = [
+  'command',
+  'hindrance',
+  'keyWarning',
+  'note',
+  'notes',
+  'obstacle',
+  'reason',
+  'refused',
+  'risks',
+];
 
 /** A JSON value in which every text can stand in a line of ours, the names of fields too. */
 export const allPrintable = <Value>(value: Value, field = ''): Value => {

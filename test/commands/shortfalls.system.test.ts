@@ -76,6 +76,7 @@ it('leads from a restore to spent hours by printed advice, and releases compute 
   const [replace] = advisedIn(await must('again', 'status'), 'council propose replace');
   await must('ines', replace!.replace(/NEW$/, await key('new')));
   await enter('new');
+  expect(await must('ines', 'council status')).toContain(`cap 35.00 data ${quoted(at('ines'))}\n`);
   expect(advisedIn(refusal, GRANT)).toEqual(await cures(lane));
   expect(advisedIn(await must('pia', 'balances'), GRANT)).toEqual(await cures(lane));
   await cure(lane);

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
+import { commandLines } from '../command-lines.ts';
 import { notRunning, ok } from '../method.ts';
 import { SYNC_CALL_MS_MAX } from '../limits.ts';
 import { nameOf } from '../people.ts';
@@ -30,8 +31,14 @@ export const sync = async (node: Node, { timeoutMs }: z.infer<typeof syncParams>
   const unconfirmed = unconfirmedOf(node);
   // A restored node has not caught up until a member who can know has answered.
   const { objection } = node.home();
-  if (isComplete && objection?.status === 'home_copied')
-    return refused('sync_incomplete', objection.reason);
+  if (isComplete && objection?.status === 'home_copied') {
+    // `dial` needs a running node, and this one may end now.
+    const reason = objection.reason.replace(
+      commandLines.dialPeer,
+      'npm run node sync peers HOST:PORT',
+    );
+    return refused('sync_incomplete', reason);
+  }
   // A payment that was made during the exchange may still be unconfirmed.
   if (isComplete) return ok({ peers: namesOf(answered), unconfirmed });
 

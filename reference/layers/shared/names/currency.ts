@@ -10,7 +10,7 @@ import { foldedName, nameFault, normalName, plainName } from './names.ts';
 /** Letters of what people see. */
 export const CURRENCY_LENGTH_MAX = 32;
 
-interface Spelled {
+export interface Spelled {
   readonly name: string;
   readonly shown?: string;
 }
