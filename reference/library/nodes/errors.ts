@@ -35,6 +35,7 @@ type Untimely =
   | 'not_permitted'
   | 'nothing_to_refund'
   | 'paid_already'
+  | 'key_forked'
   | 'refunded_already'
   | 'ruled_already'
   | 'ruling_above_entry'
