@@ -76,6 +76,8 @@ export const createWitnesses = (options: WitnessesOptions): Witnesses => {
   /** It is fixed at the first message of a peer, so it includes what was imported before. */
   let required: Clocks | undefined = stored?.required;
   const stale = new Set<Did>(stored?.stale);
+  /** The clock of the last digest, by topic and peer. */
+  const listed = new Map<string, Digest['clock']>();
 
   const save = (): void => {
     const value = required && JSON.stringify({ required, stale: [...stale] });
@@ -116,7 +118,10 @@ export const createWitnesses = (options: WitnessesOptions): Witnesses => {
     }
     if (message.type !== 'request') return false;
     const ids = new Set(message.ids);
+    const held = listed.get(`${message.topic} ${peer}`) ?? {};
     return Object.entries(clock).some(([author, length]) => {
+      // A probe asks for a record that its sender holds (`../delivery/holdings.ts`).
+      if ((held[author as Did] ?? 0) >= length) return false;
       const [last] = knowledgeOf(message.topic).run(author as Did, length, length);
       return last !== undefined && ids.has(last);
     });
@@ -138,6 +143,8 @@ export const createWitnesses = (options: WitnessesOptions): Witnesses => {
       }
       const clock = required[message.topic];
       if (clock && showsLack(peer, message, clock)) markStale(peer);
+      else if (clock && message.type === 'digest')
+        listed.set(`${message.topic} ${peer}`, message.clock);
     },
     onOwnLacking(peer, topic, sequence) {
       if (sequence <= (required?.[topic]?.[self] ?? 0)) markStale(peer);
@@ -158,6 +165,7 @@ export const createWitnesses = (options: WitnessesOptions): Witnesses => {
       if (!required) return;
       required = undefined;
       stale.clear();
+      listed.clear();
       save();
     },
   };
