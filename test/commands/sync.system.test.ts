@@ -35,6 +35,14 @@ it('shows a payment as unconfirmed until sync has delivered it', async () => {
   expect(resultOf(await type(alice, 'status json'))).toMatchObject({ records: 2, unconfirmed: [] });
 });
 
+it('names the address at which nobody has answered', async () => {
+  const [alice, bob] = await twoHomes();
+  const { address, stop } = await start(bob);
+  await stop();
+  const { err } = await type(alice, `sync alone host 127.0.0.1 timeout 1 peers ${address}`);
+  expect(err).toContain(`Try again while a node runs at ${address}`);
+});
+
 it('delivers the payment of a program that starts, pays, waits and stops', async () => {
   const [alice, bob] = await twoHomes();
   const peer = await start(bob);

@@ -48,10 +48,15 @@ export const sync = async (node: Node, { timeoutMs }: z.infer<typeof syncParams>
       : 'none of your payments waits for a peer';
   if (answered.length + ahead.length === 0) {
     const facts = ['no peer has answered', ...obstaclesOf(node), payments];
+    const dialled = node.dials().map(({ address }) => address);
+    const retry =
+      dialled.length > 0
+        ? `Try again while a node runs at ${dialled.join(' or ')}`
+        : 'Try again while another node runs. If mDNS does not find it, add "peers HOST:PORT"';
     const advice =
       node.cutPeers.length > 0
         ? 'To allow the links that you have cut: npm run node fault heal'
-        : 'Try again while another node runs. If mDNS does not find it, add "peers HOST:PORT"';
+        : retry;
     return refused('no_peer_answered', `${facts.join('; ')}. ${advice}`);
   }
   const topics = unconfirmedIn.map((topic) => node.topicName(topic)).join(', ');
