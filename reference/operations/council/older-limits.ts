@@ -37,7 +37,10 @@ export const forRunningNode = async (
   const isComplete = wish.baseline !== undefined && wish.cap !== undefined;
   if (isComplete || !(await isOlderRunning(home))) return accepted(wish);
   if (await hasLowerLimits(home)) {
-    return refused('method_unknown', 'the running node is of an earlier version, and would give more credit than the founders have. Add "baseline AMOUNT cap AMOUNT", or start the node again'); // prettier-ignore
+    return refused(
+      'method_unknown',
+      'the running node is of an earlier version, and would give more credit than the founders have. Add "baseline AMOUNT cap AMOUNT", or start the node again',
+    );
   }
   const { baseline = String(BASELINE_DEFAULT), cap = String(CAP_DEFAULT) } = wish;
   return accepted(wish.kind === 'grant' ? { ...wish, baseline, cap } : wish);

@@ -6,6 +6,7 @@ import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { currencyNamed, currencyOfText } from '#reference/layers/shared/names/currency.ts';
 import { listed, listedByCommas, quotesAdvice } from '#reference/terminal/lists.ts';
 import { creditOf } from '../council/grants.ts';
+import { BASELINE_DEFAULT, CAP_DEFAULT } from '../credit/defaults.ts';
 
 export interface FoundingCurrency extends Currency {
   /** What every member may owe. */
@@ -48,8 +49,8 @@ export const readCurrencies = (words: ReadonlyMap<string, string>): readonly Fou
     throw new Fault('usage', `${word}: expected one value, or one for each currency (${names.map(({ name }) => name).join(', ')}), got ${asTyped(text)}. A fraction begins with a point: 10.5`); // prettier-ignore
   };
   const digits = valuesOf('decimals', '2');
-  const baselines = valuesOf('baseline', '100');
-  const caps = valuesOf('cap', '1000');
+  const baselines = valuesOf('baseline', String(BASELINE_DEFAULT));
+  const caps = valuesOf('cap', String(CAP_DEFAULT));
   return names.map((currency, index) => {
     if (!/^[0-8]$/.test(digits(index))) {
       throw new Fault('usage', `decimals: expected 0 to 8, got ${asTyped(digits(index))}`);
