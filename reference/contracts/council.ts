@@ -120,17 +120,20 @@ export interface Succession {
    * fit into one notice, the notice has only the first names.
    */
   notice(statement: Statement): Outcome<Ruling, 'decision_invalid'>;
-  /** The next decision that results from a notice. Without ordering, only if this steward voted for the notice. */
+  /**
+   * The next decision that results from a notice. Without ordering, only if this steward voted for the notice, or fewer
+   * than a quorum of its voters are still in office.
+   */
   due(): Decision | undefined;
   /**
    * Whether this node may vote for a proposal automatically. That is true in three cases:
    *
-   * - The proposal results from a notice. Without ordering, this steward must have voted for the notice.
+   * - The proposal results from a notice. Without ordering, the condition of `due` applies.
    * - The proposal only sets the spelling of founding names or currencies.
    * - The proposal is a checkpoint of an added currency, and `examine` finds it right.
    */
   isExpected(proposal: ProposalView): boolean;
-  /** The stewards who voted for the notice that a decision results from. Their nodes vote for it automatically. */
+  /** The stewards in office who voted for the notice that a decision results from. Their nodes vote automatically. */
   expectedBy(decision: Decision): readonly Did[];
   /** Whether a fact only sets the spelling of founding names or currencies, and no earlier fact has set it. */
   isRespelling(fact: Fact): boolean;

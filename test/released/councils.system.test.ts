@@ -88,3 +88,17 @@ test('if a direct vote for a withdrawn checkpoint leaves no quorum, the advice o
   await ask(ann, 'vote', { id, anyway: true });
   expect(await accepted()).toEqual([2]);
 });
+
+test('with direct votes, a new steward helps to finish a notice that her predecessor voted for', async () => {
+  const { cluster, at, propose, accepted, brokenLaws } = await council('ca7307d', 2);
+  const benVotes = async (id: string) => {
+    await run(cluster, 200);
+    await answerOf(cluster, at(ben).council.vote(id as RecordId));
+  };
+  const account = createSigner(new Uint8Array(32).fill(7)).did;
+  await benVotes(await propose(ann, { kind: 'member', account, name: 'Fay' }));
+  await benVotes(await propose(ann, { kind: 'stewards', stewards: ['ben', 'cleo'], quorum: 2, anyway: true })); // prettier-ignore
+  expect([await accepted(60_000), await brokenLaws()]).toEqual([[4], []]);
+  const kinds = at(cleo).council.certificates().map(({ proposal }) => proposal.body.decision.kind); // prettier-ignore
+  expect(kinds).toEqual(['grant', 'ruling', 'stewards', 'grant']);
+});

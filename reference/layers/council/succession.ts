@@ -132,9 +132,19 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
   const addedSteps = (): readonly Step[] =>
     facts.replacements().size === 0 ? [] : added().flatMap((each) => stepIn(each) ?? []);
 
-  /** Whether this node goes on after a notice by itself. With ordering all do, so that any quorum can finish it. */
-  const isOurs = ({ id }: Pick<Certified, 'id'>): boolean =>
-    options.isOrdering() || (chain.proposal(id)?.voters.includes(self) ?? false);
+  /** The stewards who voted for a notice and are still in office. */
+  const votersOf = (notice: Certified['id']): readonly Did[] =>
+    chain.proposal(notice)?.voters.filter((each) => chain.office.stewards.includes(each)) ?? [];
+
+  /**
+   * Whether this node goes on after a notice by itself. With ordering all do, so that any quorum can finish it. With
+   * direct votes that is left to the voters of the notice, unless a change of stewards has left them without a quorum.
+   */
+  const isOurs = ({ id }: Pick<Certified, 'id'>): boolean => {
+    if (options.isOrdering()) return true;
+    const voters = votersOf(id);
+    return voters.includes(self) || voters.length < chain.office.quorum;
+  };
 
   const promisedBy = (promises: readonly CreditPromise[]): readonly GrantDecision[] =>
     promises.flatMap((promise) => grantsAfter(credits, promise) ?? []);
@@ -156,8 +166,8 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
   };
 
   /**
-   * The next steps after notices, by default after those that this steward voted for. Added currencies come last, because
-   * stewards who do not follow them propose the others only.
+   * The next steps after notices, by default those that this node takes. Added currencies come last, because stewards
+   * who do not follow them propose the others only.
    */
   const nextSteps = (
     decisionOf: (step: Step) => Decision,
@@ -233,7 +243,7 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
     expectedBy(decision) {
       const all = nextSteps(carried, () => true);
       const step = all.find((each) => isSame(each.decision, decision));
-      return step ? (chain.proposal(step.notice)?.voters ?? []) : [];
+      return step ? votersOf(step.notice) : [];
     },
     needsNoDispute(decision) {
       if (decision.kind !== 'ruling' || decision.dispute !== NO_DISPUTE) return false;
