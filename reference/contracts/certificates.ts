@@ -329,7 +329,8 @@ export interface NodeCouncil {
   propose(decision: Decision): Promise<Outcome<RecordId, ProposeStatus | HomeStatus>>;
   /**
    * Says yes to an open proposal: an approval, or the binding vote if the stewards vote directly. An approval that
-   * completes the quorum waits a few seconds for the certificate.
+   * completes the quorum waits a few seconds for the certificate. If a change of stewards has ended this steward's own
+   * equal proposal, an approval renews it.
    */
   vote(proposal: RecordId): Promise<Outcome<RecordId, VoteStatus | HomeStatus>>;
   /** Takes back an own proposal. Only a quorum of nodes that lack the withdrawal can still certify it. */

@@ -154,6 +154,11 @@ export interface Ordering {
   proposesDirectly(): boolean;
   /** A motion, or a binding proposal if `proposesDirectly`. */
   proposal(decision: Decision, origin: Origin): CouncilDraft;
+  /**
+   * The motion that this steward signs before a person's yes, if a change of stewards has ended its own equal proposal.
+   * Without it, whoever proposed the decision again could collect the approvals and withdraw them.
+   */
+  renewal?(decision: Decision): CouncilDraft | undefined;
   /** An approval, or the binding vote if the mode is `direct`. */
   yes(proposal: RecordId, origin: Origin): CouncilDraft;
   /** The agreement to reopen the next number as soon as so many have agreed. Undefined if it would add nothing. */

@@ -134,6 +134,9 @@ export const createSigning = (options: SigningOptions): Signing => {
     );
   };
 
+  const findOpen = (id: RecordId): ProposalView | undefined =>
+    council.open().find(({ record }) => record.id === id);
+
   const notOpen = (id: RecordId): Refused<'proposal_unknown' | 'proposal_not_open'> => {
     if (ordering.withdrawn().some(({ record }) => record.id === id)) {
       return refused('proposal_not_open', 'its proposer has withdrawn the proposal');
@@ -147,6 +150,31 @@ export const createSigning = (options: SigningOptions): Signing => {
       : refused('proposal_unknown', `this node has no proposal ${id}`);
   };
 
+  /**
+   * If the steward's own equal proposal has lapsed, she first signs its renewal. The yes then goes to `renewed` if the
+   * other proposal was withdrawn between the two signatures.
+   */
+  const vote = async (
+    id: RecordId,
+    origin: Origin,
+    renewed?: RecordId,
+  ): ReturnType<Signing['vote']> => {
+    let renewal: CouncilDraft | undefined;
+    const signed = await signAnnounced<VoteStatus>(() => {
+      const proposal = findOpen(id) ?? (renewed && findOpen(renewed));
+      if (!proposal) return notOpen(id);
+      const { decision } = proposal.record.body;
+      const refusal =
+        (isDirect() ? voteGiven() : approvalGiven(proposal, origin)) ??
+        checks.misfit(decision) ??
+        checks.veto(decision);
+      if (refusal) return refusal;
+      renewal = origin === 'by_person' ? ordering.renewal?.(decision) : undefined;
+      return accepted(renewal ?? ordering.yes(proposal.record.id, origin));
+    });
+    return signed.ok && renewal ? vote(id, origin, signed.value) : signed;
+  };
+
   return {
     sign,
     propose: (decide, origin) =>
@@ -155,18 +183,7 @@ export const createSigning = (options: SigningOptions): Signing => {
         if (!decided.ok) return decided;
         return checks.misfit(decided.value) ?? accepted(ordering.proposal(decided.value, origin));
       }),
-    vote: (id, origin) =>
-      signAnnounced<VoteStatus>(() => {
-        const proposal = council.open().find(({ record }) => record.id === id);
-        if (!proposal) return notOpen(id);
-        const { decision } = proposal.record.body;
-        return (
-          (isDirect() ? voteGiven() : approvalGiven(proposal, origin)) ??
-          checks.misfit(decision) ??
-          checks.veto(decision) ??
-          accepted(ordering.yes(id, origin))
-        );
-      }),
+    vote,
     withdraw: (id) =>
       signAnnounced<WithdrawStatus>(() => {
         const item = ordering.agenda().find(({ record }) => record.id === id);

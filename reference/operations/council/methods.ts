@@ -16,7 +16,14 @@ import { nameMembers } from './members.ts';
 import { reopen, reopenWish } from './reopen.ts';
 import { replace, unconfirmedList } from './replacements.ts';
 import { status } from './status.ts';
-import { afterWithdrawal, callToVote, certificateOf, outcomeOf, splitBy } from './votes.ts';
+import {
+  afterWithdrawal,
+  callToVote,
+  certificateOf,
+  outcomeOf,
+  ownEqualTo,
+  splitBy,
+} from './votes.ts';
 
 /** Where several stewards decide, each signs only what fits what the others hold of it. */
 const needsOthers = (node: Node) => {
@@ -117,7 +124,7 @@ const vote = async (node: Node, asked: z.infer<typeof voteWish>) => {
   const words = gist(node, decision);
   const voted = await node.council.vote(id);
   if (!voted.ok) return voted;
-  const notes = outcomeOf(node, id);
+  const notes = [...outcomeOf(node, id), ...ownEqualTo(node, id)];
   return ok({ id: voted.value, proposal: id, gist: words, peers: node.peers().length, notes });
 };
 

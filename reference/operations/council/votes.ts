@@ -42,6 +42,23 @@ export const certificateOf = ({ council }: Node, prefix: string): Certificate | 
       [id, ...council.motionsOf(id)].some((each) => each.startsWith(prefix)),
     );
 
+const equalAmong = (
+  open: readonly OpenProposal[],
+  decision: Decision,
+): readonly OpenProposal['record'][] =>
+  open
+    .map(({ record }) => record)
+    .filter(({ body }) => JSON.stringify(body.decision) === JSON.stringify(decision));
+
+/** A vote can renew the steward's own proposal. She needs its new id to withdraw it. */
+export const ownEqualTo = (node: Node, proposal: RecordId): readonly string[] => {
+  const { open } = node.council.view();
+  const voted = open.find(({ record }) => record.id === proposal)?.record;
+  if (!voted || voted.author === node.did) return [];
+  const own = equalAmong(open, voted.body.decision).find(({ author }) => author === node.did);
+  return own ? [`you proposed the same earlier, so it is also open as your proposal ${short(own.id)}`] : []; // prettier-ignore
+};
+
 /** What has become of a proposal that has enough votes; nothing if it lacks some, or one steward decides alone. */
 export const outcomeOf = (node: Node, proposal: RecordId): readonly string[] => {
   const { office, open, next, undecidable } = node.council.view();
@@ -72,7 +89,7 @@ export const callToVote = (node: Node, proposal: RecordId): readonly string[] =>
   const unaware = decision ? node.council.hiddenFrom(decision) : [];
   const hidden = unaware.length > 0 ? [`earlier versions do not show it, and these stewards may run one: ${listOf(node, unaware)}`] : []; // prettier-ignore
   return quorum > 1 && outcome.length === 0 && !certificateOf(node, proposal)
-    ? [`it takes ${quorum} votes: the other stewards type "npm run node council vote ${short(proposal)}"`, ...hidden] // prettier-ignore
+    ? [`it takes ${quorum} votes: the other stewards type "npm run node council vote ${short(proposal)}"`, ...hidden, ...ownEqualTo(node, proposal)] // prettier-ignore
     : outcome;
 };
 
@@ -80,8 +97,7 @@ export const callToVote = (node: Node, proposal: RecordId): readonly string[] =>
 export const afterWithdrawal = (node: Node, decision: Decision): readonly string[] => {
   const { office, open, ordering } = node.council.view();
   const { stewards, quorum } = office;
-  const text = JSON.stringify(decision);
-  const equal = open.find(({ record }) => JSON.stringify(record.body.decision) === text)?.record;
+  const [equal] = equalAmong(open, decision);
   return [
     ...(equal ? [`${listOf(node, [equal.author])} has proposed the same, and ${short(equal.id)} stays open`] : []), // prettier-ignore
     ...(quorum < stewards.length

@@ -24,6 +24,7 @@ export const votingDirectly = (
       const body = { epoch: chain.office.epoch, ...chain.next, decision };
       return isDirect() ? { kind: 'icn/proposal/1', body } : real.proposal(decision, origin);
     },
+    renewal: (decision) => (isDirect() ? undefined : real.renewal?.(decision)),
     yes(proposal, origin) {
       const body = { epoch: chain.office.epoch, number: chain.next.number, proposal };
       return isDirect() ? { kind: 'icn/vote/1', body } : real.yes(proposal, origin);

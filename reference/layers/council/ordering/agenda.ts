@@ -39,6 +39,8 @@ export interface Agenda extends Pick<
   isEqual(one: Decision, other: Decision): boolean;
   /** Whether other nodes have approved a proposal automatically, so that a withdrawal would have no effect. */
   isAdopted(proposal: Proposal): boolean;
+  /** Whether a steward proposed a decision before the stewards changed, never withdrew it, and has not proposed it since. */
+  hasLapsed(steward: Did, decision: Decision): boolean;
   /** Whether this proposal or an equal one was ever withdrawn. */
   wasWithdrawn(proposal: RecordId): boolean;
 }
@@ -265,6 +267,18 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
       return isAdopted(
         records.filter(({ body }) => isEqual(body.decision, decision)),
         author,
+      );
+    },
+    hasLapsed(steward, decision) {
+      lists();
+      const own = [...unused.values()].filter(
+        ({ record }) =>
+          record.author === steward &&
+          isOriginal(record) &&
+          isEqual(record.body.decision, decision),
+      );
+      return (
+        own.length > 0 && own.every(({ isLapsed, record }) => isLapsed && !withdrawalOf(record))
       );
     },
     wasWithdrawn(id) {

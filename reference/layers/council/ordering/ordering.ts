@@ -189,6 +189,10 @@ export const createOrdering = ({ self, ...options }: OrderingOptions): OrderingO
       const isBinding = mode() === 'direct' || (proposesDirectly() && !isWithdrawn(decision));
       return proposalIn(isBinding ? chain.office.epoch : unusedEpoch(origin), decision);
     },
+    renewal: (decision) =>
+      mode() !== 'direct' && agenda.hasLapsed(self, decision)
+        ? proposalIn(unusedEpoch('by_person'), decision)
+        : undefined,
     yes: (proposal, origin) =>
       voteIn(mode() === 'direct' ? chain.office.epoch : unusedEpoch(origin), proposal),
     reopening(index) {
