@@ -57,8 +57,11 @@ export interface Audit {
   withdrawalsOf(proposal: RecordId): readonly RecordId[];
   /** By the key of its decision, each proposal that an honest steward has withdrawn. */
   readonly withdrawn: ReadonlyMap<string, RecordId>;
-  /** Whether an honest steward has withdrawn a decision, or a liar has and no honest steward has proposed it. */
-  isWithdrawn(decision: Decision): boolean;
+  /**
+   * Whether an honest steward has withdrawn a decision, or a liar has in this epoch and no honest proposal is left. A
+   * proposal ends with its epoch, unless its author approves the decision again.
+   */
+  isWithdrawn(decision: Decision, epoch: number): boolean;
   /** The numbers that all stewards have agreed to reopen. */
   readonly reopened: ReadonlySet<number>;
   /** The certificates that exist or that the liars could complete. */
@@ -96,8 +99,10 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
   const prevoted = new Map<string, Set<RecordId>>();
   /** By the key of the decision. */
   const withdrawals = new Map<string | undefined, Set<Vote>>();
-  /** The keys of the decisions that honest stewards have proposed. A binding proposal counts once a person approves it. */
-  const proposed = new Set<string>();
+  /** By the key of the decision, its honest proposers. A binding proposal counts once a person approves it. */
+  const proposers = new Map<string, Set<Did>>();
+  /** By the key of the decision, the epochs in which one of them has proposed or approved it. */
+  const proposedIn = new Map<string, Set<number>>();
   const withdrawn = new Map<string, RecordId>();
   const reopened = new Set<number>();
   const proposedTwice = new Set<number>();
@@ -216,6 +221,11 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
     if (!isLiar(author)) withdrawn.set(key, proposal);
   };
 
+  const noteProposer = (author: Did, decision: Decision, number: number): void => {
+    setIn(proposers, keyOf(decision)).add(author);
+    setIn(proposedIn, keyOf(decision)).add(officeAt(number).epoch);
+  };
+
   const withdrawalsOf: Audit['withdrawalsOf'] = (id) => {
     const proposal = records.get(id);
     if (!proposal || withdrawals.size === 0) return [];
@@ -256,12 +266,11 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
     supported.add(isVote(record) ? record.body.proposal : record.id);
     const office = offices[epoch];
     if (supported.size <= (office && reopened.has(number) ? 2 : 1)) return;
-    const proposers = office?.stewards.filter(
+    const spent = office?.stewards.filter(
       (each) =>
         signed.has(`${kind} ${each} ${epoch} ${number}`) || hasContentiousPrevote(each, number),
     );
-    const isLastResort =
-      isProposal(record) && office && isQuorumWithLiars(new Set(proposers), office);
+    const isLastResort = isProposal(record) && office && isQuorumWithLiars(new Set(spent), office);
     if (isLastResort) return void proposedTwice.add(number);
     const what = isVote(record) ? 'votes' : 'proposals';
     report(placeOf(author), `it has signed two ${what} for number ${number} in epoch ${epoch}`);
@@ -292,8 +301,8 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
       if (isLiar(record.author)) return true;
       checkEquivocation(record);
       if (!isVote(record)) {
-        if (tagOf(record.body.epoch)?.step === 'by_person')
-          proposed.add(keyOf(record.body.decision));
+        const { epoch, number, decision } = record.body;
+        if (tagOf(epoch)?.step === 'by_person') noteProposer(record.author, decision, number);
         return true;
       }
       const { epoch, number, proposal: id } = record.body;
@@ -307,8 +316,11 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
       const proposal = records.get(id);
       if (!proposal || !isProposal(proposal)) return true;
       if (tag?.step === 'by_person') {
-        checkElection(record, proposal.body.decision);
-        if (!isLiar(proposal.author)) proposed.add(keyOf(proposal.body.decision));
+        const { decision } = proposal.body;
+        checkElection(record, decision);
+        if (!isLiar(proposal.author)) noteProposer(proposal.author, decision, number);
+        const isProposer = proposers.get(keyOf(decision))?.has(record.author);
+        if (isProposer) noteProposer(record.author, decision, number);
       }
       if (tag) return true;
       setIn(voters, id).add(record.author);
@@ -321,9 +333,12 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
     reopened,
     withdrawalsOf,
     withdrawn,
-    isWithdrawn(decision) {
+    isWithdrawn(decision, epoch) {
       const key = keyOf(decision);
-      return withdrawn.has(key) || (withdrawals.has(key) && !proposed.has(key));
+      const isRetracted = [...(withdrawals.get(key) ?? [])].some(
+        ({ body }) => officeAt(records.get(body.proposal)!.body.number).epoch === epoch,
+      );
+      return withdrawn.has(key) || (isRetracted && !proposedIn.get(key)?.has(epoch));
     },
     checkNode(place) {
       const { council } = place.node!;

@@ -244,7 +244,7 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
 
   /** All nodes approve a checkpoint by themselves, unless it decides a fork. */
   const isOwed = ({ decision, epoch, stewards }: Approved): boolean => {
-    if (audit.isWithdrawn(decision)) return false;
+    if (audit.isWithdrawn(decision, epoch)) return false;
     const count = members.current().filter(({ did }) => stewards.has(did)).length;
     return decision.kind === 'checkpoint'
       ? count > 0 && relay.node!.conflicts(TOPIC).length === 0
