@@ -107,10 +107,12 @@ const linesOf = async (lab: Lab, mutant: Mutant) => {
   return lines.slice(at('remark'), at('where') + 1);
 };
 
-/** The line at which a stack overflows depends on what the compiler has optimised by then. */
+/** The line at which a stack overflows, and the smallest such input, depend on what the compiler has optimised. */
 const repeatable = (lines: readonly string[]): readonly string[] =>
   lines.some((line) => line.includes('Maximum call stack size'))
-    ? lines.map((line) => line.replace(/\.ts:\d+/, '.ts:LINE'))
+    ? lines.map((line) =>
+        line.replace(/\.ts:\d+/, '.ts:LINE').replace(/(?<=a body of )\d+ bytes?/, 'SIZE'),
+      )
     : lines;
 
 /** A file of the solution with the edits of a mutant. */

@@ -32,6 +32,8 @@ import {
 const FLOOD_MS = Number(process.env['HOSTILE_MS'] ?? 1_000);
 /** Above what the node had before: buffers of links, frames being read, and a heap that is not cleaned at once. */
 const GROWTH_MIB_MAX = 200;
+/** With a small heap, garbage is collected early and does not look like growth. A leak ends the node. */
+const env = { NODE_OPTIONS: '--max-old-space-size=128' };
 const TOPIC = 'ledger:hours';
 
 const content = referenceLayers.content();
@@ -51,7 +53,7 @@ let network = '';
 let [victim, friend] = [] as unknown as [Running, Running];
 
 const daemon = async (directory: string, ...words: readonly string[]): Promise<Running> => {
-  const started = start(['node', 'start', 'alone', 'host', '127.0.0.1', 'data', directory, ...words]); // prettier-ignore
+  const started = start(['node', 'start', 'alone', 'host', '127.0.0.1', 'data', directory, ...words], { env }); // prettier-ignore
   closers.push(async () => {
     started.child.kill('SIGTERM');
     const { code, err } = await started.ended;
