@@ -97,8 +97,12 @@ test('with direct votes, a new steward helps to finish a notice that her predece
   };
   const account = createSigner(new Uint8Array(32).fill(7)).did;
   await benVotes(await propose(ann, { kind: 'member', account, name: 'Fay' }));
-  await benVotes(await propose(ann, { kind: 'stewards', stewards: ['ben', 'cleo'], quorum: 2, anyway: true })); // prettier-ignore
+  await benVotes(
+    await propose(ann, { kind: 'stewards', stewards: ['ben', 'cleo'], quorum: 2, anyway: true }),
+  );
   expect([await accepted(60_000), await brokenLaws()]).toEqual([[4], []]);
-  const kinds = at(cleo).council.certificates().map(({ proposal }) => proposal.body.decision.kind); // prettier-ignore
+  const kinds = at(cleo)
+    .council.certificates()
+    .map(({ proposal }) => proposal.body.decision.kind);
   expect(kinds).toEqual(['grant', 'ruling', 'stewards', 'grant']);
 });

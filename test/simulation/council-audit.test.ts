@@ -13,7 +13,15 @@ const [ann, ben, liar] = [0, 1, 3];
 
 /** Ann has proposed a grant, the stewards have changed, and the liar has proposed the same. */
 const copied = () => {
-  const cluster = createCluster({ seed: 'audit', nodes: 3, liars: 1, stewards: 3, lyingStewards: 1, settings: readSettings(), layersOf: () => referenceLayers }); // prettier-ignore
+  const cluster = createCluster({
+    seed: 'audit',
+    nodes: 3,
+    liars: 1,
+    stewards: 3,
+    lyingStewards: 1,
+    settings: readSettings(),
+    layersOf: () => referenceLayers,
+  });
   const audit = createAudit({ cluster, content: referenceLayers.content(), report: () => {} });
   const { stewards, quorum, grants } = cluster.cooperative.genesis;
   const epochFor = (step?: Step) => (step ? epochOf({ step, index: 0 }) : 0);

@@ -56,7 +56,9 @@ export const ownEqualTo = (node: Node, proposal: RecordId): readonly string[] =>
   const voted = open.find(({ record }) => record.id === proposal)?.record;
   if (!voted || voted.author === node.did) return [];
   const own = equalAmong(open, voted.body.decision).find(({ author }) => author === node.did);
-  return own ? [`you proposed the same earlier, so it is also open as your proposal ${short(own.id)}`] : []; // prettier-ignore
+  return own
+    ? [`you proposed the same earlier, so it is also open as your proposal ${short(own.id)}`]
+    : [];
 };
 
 /** What has become of a proposal that has enough votes; nothing if it lacks some, or one steward decides alone. */
