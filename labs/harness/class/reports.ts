@@ -11,9 +11,13 @@ export const checkReportFile = (file: string, kind: OutputKind): boolean =>
   !existsSync(file) || checkOutput(file, { ...kind, failure: 'environment' }) !== undefined;
 
 /** Writes a file as `writeOutput` does, and makes its folder first. Returns whether it has replaced one. */
-export const writeReportFile = (file: string, kind: OutputKind, text: string): boolean => {
+export const writeReportFile = (
+  file: string,
+  kind: OutputKind,
+  content: string | Uint8Array,
+): boolean => {
   makeFolder(path.dirname(file));
-  return writeOutput(file, { ...kind, failure: 'environment' }, text);
+  return writeOutput(file, { ...kind, failure: 'environment' }, content);
 };
 
 export interface Report {

@@ -1,25 +1,37 @@
 /** `npm run grade cohort`: grades a class. */
-import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { isEnvelopeOpen, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { replacedLines } from '#reference/terminal/replaced.ts';
+import { capital } from '#reference/terminal/words.ts';
 import { counted, field } from '../../context/layout.ts';
+import { makeFolder } from '../../context/make-folder.ts';
 import { shown } from '../../context/places.ts';
 import { findSandbox } from '../../grading/sandbox.ts';
 import type { Command } from '../command.ts';
-import { checkReportFile, writeReportFile } from '../reports.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
-import { type Entrants, takeAll } from './entrants.ts';
-import { strayText } from './flags.ts';
-import { GRADEBOOK_KIND, gradebookOf, layoutFor, PLATFORMS } from './gradebook.ts';
-import { type Cohort, markOf, notesOf } from './graded.ts';
-import { beginningLines, gradebookLines, openLines, progressLine } from './lines.ts';
+import { changesSince, decidedOf } from './changes.ts';
+import { DECISIONS_FILE, offerDecisions, readDecisions } from './decisions.ts';
+import { takeAll } from './entrants.ts';
+import { type Flag, strayText } from './flags.ts';
+import { type Cohort, type GradedStudent, markOf, notesOf } from './graded.ts';
+import { readHistory, writeHistory } from './history.ts';
+import { checkDecisionsFit, readLastRun } from './last-run.ts';
+import { beginningLines, changeLines, openLines, progressLine, unusedLines } from './lines.ts';
 import { checkReport, writeReport } from './report.ts';
 import { readRequest, type CohortRequest, optionSpec } from './request.ts';
 import { gradeAll } from './run.ts';
+import { emptyLabLines, uploadLines } from './upload/lines.ts';
+import {
+  layoutsFor,
+  type Upload,
+  uploadOf,
+  writeUpload,
+  writtenAfter,
+  writtenBefore,
+} from './upload/upload.ts';
 
-const marksOf = (out: string, { students, strays = [] }: Cohort) => ({
+const marksOf = (out: string, { students, strays = [], changes = [] }: Cohort) => ({
   report: path.join(out, 'index.html'),
   students: students.map((graded) => {
     const { student, pointsMax, complete } = graded.grade;
@@ -33,27 +45,50 @@ const marksOf = (out: string, { students, strays = [] }: Cohort) => ({
     };
   }),
   strays,
+  changes,
 });
 
-/** The table that was asked for, and that of an earlier run, which must not keep old marks. */
-const gradebooksFor = ({ out, platform }: CohortRequest, entrants: Entrants) =>
-  PLATFORMS.flatMap((each) => {
-    const file = path.join(out, `${each}.csv`);
-    const isOurs = (): boolean => existsSync(file) && GRADEBOOK_KIND.matches(readFileSync(file));
-    if (each !== platform && !isOurs()) return [];
-    checkReportFile(file, GRADEBOOK_KIND);
-    return [{ file, layout: layoutFor(each, entrants) }];
-  });
+/** Reads the class, the teacher's decisions and the last run. It refuses what is unclear before anything is written. */
+const readClass = async (request: CohortRequest) => {
+  const { out, platform } = request;
+  const taken = await takeAll(request, temporaryFolder());
+  const students = taken.entrants.map(({ student }) => student);
+  const names = students.map(({ name }) => name);
+  const decisions = await readDecisions(out, students, taken.labs);
+  const entrants = {
+    ...taken,
+    entrants: taken.entrants.map((each) => ({
+      ...each,
+      decisions: decisions.of.get(each.student) ?? [],
+    })),
+  };
+  const layouts = layoutsFor(out, platform, entrants);
+  checkReport(out, names);
+  const history = readHistory(out);
+  const lastRun = await readLastRun(out, names, history);
+  checkDecisionsFit(lastRun, entrants);
+  const written = history?.written ?? layouts.flatMap((each) => writtenBefore(out, each, entrants));
+  return { entrants, decisions, layouts, before: { written, decided: [], lastRun } };
+};
+
+/** The same student, with flags for what the uploads have found on the platform. */
+const withPlatformFlags = (graded: GradedStudent, uploads: readonly Upload[]): GradedStudent => {
+  const flags = uploads.flatMap(({ layout, merged }) =>
+    (merged.get(graded)?.notes ?? []).map((note): Flag => ({
+      kind: 'platform',
+      text: `in ${capital(layout.platform)}, ${note}`,
+    })),
+  );
+  return { ...graded, flags: [...graded.flags, ...flags] };
+};
 
 const run: Command['run'] = async (args, { places, note, say }) => {
   const request = await readRequest(args, places);
   const { out, classFile, withSemicolon } = request;
-  const entrants = await takeAll(request, temporaryFolder());
-  const gradebooks = gradebooksFor(request, entrants);
-  checkReport(
-    out,
-    entrants.entrants.map(({ student }) => student.name),
-  );
+  const { entrants, decisions, layouts, before } = await readClass(request);
+  makeFolder(path.join(out, 'students'));
+  writeHistory(out, before);
+  offerDecisions(out, withSemicolon);
   for (const line of beginningLines(request, entrants)) note(line);
 
   const sandbox = await findSandbox();
@@ -68,24 +103,33 @@ const run: Command['run'] = async (args, { places, note, say }) => {
     onGraded: (progress) => note(progressLine(progress)),
     onReplaced: (file) => replaced.push(file),
   });
+  const uploads = layouts.map((layout) => uploadOf(layout, students, before.written));
   const graded: Cohort = {
     ...(classFile && { class: classFile }),
     labs: entrants.labs,
-    students,
+    students: students.map((each) => withPlatformFlags(each, uploads)),
+    changes: changesSince(before.lastRun, students),
     strays: entrants.strays.map((claim) => ({
       file: claim.delivery.files[0]!,
       text: strayText(claim),
     })),
     withSemicolon,
   };
+  // A grade is in the history before it is in a file that can be uploaded.
+  const written = writtenAfter(before.written, uploads);
+  writeHistory(out, { ...before, written });
   replaced.push(...(await writeReport(out, graded)));
-  const lines = [...openLines(graded)];
-  for (const { file, layout } of gradebooks) {
-    const gradebook = gradebookOf(layout, students);
-    if (writeReportFile(file, GRADEBOOK_KIND, gradebook.text)) replaced.push(file);
-    lines.push(...gradebookLines(shown(places, file), layout, gradebook, graded));
-  }
+  for (const upload of uploads) replaced.push(...(await writeUpload(out, upload)));
+  writeHistory(out, { written, decided: decidedOf(students) });
 
+  const pathOf = (file: string): string => shown(places, path.join(out, file));
+  const lines = [
+    ...unusedLines(request, entrants, decisions, pathOf(DECISIONS_FILE)),
+    ...openLines(graded),
+    ...changeLines(graded),
+    ...uploads.flatMap((upload) => uploadLines(upload, graded, pathOf, before.written.length > 0)),
+    ...(uploads.length > 0 ? emptyLabLines(graded, args) : []),
+  ];
   const result = { ...marksOf(out, graded), replaced: replaced.length > 0 };
   if (request.json) {
     for (const line of lines) note(line);
@@ -105,7 +149,7 @@ const run: Command['run'] = async (args, { places, note, say }) => {
 export const cohort: Command = {
   usage: 'SUBMISSIONS OUT [PLATFORM]',
   summary:
-    'grades a class. With `moodle` or `canvas` after OUT, it also writes the table that this platform imports',
+    'grades a class. With `moodle` or `canvas` after OUT, it also writes the files that this platform imports',
   words: optionSpec,
   restMax: 3,
   run,

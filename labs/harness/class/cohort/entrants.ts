@@ -4,6 +4,7 @@ import { Fault } from '#contracts/faults.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import { type ClassFile, isOfClass } from '#labs/harness/context/class-file.ts';
 import { isWritten, type Taken, takeSubmission } from '../submissions/submission.ts';
+import type { Decision } from './decisions.ts';
 import type { Listed } from './list.ts';
 import { deliveriesIn, type Delivery } from './owners/download.ts';
 import { type Opened, type Owner, type Owners, ownersOf } from './owners/owners.ts';
@@ -22,6 +23,7 @@ export interface Download {
 /** A student with the files that are graded. */
 export interface Entrant extends Owner {
   readonly taken: Taken;
+  readonly decisions?: readonly Decision[];
 }
 
 export interface Entrants extends Omit<Owners, 'owners'>, Pick<Download, 'classFile'> {

@@ -1,18 +1,31 @@
 /** What a teacher must know about a student's mark, and what leaves it empty. Flags may name other students. */
 import type { Lab } from '#labs/catalog.ts';
 import { isOfClass } from '#labs/harness/context/class-file.ts';
-import { counted, listed } from '../../context/layout.ts';
+import { listed } from '../../context/layout.ts';
 import { hasBrokenAnswers, needsNewerNode } from '../../grading/result.ts';
 import type { Grade } from '../document.ts';
+import { lateText } from '../formats/told.ts';
 import { grouped } from '../report/grouped.ts';
+import { labsOverridden } from './decisions.ts';
 import type { Entrant, Entrants } from './entrants.ts';
+import { extensionOf, latenessOf } from './lateness.ts';
 import { namesToType } from './owners/download.ts';
 import type { Claim } from './owners/owners.ts';
-import { askedOtherwise, otherQuestionsNote } from './terms.ts';
+import { askedOtherwise, otherQuestionsNote, REOPENED } from './terms.ts';
 
 export interface Flag {
   readonly kind:
-    'owner' | 'files' | 'grader' | 'node' | 'answers' | 'questions' | 'same seed' | 'late';
+    | 'owner'
+    | 'files'
+    | 'grader'
+    | 'node'
+    | 'answers'
+    | 'questions'
+    | 'same seed'
+    | 'late'
+    | 'status'
+    | 'decision'
+    | 'platform';
   readonly text: string;
   /** The labs that have no mark because of it. */
   readonly empties?: readonly Lab[];
@@ -59,7 +72,7 @@ const ownerFlags = ({ student, own, disputed, taken }: Entrant, labs: readonly L
   if (nameless.length > 0) {
     const files = nameless.map(({ delivery }) => delivery.files[0]!);
     flag(`${few(files)} may be this student's work`, nameless.flatMap(lacking));
-  } else if (own.length === 0 && student.worksheet?.isSubmitted) {
+  } else if (own.length === 0 && student.worksheet?.state === 'submitted') {
     flag("Moodle's worksheet shows a submission, and the download has none", labs);
   }
   return flags;
@@ -129,23 +142,52 @@ const questionFlags = (entrant: Entrant, entrants: Entrants, grade: Grade): Flag
   ].map((text) => ({ kind: 'questions', text }));
 };
 
-/** `2 days 3 hours`, `25 minutes`. */
-const durationOf = (minutes: number): string => {
-  const [days, hours] = [Math.floor(minutes / 1440), Math.floor((minutes % 1440) / 60)];
-  const parts = [
-    days > 0 && counted(days, 'day'),
-    hours > 0 && counted(hours, 'hour'),
-    days === 0 && minutes % 60 > 0 && counted(minutes % 60, 'minute'),
-  ];
-  return parts.filter((part) => part !== false).join(' ');
+const lateFlags = (entrant: Entrant, { classFile }: Entrants): Flag[] => {
+  const { student, own } = entrant;
+  const { lateMinutes, isOverruled } = latenessOf(entrant, classFile);
+  if (lateMinutes) return [{ kind: 'late', text: lateText(lateMinutes) }];
+  const marked = own.find(({ delivery }) => delivery.isLate);
+  if (isOverruled || !(student.late ?? marked)) return [];
+  const where = student.late
+    ? `in the list: ${student.late}`
+    : `by ${marked?.sender.platform ?? 'the platform'}`;
+  const doubt =
+    (extensionOf(entrant) ?? student.due)
+      ? ', and no time shows whether the extension covers that'
+      : '';
+  return [{ kind: 'late', text: `marked as late ${where}${doubt}` }];
 };
 
-const lateFlags = ({ student, own }: Entrant, { submission: { lateMinutes } }: Grade): Flag[] => {
-  if (lateMinutes) return [{ kind: 'late', text: `${durationOf(lateMinutes)} late` }];
-  if (student.late) return [{ kind: 'late', text: `marked as late in the list: ${student.late}` }];
-  const marked = own.find(({ delivery }) => delivery.isLate);
-  const by = marked?.sender.platform ?? 'the platform';
-  return marked ? [{ kind: 'late', text: `marked as late by ${by}` }] : [];
+/** What Moodle's status and an extension mean for a mark. Work that may still come is not a 0. */
+const statusFlags = (entrant: Entrant, labs: readonly Lab[]): Flag[] => {
+  const { status, state, extension, isOverdue } = entrant.student.worksheet ?? {};
+  const hasWork = entrant.own.length > 0;
+  const flags: Flag[] = [];
+  const flag = (text: string, mayCome = true) =>
+    flags.push({ kind: 'status', text, empties: mayCome && !hasWork ? labs : [] });
+
+  if (state === 'reopened') flag(`${REOPENED}, and Moodle waits for new work`);
+  if (state === 'draft') {
+    flag(`a draft in Moodle, not submitted: ${hasWork ? 'it is graded' : 'the download lacks it'}`);
+  }
+  if (state === 'none' && hasWork) flag('the worksheet shows no submission, but files are graded');
+  if (status && !state) flag(`the kit does not know Moodle's status "${status}"`);
+  if (extension) flag(extension, !isOverdue);
+  const due = extensionOf(entrant);
+  if (due && !hasWork && Date.parse(due) > Date.now()) flag('the extension has not ended');
+  return flags;
+};
+
+/** The same flags after the teacher's decisions: a lab whose points she has set has a mark. */
+const decided = ({ decisions = [] }: Entrant, flags: readonly Flag[]): readonly Flag[] => {
+  const overridden = decisions.flatMap(labsOverridden);
+  return [
+    ...decisions.map(({ text }): Flag => ({ kind: 'decision', text: `decided: ${text}` })),
+    ...flags.map(({ empties = [], ...flag }) => ({
+      ...flag,
+      empties: empties.filter((lab) => !overridden.includes(lab)),
+    })),
+  ];
 };
 
 /** Makes the function that flags each student of a class. */
@@ -166,14 +208,16 @@ export const flagsIn = (
       ? [{ kind: 'same seed', text: `the same seed.txt as ${few(names)}` }]
       : [];
   };
-  return (entrant, grade) => [
-    ...ownerFlags(entrant, labs),
-    ...fileFlags(entrant, labs),
-    ...graderFlags(grade, labs),
-    ...nodeFlags(grade),
-    ...answersFlags(grade),
-    ...questionFlags(entrant, entrants, grade),
-    ...seedFlags(entrant),
-    ...lateFlags(entrant, grade),
-  ];
+  return (entrant, grade) =>
+    decided(entrant, [
+      ...statusFlags(entrant, labs),
+      ...ownerFlags(entrant, labs),
+      ...fileFlags(entrant, labs),
+      ...graderFlags(grade, labs),
+      ...nodeFlags(grade),
+      ...answersFlags(grade),
+      ...questionFlags(entrant, entrants, grade),
+      ...seedFlags(entrant),
+      ...lateFlags(entrant, entrants),
+    ]);
 };

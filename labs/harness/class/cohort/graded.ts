@@ -3,7 +3,9 @@ import { createHash } from 'node:crypto';
 import type { Lab } from '#labs/catalog.ts';
 import type { ClassFile } from '#labs/harness/context/class-file.ts';
 import type { Grade } from '../document.ts';
+import type { PageOptions } from '../formats/html.ts';
 import type { Taken } from '../submissions/submission.ts';
+import { labsOverridden, rounded } from './decisions.ts';
 import type { Entrant } from './entrants.ts';
 import type { Flag } from './flags.ts';
 
@@ -12,11 +14,43 @@ export interface GradedStudent extends Entrant, Pick<Taken, 'folderOf' | 'report
   readonly flags: readonly Flag[];
 }
 
-/** A student's mark for a lab, or for all of them. It is empty, and not 0, while a flag leaves the points in doubt. */
-export const markOf = ({ grade, flags }: GradedStudent, lab?: Lab): number | undefined => {
-  const empty = flags.flatMap(({ empties = [] }) => empties);
-  if (!lab) return empty.length > 0 ? undefined : grade.points;
-  return empty.includes(lab) ? undefined : grade.labs.find((one) => one.lab === lab.number)?.points;
+/** Whether the teacher has set some of a student's points. */
+export const isOverridden = ({ decisions = [] }: GradedStudent): boolean =>
+  decisions.some(({ points }) => points !== undefined);
+
+/** An override of several labs is shared equally among them, so that the labs add up to the mark. */
+const pointsOf = (
+  { decisions = [] }: GradedStudent,
+  { lab, points }: Grade['labs'][number],
+): number => {
+  const override = decisions.find((each) =>
+    labsOverridden(each).some(({ number }) => number === lab),
+  );
+  return override ? override.points! / override.labs.length : points;
+};
+
+/**
+ * A student's mark for a lab, or for all of them, with the teacher's overrides. It is empty, and not 0, while a flag
+ * leaves the points in doubt.
+ */
+export const markOf = (graded: GradedStudent, lab?: Lab): number | undefined => {
+  const empty = graded.flags.flatMap(({ empties = [] }) => empties);
+  if (lab ? empty.includes(lab) : empty.length > 0) return undefined;
+  const results = graded.grade.labs.filter((result) => !lab || result.lab === lab.number);
+  return rounded(results.reduce((sum, result) => sum + pointsOf(graded, result), 0));
+};
+
+/** What a student's page says if the mark is not the sum of the checks. It never gives the teacher's reason. */
+export const pageOptionsOf = (graded: GradedStudent): PageOptions => {
+  const mark = markOf(graded);
+  if (mark === undefined) {
+    return {
+      mark: null,
+      note: 'A teacher has to look at this. The points below may be incomplete.',
+    };
+  }
+  const note = 'Your teacher has set this mark. The points below are those of the checks.';
+  return isOverridden(graded) ? { mark, note } : {};
 };
 
 /** The reasons for an empty mark. */
@@ -32,6 +66,14 @@ export const notesOf = (graded: GradedStudent): readonly string[] => [
   ...new Set([...plainNotes(graded), ...graded.flags.map(({ text }) => text)]),
 ];
 
+/** A mark that differs from that of the last run, or whose causes do. An empty mark is null. */
+export interface Change {
+  readonly student: string;
+  readonly before: number | null;
+  readonly after: number | null;
+  readonly causes: readonly string[];
+}
+
 export interface Cohort {
   /** The class file, if there is one. */
   readonly class?: ClassFile;
@@ -40,6 +82,7 @@ export interface Cohort {
   readonly students: readonly GradedStudent[];
   /** Submissions without a student: a file or folder of each, and a sentence with the reason. */
   readonly strays?: readonly { readonly file: string; readonly text: string }[];
+  readonly changes?: readonly Change[];
   /** Tables with `;` between the columns, for spreadsheets in German, French and other languages. */
   readonly withSemicolon?: boolean;
 }

@@ -1,14 +1,19 @@
 /** What `npm run grade cohort` prints: before, during and after the grading. */
+import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { printable } from '#reference/terminal/printable.ts';
 import { counted, field, hanging, listed } from '../../context/layout.ts';
+import { changeText } from './changes.ts';
+import type { Decisions } from './decisions.ts';
 import type { Entrants } from './entrants.ts';
 import { TO_ASSIGN } from './flags.ts';
-import type { Gradebook, Layout } from './gradebook.ts';
 import { type Cohort, markOf, whyEmpty } from './graded.ts';
+import { OWN_COLUMNS } from './list.ts';
 import type { CohortRequest } from './request.ts';
 import type { CohortProgress } from './run.ts';
 
 const MINUTE_MS = 60_000;
+
+const line = (name: string, text: string): string[] => field(name, printable(text));
 
 /** What a teacher should know before the marks come. */
 export const beginningLines = (
@@ -38,7 +43,6 @@ export const progressLine = ({ graded, done, total, leftMs }: CohortProgress): s
 
 /** Every empty mark, every submission without a student, and every student without a submission. */
 export const openLines = ({ students, strays = [] }: Cohort): readonly string[] => {
-  const line = (name: string, text: string): string[] => field(name, printable(text));
   const empty = students.filter((graded) => markOf(graded) === undefined);
   const marked = students.filter((graded) => markOf(graded) !== undefined);
   const missing = marked.filter(({ own }) => own.length === 0).map(({ student }) => student.name);
@@ -50,6 +54,11 @@ export const openLines = ({ students, strays = [] }: Cohort): readonly string[] 
         ? line('note', `${student.name}: ${taken.submission.notes.join('; ')}`)
         : [],
     ),
+    ...marked.flatMap(({ student, flags }) =>
+      flags.flatMap(({ kind, text }) =>
+        kind === 'status' ? line('status', `${student.name}: ${text}`) : [],
+      ),
+    ),
     ...empty.flatMap((each) =>
       line('no mark', `${each.student.name}: ${whyEmpty(each).join('; ')}`),
     ),
@@ -60,20 +69,29 @@ export const openLines = ({ students, strays = [] }: Cohort): readonly string[] 
   ];
 };
 
-/** What the table for a platform holds, and where it goes. */
-export const gradebookLines = (
-  file: string,
-  { importer, gradeMax }: Layout,
-  { rows, keyless }: Gradebook,
-  { students }: Cohort,
+/** Every mark that differs from the last run. */
+export const changeLines = ({ changes = [] }: Cohort): readonly string[] =>
+  changes.flatMap((change) => line('changed', `${change.student}: ${changeText(change)}`));
+
+/**
+ * What the teacher has written, and the kit does not use.
+ *
+ * @param table how she finds the table of decisions
+ */
+export const unusedLines = (
+  { unreadColumns, misplacedTables }: CohortRequest,
+  { entrants }: Entrants,
+  { unused }: Decisions,
+  table: string,
 ): readonly string[] => {
-  const { pointsMax } = students[0]!.grade;
-  const names = listed(keyless.map(({ student }) => student.name));
-  const sentences = [
-    `${file} into ${importer}.`,
-    `It has the marks of ${rows} of ${counted(students.length, 'student')}.`,
-    (gradeMax ?? pointsMax) !== pointsMax && `${pointsMax} points are scaled to ${gradeMax}.`,
-    keyless.length > 0 && `The list has no key for ${names}: enter these marks by hand.`,
-  ];
-  return field('upload', printable(sentences.filter(Boolean).join(' ')));
+  const hasIdleGroups =
+    entrants.some(({ student }) => student.worksheet?.group) &&
+    !entrants.some(({ own }) => own.some(({ evidence }) => evidence.includes('group')));
+  return [
+    unreadColumns.length > 0 &&
+      `the list's column${unreadColumns.length > 1 ? 's' : ''} ${listed(unreadColumns.map(asTyped))}. You can add ${listed(OWN_COLUMNS.map(asTyped))}. Overrides and extensions go into ${table}.`,
+    hasIdleGroups && "the list's column of groups: no submission was matched by it",
+    ...misplacedTables.map((file) => `${file}. Move its rows into ${table}.`),
+    ...unused,
+  ].flatMap((text) => (text === false ? [] : line('not used', text)));
 };

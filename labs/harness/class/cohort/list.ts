@@ -1,5 +1,6 @@
 /** The class list: a table with a student in each row, which a teacher wrote or a platform exported. */
 import path from 'node:path';
+import { parse } from 'csv-parse/sync';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { readNamedText } from '#reference/operations/read-input.ts';
 import {
@@ -13,7 +14,8 @@ import {
 import { normalName } from '#labs/harness/context/class-file.ts';
 import { readDue } from '../handout/due.ts';
 import { grouped } from '../report/grouped.ts';
-import { type Exported, exportedIn, EXPORTS } from './list-columns.ts';
+import { type Exported, exportedIn, EXPORTS, knownColumns } from './list-columns.ts';
+import { worksheetIn } from './worksheet.ts';
 
 export const LIST_FILE = 'students.csv';
 
@@ -31,6 +33,9 @@ export interface Listed extends Exported {
   readonly due?: string;
 }
 
+/** The columns that a teacher may add to any list. */
+export const OWN_COLUMNS = ['name', 'also', 'handedIn', 'due'];
+
 /** Of several names in one cell of the column `also`. */
 export const BETWEEN_NAMES = /[,;|\n]/;
 const NAME_LENGTH_MAX = 255;
@@ -41,7 +46,11 @@ const XLS_BYTES_MAX = 4_194_304;
  *
  * @param areNamesTyped whether the column `name` has what students typed. In an export it has full names
  */
-const studentIn = (row: Row, { columns }: Table, areNamesTyped: boolean): readonly Listed[] => {
+const studentIn = (
+  row: Row,
+  { columns, separator }: Table,
+  areNamesTyped: boolean,
+): readonly Listed[] => {
   const { line } = row;
   const all = row.cells.map((cell) => cell.normalize('NFC'));
   const cells = (column: string): string[] =>
@@ -57,7 +66,12 @@ const studentIn = (row: Row, { columns }: Table, areNamesTyped: boolean): readon
       });
     }
   };
-  const exported = exportedIn(new Map(columns.map((column, at) => [column, all[at] ?? ''])));
+  const untrimmed = (column: string): string =>
+    parse(row.text, { delimiter: separator, relax_quotes: true, trim: true })[0]?.[
+      columns.indexOf(column)
+    ] ?? '';
+  const byColumn = new Map(columns.map((column, at) => [column, all[at] ?? '']));
+  const exported = exportedIn(byColumn, worksheetIn(byColumn, untrimmed));
   const [named] = cells('name');
   const [typed, full] = areNamesTyped ? [named] : [undefined, named];
   const { login, email, fullName = full, idNumber, worksheet, canvas } = exported ?? {};
@@ -107,8 +121,7 @@ const repeatedIn = (names: readonly string[]): ReadonlySet<string> => {
   return new Set([...groups.values()].filter((same) => same.length > 1).flat());
 };
 
-const studentsIn = (text: string): readonly Listed[] => {
-  const table = tableIn(text);
+const studentsIn = (table: Table): readonly Listed[] => {
   const isOfGitHub = ['identifier', 'github_id'].every((each) => table.columns.includes(each));
   const repeated = repeatedIn(table.rows.map(({ cells }) => cellOf(table, cells, 'name')));
   const rows = table.rows.flatMap((row) =>
@@ -126,16 +139,36 @@ const studentsIn = (text: string): readonly Listed[] => {
   throw new Error(`${twice} is there twice. Give each student a name of their own`);
 };
 
+const unreadIn = ({ columns, rows }: Table, [first]: readonly Listed[]): readonly string[] => {
+  const known = [
+    ...OWN_COLUMNS.map((each) => each.toLowerCase()),
+    ...knownColumns(columns, first!),
+  ];
+  return columns.filter(
+    (column, at) => !known.includes(column) && rows.some(({ cells }) => cells[at]),
+  );
+};
+
 /** Blackboard calls its text with tabs `.xls`. */
 const textOf = (file: string): Promise<string> =>
   /\.xls$/i.test(file)
     ? readNamedText(file, XLS_BYTES_MAX).then(String, () => readTableText(file))
     : readTableText(file);
 
-/** Throws Fault `usage` with the cause if the file is no such list. */
-export const readClassList = async (file: string): Promise<readonly Listed[]> => {
+/**
+ * Throws Fault `usage` with the cause if the file is no such list.
+ *
+ * @param onUnread gets the heading of each column that has content and no effect, in lower case
+ */
+export const readClassList = async (
+  file: string,
+  onUnread?: (column: string) => void,
+): Promise<readonly Listed[]> => {
   try {
-    return studentsIn(await textOf(file));
+    const table = tableIn(await textOf(file));
+    const students = studentsIn(table);
+    for (const column of unreadIn(table, students)) onUnread?.(column);
+    return students;
   } catch (error) {
     throw new Fault('usage', `${path.basename(file)}: ${messageOf(error)}`, { cause: error });
   }

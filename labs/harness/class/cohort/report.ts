@@ -5,15 +5,20 @@ import { countChecks } from '../report/checks.ts';
 import { concernsOf } from '../report/concerns.ts';
 import { indexPage } from '../report/index-page.ts';
 import { misconceptionsOf } from '../report/misconceptions.ts';
+import { MISTAKES_FILE, mistakesPage } from '../report/mistakes-page.ts';
 import { FORMATS } from '../formats/formats.ts';
 import { html as studentPage } from '../formats/html.ts';
 import { pageKind } from '../page.ts';
 import { TABLE_KINDS, tablesOf } from '../report/tables.ts';
 import { checkReportFile, writeReportFile } from '../reports.ts';
-import { type Cohort, folderNameOf, markOf } from './graded.ts';
+import { type Cohort, folderNameOf, pageOptionsOf } from './graded.ts';
 
 /** The kind of each file about the whole class. */
-const KINDS = { ...TABLE_KINDS, 'index.html': pageKind('the page of a class', / students?/) };
+const KINDS = {
+  ...TABLE_KINDS,
+  'index.html': pageKind('the page of a class', / students?/),
+  [MISTAKES_FILE]: pageKind('the page of common mistakes', /Common mistakes/),
+};
 
 const fileOf = (folder: string, student: string, name: string): string =>
   path.join(folder, 'students', folderNameOf(student), name);
@@ -42,12 +47,13 @@ export const writeReport = async (folder: string, cohort: Cohort): Promise<strin
     if (writeReportFile(file, kind, text)) replaced.push(file);
   };
   for (const graded of cohort.students) {
-    const page = studentPage(graded.grade, markOf(graded) === undefined);
+    const page = studentPage(graded.grade, pageOptionsOf(graded));
     write(fileOf(folder, graded.student.name, 'index.html'), FORMATS.html.kind, page);
   }
   const texts = {
     ...tablesOf(cohort, misconceptions, sameText),
     'index.html': indexPage(cohort, findings),
+    [MISTAKES_FILE]: mistakesPage(cohort, misconceptions),
   };
   for (const file of Object.keys(KINDS) as (keyof typeof KINDS)[]) {
     write(path.join(folder, file), KINDS[file], texts[file]);

@@ -7,8 +7,9 @@ import { typedPath } from '#reference/terminal/path.ts';
 import { type ParsedArgs, type OptionSpec, readWords } from '#reference/terminal/words.ts';
 import { classFileIn } from '#labs/harness/context/class-file.ts';
 import { labsNamed, labsOfClass } from '../labs.ts';
+import { DECISIONS_FILE } from './decisions.ts';
 import type { Download } from './entrants.ts';
-import { type Platform, PLATFORMS } from './gradebook.ts';
+import { type Platform, PLATFORMS } from './upload/layouts.ts';
 import { LIST_FILE, readClassList } from './list.ts';
 
 export const optionSpec: OptionSpec = {
@@ -40,6 +41,10 @@ export interface CohortRequest extends Download {
   readonly out: string;
   /** The platform that gets a table of the marks. */
   readonly platform: Platform | undefined;
+  /** The columns of the class list that have no effect. */
+  readonly unreadColumns: readonly string[];
+  /** Tables of decisions outside of `out`. Nothing says which assignment they are about. */
+  readonly misplacedTables: readonly string[];
   readonly withSemicolon: boolean;
   readonly json: boolean;
 }
@@ -66,17 +71,23 @@ const outAt = (place: string, typed: string, submissions: string): string => {
   }
   if (!existsSync(place)) return place;
   if (!isFolder(place)) throw usage(`${typed} is a file: name a new folder`);
-  if (readdirSync(place).length > 0 && !isFolder(path.join(place, 'students'))) {
+  const hasOthers = readdirSync(place).some((name) => name !== DECISIONS_FILE);
+  if (hasOthers && !isFolder(path.join(place, 'students'))) {
     throw usage(`${typed} holds other files: name a new folder, or that of an earlier run`);
   }
   return place;
 };
 
 /** The class list that was named, or found. */
-const listAt = (named: string | undefined, places: readonly string[]) => {
+const listAt = async (named: string | undefined, places: readonly string[]) => {
   const files = places.map((place) => path.join(place, LIST_FILE));
   const file = named ?? files.find((each) => existsSync(each));
-  return file === undefined ? undefined : readClassList(file);
+  const unreadColumns: string[] = [];
+  const list =
+    file === undefined
+      ? undefined
+      : await readClassList(file, (column) => unreadColumns.push(column));
+  return { list, unreadColumns };
 };
 
 /** It counts only after OUT, because a teacher's folder may be called `moodle` too. */
@@ -112,7 +123,11 @@ export const readRequest = async (
     submissions,
     out,
     labs: labs === undefined ? labsOfClass(classFile) : labsNamed(labs),
-    list: await listAt(list && path.resolve(here, list), around),
+    ...(await listAt(list && path.resolve(here, list), around)),
+    misplacedTables: [...new Set([submissions, path.dirname(submissions), here])]
+      .filter((place) => place !== out)
+      .map((place) => path.relative(here, path.join(place, DECISIONS_FILE)))
+      .filter((file) => existsSync(path.resolve(here, file))),
     classFile,
     platform,
     withSemicolon: values.has('semicolon'),

@@ -2,7 +2,6 @@
  * Grades a class, two students at a time. A result that is stored already and would come out the same is kept, so a run
  * that was interrupted continues where it stopped.
  */
-import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -14,8 +13,9 @@ import { kitHere } from '../kit.ts';
 import { writeReportFile } from '../reports.ts';
 import type { Entrant, Entrants } from './entrants.ts';
 import { flagsIn } from './flags.ts';
-import { folderNameOf, type GradedStudent } from './graded.ts';
+import type { GradedStudent } from './graded.ts';
 import { keepFiles, removeKept } from './kept-files.ts';
+import { gradeFileOf, storedGrade } from './last-run.ts';
 import { gradeOnTerms, seedAsked, type Terms, termsOf } from './terms.ts';
 
 /** More are not faster on two cores, because each student's code keeps one busy. */
@@ -44,9 +44,6 @@ const isCurrent = (grade: Grade, terms: Terms, kit: Grade['kit']): boolean => {
     checks.every((check) => check.verdict !== 'defect' && !needsNewerNode(check))
   );
 };
-
-const stored = (file: string): Grade | undefined =>
-  existsSync(file) ? readGrade(readFileSync(file, 'utf8')) : undefined;
 
 /** The text of a passed check can name measured memory, which differs in each run. */
 const withoutProofs = (grade: Grade): Grade => ({
@@ -95,13 +92,13 @@ export const gradeAll = async (
   });
   const jobs = entrants.entrants.map((entrant) => {
     const terms = termsOf(entrant, entrants);
-    const file = path.join(out, 'students', folderNameOf(terms.student), 'grade.json');
+    const file = gradeFileOf(out, terms.student);
     const labs = terms.labs.filter((lab) => terms.folderOf(lab) !== undefined).length;
     return { entrant, terms, file, labs };
   });
   const grades = new Map<string, Grade>();
   for (const { file, terms } of jobs) {
-    const grade = stored(file);
+    const grade = storedGrade(file);
     if (grade && isCurrent(grade, terms, kit)) {
       grades.set(file, grade);
       keepFiles(path.dirname(file), grade, terms);

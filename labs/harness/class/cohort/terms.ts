@@ -6,6 +6,7 @@ import { seedFor } from '../../context/seed.ts';
 import { type Grade, type Submission, totalsOf } from '../document.ts';
 import { gradeStudent, type StudentTerms } from '../grade-student.ts';
 import type { Entrant, Entrants } from './entrants.ts';
+import { latenessOf } from './lateness.ts';
 
 type Setting = Pick<Entrants, 'labs' | 'roster' | 'classFile'>;
 
@@ -14,18 +15,10 @@ export interface Terms extends StudentTerms {
   readonly seedsOf: (lab: Lab) => readonly string[];
 }
 
-const MINUTE_MS = 60_000;
-const MINUTES_IN = { day: 1440, hour: 60, min: 1, sec: 1 / 60 };
+export const REOPENED = 'the attempt is reopened';
 
 /** In UTC, to the second. */
 const timeOf = (time: string): string => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z');
-
-/** The minutes in Moodle's `2 hours 5 mins late`; 0 in other languages. */
-const minutesIn = (text: string): number =>
-  [...(text.endsWith(' late') ? text : '').matchAll(/(\d+) (day|hour|min|sec)/g)].reduce(
-    (sum, [, count, unit]) => sum + Number(count) * MINUTES_IN[unit as keyof typeof MINUTES_IN],
-    0,
-  );
 
 /**
  * In a class, the questions follow from a name of the student or of a partner. seed.txt only chooses among these names,
@@ -81,22 +74,18 @@ const questionNotes = (entrant: Entrant, setting: Setting): readonly string[] =>
 /** What was handed in, with what only the class knows of it. */
 const submissionOf = (entrant: Entrant, setting: Setting): Submission => {
   const { student, own, disputed, taken } = entrant;
-  const { kind, handedIn: committed, files, notes } = taken.submission;
-  const received = own.flatMap(({ delivery }) => delivery.handedIn ?? []).sort();
-  const handedIn = student.handedIn ?? received.at(-1) ?? committed;
-  const due = student.due ?? setting.classFile?.due;
-  const lateMs = handedIn && due ? Date.parse(handedIn) - Date.parse(due) : 0;
-  const lateMinutes = Math.ceil(minutesIn(student.late ?? '') || lateMs / MINUTE_MS);
+  const { kind, files, notes } = taken.submission;
+  const { handedIn, lateMinutes } = latenessOf(entrant, setting.classFile);
   const isEmpty = own.length === 0 && Object.keys(files).length === 0;
-  const mayBeLost = isEmpty && (disputed.length > 0 || student.worksheet?.isSubmitted);
+  const state = student.worksheet?.state;
+  const mayBeLost = disputed.length > 0 || state === 'submitted';
+  const absence = state === 'reopened' ? REOPENED : mayBeLost && 'no submission was matched';
   return {
     kind,
     ...(handedIn !== undefined && { handedIn: timeOf(handedIn) }),
     ...(lateMinutes > 0 && { lateMinutes }),
     files,
-    notes: mayBeLost
-      ? ['no submission was matched']
-      : [...notes, ...questionNotes(entrant, setting)],
+    notes: isEmpty && absence ? [absence] : [...notes, ...questionNotes(entrant, setting)],
   };
 };
 

@@ -6,7 +6,16 @@ import type { CheckResult, Result, CheckVerdict } from '../../grading/result.ts'
 import type { Grade, Totals } from '../document.ts';
 import { escaped, pageOf } from '../page.ts';
 import { plain } from './plain.ts';
-import { adviceFor, factsOf, headlineOf, isPass, reasonOfAll, remarkText, WORDS } from './told.ts';
+import {
+  adviceFor,
+  factsOf,
+  headlineOf,
+  isPass,
+  lateText,
+  reasonOfAll,
+  remarkText,
+  WORDS,
+} from './told.ts';
 
 const STYLE = `
 .check { border-top: 1px solid var(--line); padding: .5rem 0; }
@@ -107,20 +116,27 @@ const beginning = (labs: readonly Result[]): string => {
   return `<p>Begin with <a href="#check-${escaped(first.id)}">${escaped(first.id)}</a>: ${escaped(headlineOf(first))}</p>\n`;
 };
 
-/** @param isInDoubt the points are no mark, because a teacher has to decide something first */
-export const html = (grade: Grade, isInDoubt = false): string => {
+export interface PageOptions {
+  /** The mark, if it is not the sum of the checks; null: there is none. */
+  readonly mark?: number | null;
+  /** A sentence below it. */
+  readonly note?: string;
+}
+
+export const html = (grade: Grade, { mark = grade.points, note }: PageOptions = {}): string => {
   const { student, labs, submission, complete, ...rest } = plain(grade);
   const { lateMinutes = 0 } = submission;
   const notes = [
-    ...(isInDoubt ? ['A teacher has to look at this. The points below may be incomplete.'] : []),
+    ...(note === undefined ? [] : [note]),
     ...(complete ? [] : ['Some checks are not graded. Their points are missing in the sum.']),
-    ...(lateMinutes > 0 ? [`Handed in ${lateMinutes} minutes late.`] : []),
+    ...(lateMinutes > 0 ? [`Handed in ${lateText(lateMinutes)}.`] : []),
     ...submission.notes,
   ];
   const about = [student, rest.class].flatMap((text) =>
     text === undefined ? [] : [escaped(text)],
   );
-  const body = `<h1>${isInDoubt ? 'No mark' : `${sum(rest)} points`}</h1>
+  const total = `${sum({ ...rest, points: mark ?? rest.points })} points`;
+  const body = `<h1>${mark === null ? 'No mark' : total}</h1>
 <p class="faint">${about.join(', ')}</p>
 ${notes.map((note) => `<p class="open">${escaped(note)}</p>`).join('\n')}
 ${beginning(labs)}<div class="table"><table>
@@ -130,5 +146,5 @@ ${labs.map(rowOf).join('\n')}
 </tbody>
 </table></div>
 ${labs.filter(hasSection).map(labOf).join('\n')}`;
-  return pageOf({ title: `${student}: ${sum(rest)} points`, body, style: STYLE });
+  return pageOf({ title: `${student}: ${total}`, body, style: STYLE });
 };

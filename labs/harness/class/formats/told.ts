@@ -67,6 +67,17 @@ export const stateOf = ({ problem, checks }: Result): string => {
 const placeOf = ({ file, line, symbol }: Where): string =>
   `${file}:${line}${symbol === undefined ? '' : `  ${symbol}`}`;
 
+/** `2 days 3 hours late`, `25 minutes late`. */
+export const lateText = (minutes: number): string => {
+  const [days, hours] = [Math.floor(minutes / 1440), Math.floor((minutes % 1440) / 60)];
+  const parts = [
+    days > 0 && counted(days, 'day'),
+    hours > 0 && counted(hours, 'hour'),
+    days === 0 && minutes % 60 > 0 && counted(minutes % 60, 'minute'),
+  ];
+  return [...parts.filter((part) => part !== false), 'late'].join(' ');
+};
+
 /** A remark in one sentence. */
 export const remarkText = ({ check, text }: Remark): string =>
   `Remark on ${check}, which costs no points: ${text}`;

@@ -69,12 +69,12 @@ export const isForStudents = (path: string): boolean =>
   !SLOW_TEST.test(path) &&
   !WITHOUT.some((left) => (left.endsWith('/') ? path.startsWith(left) : path === left));
 
-/** Wherever they lie: the class list, submissions, results, and archives and source maps, which can hold any file. */
+/** Wherever they lie: the class list, decisions, submissions, results, and archives and source maps, which can hold any file. */
 const PRIVATE =
-  /\/(?:students\.(?:csv|xlsx|ods)|marks\.(?:csv|xlsx|ods)|grade\.json)$|(?<!^labs\/harness\/class)\/submissions\/|\.(?:zip|tgz|tar|tar\.\w+|7z|rar|[cm]?js\.map)$/i;
+  /\/(?:(?:students|marks|decisions)\.(?:csv|xlsx|ods)|grade\.json)$|(?<!^labs\/harness\/class)\/submissions\/|\.(?:zip|tgz|tar|tar\.\w+|7z|rar|[cm]?js\.map)$/i;
 
 /** What `grade cohort` writes, from its folder. */
-const OF_REPORT = /^(?:[^/]+\.csv$|index\.html$|students\/)/;
+const OF_REPORT = /^(?:[^/]+\.csv$|(?:index|mistakes)\.html$|history\.json$|students\/)/;
 
 /** Those of these files that stay with the teacher, although they lie among the files of the kit. */
 const privateAmong = (files: readonly string[]): readonly string[] => {
@@ -130,6 +130,11 @@ export const programsAmong = (files: readonly string[]): readonly string[] => [
 /** What a program needs to grade submissions. */
 const GRADER = ['labs', 'reference', 'package-lock.json', 'package.json', 'tsconfig.json'];
 
-/** The files of an autograder: no solutions, tests or pages. Throws Fault `usage` like `kitFiles`. */
-export const graderFiles = (root: string): readonly string[] =>
-  knownFiles(root, GRADER).filter((path) => !path.endsWith('.md') && !path.startsWith(MINE));
+/** The files of an autograder: no solutions, tests, pages or marks. Throws Fault `usage` like `kitFiles`. */
+export const graderFiles = (root: string): readonly string[] => {
+  const known = knownFiles(root, GRADER);
+  const withheld = privateAmong(known);
+  return known.filter(
+    (path) => !path.endsWith('.md') && !path.startsWith(MINE) && !withheld.includes(path),
+  );
+};

@@ -1,5 +1,7 @@
 /** Who needs a look, and why: everything that a teacher should decide before marks are published. */
 import { listed } from '../../context/layout.ts';
+import { changeText } from '../cohort/changes.ts';
+import { DECISIONS_FILE } from '../cohort/decisions.ts';
 import { type Flag, TO_ASSIGN } from '../cohort/flags.ts';
 import { type Cohort, type GradedStudent, markOf, plainNotes } from '../cohort/graded.ts';
 import { isUnbegun } from '../formats/told.ts';
@@ -60,6 +62,14 @@ const LOOKS: readonly (Omit<Concern, 'facts'> & { readonly look: Look })[] = [
     advice: 'The student is not the reason. Grade the class again: finished results are kept.',
     look: flagged('grader', true),
   },
+  { title: 'No mark: work may still come', look: flagged('status', true) },
+  {
+    title: 'Entered on the platform',
+    advice: `An upload leaves your own grades and comments alone. Only points in ${DECISIONS_FILE} replace such a grade.`,
+    look: flagged('platform'),
+  },
+  { title: 'Your decisions', look: flagged('decision') },
+  { title: 'Status in Moodle', look: flagged('status') },
   {
     title: 'Nothing handed in',
     look: (graded) => (graded.own.length === 0 && markOf(graded) !== undefined ? [''] : []),
@@ -129,9 +139,20 @@ const factsOf = (students: readonly GradedStudent[], look: Look): readonly Stude
   [...grouped(students, look)].map(([text, students]) => ({ text, students }));
 
 /** Everything to look at, the most urgent first. */
-export const concernsOf = ({ students, strays = [] }: Cohort): readonly Concern[] => {
+export const concernsOf = ({ students, strays = [], changes = [] }: Cohort): readonly Concern[] => {
   const said = new Set(students.flatMap(({ flags }) => flags.map(({ text }) => text)));
+  const byName = grouped(students, ({ student }) => [student.name]);
   const concerns: readonly Concern[] = [
+    {
+      title: 'Changed since the last run',
+      facts: changes.map((change) => {
+        const found = byName.get(change.student);
+        return {
+          students: found ?? [],
+          text: (found ? '' : `${change.student}: `) + changeText(change),
+        };
+      }),
+    },
     {
       title: 'Not on the class list',
       advice: TO_ASSIGN,

@@ -3,13 +3,13 @@
  * marks are published, what to talk about in class, which checks to doubt, and then every student.
  */
 import { counted } from '../../context/layout.ts';
-import type { Finding } from '#checkpoint';
 import { type Cohort, folderNameOf, type GradedStudent, markOf } from '../cohort/graded.ts';
 import { escaped, pageOf } from '../page.ts';
 import { type CheckCount, isSuspicious } from './checks.ts';
 import { type Concern, hasHandedIn } from './concerns.ts';
 import { grouped } from './grouped.ts';
-import { hasMutants, type Misconception } from './misconceptions.ts';
+import type { Misconception } from './misconceptions.ts';
+import { MISTAKES_FILE, TALK_STYLE, talkOf } from './mistakes-page.ts';
 import type { SameText } from './same-text.ts';
 
 export interface Findings {
@@ -18,12 +18,6 @@ export interface Findings {
   readonly checks: readonly (readonly CheckCount[])[];
   readonly sameText: readonly SameText[];
 }
-
-/** So many checks fit into a lesson. */
-const TALKS_MAX = 3;
-/** More mistakes and sentences than these are in misconceptions.csv. */
-const MISTAKES_MAX = 3;
-const SENTENCES_MAX = 2;
 
 /** @param part of the student's page: `#check-07.4` */
 const linksTo = (students: readonly GradedStudent[], part = ''): string =>
@@ -34,9 +28,6 @@ const linksTo = (students: readonly GradedStudent[], part = ''): string =>
     })
     .join(', ');
 
-const studentsIn = (mistakes: readonly Misconception[]): number =>
-  mistakes.reduce((sum, { students }) => sum + students.length, 0);
-
 const concernOf = ({ title, advice, facts }: Concern): string => {
   const lines = facts.map(({ students, text }) => {
     const parts = [linksTo(students), escaped(text)].filter((part) => part !== '');
@@ -46,34 +37,9 @@ const concernOf = ({ title, advice, facts }: Concern): string => {
   return `<section><h3>${escaped(title)}</h3>${hint}<ul>${lines.join('\n')}</ul></section>`;
 };
 
-const exampleOf = ({ input, saw, expected, because }: Finding): string => {
-  const rows = Object.entries({ input, saw, expected, because }).flatMap(([name, text]) =>
-    text === undefined ? [] : [`<dt>${name}</dt><dd>${escaped(text)}</dd>`],
-  );
-  return `<dl>${rows.join('\n')}</dl>`;
-};
-
-/** What is wrong, who has it, and what they may believe. */
-const mistakeOf = ({ check, finding, mutants, students }: Misconception): string => {
-  const sentences = mutants.slice(0, SENTENCES_MAX).map(({ misconception }) => misconception);
-  const beliefs = sentences.map((sentence) => `<q>${escaped(sentence)}</q>`).join(' or ');
-  return `<li><b>${escaped(finding.headline)}</b>: ${linksTo(students, `#check-${check.id}`)}${beliefs === '' ? '' : `<br>${beliefs}`}</li>`;
-};
-
-/** @param mistakes in one check, the most frequent first */
-const checkTalkOf = (mistakes: readonly Misconception[]): string => {
-  const { lab, check, finding } = mistakes[0]!;
-  const { file, symbol } = check.place;
-  const left = mistakes.length - MISTAKES_MAX;
-  const more = left > 0 ? `<li class="faint">${left} more in misconceptions.csv</li>` : '';
-  return `<section>
-<h3>${check.id} ${escaped(check.law)}</h3>
-<p><b>${counted(studentsIn(mistakes), 'student')}</b> failed here first: <code>${escaped(symbol)}</code> in <code>${escaped(file)}</code>. See “Common Mistakes” in <code>${escaped(lab.chapter)}</code>.</p>
-<ul>${mistakes.slice(0, MISTAKES_MAX).map(mistakeOf).join('\n')}${more}</ul>
-<p>The first mistake as an example:</p>
-${exampleOf(finding)}
-</section>`;
-};
+/** Who made a mistake. The rest of it is on the page for the projector. */
+const authorsOf = ({ check, finding, students }: Misconception): string =>
+  `<li><b>${check.id}</b> ${escaped(finding.headline)}: ${linksTo(students, `#check-${check.id}`)}</li>`;
 
 const countOf = ({ check, passed, failed, others }: CheckCount): string =>
   `<li><b>${check.id}</b><span class="bar"><i class="good" style="flex:${passed}"></i><i class="bad" style="flex:${failed}"></i><i style="flex:${others}"></i></span><span>${escaped(check.law)}${failed === 0 ? '' : `: <b>${failed} failed</b>`}</span></li>`;
@@ -141,18 +107,6 @@ const studentsOf = ({ labs, students }: Cohort): string => {
 </table></div>`;
 };
 
-/** The checks at which most students failed first, and why. */
-const talkOf = ({ labs }: Cohort, misconceptions: readonly Misconception[]): string => {
-  if (misconceptions.length === 0) return '<p>No check shows a misconception.</p>';
-  const about = labs.every(hasMutants)
-    ? 'The sentences in quotation marks are guesses at what these students believe.'
-    : 'The folder <code>solutions</code> is missing in this kit. So this page says what is wrong, and not what the students may believe.';
-  const talks = [...grouped(misconceptions, ({ check }) => [check.id]).values()]
-    .sort((left, right) => studentsIn(right) - studentsIn(left))
-    .slice(0, TALKS_MAX);
-  return `<p class="faint">${about}</p>\n<div class="talk">${talks.map(checkTalkOf).join('\n')}</div>`;
-};
-
 const TABLES = ['marks.csv', 'checks.csv', 'misconceptions.csv', 'same-text.csv'];
 
 /** The style of the page of a class, after the common one. */
@@ -161,12 +115,7 @@ main { max-width: 66rem; }
 ul { margin: .25rem 0; padding-left: 1.25rem; }
 small { font-weight: 400; color: var(--faint); }
 .concerns { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 26rem), 1fr)); gap: 0 2.5rem; }
-.talk { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 19rem), 1fr)); gap: 1rem; }
-.talk > section { border: 1px solid var(--line); border-radius: .5rem; padding: .25rem 1rem .5rem; }
-.talk h3 { font-size: 1.1rem; line-height: 1.35; }
-dl { margin: .5rem 0; display: grid; grid-template-columns: max-content 1fr; gap: .125rem .75rem; font-size: .9rem; }
-dt { color: var(--faint); }
-dd { margin: 0; min-width: 0; white-space: pre-wrap; }
+${TALK_STYLE}
 .counts { list-style: none; padding: 0; columns: 28rem; column-gap: 2.5rem; }
 .counts > li { display: grid; grid-template-columns: 3.25rem 4rem 1fr; gap: .5rem; align-items: baseline; line-height: 1.4; break-inside: avoid; }
 .bar { display: flex; height: .5rem; background: var(--line); }
@@ -194,7 +143,9 @@ export const indexPage = (cohort: Cohort, findings: Findings): string => {
 <h2>Who needs a look</h2>
 ${concerns.length === 0 ? nobody : `<div class="concerns">${concerns.map(concernOf).join('\n')}</div>`}
 <h2>To talk about</h2>
+<p><a href="${MISTAKES_FILE}">${MISTAKES_FILE}</a> has this section alone, for the projector.</p>
 ${talkOf(cohort, misconceptions)}
+${misconceptions.length === 0 ? '' : `<h2>Who made which mistake</h2><ul>${misconceptions.map(authorsOf).join('\n')}</ul>`}
 <h2>Checks</h2>
 ${checksOf(checks)}
 ${sameText.length === 0 ? '' : sameTextOf(sameText)}

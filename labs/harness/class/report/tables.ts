@@ -1,13 +1,13 @@
 /** The tables of a class, for spreadsheets and for programs of the teacher. */
 import type { OutputKind } from '#reference/host/output-file.ts';
-import { MARK, sheetOf, tableKind } from '#reference/terminal/sheet.ts';
+import { type Cell, MARK, sheetOf, tableKind } from '#reference/terminal/sheet.ts';
 import type { CheckResult } from '../../grading/result.ts';
 import { type Cohort, type GradedStudent, markOf, notesOf } from '../cohort/graded.ts';
 import type { Listed } from '../cohort/list.ts';
 import { hasMutants, type Misconception } from './misconceptions.ts';
 import type { SameText } from './same-text.ts';
 
-type Row = readonly string[];
+type Row = readonly Cell[];
 
 const MARKS = ['student', 'also', 'points', 'points max', 'handed in', 'minutes late'];
 const CHECKS = ['student', 'lab', 'check', 'verdict', 'points', 'points max', 'diagnosis', 'message', 'place']; // prettier-ignore
@@ -52,11 +52,11 @@ const marks = ({ labs, students, strays = [] }: Cohort): readonly Row[] => {
     return [
       student.name,
       student.also.join(' '),
-      String(markOf(graded) ?? ''),
+      { amount: String(markOf(graded) ?? '') },
       String(grade.pointsMax),
       grade.submission.handedIn ?? '',
       String(grade.submission.lateMinutes ?? ''),
-      ...labs.map((lab) => String(markOf(graded, lab) ?? '')),
+      ...labs.map((lab) => ({ amount: String(markOf(graded, lab) ?? '') })),
       notesOf(graded).join('; '),
       ...keys.map(([, of]) => of(student) ?? ''),
     ];

@@ -36,14 +36,20 @@ export const PARTICIPANT = /^(?:part[ie]cipante?|teilnehmer(?:.?in)?|deelnemer|�
 const tailsOf = (parts: readonly string[], sign: string): readonly string[] =>
   parts.map((_, at) => parts.slice(at).join(sign));
 
-/** `Anna Kovács_123_assignsubmission_file`. In a download without folders, `_mine.zip` follows. */
+/**
+ * `Anna Kovács_123_assignsubmission_file`, or the name and number of a group. The default group has no number. In a
+ * download without folders, `_mine.zip` follows.
+ */
 const moodle: Reader = (file) => {
-  const [, name, number = '', uploaded = ''] =
-    /^(.+?)_(\d+)_assignsubmission_[^_]*_?(.*)$/.exec(file) ?? [];
+  const [, name, number, uploaded = ''] =
+    /^(.+?)(?:_(\d+))?_assignsubmission_[^_]*_?(.*)$/.exec(file) ?? [];
   if (name === undefined) return undefined;
-  const account = `${name} ${number}`;
+  const account = number ? `${name} ${number}` : name;
   const called = PARTICIPANT.test(name) ? { label: account } : { label: name, name };
-  return { sender: { platform: 'Moodle', account, number, logins: [], ...called }, uploaded };
+  return {
+    sender: { platform: 'Moodle', account, ...(number && { number }), logins: [], ...called },
+    uploaded,
+  };
 };
 
 /** Canvas numbers a file that is uploaded again, and after a few times gives it a UUID. */

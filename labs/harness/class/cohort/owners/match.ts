@@ -10,8 +10,8 @@ import { type Sender, stemOf } from './file-names.ts';
 import { fullNameWords, hasWord, keysOf, shortFormsOf } from './names.ts';
 import { firstFound, namesOf, numberOn, type Roster } from './roster.ts';
 
-/** `teacher`: the list has the name of the file. `id`: a number or a login. */
-export type Evidence = 'teacher' | 'id' | 'seed' | 'name';
+/** `teacher`: the list has the name of the file. `id`: a number or a login. `group`: the column of Moodle's worksheet. */
+export type Evidence = 'teacher' | 'group' | 'id' | 'seed' | 'name';
 
 export interface Match {
   /** Missing if the evidence does not decide. */

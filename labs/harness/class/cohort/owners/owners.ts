@@ -2,6 +2,7 @@
 import { Fault } from '#contracts/faults.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { ClassFile } from '#labs/harness/context/class-file.ts';
+import { listed } from '#labs/harness/context/layout.ts';
 import { grouped } from '../../report/grouped.ts';
 import { ARCHIVE } from '../../submissions/layout.ts';
 import type { Listed } from '../list.ts';
@@ -118,7 +119,28 @@ const settled = (claims: readonly Claim[]): readonly Claim[] => {
 const isTable = ({ senders, files }: Delivery): boolean =>
   !senders[0]!.platform && /\.(?:csv|tsv|xlsx?)$/i.test(files[0]!);
 
-/** One claim for each student who has the submission's name in the column `also`, or else for each sender. */
+/** One claim for each member of the group that sent a submission; none if no group did. */
+const groupClaims = (delivery: Opened, roster: Roster): readonly Claim[] => {
+  const sender = delivery.senders[0]!;
+  const members = roster.byGroup(sender);
+  const groups = [...new Set(members.map(({ worksheet }) => worksheet!.group!))];
+  if (groups.length > 1) {
+    const remark = `it fits the groups ${listed(groups)}`;
+    return [{ evidence: [], candidates: members, remark, delivery, sender }];
+  }
+  const isShared = sender.number === undefined && members.length > 1;
+  const remark = `${sender.label} is Moodle's one submission for all students without a group`;
+  return members.map((student) => ({
+    student,
+    evidence: ['group'],
+    candidates: [],
+    ...(isShared && { remark }),
+    delivery,
+    sender,
+  }));
+};
+
+/** One claim for each student who has the submission's name in `also` or is in its group, or else for each sender. */
 const claimsTo = (delivery: Opened, roster: Roster): readonly Claim[] => {
   const { senders } = delivery;
   const assigned = firstFound(namesToType(delivery).map(roster.byAlso)).map((student): Claim => ({
@@ -128,7 +150,10 @@ const claimsTo = (delivery: Opened, roster: Roster): readonly Claim[] => {
     delivery,
     sender: senders[0]!,
   }));
-  if (assigned.length >= senders.length) return assigned;
+  const ofGroup = groupClaims(delivery, roster).filter(({ student }) =>
+    assigned.every((claim) => student && claim.student !== student),
+  );
+  if (assigned.length + ofGroup.length >= senders.length) return [...assigned, ...ofGroup];
   // A team's seed.txt does not tell its members apart.
   const clues = senders.length > 1 ? { ...delivery, files: [], seeds: [] } : delivery;
   const matched = senders.map((sender) => ({

@@ -11,6 +11,8 @@ export interface Roster {
   /** Those who have exactly this text in the column `also`. */
   readonly byAlso: Lookup;
   readonly byNumber: (sender: Sender) => readonly Listed[];
+  /** The members of the group for which Moodle has made a folder. */
+  readonly byGroup: (sender: Sender) => readonly Listed[];
   readonly byLogin: Lookup;
   /** Those from one of whose names this seed follows. */
   readonly bySeed: Lookup;
@@ -24,7 +26,7 @@ export const firstFound = (answers: readonly (readonly Listed[])[]): readonly Li
   answers.find((students) => students.length > 0) ?? [];
 
 /** All that the list calls a student. */
-const listedNames = ({ name, also, fullName, login, email, idNumber }: Listed): string[] =>
+export const listedNames = ({ name, also, fullName, login, email, idNumber }: Listed): string[] =>
   [name, ...also, fullName, login, email, idNumber].filter((each) => each !== undefined);
 
 /** The same, with `anna.kovacs` in place of `anna.kovacs@example.org`. */
@@ -36,6 +38,13 @@ export const numberOn = ({ platform }: Sender, student: Listed): string | undefi
   if (platform === 'Moodle') return student.worksheet?.number;
   return platform === 'Canvas' ? student.canvas?.id : undefined;
 };
+
+/** The name of a group, without the characters that Moodle changes in the name of a folder. `&` becomes `amp;` there. */
+const groupKey = (name: string): string =>
+  name
+    .replaceAll(/(?:amp|lt|gt);|[&<>"`|':\\/]/g, '')
+    .replaceAll(/[\s_]+/g, ' ')
+    .trim();
 
 /** Without a class file, no seed follows from a name. */
 export const createRoster = (
@@ -57,6 +66,9 @@ export const createRoster = (
     `Moodle ${worksheet?.number}`,
     `Canvas ${canvas?.id}`,
   ]);
+  const groups = grouped(students, ({ worksheet }) =>
+    worksheet?.group ? [groupKey(worksheet.group)] : [],
+  );
   const ofAlso = index(({ also }) => also);
   const numbers = index(({ also }) => also.map((each) => each.replace(PARTICIPANT, '$1')));
   // The name of one student may be a spelling of the name of another. It then means the first.
@@ -77,6 +89,8 @@ export const createRoster = (
     },
     byNumber: ({ platform, number }) =>
       number === undefined ? [] : firstFound([inColumn(`${platform} ${number}`), numbers(number)]),
+    byGroup: ({ platform, name = '' }) =>
+      platform === 'Moodle' ? (groups.get(groupKey(name)) ?? []) : [],
     byLogin: (login) => (login.includes(' ') ? [] : firstFound(logins.map((by) => by(login)))),
     bySeed: (seed) => firstFound(typed.map((by) => by(seed))),
     byName(name) {

@@ -1,34 +1,59 @@
-/**
- * The table that Moodle or Canvas imports.
- *
- * It has no row for a student without a mark or a submission. Both importers take an empty cell as an order to erase
- * the grade, and a 0 would replace what the teacher has entered by hand.
- */
+/** The columns of the table that Moodle or Canvas imports, and where a class list shows the grades that are there. */
 import { Fault } from '#contracts/faults.ts';
 import { type OutputKind, textKind } from '#reference/host/output-file.ts';
-import { type Cell, MARK, sheetOf } from '#reference/terminal/sheet.ts';
-import type { Entrant, Entrants } from './entrants.ts';
-import { type GradedStudent, markOf } from './graded.ts';
-import { WORKSHEETS } from './list-columns.ts';
+import type { Cell } from '#reference/terminal/sheet.ts';
+import type { Lab } from '#labs/catalog.ts';
+import type { Totals } from '../../document.ts';
+import { rounded } from '../decisions.ts';
+import type { Entrant, Entrants } from '../entrants.ts';
+import { type GradedStudent, markOf } from '../graded.ts';
+import { WORKSHEETS } from '../worksheet.ts';
+import type { Theirs } from './merge.ts';
 
 export const PLATFORMS = ['moodle', 'canvas'] as const;
 export type Platform = (typeof PLATFORMS)[number];
 
-type Row = readonly Cell[];
+export type Row = readonly Cell[];
 
 /** The columns for one importer. */
 export interface Layout {
+  readonly platform: Platform;
   /** Where the teacher uploads the file. */
   readonly importer: string;
   readonly heading: (pointsMax: number) => readonly Row[];
   /** undefined: nothing is known by which the importer finds this student. */
-  readonly keyOf: (entrant: Entrant) => Row | undefined;
-  readonly marksOf: (graded: GradedStudent) => Row;
+  readonly idOf: (entrant: Entrant) => string | undefined;
+  readonly rowOf: (graded: GradedStudent, grade: string) => Row;
+  /** undefined: the list does not show what the platform has. */
+  readonly theirsOf: (entrant: Entrant) => Theirs | undefined;
+  /** The heading of one more column, if the importer takes comments. */
+  readonly commentHeading?: string;
   /** The highest grade of the assignment, if the points are scaled to it. */
   readonly gradeMax?: number;
 }
 
-const pointsOf = ({ grade }: GradedStudent): Row => [String(grade.points)];
+/** Points on the platform's scale. */
+export const gradeOf = ({ gradeMax }: Layout, { points, pointsMax }: Totals): number =>
+  rounded((points * (gradeMax ?? pointsMax)) / pointsMax);
+
+/** `Lab 02 07`. */
+export const titleOf = (labs: readonly Lab[]): string =>
+  `Lab ${labs.map(({ number }) => number).join(' ')}`;
+
+/** The numbers in a title such as `Lab 2: Frames (4711)`, without that of the platform. */
+const numbersIn = (title: string): string | undefined =>
+  title
+    .replace(/\(.*\)$/, '')
+    .match(/\d+/g)
+    ?.map(Number)
+    .join();
+
+/** The grade in the one column of a gradebook's export that is called like these labs. */
+const exportedGrade = ({ student }: Entrant, labs: readonly Lab[]): Theirs | undefined => {
+  const wanted = numbersIn(titleOf(labs));
+  const [found, other] = (student.grades ?? []).filter(([title]) => numbersIn(title) === wanted);
+  return found && !other ? { grade: found[1] } : undefined;
+};
 
 /** Moodle skips a grade above the maximum without a message, so the points are scaled to it. */
 const moodleWorksheet = ({ entrants }: Entrants): Layout | undefined => {
@@ -38,17 +63,18 @@ const moodleWorksheet = ({ entrants }: Entrants): Layout | undefined => {
   if (gradeMax !== undefined && !(gradeMax > 0)) {
     throw new Fault('usage', 'moodle: the assignment is not graded in points. Change its type of grade in Moodle, and download the grading worksheet again'); // prettier-ignore
   }
-  const [identifier, grade, modified] = sheet.headings;
+  const [identifier, grade, modified, commentHeading] = sheet.headings;
   return {
+    platform: 'moodle',
     importer: 'the assignment, with "Upload grading worksheet"',
     heading: () => [[identifier, 'Full name', 'Email address', grade, modified]],
-    keyOf: ({ student: { worksheet, fullName = '', email = '' } }) =>
-      worksheet && [worksheet.identifier, fullName, email],
-    marksOf({ student, grade: { points, pointsMax } }) {
-      const scaled = Math.round((100 * points * (gradeMax ?? pointsMax)) / pointsMax) / 100;
-      const time = student.worksheet!.modified;
-      return [String(scaled), time === '-' ? { amount: time } : time];
+    idOf: ({ student }) => student.worksheet?.number,
+    rowOf({ student: { worksheet, fullName = '', email = '' } }, cell) {
+      const time = worksheet!.modified;
+      return [worksheet!.identifier, fullName, email, cell, time === '-' ? { amount: time } : time];
     },
+    theirsOf: ({ student }) => student.worksheet,
+    ...(sheet.comment !== undefined && { commentHeading }),
     ...(gradeMax !== undefined && { gradeMax }),
   };
 };
@@ -72,27 +98,37 @@ const moodleGradebook = ({ entrants, labs }: Entrants): Layout => {
   )[0]!;
   const parts = labs.length > 1 ? labs : [];
   return {
+    platform: 'moodle',
     importer: `the gradebook, with "Import", and map "${name}" to the same field`,
     heading: () => [[name, 'Grade', ...parts.map(({ number }) => `Lab ${number}`)]],
-    keyOf: (entrant) => (key(entrant) === undefined ? undefined : [key(entrant)!]),
-    marksOf: (graded) => [...pointsOf(graded), ...parts.map((lab) => String(markOf(graded, lab)))],
+    idOf: key,
+    rowOf: (graded, grade) => [
+      key(graded)!,
+      grade,
+      ...parts.map((lab) => String(markOf(graded, lab))),
+    ],
+    theirsOf: (entrant) => exportedGrade(entrant, labs),
   };
 };
 
+const canvasId = ({ student, own }: Entrant): string | undefined =>
+  student.canvas?.id ?? own.find(({ sender }) => sender.platform === 'Canvas')?.sender.number;
+
 /** Canvas reads the first five columns by their place, and takes every further one for an assignment. */
 const canvasGradebook = ({ labs }: Entrants): Layout => ({
+  platform: 'canvas',
   importer: 'the gradebook, with "Import"',
   heading: (pointsMax) => [
-    ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', `Lab ${labs.map(({ number }) => number).join(' ')}`], // prettier-ignore
+    ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', titleOf(labs)],
     ['Points Possible', '', '', '', '', String(pointsMax)],
   ],
-  keyOf(entrant) {
-    const { name, fullName = name, canvas, idNumber = '', login = '' } = entrant.student;
-    if (canvas) return [fullName, canvas.id, idNumber, login, canvas.section];
-    const id = entrant.own.find(({ sender }) => sender.platform === 'Canvas')?.sender.number;
-    return id === undefined ? undefined : [fullName, id, '', '', ''];
+  idOf: canvasId,
+  rowOf(graded, grade) {
+    const { name, fullName = name, canvas, idNumber = '', login = '' } = graded.student;
+    const keys = canvas ? [idNumber, login, canvas.section] : ['', '', ''];
+    return [fullName, canvasId(graded)!, ...keys, grade];
   },
-  marksOf: pointsOf,
+  theirsOf: (entrant) => exportedGrade(entrant, labs),
 });
 
 const LISTS = { moodle: "the assignment's grading worksheet", canvas: "the gradebook's export" };
@@ -103,7 +139,7 @@ export const layoutFor = (platform: Platform, entrants: Entrants): Layout => {
     platform === 'canvas'
       ? canvasGradebook(entrants)
       : (moodleWorksheet(entrants) ?? moodleGradebook(entrants));
-  if (entrants.entrants.some(layout.keyOf)) return layout;
+  if (entrants.entrants.some(layout.idOf)) return layout;
   throw new Fault(
     'usage',
     `${platform}.csv needs the keys by which the platform knows your students. Download ${LISTS[platform]}, and add the words: list FILE`,
@@ -111,30 +147,11 @@ export const layoutFor = (platform: Platform, entrants: Entrants): Layout => {
 };
 
 const FIRST_HEADINGS = ['Student', ...Object.keys(MOODLE_KEYS), ...WORKSHEETS.map(([id]) => id)];
-const FURTHER = String.raw`(?:ID,SIS User ID,SIS Login ID,Section,Lab [\d ]+|Grade(?:,Lab \d+)*|Full name,Email address,[^,\n]+,[^,\n]+)`;
+const COMMENTS = WORKSHEETS.map((headings) => headings[3]).join('|');
+const FURTHER = String.raw`(?:ID,SIS User ID,SIS Login ID,Section,Lab [\d ]+|Grade(?:,Lab \d+)*|Full name,Email address,[^,\n]+,[^,\n]+(?:,(?:${COMMENTS}))?)`;
 
 /** An export that a teacher has saved under this name has more columns, and is not replaced. */
 export const GRADEBOOK_KIND: OutputKind = textKind(
   'a table of marks for a platform',
   new RegExp(`^(?:${FIRST_HEADINGS.join('|')}),${FURTHER}\n`),
 );
-
-export interface Gradebook {
-  readonly text: string;
-  readonly rows: number;
-  /** Students with a mark whom the importer could not find. */
-  readonly keyless: readonly GradedStudent[];
-}
-
-/** Always with commas, which both importers expect unless they are told otherwise. */
-export const gradebookOf = (layout: Layout, students: readonly GradedStudent[]): Gradebook => {
-  const marked = students.filter((graded) => graded.own.length > 0 && markOf(graded) !== undefined);
-  const rows = marked
-    .filter(layout.keyOf)
-    .map((graded) => [...layout.keyOf(graded)!, ...layout.marksOf(graded)]);
-  return {
-    text: MARK + sheetOf([...layout.heading(students[0]!.grade.pointsMax), ...rows]),
-    rows: rows.length,
-    keyless: marked.filter((graded) => !layout.keyOf(graded)),
-  };
-};

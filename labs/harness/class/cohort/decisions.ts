@@ -1,0 +1,178 @@
+/**
+ * The table in which a teacher overrides points and grants extensions. It lies in the folder of the marks, because it
+ * belongs to one assignment. The kit writes its heading once, and then only reads it.
+ */
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import { Fault, messageOf } from '#contracts/faults.ts';
+import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
+import { cellOf, readTable, readTableText, visible } from '#reference/operations/read-table.ts';
+import { MARK, sheetOf, tableKind } from '#reference/terminal/sheet.ts';
+import type { Lab } from '#labs/catalog.ts';
+import { normalName } from '../../context/class-file.ts';
+import { listed } from '../../context/layout.ts';
+import { dueInUtc, readDue } from '../handout/due.ts';
+import { labsNamed } from '../labs.ts';
+import { grouped } from '../report/grouped.ts';
+import { writeReportFile } from '../reports.ts';
+import type { Listed } from './list.ts';
+import { listedNames } from './owners/roster.ts';
+
+export const DECISIONS_FILE = 'decisions.csv';
+const COLUMNS = ['student', 'lab', 'points', 'due', 'reason'];
+
+/** One row of the table. */
+export interface Decision {
+  readonly line: number;
+  /** Those that the row names, or else all that count. */
+  readonly labs: readonly Lab[];
+  /** An override: the points of these labs together. */
+  readonly points?: number;
+  /** An extension for the whole submission: ISO 8601. */
+  readonly due?: string;
+  /** The row in words. Only the teacher reads it, because the reason may name other students. */
+  readonly text: string;
+  readonly namesLabs: boolean;
+}
+
+export interface Decisions {
+  readonly of: ReadonlyMap<Listed, readonly Decision[]>;
+  /** A sentence for each part of the table that has no effect. */
+  readonly unused: readonly string[];
+}
+
+/** To two decimals, as platforms show grades. */
+export const rounded = (points: number): number => Math.round(100 * points) / 100;
+
+const pointsMaxOf = async (labs: readonly Lab[]): Promise<number> => {
+  const checkpoints = await Promise.all(labs.map((lab) => lab.checkpoint()));
+  return checkpoints.flatMap(({ checks }) => checks).reduce((sum, { points }) => sum + points, 0);
+};
+
+/** `80`, or a grade of the platform such as `12 of 15`. */
+const pointsIn = (cell: string, pointsMax: number): number => {
+  const [, points, scale = pointsMax] =
+    /^(\d+(?:\.\d\d?)?)(?: of ([1-9]\d*(?:\.\d\d?)?))?$/i.exec(cell.replaceAll(',', '.')) ?? [];
+  if (Number(points) <= Number(scale)) return rounded((Number(points) * pointsMax) / Number(scale));
+  throw new Error(
+    `points: expected a number from 0 to ${pointsMax}, or a grade such as "12 of 15", got ${asTyped(cell)}`,
+  );
+};
+
+const decisionIn = async (
+  line: number,
+  [lab = '', points = '', day = '', reason = '']: readonly string[],
+  counting: readonly Lab[],
+): Promise<Decision> => {
+  if (points === '' && day === '') throw new Error('fill in "points" or "due", or delete the line');
+  if (reason === '') throw new Error('the reason is missing');
+  const named = labsNamed(...lab.replace(/^labs? /i, '').split(' '));
+  const labs = named.length > 0 ? named : counting;
+  const due = day && readDue(day);
+  const what = listed(
+    [points && `${points} points`, due && `due ${dueInUtc(due)}`].filter(Boolean),
+  );
+  const where = named.length > 0 ? ` for lab ${listed(named.map(({ number }) => number))}` : '';
+  return {
+    line,
+    labs,
+    ...(points && { points: pointsIn(points, await pointsMaxOf(labs)) }),
+    ...(due && { due }),
+    text: `${what}${where} (${reason})`,
+    namesLabs: named.length > 0,
+  };
+};
+
+/** Makes the function that finds one student, or the members of a group. A similar name is not enough for a mark. */
+const finderOf = (students: readonly Listed[]): ((name: string) => readonly Listed[]) => {
+  const index = (namesOf: (student: Listed) => readonly (string | undefined)[]) =>
+    grouped(students, (student) => [
+      ...new Set(namesOf(student).flatMap((name) => (name ? normalName(name) : []))),
+    ]);
+  const byName = index(({ name }) => [name]);
+  const byAlias = index((student) => [...listedNames(student), student.worksheet?.identifier]);
+  const byGroup = index(({ worksheet }) => [worksheet?.group]);
+  return (name) => {
+    const key = normalName(name);
+    const found = byName.get(key) ?? byAlias.get(key) ?? [];
+    if (found.length === 1) return found;
+    if (byGroup.has(key)) return byGroup.get(key)!;
+    const fits = listed(found.map((student) => student.name)) || 'nobody on the class list';
+    throw new Error(
+      `${asTyped(name)} fits ${fits}. Copy the name from the first column of marks.csv`,
+    );
+  };
+};
+
+/** The labs whose points a decision replaces. */
+export const labsOverridden = ({ points, labs }: Decision): readonly Lab[] =>
+  points === undefined ? [] : labs;
+
+const contradict = (left: Decision, right: Decision): boolean =>
+  labsOverridden(left).some((lab) => labsOverridden(right).includes(lab));
+
+const decisionsIn = async (
+  text: string,
+  students: readonly Listed[],
+  labs: readonly Lab[],
+): Promise<Decisions> => {
+  const of = new Map<Listed, readonly Decision[]>();
+  if (visible(text) === '') return { of, unused: [] };
+  const table = readTable(text, {
+    needed: ['student', 'reason'],
+    isRow: (cell) => cell('student') !== '' && /^\d/.test(cell('points') + cell('due')),
+  });
+  if (!table) throw new Error(`its heading must be ${COLUMNS.join(',')}`);
+  const columns = table.columns.map((column) => (column === 'labs' ? 'lab' : column));
+  const unused = columns
+    .filter((column, at) => column && (!COLUMNS.includes(column) || columns.indexOf(column) < at))
+    .map((column) => `the column ${asTyped(column)} of ${DECISIONS_FILE}`);
+  const find = finderOf(students);
+  for (const { line, cells } of table.rows) {
+    try {
+      const [name = '', ...rest] = COLUMNS.map((column) =>
+        visible(cellOf({ ...table, columns }, cells, column)),
+      );
+      const decision = await decisionIn(line, rest, labs);
+      const other = decision.labs.find((lab) => !labs.includes(lab));
+      if (other) {
+        unused.push(`line ${line} of ${DECISIONS_FILE}: lab ${other.number} does not count`);
+        continue;
+      }
+      for (const student of find(name)) {
+        const earlier = of.get(student) ?? [];
+        const rival = earlier.find((each) => contradict(each, decision));
+        if (rival) throw new Error(`line ${rival.line} sets these points of ${student.name} too`);
+        of.set(student, [...earlier, decision]);
+      }
+    } catch (error) {
+      throw new Error(`line ${line}: ${messageOf(error)}`, { cause: error });
+    }
+  }
+  return { of, unused };
+};
+
+/**
+ * The decisions in a folder of marks. Throws Fault `usage` with the line if a row is unclear.
+ *
+ * @param labs those that count
+ */
+export const readDecisions = async (
+  out: string,
+  students: readonly Listed[],
+  labs: readonly Lab[],
+): Promise<Decisions> => {
+  const file = path.join(out, DECISIONS_FILE);
+  try {
+    return await decisionsIn(existsSync(file) ? await readTableText(file) : '', students, labs);
+  } catch (error) {
+    throw new Fault('usage', `${DECISIONS_FILE}: ${messageOf(error)}`, { cause: error });
+  }
+};
+
+/** Writes a table without rows, unless the folder has one. */
+export const offerDecisions = (out: string, withSemicolon: boolean): void => {
+  const file = path.join(out, DECISIONS_FILE);
+  if (existsSync(file)) return;
+  writeReportFile(file, tableKind(COLUMNS), MARK + sheetOf([COLUMNS], withSemicolon));
+};

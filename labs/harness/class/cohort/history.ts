@@ -1,0 +1,71 @@
+/** What one run of `grade cohort` leaves for the next: the file `history.json` in the folder of the marks. */
+import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import * as z from 'zod';
+import { Fault } from '#contracts/faults.ts';
+import { textKind } from '#reference/host/output-file.ts';
+import { unmarked } from '#reference/host/plain-text.ts';
+import { writeReportFile } from '../reports.ts';
+
+const HISTORY_FILE = 'history.json';
+const HISTORY_SCHEMA = 'murmuration/marks-history/1';
+const KIND = textKind('the history of these marks', new RegExp(`"${HISTORY_SCHEMA}"`));
+
+const written = z.object({
+  /** The platform, and its key for one student. */
+  key: z.string(),
+  /** The oldest first. The kit cannot know which of them were uploaded. */
+  rows: z.array(z.object({ grade: z.number(), comment: z.string() })),
+  /** The index of the newest row that a list has shown on the platform. */
+  seen: z.int().nonnegative(),
+});
+
+const standing = z.object({
+  student: z.string(),
+  mark: z.number().nullable(),
+  /** What the checks gave, and all that this followed from. Missing if the stored result is gone. */
+  result: z
+    .object({
+      points: z.number(),
+      checks: z.string(),
+      labs: z.array(z.object({ lab: z.string(), code: z.string(), seed: z.string() })),
+    })
+    .exactOptional(),
+  decisions: z.array(z.string()),
+});
+
+const history = z.object({
+  schema: z.literal(HISTORY_SCHEMA),
+  written: z.array(written),
+  /** The decisions that the last run applied. */
+  decided: z.array(standing.pick({ student: true, decisions: true })),
+  /** The marks of the last run, while this one replaces their files. A run that is stopped leaves them here. */
+  lastRun: z.array(standing).exactOptional(),
+});
+
+/** Every grade and comment that the kit wrote for one student into a platform's table. */
+export type Written = z.infer<typeof written>;
+/** A student's mark after a run, with its causes. */
+export type Standing = z.infer<typeof standing>;
+export type History = z.infer<typeof history>;
+
+/** undefined for a new folder, and for that of an earlier release. Throws Fault `usage` if the file cannot be read. */
+export const readHistory = (out: string): History | undefined => {
+  const file = path.join(out, HISTORY_FILE);
+  if (!existsSync(file)) return undefined;
+  const text = unmarked(readFileSync(file)).toString();
+  try {
+    return history.parse(JSON.parse(text));
+  } catch (error) {
+    throw new Fault(
+      'usage',
+      `${file} is damaged, or from a later version of the kit. Restore it, or upgrade. If you delete it, the kit takes only the marks of the last run for its own`,
+      { cause: error },
+    );
+  }
+};
+
+export const writeHistory = (out: string, content: Omit<History, 'schema'>): void => {
+  const text = JSON.stringify({ schema: HISTORY_SCHEMA, ...content }, undefined, 2);
+  writeReportFile(path.join(out, HISTORY_FILE), KIND, `${text}\n`);
+};

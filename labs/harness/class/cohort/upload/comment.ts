@@ -1,0 +1,43 @@
+/** The comment beside a grade in Moodle. It has only the kit's own words: no name, no reason, nothing of a program. */
+import { visible } from '#reference/operations/read-table.ts';
+import { listed } from '../../../context/layout.ts';
+import type { Result } from '../../../grading/result.ts';
+import { isPass, isUnbegun, lateText, nameOf } from '../../formats/told.ts';
+import { escaped } from '../../page.ts';
+import { type GradedStudent, isOverridden, markOf } from '../graded.ts';
+
+const labText = (result: Result): string => {
+  const { lab, points, pointsMax, checks, problem } = result;
+  const sum = `Lab ${lab}: ${points} of ${pointsMax} points`;
+  if (problem) return `${sum}, because the code does not load.`;
+  if (isUnbegun(result)) return `${sum}, because nothing is written.`;
+  const open = checks.filter((check) => !isPass(check) && check.pointsMax > 0);
+  const first = open.find(({ verdict }) => verdict === 'fail') ?? open[0];
+  if (!first) return `${sum}.`;
+  return `${sum}. Not passed: ${listed(open.map(({ id }) => id))}. Begin with ${nameOf(first)}.`;
+};
+
+/** One line of HTML, since Moodle shows a comment as such. */
+export const commentOf = (graded: GradedStudent): string => {
+  const { labs, pointsMax, submission } = graded.grade;
+  const sentences = isOverridden(graded)
+    ? [`Your teacher has set your mark to ${markOf(graded)} of ${pointsMax} points.`]
+    : labs.map(labText);
+  if (submission.lateMinutes) sentences.push(`Handed in ${lateText(submission.lateMinutes)}.`);
+  return escaped(sentences.join(' ')).replaceAll('&#39;', "'");
+};
+
+/** Moodle's editor puts a paragraph around a comment, and its worksheet decodes the entities. */
+const wordsOf = (comment: string): string =>
+  visible(comment.replaceAll(/<\/?p\b[^<>]*>|&#?\w+;|[&<>"']/g, ' '));
+
+/** Whether the comment in a worksheet is one that was uploaded. */
+export const isSameComment = (shown: string, uploaded: string): boolean =>
+  uploaded !== '' && wordsOf(shown) === wordsOf(uploaded);
+
+/**
+ * Whether a comment would stay as it is if its text were uploaded again. The worksheet drops links, pictures and
+ * formatting, and writes three spaces for the end of a paragraph or line.
+ */
+export const survivesUpload = (comment: string): boolean =>
+  !/ {3}|[&<>\p{C}]|(?:^|[,;])"*[=+@-]/u.test(comment);

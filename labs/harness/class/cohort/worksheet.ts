@@ -1,0 +1,152 @@
+/** Moodle's grading worksheet in English, German, French, Spanish and Italian, and what a row of it says. */
+import { PARTICIPANT } from './owners/file-names.ts';
+
+/** The cells of a row by their headings in lower case. */
+export type Cells = ReadonlyMap<string, string>;
+
+/** The headings that Moodle's upload reads. It knows them only in the teacher's language. */
+type Headings = readonly [identifier: string, grade: string, modified: string, comment: string];
+
+/** A student's row. */
+export interface WorksheetRow {
+  readonly headings: Headings;
+  /** `Participant 123`. */
+  readonly identifier: string;
+  /** `123`. Moodle gives a student another one in each assignment. */
+  readonly number: string;
+  /** Missing unless students hand in as groups. */
+  readonly group?: string;
+  /** The first part of the status, in Moodle's words. */
+  readonly status: string;
+  /** What these words mean. Missing if the kit does not know them. */
+  readonly state?: keyof typeof STATES;
+  /** `Extension granted until: ...`. */
+  readonly extension?: string;
+  /** Nothing is handed in, and the time for it has passed. */
+  readonly isOverdue: boolean;
+  /** When the submission was last changed, in Moodle's words. */
+  readonly submitted: string;
+  readonly grade: string;
+  readonly gradeMax: string;
+  /** When the grade was last changed. */
+  readonly modified: string;
+  /** Moodle accepts no grade, because the gradebook has locked or overridden it. */
+  readonly isLocked: boolean;
+  /** With the spaces around it. Missing if the assignment has no comments. */
+  readonly comment?: string;
+}
+
+const LANGUAGES = ['en', 'de', 'fr', 'es', 'it'];
+
+// prettier-ignore
+export const WORKSHEETS: readonly Headings[] = [
+  ['Identifier', 'Grade', 'Last modified (grade)', 'Feedback comments'],
+  ['ID', 'Bewertung', 'Zuletzt geändert (Bewertung)', 'Feedback als Kommentar'],
+  ['Identifiant', 'Note', 'Dernière modification (note)', 'Feedback par commentaires'],
+  ['Identificador', 'Calificación', 'Última modificación (calificación)', 'Comentarios de retroalimentación'],
+  ['Identificativo', 'Valutazione', 'Ultima modifica (valutazione)', 'Commenti'],
+];
+
+/** The other columns that are read. In place of the maximum grade, a worksheet can have a scale of words. */
+const COLUMNS = {
+  status: /^(?:e?status|statut|estado|stato)$/,
+  group: /^(?:groupe?|gruppe|grupp?o)$/,
+  gradeMax: /\bm[aá](?:x|ss)im|^(?:scale|bestwertung|e?s[ck]ala|barème)$/,
+  canChange: /can be changed|kann geändert|peut être modifiée|puede.* cambia|può essere cambiata/,
+  submitted: /\((?:submission|abgabe|travail remis|entrega|consegna)\)$/,
+};
+
+const STATES = {
+  submitted: /^(?:submitted|zur bewertung abgegeben|remis|enviado|consegnato)/i,
+  draft: /^(?:draft|entwurf|brouillon|borrador|bozza)/i,
+  reopened: /^(?:reopened|erneut geöffnet|rouvert|reabierto|riaperto)/i,
+  none: /^(?:no submission|keine abgabe|non remis|pas de travail|no entregado|sin e|nessuna)/i,
+};
+const LATE = /\blate\b|spät|r[ei]tard|tarde|después/i;
+const OVERDUE = /overdue|überschritten|est en retard|retrasada|in ritardo da/i;
+const EXTENSION = /extensi[oó]n|verlänger|prolongation|ampliado|proroga/i;
+
+const columnIn = (columns: Iterable<string>, pattern: RegExp): string | undefined =>
+  [...columns].find((column) => pattern.test(column));
+
+/** Those of these columns that are read in a worksheet. */
+export const worksheetColumns = (
+  columns: readonly string[],
+  { headings }: WorksheetRow,
+): readonly string[] => [
+  ...headings.map((heading) => heading.toLowerCase()),
+  ...Object.values(COLUMNS).flatMap((pattern) => columnIn(columns, pattern) ?? []),
+];
+
+const statusIn = (cells: Cells): readonly string[] =>
+  (cells.get(columnIn(cells.keys(), COLUMNS.status) ?? 'status') ?? '').split(/ +-(?: +|$)/);
+
+/** The part of a status that says how late the work was. */
+export const lateStatusIn = (cells: Cells): string | undefined =>
+  statusIn(cells).find((part) => LATE.test(part) && !OVERDUE.test(part));
+
+/**
+ * The row of a worksheet; undefined for a row of another list.
+ *
+ * @param untrimmed gives the cell of a column with the spaces around it
+ */
+export const worksheetIn = (
+  cells: Cells,
+  untrimmed: (column: string) => string,
+): WorksheetRow | undefined => {
+  const cell = (heading?: string): string => (heading && cells.get(heading.toLowerCase())) ?? '';
+  const found = (pattern: RegExp): string => cell(columnIn(cells.keys(), pattern));
+  const headings = WORKSHEETS.find(([identifier]) => PARTICIPANT.exec(cell(identifier))?.[1]);
+  if (!headings) return undefined;
+  const [identifier = '', grade = '', modified = ''] = headings.map(cell);
+  const [status = '', ...remarks] = statusIn(cells);
+  const state = (Object.keys(STATES) as (keyof typeof STATES)[]).find((each) =>
+    STATES[each].test(status),
+  );
+  const extension = remarks.find((remark) => EXTENSION.test(remark));
+  const group = found(COLUMNS.group);
+  const comments = headings[3].toLowerCase();
+  return {
+    headings,
+    identifier,
+    number: PARTICIPANT.exec(identifier)![1]!,
+    ...(group && { group }),
+    status,
+    ...(state && { state }),
+    ...(extension && { extension }),
+    isOverdue: remarks.some((remark) => OVERDUE.test(remark)),
+    submitted: found(COLUMNS.submitted),
+    grade,
+    gradeMax: found(COLUMNS.gradeMax),
+    modified,
+    isLocked: /^(?:no|nein|non)$/i.test(found(COLUMNS.canChange)),
+    ...(cells.has(comments) && { comment: untrimmed(comments) }),
+  };
+};
+
+const MONTHS = new Map(
+  LANGUAGES.flatMap((language) => {
+    const { format } = new Intl.DateTimeFormat(language, { month: 'long' });
+    return Array.from({ length: 12 }, (_, at) => [format(new Date(2000, at)).toLowerCase(), at]);
+  }),
+);
+
+/**
+ * The time in `Monday, 1 March 2027, 9:00 AM`, as ISO 8601; undefined if there is none. Moodle writes it in the
+ * teacher's time zone and does not name that, so the zone of this computer is taken.
+ */
+export const moodleTime = (text = ''): string | undefined => {
+  const lower = text.toLowerCase();
+  const month = lower.match(/\p{L}+/gu)?.find((word) => MONTHS.has(word));
+  const [, day, year, hour, minute, half] =
+    /\b(\d\d?)\D+(\d{4})\D+(\d\d?):(\d\d)\s?([ap]m)?/.exec(lower) ?? [];
+  if (month === undefined || day === undefined) return undefined;
+  const hours = half ? (Number(hour) % 12) + (half === 'pm' ? 12 : 0) : Number(hour);
+  return new Date(
+    Number(year),
+    MONTHS.get(month)!,
+    Number(day),
+    hours,
+    Number(minute),
+  ).toISOString();
+};
