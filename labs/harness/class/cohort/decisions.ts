@@ -66,7 +66,12 @@ const decisionIn = async (
 ): Promise<Decision> => {
   if (points === '' && day === '') throw new Error('fill in "points" or "due", or delete the line');
   if (reason === '') throw new Error('the reason is missing');
-  const named = labsNamed(...lab.replace(/^labs? /i, '').split(' '));
+  const named = labsNamed(
+    ...lab
+      .replace(/^labs? /i, '')
+      .split(/[ ,]/)
+      .filter(Boolean),
+  );
   const labs = named.length > 0 ? named : counting;
   const due = day && readDue(day);
   const what = listed(

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import type { Lab } from '#labs/catalog.ts';
 import type { ClassFile } from '#labs/harness/context/class-file.ts';
+import { listed } from '../../context/layout.ts';
 import type { Grade } from '../document.ts';
 import type { PageOptions } from '../formats/html.ts';
 import type { Taken } from '../submissions/submission.ts';
@@ -57,9 +58,11 @@ export const pageOptionsOf = (graded: GradedStudent): PageOptions => {
 export const whyEmpty = ({ flags }: GradedStudent): readonly string[] =>
   flags.filter(({ empties = [] }) => empties.length > 0).map(({ text }) => text);
 
-/** The notes of the result that no flag repeats. */
-export const plainNotes = ({ grade, flags }: GradedStudent): readonly string[] =>
-  grade.submission.notes.filter((note) => !flags.some(({ text }) => text.startsWith(note)));
+/** A student's team, which their own page does not name, and the notes of the result that no flag repeats. */
+export const plainNotes = ({ grade, flags, partners }: GradedStudent): readonly string[] => [
+  ...(partners.length > 0 ? [`handed in with ${listed(partners.map(({ name }) => name))}`] : []),
+  ...grade.submission.notes.filter((note) => !flags.some(({ text }) => text.startsWith(note))),
+];
 
 /** Everything that a teacher should know about a mark. */
 export const notesOf = (graded: GradedStudent): readonly string[] => [

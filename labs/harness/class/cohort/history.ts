@@ -18,6 +18,8 @@ const written = z.object({
   rows: z.array(z.object({ grade: z.number(), comment: z.string() })),
   /** The index of the newest row that a list has shown on the platform. */
   seen: z.int().nonnegative(),
+  /** When its grade was last changed, as that list said. */
+  modified: z.string().exactOptional(),
 });
 
 const standing = z.object({
@@ -27,6 +29,7 @@ const standing = z.object({
   result: z
     .object({
       points: z.number(),
+      pointsMax: z.number(),
       checks: z.string(),
       labs: z.array(z.object({ lab: z.string(), code: z.string(), seed: z.string() })),
     })

@@ -20,11 +20,13 @@ export const storedGrade = (file: string): Grade | undefined =>
 /** The points of a result, and what they follow from. */
 export const resultOf = ({
   points,
+  pointsMax,
   kit,
   labs,
   submission,
 }: Grade): Required<Standing>['result'] => ({
   points,
+  pointsMax,
   checks: kit.checks,
   labs: labs.map(({ lab, seed }) => {
     const files = Object.entries(submission.files).filter(([file]) =>

@@ -2,6 +2,7 @@
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { printable } from '#reference/terminal/printable.ts';
 import { counted, field, hanging, listed } from '../../context/layout.ts';
+import { grouped } from '../report/grouped.ts';
 import { changeText } from './changes.ts';
 import type { Decisions } from './decisions.ts';
 import type { Entrants } from './entrants.ts';
@@ -71,7 +72,9 @@ export const openLines = ({ students, strays = [] }: Cohort): readonly string[] 
 
 /** Every mark that differs from the last run. */
 export const changeLines = ({ changes = [] }: Cohort): readonly string[] =>
-  changes.flatMap((change) => line('changed', `${change.student}: ${changeText(change)}`));
+  [...grouped(changes, (change) => [changeText(change)])].flatMap(([text, same]) =>
+    line('changed', `${listed(same.map(({ student }) => student))}: ${text}`),
+  );
 
 /**
  * What the teacher has written, and the kit does not use.

@@ -60,7 +60,7 @@ const questionNotes = (entrant: Entrant, setting: Setting): readonly string[] =>
       taken.seedOf(lab) === undefined,
   );
   const others = askedOtherwise(entrant, setting);
-  const team = `handed in with ${listed(partners.map(({ name }) => name))}: answers.ts may answer the questions of any one member`;
+  const team = 'answers.ts may answer the questions of any one member of the team';
   return [
     ...seedless.map(
       ({ number }) =>

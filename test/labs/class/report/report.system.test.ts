@@ -43,7 +43,14 @@ const gradedOf = async (name: string, folder?: string): Promise<GradedStudent> =
     folderOf,
     ownSeedOf: () => '0123456789abcdef',
   });
-  return { student: { name, also: [] }, grade, folderOf, flags: [], own: folder ? [{}] : [] };
+  return {
+    student: { name, also: [] },
+    grade,
+    folderOf,
+    flags: [],
+    partners: [],
+    own: folder ? [{}] : [],
+  };
 };
 
 const ZELDA = 'zelda <script>alert(1)</script> =1+1';

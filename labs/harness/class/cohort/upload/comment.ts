@@ -2,7 +2,7 @@
 import { visible } from '#reference/operations/read-table.ts';
 import { listed } from '../../../context/layout.ts';
 import type { Result } from '../../../grading/result.ts';
-import { isPass, isUnbegun, lateText, nameOf } from '../../formats/told.ts';
+import { isPass, isUnbegun, lateText } from '../../formats/told.ts';
 import { escaped } from '../../page.ts';
 import { type GradedStudent, isOverridden, markOf } from '../graded.ts';
 
@@ -14,7 +14,7 @@ const labText = (result: Result): string => {
   const open = checks.filter((check) => !isPass(check) && check.pointsMax > 0);
   const first = open.find(({ verdict }) => verdict === 'fail') ?? open[0];
   if (!first) return `${sum}.`;
-  return `${sum}. Not passed: ${listed(open.map(({ id }) => id))}. Begin with ${nameOf(first)}.`;
+  return `${sum}. Not passed: ${listed(open.map(({ id }) => id))}. Begin with ${first.id}: ${first.law}.`;
 };
 
 /** One line of HTML, since Moodle shows a comment as such. */

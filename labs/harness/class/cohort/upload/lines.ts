@@ -67,7 +67,7 @@ export const uploadLines = (
     ...sentences(
       'no page',
       pages.withheld.length > 0 &&
-        `${namesOf(pages.withheld)}: it is not certain to whom Moodle would give it. Send it yourself, from ${pathOf('students')}.`,
+        `${namesOf(pages.withheld)}: it is not certain that Moodle would give it to the author of the work. The pages are in ${pathOf('students')}.`,
     ),
     ...sentences(
       'warning',

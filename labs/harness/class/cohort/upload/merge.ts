@@ -19,6 +19,8 @@ export interface Theirs {
   readonly grade: string;
   /** Missing if the platform takes no comments. */
   readonly comment?: string;
+  /** When the grade was last changed, in any words. */
+  readonly modified?: string;
   readonly isLocked?: boolean;
 }
 
@@ -32,21 +34,37 @@ export interface Merged {
   readonly written: Written;
 }
 
-export const merge = (ours: Ours, theirs: Theirs, { key, rows, seen }: Written): Merged => {
-  const { grade, comment = '' } = theirs;
-  const hasGrade = !['', '-'].includes(grade);
-  const value = hasGrade ? Number(grade.replace(',', '.')) : undefined;
-  const isEqual = value === ours.grade;
-  const hasComment = (row: Pick<Ours, 'comment'>): boolean => isSameComment(comment, row.comment);
+const valueOf = (grade: string): number | undefined =>
+  ['', '-'].includes(grade) ? undefined : Number(grade.replace(',', '.'));
 
-  // Once a row has reached the platform, only the teacher can have put an older grade back.
-  const reached = Math.max(
-    seen,
-    rows.findIndex((row, at) => at >= seen && hasComment(row)),
-  );
+/**
+ * Who wrote the platform's grade, and the history with what this shows. An older grade of the kit is `unsure` if nothing
+ * tells whether the newer one was never uploaded, or whether the teacher has put the older one back.
+ */
+const authorOf = (
+  { grade, comment = '', modified }: Theirs,
+  history: Written,
+): readonly ['nobody' | 'kit' | 'teacher' | 'unsure', Written] => {
+  const { rows, seen } = history;
+  const value = valueOf(grade);
+  if (value === undefined) return ['nobody', history];
+  // Once a row has reached the platform, the rows before it no longer count.
+  const commented = rows.findIndex((row, at) => at >= seen && isSameComment(comment, row.comment));
+  const reached = Math.max(seen, commented);
   const found = rows.findIndex((row, at) => at >= reached && row.grade === value);
-  const isByHand = hasGrade && !isEqual && found === -1;
-  const written = { key, rows, seen: Math.max(reached, found) };
+  if (found === -1) return ['teacher', { ...history, seen: reached }];
+  const known = { ...history, seen: found, ...(modified && { modified }) };
+  if (found === commented || value === rows.at(-1)!.grade) return ['kit', known];
+  if (found > seen || !history.modified) return ['unsure', history];
+  return modified === history.modified ? ['kit', known] : ['teacher', history];
+};
+
+export const merge = (ours: Ours, theirs: Theirs, history: Written): Merged => {
+  const { grade, comment = '' } = theirs;
+  const { rows } = history;
+  const [author, written] = authorOf(theirs, history);
+  const isEqual = valueOf(grade) === ours.grade;
+  const isByHand = author === 'teacher' && !isEqual;
   const skip = (...notes: string[]): Merged => ({
     writes: 'nothing',
     keepsGrade: !isEqual,
@@ -63,14 +81,18 @@ export const merge = (ours: Ours, theirs: Theirs, { key, rows, seen }: Written):
   }
   if (isByHand && !ours.isOverride) {
     return skip(
-      `the grade ${grade} stays, since it is not from the kit, which gives ${ours.grade}`,
+      `the grade ${grade} stays, since it is not the kit's, which would be ${ours.grade}`,
     );
   }
-  const keepsComment = comment !== '' && ![...rows, ours].some(hasComment);
+  const keepsComment =
+    comment !== '' && ![...rows, ours].some((row) => isSameComment(comment, row.comment));
   const notes = [
-    ...(isByHand ? [`${ours.grade} from ${DECISIONS_FILE} replaces the grade ${grade}`] : []),
-    ...(keepsComment ? ['the comment stays, since it is not from the kit'] : []),
-  ];
+    isByHand && `${ours.grade} from ${DECISIONS_FILE} replaces the grade ${grade}`,
+    author === 'unsure' &&
+      !isEqual &&
+      `${ours.grade} replaces the grade ${grade} of an older run. If you chose that one, write it into ${DECISIONS_FILE}`,
+    keepsComment && "the comment stays, since it is not the kit's",
+  ].filter((note) => note !== false);
   const writes = keepsComment || theirs.comment === undefined ? 'grade' : 'both';
   const row = { grade: ours.grade, comment: writes === 'both' ? ours.comment : '' };
   const isKnown = rows.at(-1)?.grade === row.grade && rows.at(-1)?.comment === row.comment;

@@ -6,7 +6,6 @@ import { buffer } from 'node:stream/consumers';
 import { ZipFile } from 'yazl';
 import type { OutputKind } from '#reference/host/output-file.ts';
 import { html } from '../../formats/html.ts';
-import { grouped } from '../../report/grouped.ts';
 import { type GradedStudent, pageOptionsOf } from '../graded.ts';
 
 const PAGE = '_assignsubmission_file/feedback.html';
@@ -25,47 +24,55 @@ export interface Pages {
 }
 
 /**
- * `Anna Kovács_123`; undefined if it is not certain who would get the page. In a group assignment Moodle reads every
- * number as that of a group, so a student's own number could send the page to strangers.
+ * Whether the numbers of the worksheet are safe to use. In a group assignment Moodle reads every number as that of a
+ * group, so a student's own number would send the page to strangers.
  */
-const addressOf = ({
-  student: { worksheet, fullName },
-  own,
-}: GradedStudent): string | undefined => {
-  if (own.some(({ remark }) => remark !== undefined)) return undefined;
-  // Moodle splits the name at each `_` and `/`.
-  const address = (name: string, number: string): string =>
-    `${name.replaceAll(/[^\p{L}\p{M}\p{N} -]/gu, '').trim() || 'Participant'}_${number}`;
-  if (worksheet && worksheet.group === undefined) return address(fullName ?? '', worksheet.number);
-  const { platform, name = '', number } = own[0]!.sender;
-  const isOneFolder = own.every(({ sender }) => sender.number === number);
-  return platform === 'Moodle' && number && isOneFolder ? address(name, number) : undefined;
+const isIndividual = (students: readonly GradedStudent[]): boolean => {
+  const evidence = students
+    .flatMap(({ own }) => own)
+    .flatMap((claim) => (claim.sender.platform === 'Moodle' ? claim.evidence : []));
+  return evidence.length > 0
+    ? evidence.includes('id') && !evidence.includes('group')
+    : students.every(({ student }) => student.worksheet?.group === undefined);
 };
 
-/** All members read it, so it has nothing that is about one of them. */
-const groupPage = ({ grade, taken, own }: GradedStudent): string =>
-  html(
-    { ...grade, student: own[0]!.sender.label, submission: taken.submission },
-    { note: OF_CHECKS },
-  );
+/** Moodle splits the name of a folder at each `_` and `/`. */
+const fileFor = (name: string, number: string): string =>
+  `${name.replaceAll(/[^\p{L}\p{M}\p{N} -]/gu, '').trim() || 'Participant'}_${number}${PAGE}`;
 
-/** @param keepsGrade whether Moodle keeps another grade for a student than the kit's */
+/** A page may go back to the folder from which all of the work came. */
+const fileForSender = ({ own }: GradedStudent): string | undefined => {
+  const { platform, name = '', number } = own[0]!.sender;
+  const isOneFolder = own.every(({ sender }) => sender.number === number);
+  return platform === 'Moodle' && number && isOneFolder ? fileFor(name, number) : undefined;
+};
+
+/** Several students may read it, so it has nothing that is about one of them. */
+const senderPage = ({ student, grade, taken, own }: GradedStudent): string => {
+  const name = student.worksheet?.group ?? own[0]!.sender.label;
+  return html({ ...grade, student: name, submission: taken.submission }, { note: OF_CHECKS });
+};
+
+/**
+ * @param students those with a mark and a submission
+ * @param keepsGrade whether Moodle keeps another grade for a student than the kit's
+ */
 export const pagesOf = (
   students: readonly GradedStudent[],
   keepsGrade: (graded: GradedStudent) => boolean,
 ): Pages => {
-  const pageFor = (graded: GradedStudent): string => {
-    const { student, partners, own, grade } = graded;
-    const isAlone = student.worksheet
-      ? student.worksheet.group === undefined || own[0]!.evidence.includes('id')
-      : partners.length === 0;
-    if (!isAlone) return groupPage(graded);
-    return html(grade, keepsGrade(graded) ? { note: OF_CHECKS } : pageOptionsOf(graded));
-  };
-  const readers = grouped(students, (graded) => [addressOf(graded)]);
+  const areNumbersSafe = isIndividual(students);
   const files = new Map<string, string>();
-  for (const [address, [first]] of readers) if (address) files.set(address + PAGE, pageFor(first!));
-  return { files, withheld: readers.get(undefined) ?? [] };
+  const withheld: GradedStudent[] = [];
+  for (const graded of students) {
+    const { worksheet, fullName = '' } = graded.student;
+    const isPersonal = worksheet && areNumbersSafe;
+    const file = isPersonal ? fileFor(fullName, worksheet.number) : fileForSender(graded);
+    const options = keepsGrade(graded) ? { note: OF_CHECKS } : pageOptionsOf(graded);
+    if (!file || graded.own.some(({ remark }) => remark)) withheld.push(graded);
+    else files.set(file, isPersonal ? html(graded.grade, options) : senderPage(graded));
+  }
+  return { files, withheld };
 };
 
 /** The same pages give the same bytes. */
