@@ -58,7 +58,13 @@ describe.each(releasesWith('class.tgz'))('a class that %s has graded', (version)
       complete: true,
       notes: row['notes'] === '' ? [] : [expect.any(String)],
     }));
-    const result = { report: expect.any(String), students, strays: [], replaced: true };
+    const result = {
+      report: expect.any(String),
+      students,
+      strays: [],
+      changes: [],
+      replaced: true,
+    };
     expect(JSON.parse(ran.out)).toMatchObject({ ok: true, result });
   });
 

@@ -78,13 +78,19 @@ test('only what has changed is graded again', async () => {
   const { out: json, err } = await cohort(submissions, out, 'json');
   expect(err).toContain('3 results of an earlier run did not change');
   const { result } = JSON.parse(json) as { result: { students: readonly object[] } };
-  expect(result).toMatchObject({ replaced: true });
+  expect(result).toMatchObject({
+    replaced: true,
+    changes: [{ student: 'Anna Kovács', before: 100, after: 0, causes: ['new work'] }],
+  });
   expect(result.students[0]).toMatchObject({ student: 'Anna Kovács', points: 0, pointsMax: 100 });
-  expect(envelopeIn(await cohort(submissions, out, 'envelope'))).toEqual(JSON.parse(json));
+  expect(envelopeIn(await cohort(submissions, out, 'envelope'))).toEqual({
+    ok: true,
+    result: { ...result, changes: [] },
+  });
 });
 
 test('a second run counts the replaced files in one line', async () => {
-  const count = filesOf(out).filter(([name]) => /\.(?:html|csv)$/.test(name!)).length;
+  const count = filesOf(out).filter(([name]) => /(?<!decisions)\.(?:html|csv)$/.test(name!)).length;
   const again = await cohort(submissions, out);
   expect(again.out.match(/replaced .*? in/g)).toEqual([`replaced ${count} earlier files in`]);
 });

@@ -15,3 +15,14 @@ it('neither a handout nor an autograder takes in labs/mine', () => {
   expect(kitFiles(root)).toEqual({ files, unknown: [], withheld: [] });
   expect(graderFiles(root)).toEqual(files);
 });
+
+it('neither takes in decisions, or what a folder of marks remembers', () => {
+  const root = temporary();
+  const ofMarks = ['history.json', 'marks.csv', 'mistakes.html', 'moodle-feedback.zip'];
+  const withheld = ['labs/decisions.csv', ...ofMarks.map((file) => `labs/out/${file}`)];
+  for (const file of ['package.json', 'decisions.csv', ...withheld]) write(root, file, '');
+  execFileSync('git', ['init', '--quiet'], { cwd: root });
+  execFileSync('git', ['add', '.'], { cwd: root });
+  expect(kitFiles(root)).toEqual({ files: ['package.json'], unknown: [], withheld });
+  expect(graderFiles(root)).toEqual(['package.json']);
+});

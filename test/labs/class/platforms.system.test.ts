@@ -76,6 +76,7 @@ describe('a class of forty', () => {
         'Email address': email,
         Grade: String(Number(EXPECTED[kind][0]) / 5),
         'Last modified (grade)': '-',
+        'Feedback comments': expect.stringContaining(`Lab 02: ${EXPECTED[kind][0]} of 100`),
       })),
     );
 
@@ -111,6 +112,13 @@ describe('a class of forty', () => {
     expect(rows).toMatchObject(
       MARKED.map(({ number, kind }) => ({ ID: number, 'Lab 02': String(EXPECTED[kind][0]) })),
     );
+    expect((await cohort(folder)).out).toMatch(/warning +The list does not show/);
+
+    // In this export, the teacher has given everybody 7 points.
+    const list = join(folder, 'students.csv');
+    writeFileSync(list, readFileSync(list, 'utf8').replace('Essay', 'Lab 2: frames'));
+    expect((await cohort(folder)).out).toContain('u1: the grade 7.00 stays');
+    expect(tableIn(folder, 'canvas.csv')).toEqual([possible]);
   });
 });
 

@@ -56,7 +56,9 @@ const causesOf = (last: Standing, graded: GradedStudent): readonly string[] => {
   if (last.mark === now.mark && !hasOtherPoints && !hasOtherLabs) return decided;
 
   const causes = [...resultCauses(result, now.result), ...decided];
-  if (hasOtherPoints && (last.mark !== result.points || now.mark !== now.result.points)) {
+  const arePointsHidden =
+    (last.mark ?? result.points) !== result.points || now.mark !== now.result.points;
+  if (hasOtherPoints && arePointsHidden) {
     causes.push(`the checks gave ${result.points}, and now give ${now.result.points}`);
   }
   if (causes.length > 0) return causes;

@@ -33,8 +33,9 @@ const HEADINGS = {
   lastName: ['last name', 'lastname', 'last_name', 'surname', 'nachname', 'nom de famille', 'nom', 'apellidos', 'cognome'],
 } as const;
 
-/** `Lab 02 (4711)` in Canvas, `Assignment: Lab 02 (Real)` in Moodle, or the title alone. */
-const OF_LAB = /\blabs?\W*\d.*\((?:\d+|real)\)$|^lab(?: \d+)+$/;
+/** `Lab 02 (4711)` in Canvas, or `Assignment: Lab 02 (Real)` in Moodle. */
+const isOfLab = (column: string, isCanvas: boolean): boolean =>
+  /\blabs?\W*\d/.test(column) && (isCanvas || column.endsWith('(real)'));
 
 /** The heading of an export has all columns of one of these. */
 export const EXPORTS: readonly (readonly string[])[] = [
@@ -70,7 +71,7 @@ export const exportedIn = (
     cell('idNumber') ?? (cells.has('github_username') ? cells.get('identifier') : undefined);
   const keys = [login, email, idNumber, id, worksheet, firstName, cell('fullName')];
   const late = latenessIn(cells);
-  const grades = [...cells].filter(([column]) => OF_LAB.test(column));
+  const grades = [...cells].filter(([column]) => isOfLab(column, isCanvas));
   if (!keys.some(Boolean)) return undefined;
   return {
     ...(fullName && { fullName }),
@@ -85,7 +86,7 @@ export const exportedIn = (
 };
 
 /** What Canvas writes for each assignment, and for their sums. */
-const OF_CANVAS = /^(?:id|section)$|\(\d+\)$|(?:current|final) (?:score|points|grade)$/;
+const OF_CANVAS = /^(?:id|section|lab[ \d]+)$|\(\d+\)$|(?:current|final) (?:score|points|grade)$/;
 
 /** Those of these columns that are read in a student's row, or that are plainly the platform's own. */
 export const knownColumns = (
@@ -93,12 +94,10 @@ export const knownColumns = (
   { worksheet, canvas }: Exported,
 ): readonly string[] => [
   ...Object.values(HEADINGS).flat(),
-  'late',
   'lateness (h:m:s)',
-  'status',
   ...(columns.includes('github_username') ? ['identifier', 'github_id'] : []),
   ...(worksheet ? worksheetColumns(columns, worksheet) : []),
   ...columns.filter(
-    (column) => (canvas && OF_CANVAS.test(column)) || (!worksheet && OF_LAB.test(column)),
+    (column) => (canvas && OF_CANVAS.test(column)) || (!worksheet && isOfLab(column, false)),
   ),
 ];

@@ -144,9 +144,9 @@ const unreadIn = ({ columns, rows }: Table, [first]: readonly Listed[]): readonl
     ...OWN_COLUMNS.map((each) => each.toLowerCase()),
     ...knownColumns(columns, first!),
   ];
-  return columns.filter(
-    (column, at) => !known.includes(column) && rows.some(({ cells }) => cells[at]),
-  );
+  const isRead = (column: string, cell = ''): boolean =>
+    cell === '' || known.includes(column) || (column === 'late' && /^(?:true|false)$/i.test(cell));
+  return columns.filter((column, at) => rows.some(({ cells }) => !isRead(column, cells[at])));
 };
 
 /** Blackboard calls its text with tabs `.xls`. */

@@ -109,6 +109,11 @@ it('shows what the author of the same wrong program believes', () => {
   expect(read('index.html')).toContain(`<q>${mutant.misconception}</q>`);
 });
 
+it('has a page of common mistakes without names', () => {
+  expect(read('mistakes.html')).toContain(`2 students<br><q>${mutant.misconception}</q>`);
+  expect(read('mistakes.html')).not.toMatch(/zelda|vito|href|<dt>saw/);
+});
+
 it('finds a copy with other names, and names nobody else on the page of a student', () => {
   expect(read('same-text.csv')).toMatch(/01,"ann, zelda[^"]*",solution,\d+/);
   expect(read('students/ann/index.html')).not.toMatch(/zelda|vito/);

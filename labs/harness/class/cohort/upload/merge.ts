@@ -59,40 +59,41 @@ const authorOf = (
   return modified === history.modified ? ['kit', known] : ['teacher', history];
 };
 
-export const merge = (ours: Ours, theirs: Theirs, history: Written): Merged => {
+/** @param ours undefined for a student without a mark or without work */
+export const merge = (ours: Ours | undefined, theirs: Theirs, history: Written): Merged => {
   const { grade, comment = '' } = theirs;
   const { rows } = history;
   const [author, written] = authorOf(theirs, history);
-  const isEqual = valueOf(grade) === ours.grade;
+  const isEqual = valueOf(grade) === ours?.grade;
   const isByHand = author === 'teacher' && !isEqual;
-  const skip = (...notes: string[]): Merged => ({
+  const comments = [ours?.comment ?? '', ...rows.map((row) => row.comment)];
+  const keepsComment = comment !== '' && !comments.some((each) => isSameComment(comment, each));
+  const notesWith = (note: string | false): readonly string[] =>
+    [note, keepsComment && "the comment stays, since it is not the kit's"].filter(
+      (each) => each !== false,
+    );
+  const skip = (note: string): Merged => ({
     writes: 'nothing',
     keepsGrade: !isEqual,
-    notes,
+    notes: notesWith(!isEqual && note),
     written,
   });
 
+  if (!ours) return skip(`the grade ${grade} stays, since the kit has none to upload`);
   if (theirs.isLocked) {
-    return isEqual
-      ? skip()
-      : skip(
-          `the grade is locked or overridden in the gradebook, so ${ours.grade} is not uploaded`,
-        );
+    return skip(
+      `the grade is locked or overridden in the gradebook, so ${ours.grade} is not uploaded`,
+    );
   }
   if (isByHand && !ours.isOverride) {
     return skip(
       `the grade ${grade} stays, since it is not the kit's, which would be ${ours.grade}`,
     );
   }
-  const keepsComment =
-    comment !== '' && ![...rows, ours].some((row) => isSameComment(comment, row.comment));
-  const notes = [
-    isByHand && `${ours.grade} from ${DECISIONS_FILE} replaces the grade ${grade}`,
-    author === 'unsure' &&
-      !isEqual &&
-      `${ours.grade} replaces the grade ${grade} of an older run. If you chose that one, write it into ${DECISIONS_FILE}`,
-    keepsComment && "the comment stays, since it is not the kit's",
-  ].filter((note) => note !== false);
+  const replacement = ours.isOverride
+    ? `${ours.grade} from ${DECISIONS_FILE} replaces the grade ${grade}`
+    : `${ours.grade} replaces the grade ${grade} of an older run. If you chose that one, write it into ${DECISIONS_FILE}`;
+  const notes = notesWith((isByHand || (author === 'unsure' && !isEqual)) && replacement);
   const writes = keepsComment || theirs.comment === undefined ? 'grade' : 'both';
   const row = { grade: ours.grade, comment: writes === 'both' ? ours.comment : '' };
   const isKnown = rows.at(-1)?.grade === row.grade && rows.at(-1)?.comment === row.comment;

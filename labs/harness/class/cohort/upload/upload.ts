@@ -23,7 +23,7 @@ import {
   PLATFORMS,
   type Row,
 } from './layouts.ts';
-import { merge, type Merged } from './merge.ts';
+import { merge, type Merged, type Ours } from './merge.ts';
 import { type Pages, PAGES_KIND, pagesOf, zipOf } from './pages.ts';
 
 export const tableFile = (platform: Platform): string => `${platform}.csv`;
@@ -84,6 +84,15 @@ export const writtenBefore = (out: string, layout: Layout, { entrants }: Entrant
 const hasWork = ({ own, student }: GradedStudent): boolean =>
   own.length > 0 && student.worksheet?.state !== 'reopened';
 
+const isUploaded = (graded: GradedStudent): boolean =>
+  markOf(graded) !== undefined && (hasWork(graded) || isOverridden(graded));
+
+const oursOf = (layout: Layout, graded: GradedStudent): Ours => ({
+  grade: gradeOf(layout, { ...graded.grade, points: markOf(graded)! }),
+  comment: commentOf(graded),
+  isOverride: isOverridden(graded),
+});
+
 export const uploadOf = (
   layout: Layout,
   students: readonly GradedStudent[],
@@ -91,20 +100,17 @@ export const uploadOf = (
 ): Upload => {
   const earlier = new Map(history.map((written) => [written.key, written]));
   const { pointsMax } = students[0]!.grade;
-  const marked = students.filter(
-    (graded) => markOf(graded) !== undefined && (hasWork(graded) || isOverridden(graded)),
-  );
+  const marked = students.filter(isUploaded);
   const merged = new Map<GradedStudent, Merged>();
   const [rows, gradesOnly]: [Row[], Row[]] = [[], []];
-  for (const graded of marked.filter(layout.idOf)) {
-    const grade = gradeOf(layout, { points: markOf(graded)!, pointsMax });
-    const ours = { grade, comment: commentOf(graded), isOverride: isOverridden(graded) };
+  for (const graded of students.filter(layout.idOf)) {
+    const ours = isUploaded(graded) ? oursOf(layout, graded) : undefined;
     const theirs = layout.theirsOf(graded) ?? { grade: '' };
     const key = historyKey(layout, graded);
     const result = merge(ours, theirs, earlier.get(key) ?? { key, rows: [], seen: 0 });
     merged.set(graded, result);
-    if (result.writes === 'nothing') continue;
-    const row = layout.rowOf(graded, String(grade));
+    if (!ours || result.writes === 'nothing') continue;
+    const row = layout.rowOf(graded, String(ours.grade));
     if (theirs.comment === undefined) rows.push(row);
     else if (result.writes === 'both') rows.push([...row, ours.comment]);
     else if (survivesUpload(theirs.comment)) rows.push([...row, theirs.comment]);
@@ -128,7 +134,8 @@ export const writtenAfter = (
   uploads: readonly Upload[],
 ): Written[] => {
   const fresh = uploads.flatMap(({ merged }) => [...merged.values()].map(({ written }) => written));
-  return [...new Map([...history, ...fresh].map((written) => [written.key, written])).values()];
+  const byKey = new Map([...history, ...fresh].map((written) => [written.key, written]));
+  return [...byKey.values()].filter(({ rows }) => rows.length > 0);
 };
 
 /** Always with commas, which both importers expect unless they are told otherwise. */
