@@ -231,6 +231,15 @@ test.each(['gnu', 'pax', 'ustar'])('a tar file in the format %s is read', async 
   expect({ texts, notes }).toEqual({ texts: WORK, notes: [] });
 });
 
+test('a tar file without a signature is read', async () => {
+  const { texts, notes } = await takenFrom((place) => {
+    writeFiles(place, WORK);
+    execFileSync('tar', ['--format=v7', '-cf', `${place}.tar`, '-C', place, '.']);
+    return `${place}.tar`;
+  });
+  expect({ texts, notes }).toEqual({ texts: WORK, notes: [] });
+});
+
 test.each(['anna.zip', 'anna', 'clock.ts'])('a dangling link %s is a doubt', async (name) => {
   const place = join(temporary(), name);
   symlinkSync('nowhere', place);

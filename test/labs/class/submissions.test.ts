@@ -140,6 +140,39 @@ test('loose files of two labs are told apart, with a seed and a helper that is n
 });
 
 const importing = (name: string): Uploads => ({ ...WORK, 'frames.ts': `import './${name}';` });
+
+/** A zip file with a helper whose name has these bytes, and no flag for UTF-8. */
+const unflagged = async (imported: string, name: Buffer): Promise<Buffer> => {
+  const standIn = 'x'.repeat(name.length);
+  const bytes = await zip({ ...importing(imported), [standIn]: CODE });
+  const at = bytes.lastIndexOf(standIn);
+  bytes.writeUInt16LE(0, at - 38);
+  name.copy(bytes, at);
+  return bytes;
+};
+
+/** A tar file of these files, followed by a hard link. */
+const linked = async (files: Uploads, name: string, linkname: string): Promise<Buffer> =>
+  Buffer.concat([
+    (await tar(files)).subarray(0, -1024),
+    await packTar([{ header: { name, linkname, type: 'link', size: 0 } }]),
+  ]);
+
+test.each<[string, Promise<Buffer>]>([
+  ['UTF-8', unflagged('ö.ts', Buffer.from('ö.ts'))],
+  ['decomposed UTF-8', unflagged('ö.ts', Buffer.from('ö.ts'.normalize('NFD')))],
+  ['CP437', unflagged('ö.ts', Buffer.from('\x94.ts', 'latin1'))],
+  ['a hard link to itself', linked({ ...importing('ö.ts'), 'ö.ts': CODE }, 'ö.ts', './ö.ts')],
+  [
+    'a hard link to an ignored file',
+    linked({ ...importing('ö.ts'), '.history/a': CODE }, 'ö.ts', '.history/a'),
+  ],
+  ['an appended version', tar({ ...importing('ö.ts'), 'ö.ts': '// old', './ö.ts': CODE })],
+])('an archive with %s gives the same as its files', async (_, archive) => {
+  const { submission } = await take({ ...importing('ö.ts'), 'ö.ts': CODE });
+  expect((await take({ archive })).submission).toEqual(submission);
+});
+
 const LONG = `${'x'.repeat(300)}.ts`;
 
 test.each<[string, Uploads]>([
@@ -157,6 +190,8 @@ test.each<[string, Uploads]>([
   ],
   ['a.zip cannot be read: it is a Git LFS', { 'a.zip': POINTER }],
   ['frames.ts cannot be read: it is a Git LFS', { ...WORK, 'frames.ts': POINTER }],
+  ['another encoding', { 'a.zip': unflagged('я.ts', Buffer.from('\xef.ts', 'latin1')) }],
+  ['frames.ts cannot be read: it is a link', { 'a.tar': linked(WORK, 'frames.ts', '../0') }],
   ['frames.ts is empty', { ...WORK, 'frames.ts': '' }],
   ['heap.ts cannot be read: it has more', { ...importing('heap.ts'), 'heap.ts': ' '.repeat(2e6) }],
   ['heap.ts was not graded', { ...importing('lib/heap.ts'), 'heap.ts': CODE }],
@@ -175,7 +210,7 @@ test.each<[string, Uploads]>([
   ['answers.ts was not graded', { ...WORK, 'mailbox.ts': CODE }],
   ['stub/frames.ts was not graded', inZip({ ...KIT, ...below(`labs/${LAB.name}/stub`, WORK) })],
   ['frames.ts and frames-1.ts differ', { ...WORK, 'frames-1.ts': '// later' }],
-  ['frames.ts and frames.ts differ', { ...WORK, ' frames.ts': '// later' }],
+  ['frames.ts is there twice', { ...WORK, ' frames.ts': '// later' }],
   ['in a.zip/v1 and in a.zip/v2', inZip({ ...below('v1', WORK), ...below('v2', OTHER) })],
   ['in the top folder, and frames.ts differs', { ...inZip(below(MINE, WORK)), ...OTHER }],
 ])('a doubt, but not for the complete lab beside it: %s', async (sentence, files) => {

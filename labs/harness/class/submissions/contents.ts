@@ -17,6 +17,8 @@ export interface Entry extends Omit<File, 'read'> {
   readonly place?: string;
   /** Its length, if it is in an archive. */
   readonly bytes?: number;
+  /** Only an archive lists its folders. */
+  readonly isFolder?: boolean;
   /** Of a longer file, one byte more than `bytesMax`. */
   read(bytesMax: number): Promise<Buffer>;
 }
@@ -31,13 +33,13 @@ export interface Quota {
   use(amount: number): void;
 }
 
-export const quota = (max: number, unit: string): Quota => {
+export const quota = (max: number, unit: string, subject = 'the submission'): Quota => {
   let used = 0;
   return {
     left: () => Math.max(0, max - used),
     use(amount) {
       used += amount;
-      if (used > max) throw new Error(`the submission has more than ${max} ${unit}`);
+      if (used > max) throw new Error(`${subject} has more than ${max} ${unit}`);
     },
   };
 };
@@ -55,18 +57,33 @@ export const refused = (path: string, refusal: string): Entry & File => ({
   read: () => Promise.reject(new Error(refusal)),
 });
 
-/** A file of an archive, whichever system wrote its name. */
+export const LINK_REFUSAL = 'it is a link';
+
+/** The path that a name in an archive means, whichever system wrote it. */
+export const pathOf = (name: string): string =>
+  name
+    .split(/[/\\]/)
+    .filter((part) => part !== '' && part !== '.')
+    .join('/');
+
+/** A file of an archive, or a folder if the name ends with a slash. */
 export const archived = (name: string, isLink: boolean, read: Entry['read']): Entry => {
-  const parts = name.split(/[/\\]/).filter((part) => part !== '' && part !== '.');
-  const path = parts.join('/');
-  if (parts.includes('..')) return refused(path, 'its name leads out of the archive');
-  return isLink ? refused(path, 'it is a link') : { path, read };
+  const path = pathOf(name);
+  if (/[/\\]$/.test(name)) return { path, read, isFolder: true };
+  if (path.split('/').includes('..')) return refused(path, 'its name leads out of the archive');
+  return isLink ? refused(path, LINK_REFUSAL) : { path, read };
 };
+
+export const NAME_DAMAGED =
+  'unpacking has damaged its name, so give the command the zip file itself in place of the folder';
 
 /** Why something failed. The system's own message would name a path of this computer. */
 export const reasonOf = (error: unknown): string => {
-  const { code } = error as { readonly code?: string };
+  const { code, path } = error as NodeJS.ErrnoException;
   if (code === undefined) return messageOf(error);
+  // Node.js lists a name that is not UTF-8 with replacement characters, and then cannot find it.
+  if (code === 'ENOENT' && path?.includes('\uFFFD')) return NAME_DAMAGED;
+  if (code === 'ENAMETOOLONG') return 'its name is too long';
   return code.startsWith('Z_') ? 'it is damaged' : `the system reports ${code}`;
 };
 

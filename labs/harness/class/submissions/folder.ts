@@ -4,10 +4,12 @@ import path from 'node:path';
 import { readAll } from '#reference/operations/read-input.ts';
 import { type Entry, isIgnored, type Quota, reasonOf, refused } from './contents.ts';
 
+export const SPECIAL_REFUSAL = 'it is a link or a device';
+
 export const fileEntry = (place: string, name: string, kind: Pick<Dirent, 'isFile'>): Entry =>
   kind.isFile()
     ? { path: name, place, read: (bytesMax) => readAll(createReadStream(place), bytesMax) }
-    : refused(name, 'it is a link or a device');
+    : refused(name, SPECIAL_REFUSAL);
 
 /** @throws Error if the folder itself cannot be read, or has too many files. */
 export const folderEntries = (folder: string, files: Quota, start = ''): readonly Entry[] => {

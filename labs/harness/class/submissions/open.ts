@@ -1,7 +1,15 @@
 /** Opens what was handed in: folders, archives and loose files. Nothing is unpacked to the disk. */
 import { lstatSync, statSync } from 'node:fs';
 import { allLabs } from '#labs/catalog.ts';
-import { type Entry, type File, FILE_BYTES_MAX, quota, reasonOf, refused } from './contents.ts';
+import {
+  type Entry,
+  type File,
+  FILE_BYTES_MAX,
+  isIgnored,
+  quota,
+  reasonOf,
+  refused,
+} from './contents.ts';
 import { fileEntry, folderEntries } from './folder.ts';
 import { ARCHIVE, isSameName, kitFilter } from './layout.ts';
 import { isGzip, tarEntries } from './tar.ts';
@@ -12,6 +20,8 @@ export interface Upload {
   readonly path: string;
   /** The name that the student gave it, without what the platform has added. */
   readonly name: string;
+  /** Its files that could not be unpacked from the download. The path '' means the upload itself. */
+  readonly skipped?: readonly Entry[];
 }
 
 export interface Contents {
@@ -26,7 +36,7 @@ const ARCHIVES_MAX = 100;
 /** Archives inside each other. */
 const DEPTH_MAX = 4;
 /** Of tar files and nested archives together. */
-const UNPACKED_BYTES_MAX = 500_000_000;
+export const UNPACKED_BYTES_MAX = 500_000_000;
 /** Of all files that are read as text. */
 const TEXT_BYTES_MAX = 50_000_000;
 /** After so many files, only its name shows that a file is an archive. */
@@ -40,6 +50,9 @@ const OTHER_ARCHIVE = /^(?:7z\xbc\xaf|Rar!|\xfd7zXZ|BZh\d1AY|\(\xb5\/\xfd)/;
 /** The documents of office programs are zip files with one of these. */
 const OF_DOCUMENT = new Set(['[Content_Types].xml', 'mimetype']);
 
+export const isDocument = (name: string, entries: readonly Entry[]): boolean =>
+  !ARCHIVE.test(name) && entries.some(({ path }) => OF_DOCUMENT.has(path));
+
 const refusePointer = (bytes: Buffer): void => {
   if (bytes.toString('latin1', 0, HEAD_BYTES).startsWith('version https://git-lfs.')) {
     throw new Error('it is a Git LFS pointer: type git lfs pull in its clone');
@@ -47,7 +60,7 @@ const refusePointer = (bytes: Buffer): void => {
 };
 
 /** By its first bytes; undefined: it is no archive. @throws Error for an archive of another format. */
-const formatOf = async (entry: Entry): Promise<'zip' | 'tar' | undefined> => {
+export const formatOf = async (entry: Entry): Promise<'zip' | 'tar' | undefined> => {
   const head = await entry.read(HEAD_BYTES);
   const text = head.toString('latin1');
   if (ZIP.test(text)) return 'zip';
@@ -58,6 +71,8 @@ const formatOf = async (entry: Entry): Promise<'zip' | 'tar' | undefined> => {
   if (head.length === 0) throw new Error('it is empty');
   // A zip file may begin with anything, because its directory is at its end.
   if (/\.zip$/i.test(entry.path) && !OTHER_ARCHIVE.test(text)) return 'zip';
+  // The oldest format of tar has no signature.
+  if (/\.tar$/i.test(entry.path) && !OTHER_ARCHIVE.test(text)) return 'tar';
   throw new Error('only zip, tar and tar.gz are opened');
 };
 
@@ -83,13 +98,15 @@ export const openAll = async (uploads: readonly Upload[]): Promise<Contents> => 
     return entries.map((entry) => ({ ...entry, path: `${folder}/${entry.path}` }));
   };
 
-  const entriesOf = ({ path, name }: Upload): readonly Entry[] => {
+  const entriesOf = ({ path, name, skipped = [] }: Upload): readonly Entry[] => {
+    const itself = skipped.find((entry) => entry.path === '');
+    if (itself) return [{ ...itself, path: name }];
     try {
       // A teacher may link to an archive.
       const kind = ARCHIVE.test(name) ? statSync(path) : lstatSync(path);
-      if (!kind.isDirectory()) return [fileEntry(path, name, kind)];
+      if (!kind.isDirectory()) return [fileEntry(path, name, kind), ...skipped];
       const isRoot = uploads.length === 1 && !allLabs().some((lab) => isSameName(lab.name, name));
-      return below(isRoot ? '' : name, folderEntries(path, files));
+      return below(isRoot ? '' : name, [...folderEntries(path, files), ...skipped]);
     } catch (error) {
       return [refused(name, reasonOf(error))];
     }
@@ -112,8 +129,7 @@ export const openAll = async (uploads: readonly Upload[]): Promise<Contents> => 
     const zip = await openZip(entry.place ?? (await bytesOf(entry)));
     zips.push(zip);
     const entries = await zipEntries(zip, files);
-    const isDocument = entries.some(({ path }) => OF_DOCUMENT.has(path));
-    return isDocument && !ARCHIVE.test(entry.path) ? undefined : entries;
+    return isDocument(entry.path, entries) ? undefined : entries;
   };
 
   const expand = async (entries: readonly Entry[], depth: number): Promise<readonly Entry[]> => {
@@ -121,7 +137,8 @@ export const openAll = async (uploads: readonly Upload[]): Promise<Contents> => 
     const found: (readonly Entry[])[] = [];
     for (const entry of entries.toSorted(byPath)) {
       try {
-        const inside = isOfKit(entry.path) ? undefined : await unpack(entry, depth);
+        const all = isOfKit(entry.path) ? undefined : await unpack(entry, depth);
+        const inside = all?.filter(({ path, isFolder }) => !isFolder && !isIgnored(path));
         if (inside?.length === 0) throw new Error('it is empty');
         found.push(inside ? await expand(below(entry.path, inside), depth + 1) : [entry]);
       } catch (error) {

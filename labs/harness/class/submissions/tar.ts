@@ -2,7 +2,7 @@
 import { ReadableStream } from 'node:stream/web';
 import { createGunzip } from 'node:zlib';
 import { type TarHeader, unpackTar } from 'modern-tar';
-import { archived, type Entry, isIgnored, type Quota } from './contents.ts';
+import { archived, type Entry, pathOf, type Quota } from './contents.ts';
 
 const CHUNK_BYTES = 1_048_576;
 
@@ -16,24 +16,35 @@ async function* gunzipped(packed: Buffer, bytes: Quota): AsyncGenerator<Buffer> 
   }
 }
 
-/** @throws Error if it is damaged, or has too many files or bytes. */
+/**
+ * The entries as tar would unpack them: the last one of a name counts, since `tar -u` appends a newer version. A hard
+ * link has the content of an earlier entry, and never of a file outside the archive.
+ *
+ * @throws Error if it is damaged, or has too many files or bytes.
+ */
 export const tarEntries = async (
   packed: Buffer,
   files: Quota,
   bytes: Quota,
 ): Promise<readonly Entry[]> => {
-  const filter = ({ name, type, size }: TarHeader): boolean => {
+  const filter = ({ size }: TarHeader): boolean => {
     files.use(1);
     // Refuses a bomb by its header, before it is unpacked.
     if (size > bytes.left() + packed.length) bytes.use(size);
-    return type !== 'directory' && !isIgnored(name);
+    return true;
   };
   const tar = isGzip(packed) ? ReadableStream.from(gunzipped(packed, bytes)) : packed;
   const found = await unpackTar(tar, { strict: true, filter });
-  return found.map(({ header, data = new Uint8Array() }) => ({
-    bytes: data.length,
-    ...archived(header.name, header.type !== 'file', (bytesMax) =>
-      Promise.resolve(Buffer.from(data.subarray(0, bytesMax + 1))),
-    ),
-  }));
+  const contents = new Map<string, Uint8Array | undefined>();
+  const entries = new Map<string, Entry>();
+  for (const { header, data } of found) {
+    const { name, type, linkname = '' } = header;
+    const content = type === 'link' ? contents.get(pathOf(linkname)) : data;
+    const entry = archived(type === 'directory' ? `${name}/` : name, !content, (bytesMax) =>
+      Promise.resolve(Buffer.from(content?.subarray(0, bytesMax + 1) ?? [])),
+    );
+    contents.set(entry.path, content);
+    entries.set(entry.path, { ...entry, bytes: content?.length ?? 0 });
+  }
+  return [...entries.values()];
 };

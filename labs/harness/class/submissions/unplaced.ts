@@ -63,8 +63,16 @@ const lostImportsOf = ({ handedIn, added }: Version): ReadonlySet<string> => {
   const imports = [...handedIn.values()].flatMap((text) => [
     ...text.matchAll(/^(?:import|export|\})[^'"\n]*(?:from|(?<=import)) ?['"](\.\/[^'"\n]+)['"]/gm),
   ]);
-  return new Set(imports.map(([, way]) => stemOf(way!)).filter((stem) => !found.includes(stem)));
+  return new Set(
+    imports.map(([, way]) => stemOf(way!.normalize('NFC'))).filter((stem) => !found.includes(stem)),
+  );
 };
+
+/** An archive does not name its code page, so a name from a Russian or Chinese Windows is read with other letters. */
+const mayBeMisread = (file: File, lost: Iterable<string> = []): boolean =>
+  CODE.test(file.path) &&
+  /\P{ASCII}|\?|#U/u.test(nameOf(file)) &&
+  [...lost].some((stem) => /\P{ASCII}/u.test(stem) && stem !== stemOf(nameOf(file)));
 
 /** A sentence for each unplaced file that may change the points of a lab. A complete lab has none. */
 export const doubtsAbout = (
@@ -81,6 +89,7 @@ export const doubtsAbout = (
     const isCode = CODE.test(file.path);
     const isMeant = meant?.name === lab.name;
     if (isCode && namesBefore(nameOf(file)).some((name) => lost?.has(stemOf(name)))) return true;
+    if (mayBeMisread(file, lost)) return true;
     const isBeside = graded && file.path === graded.folder + nameOf(file);
     const isAlike = unwritten.some((name) => resembles(file, name));
     // A teacher's "lab 1" may be the kit's lab 02.
@@ -91,13 +100,13 @@ export const doubtsAbout = (
     if (isCode) return isPartial || (isUntouched && (isMeant || isBeside === true));
     return hasNoCode && (isMeant || (!!graded && file.path.startsWith(graded.folder)));
   };
-  return unplaced
-    .filter(mayCount)
-    .map(({ file }) =>
-      file.refusal === undefined
-        ? `${shown(file.path)} was not graded: if it is part of a lab, give it the name and folder that the lab expects`
-        : unreadable(file, file.refusal),
-    );
+  return unplaced.filter(mayCount).map(({ file }) => {
+    if (file.refusal !== undefined) return unreadable(file, file.refusal);
+    const advice = mayBeMisread(file, lost)
+      ? 'its name may be in another encoding than UTF-8, so give it the name that the lab imports'
+      : 'if it is part of a lab, give it the name and folder that the lab expects';
+    return `${shown(file.path)} was not graded: ${advice}`;
+  });
 };
 
 /** A sentence for each file of a lab that lies among the kit's files, and is not what the kit has there. */

@@ -123,6 +123,10 @@ const readVersion = async (
       // In the lab's own folder, the student has seen the points of the file with the exact name.
       const isClear = isExact && isFolderOf(lab, folder) && copy.path !== file.path;
       if (isClear) notes.push(`${shown(file.path)} was graded, and not ${shown(nameOf(copy))}`);
+      else if (copy.path === file.path)
+        doubts.push(
+          `${shown(file.path)} is there twice, with different texts: keep the one that counts`,
+        );
       else
         doubts.push(`${shown(file.path)} and ${shown(copy.path)} differ: keep the one that counts`);
       break;

@@ -2,6 +2,7 @@
  * The files of a zip file. Only its directory is read at first, and then the files that are needed. So neither the
  * packages of a project nor a zip bomb costs time or room.
  */
+import { isUtf8 } from 'node:buffer';
 import { crc32 } from 'node:zlib';
 import {
   type Entry as ZipEntry,
@@ -15,11 +16,17 @@ import { archived, type Entry, isIgnored, type Quota } from './contents.ts';
 
 const FILE_TYPES = 0o170000;
 const LINK = 0o120000;
-const OPTIONS = { autoClose: false, decodeStrings: false };
+const UTF8_FLAG = 0x800;
+/** `read` checks each size, because yauzl would refuse the whole archive for one wrong entry. */
+const OPTIONS = { autoClose: false, decodeStrings: false, validateEntrySizes: false };
 
 /** Systems other than Unix leave these bits empty. */
 const isLink = ({ externalFileAttributes }: ZipEntry): boolean =>
   ((externalFileAttributes >>> 16) & FILE_TYPES) === LINK;
+
+/** Many tools write UTF-8 without setting its flag. A name in CP437, the format's default, is rarely valid UTF-8. */
+const nameOf = ({ fileNameRaw, extraFields }: ZipEntry): string =>
+  getFileNameLowLevel(isUtf8(fileNameRaw) ? UTF8_FLAG : 0, fileNameRaw, extraFields, false);
 
 /** Opens a path or bytes. The caller closes the result. */
 export const openZip = (from: string | Buffer): Promise<ZipFile> =>
@@ -31,8 +38,10 @@ export const openZip = (from: string | Buffer): Promise<ZipFile> =>
 
 const read = async (zip: ZipFile, entry: ZipEntry, bytesMax: number): Promise<Buffer> => {
   if (entry.isEncrypted()) throw new Error('it has a password');
+  if (!entry.canDecodeFileData()) throw new Error('its compression method is not Deflate');
   const bytes = await readAll(await zip.openReadStreamPromise(entry), bytesMax);
-  if (bytes.length <= bytesMax && crc32(bytes) !== entry.crc32) throw new Error('it is damaged');
+  const isAltered = bytes.length <= bytesMax && crc32(bytes) !== entry.crc32;
+  if (isAltered || bytes.length > entry.uncompressedSize) throw new Error('it is damaged');
   return bytes;
 };
 
@@ -42,10 +51,8 @@ export const zipEntries = async (zip: ZipFile, files: Quota): Promise<readonly E
   const entries: Entry[] = [];
   const locks = new Set<boolean>();
   for await (const entry of zip.eachEntry()) {
-    const { generalPurposeBitFlag, fileNameRaw, extraFields } = entry;
-    const name = getFileNameLowLevel(generalPurposeBitFlag, fileNameRaw, extraFields, false);
-    if (name.endsWith('/') || isIgnored(name)) continue;
-    if (entry.uncompressedSize > 0) locks.add(entry.isEncrypted());
+    const name = nameOf(entry);
+    if (entry.uncompressedSize > 0 && !isIgnored(name)) locks.add(entry.isEncrypted());
     const file = archived(name, isLink(entry), (bytesMax) => read(zip, entry, bytesMax));
     entries.push({ ...file, bytes: entry.uncompressedSize });
   }
