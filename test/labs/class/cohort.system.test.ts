@@ -125,7 +125,7 @@ test.each([
   [['nowhere', 'x'], /there is no folder nowhere/],
   [['moodle', 'x'], /there is no folder moodle/],
   [['test', 'new', 'modle'], /did you mean "moodle"/],
-  [['modules'], /name the folder of the submissions and a new folder/],
+  [['modules'], /name the zip file or folder of the submissions, and a new folder/],
   [['modules', 'modules/x'], /inside the folder of the submissions/],
   [['test', 'reference'], /reference holds other files/],
   [['test', 'new', 'labs', '77'], /this kit has no lab "77"/],

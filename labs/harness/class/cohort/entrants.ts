@@ -3,16 +3,20 @@ import path from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import { type ClassFile, isOfClass } from '#labs/harness/context/class-file.ts';
+import { NAME_DAMAGED } from '../submissions/contents.ts';
+import { ARCHIVE } from '../submissions/layout.ts';
 import { isWritten, type Taken, takeSubmission } from '../submissions/submission.ts';
 import type { Decision } from './decisions.ts';
 import type { Listed } from './list.ts';
-import { deliveriesIn, type Delivery } from './owners/download.ts';
-import { type Opened, type Owner, type Owners, ownersOf } from './owners/owners.ts';
+import { deliveriesIn, type Delivery, type Folder, onlyArchiveIn } from './owners/download.ts';
+import { type Claim, type Opened, type Owner, type Owners, ownersOf } from './owners/owners.ts';
 
 /** A class before anything is opened. */
 export interface Download {
-  /** The folder with all submissions. */
+  /** The folder or archive that the teacher named. */
   readonly submissions: string;
+  /** The folder with all submissions. For an archive it is temporary, so messages do not name it. */
+  readonly folder: Folder;
   /** undefined: all that somebody worked on. */
   readonly labs: readonly Lab[] | undefined;
   /** undefined: the submissions are the class. */
@@ -43,6 +47,38 @@ const opened = (delivery: Delivery, taken: Taken, labs: readonly Lab[]): Opened 
   };
 };
 
+/** `unzip` turns `ü` into bytes that are not UTF-8, into `#U00fc`, or into `++`. Other tools draw boxes. */
+const GARBLED = /[\uFFFD\u2500-\u259F]|#U[\da-f]{4}|\+.*_assignsubmission_/;
+
+/** The likely reason why a name fits no student, if it lies in how the download was unpacked. */
+const causeOf = ({ files: [name = ''] }: Delivery, { folder }: Download): string | undefined => {
+  if (GARBLED.test(name)) return NAME_DAMAGED;
+  return ARCHIVE.test(name) && onlyArchiveIn(folder.path)
+    ? `if ${name} holds the whole class, name that file in place of its folder`
+    : undefined;
+};
+
+/** The owners, with that reason added to each remark, or to the fault that no submission has a student. */
+const explainedOwners = (deliveries: readonly Opened[], request: Download): Owners => {
+  const explained = (claim: Claim): Claim => {
+    const cause = claim.remark && causeOf(claim.delivery, request);
+    return cause ? { ...claim, remark: `${claim.remark}; ${cause}` } : claim;
+  };
+  try {
+    const found = ownersOf(deliveries, request.list, request.classFile);
+    const owners = found.owners.map((each) => ({
+      ...each,
+      own: each.own.map(explained),
+      disputed: each.disputed.map(explained),
+    }));
+    return { ...found, owners, strays: found.strays.map(explained) };
+  } catch (error) {
+    const cause = deliveries.map((each) => causeOf(each, request)).find(Boolean);
+    if (!cause || !(error instanceof Fault)) throw error;
+    throw new Fault('usage', `${error.message}. Note: ${cause}`, { cause: error });
+  }
+};
+
 /**
  * Finds out whose each submission is, and takes the files of the labs that were named, or else of all that somebody
  * worked on. Throws Fault `usage` if there are none.
@@ -50,7 +86,7 @@ const opened = (delivery: Delivery, taken: Taken, labs: readonly Lab[]): Opened 
  * @param into an empty folder
  */
 export const takeAll = async (request: Download, into: string): Promise<Entrants> => {
-  const { submissions, list, classFile } = request;
+  const { submissions, folder, classFile } = request;
   let count = 0;
   const take = (deliveries: readonly Delivery[], labs: readonly Lab[]): Promise<Taken> => {
     const uploads = deliveries.flatMap((delivery) => delivery.uploads);
@@ -59,7 +95,7 @@ export const takeAll = async (request: Download, into: string): Promise<Entrants
 
   // seed.txt is evidence, so each submission is opened before it has an owner.
   const looks: (readonly [Delivery, Taken])[] = [];
-  for (const delivery of await deliveriesIn(submissions)) {
+  for (const delivery of await deliveriesIn(folder.path, folder.skipped)) {
     looks.push([delivery, await take([delivery], request.labs ?? LABS)]);
   }
   if (looks.length === 0) throw new Fault('usage', `${submissions} has no submissions`);
@@ -67,7 +103,7 @@ export const takeAll = async (request: Download, into: string): Promise<Entrants
     request.labs ??
     LABS.filter((lab) => looks.some(([, { submission }]) => isWritten(submission, lab)));
   const deliveries = looks.map(([delivery, taken]) => opened(delivery, taken, labs));
-  const { owners, strays, roster } = ownersOf(deliveries, list, classFile);
+  const { owners, strays, roster } = explainedOwners(deliveries, request);
   if (labs.length === 0) {
     throw new Fault('usage', 'nobody wrote anything of a lab: name the labs, such as labs 07,08');
   }

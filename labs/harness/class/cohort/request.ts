@@ -11,6 +11,7 @@ import { DECISIONS_FILE } from './decisions.ts';
 import type { Download } from './entrants.ts';
 import { type Platform, PLATFORMS } from './upload/layouts.ts';
 import { LIST_FILE, readClassList } from './list.ts';
+import { downloadIn, unpackDownload } from './unpack.ts';
 
 export const optionSpec: OptionSpec = {
   labs: {
@@ -55,12 +56,8 @@ const isFolder = (place: string): boolean =>
   statSync(place, { throwIfNoEntry: false })?.isDirectory() === true;
 
 const submissionsAt = (place: string, typed: string): string => {
-  if (isFolder(place)) return place;
-  throw usage(
-    existsSync(place)
-      ? `${typed} is a file: unpack it, and name the folder with the submissions`
-      : `there is no folder ${typed}`,
-  );
+  if (existsSync(place)) return place;
+  throw usage(`there is no folder ${typed}, and no such zip file`);
 };
 
 /** An earlier run has made the folder `students` there, and this one continues it. */
@@ -97,7 +94,7 @@ const platformIn = (words: readonly string[]): Platform | undefined => {
   return PLATFORMS.find((name) => values.has(name));
 };
 
-/** Reads the class list and the class file too. Throws Fault `usage`. */
+/** Unpacks the download, and reads the class list and the class file too. Throws Fault `usage`. */
 export const readRequest = async (
   { values, rest }: ParsedArgs,
   { here, course }: { readonly here: string; readonly course: string },
@@ -105,11 +102,14 @@ export const readRequest = async (
   const platform = platformIn(rest.slice(2));
   const [from, to] = rest.map((word) => typedPath(word));
   if (from === undefined || to === undefined) {
-    throw usage('name the folder of the submissions and a new folder: npm run grade cohort SUBMISSIONS OUT'); // prettier-ignore
+    throw usage('name the zip file or folder of the submissions, and a new folder: npm run grade cohort SUBMISSIONS OUT'); // prettier-ignore
   }
   const submissions = submissionsAt(path.resolve(here, from), from);
   const out = outAt(path.resolve(here, to), to, submissions);
-  const around = [submissions, path.dirname(submissions)];
+  const folder = isFolder(submissions)
+    ? await downloadIn(submissions)
+    : await unpackDownload(submissions, from);
+  const around = [folder.path, submissions, path.dirname(submissions)].filter(isFolder);
   const [labs, list, classIn] = ['labs', 'list', 'class'].map((word) => values.get(word));
   const classFolder = classIn === undefined ? undefined : path.resolve(here, classIn);
   if (classFolder !== undefined && !isFolder(classFolder)) {
@@ -121,6 +121,7 @@ export const readRequest = async (
   }
   return {
     submissions,
+    folder,
     out,
     labs: labs === undefined ? labsOfClass(classFile) : labsNamed(labs),
     ...(await listAt(list && path.resolve(here, list), around)),

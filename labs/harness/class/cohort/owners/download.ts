@@ -1,10 +1,12 @@
 /** The submissions in the folder that a teacher downloaded: which files belong together, and who sent them. */
-import { readdirSync } from 'node:fs';
+import { type Dirent, existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
+import { Fault } from '#contracts/faults.ts';
 import { allLabs } from '#labs/catalog.ts';
 import { grouped } from '../../report/grouped.ts';
+import { ARCHIVE } from '../../submissions/layout.ts';
 import type { Upload } from '../../submissions/open.ts';
-import { type FileName, LATE_IN_ILIAS, readFileName, type Sender } from './file-names.ts';
+import { type FileName, LATE_IN_ILIAS, readFileName, type Sender, stemOf } from './file-names.ts';
 import { GRADESCOPE_FILE, readGradescope } from './gradescope-export.ts';
 
 /** What one student or team handed in at one time. */
@@ -22,32 +24,50 @@ export interface Delivery {
   readonly handedIn?: string;
 }
 
+/** A folder of the download. */
+export type Folder = Omit<Upload, 'name'>;
+
 interface Entry extends FileName, Upload {
   readonly isFolder: boolean;
 }
 
 /** What Windows, macOS and the peer review of ILIAS add to a download. */
 const OF_SYSTEM = /^(?:\..*|thumbs\.db|desktop\.ini|__MACOSX|Feedback_files)$/i;
-const OF_TEACHER = /^(?:class\.json(?:\.txt)?|students\.csv)$/i;
+const OF_TEACHER = /^(?:class\.json(?:\.txt)?|(?:students|decisions)\.csv)$/i;
 /** The folder that ILIAS, GitHub Classroom and Classroom 50 put around all submissions. */
 const AROUND = /(?:^|[-_])(?:submissions|abgaben)(?:_\d[\d_T]+)?$/i;
 const TEAM = /^Team \d+$/;
 
 /** None if the folder cannot be read: it then counts as one submission, whose notes give the reason. */
-const entriesIn = (folder: string): readonly Entry[] => {
+const listingOf = (folder: string): readonly Dirent[] => {
   try {
-    return readdirSync(folder, { withFileTypes: true })
-      .filter(({ name }) => !OF_SYSTEM.test(name))
-      .sort((left, right) => (left.name < right.name ? -1 : 1))
-      .map((entry) => ({
-        ...readFileName(entry.name, entry.isDirectory()),
-        name: entry.name,
-        path: path.join(folder, entry.name),
-        isFolder: entry.isDirectory(),
-      }));
+    return readdirSync(folder, { withFileTypes: true });
   } catch {
     return [];
   }
+};
+
+/** An entry that could not be unpacked is listed too, so that its student does not seem to have handed in nothing. */
+const entriesIn = ({ path: folder, skipped = [] }: Folder): readonly Entry[] => {
+  const areFolders = new Map(listingOf(folder).map((each) => [each.name, each.isDirectory()]));
+  const skippedIn = grouped(skipped, (file) => file.path.split('/', 1));
+  return [...new Set([...areFolders.keys(), ...skippedIn.keys()])]
+    .filter((name) => name !== '' && !OF_SYSTEM.test(name))
+    .sort()
+    .map((name) => {
+      const own = (skippedIn.get(name) ?? []).map((file) => ({
+        ...file,
+        path: file.path.slice(name.length + 1),
+      }));
+      const isFolder = areFolders.get(name) ?? own.some((file) => file.path !== '');
+      return {
+        ...readFileName(name, isFolder),
+        name,
+        path: path.join(folder, name),
+        isFolder,
+        skipped: own,
+      };
+    });
 };
 
 const isOfLab = (name: string): boolean =>
@@ -56,7 +76,7 @@ const isOfLab = (name: string): boolean =>
 /** Whether a folder holds the submissions of a class, and not the work of one student. */
 const holdsClass = (entry: Entry, depth = 2): boolean => {
   if (!entry.isFolder || entry.sender.platform === 'Moodle' || TEAM.test(entry.name)) return false;
-  const inside = entriesIn(entry.path);
+  const inside = entriesIn(entry);
   if (inside.some(({ name }) => name === GRADESCOPE_FILE)) return true;
   if (inside.some(({ name }) => isOfLab(name))) return false;
   const people = inside.filter(({ sender, name }) => sender.platform ?? TEAM.test(name));
@@ -66,17 +86,32 @@ const holdsClass = (entry: Entry, depth = 2): boolean => {
   return depth > 1 && inside.some((each) => holdsClass(each, depth - 1));
 };
 
+/** The path of the archive in a folder that has nothing else but tables and the teacher's files. */
+export const onlyArchiveIn = (folder: string): string | undefined => {
+  const [only, other] = entriesIn({ path: folder }).filter(
+    ({ name }) => !OF_TEACHER.test(name) && !/\.(?:csv|tsv|xlsx?)$/i.test(name),
+  );
+  return only && !other && !only.isFolder && ARCHIVE.test(only.name) ? only.path : undefined;
+};
+
+/** The folder that was packed: `week2.zip` may hold the submissions, or one folder `week2` around them. */
+export const packedFolder = (unpacked: Folder, archive: string): Folder => {
+  const [only, other] = entriesIn(unpacked);
+  if (!only?.isFolder || other || !existsSync(only.path)) return unpacked;
+  return only.name === stemOf(path.basename(archive), false) || holdsClass(only) ? only : unpacked;
+};
+
 /** The files of a folder of ILIAS, since their names can have a mark for lateness; otherwise the entry itself. */
 const uploadsOf = (entry: Entry): readonly Upload[] => {
-  const inside = entry.sender.platform === 'ILIAS' ? entriesIn(entry.path) : [];
+  const inside = entry.sender.platform === 'ILIAS' ? entriesIn(entry) : [];
   return inside.some(({ name }) => LATE_IN_ILIAS.test(name))
     ? inside
-    : [{ path: entry.path, name: entry.uploaded || entry.name }];
+    : [{ ...entry, name: entry.uploaded || entry.name }];
 };
 
 const deliveryOf = (entries: readonly Entry[]): Delivery => {
   const [first] = entries as [Entry];
-  const team = TEAM.test(first.name) ? entriesIn(first.path) : [];
+  const team = TEAM.test(first.name) ? entriesIn(first) : [];
   const isTeam = team.length > 0 && team.every(({ sender }) => sender.platform === 'ILIAS');
   // Blackboard's receipt is no work of the student.
   const work = entries.filter(
@@ -87,7 +122,11 @@ const deliveryOf = (entries: readonly Entry[]): Delivery => {
   return {
     files: own.map(({ name }) => name.normalize('NFC')),
     isFolder: first.isFolder,
-    uploads: uploads.map(({ path, name }) => ({ path, name: name.replace(LATE_IN_ILIAS, '') })),
+    uploads: uploads.map(({ path, name, skipped = [] }) => ({
+      path,
+      name: name.replace(LATE_IN_ILIAS, ''),
+      skipped,
+    })),
     senders: (isTeam ? team : [first]).map(({ sender }) => sender),
     isLate:
       entries.some(({ isLate }) => isLate) || uploads.some(({ name }) => LATE_IN_ILIAS.test(name)),
@@ -99,11 +138,19 @@ const deliveryOf = (entries: readonly Entry[]): Delivery => {
 export const namesToType = ({ files, isFolder, senders }: Delivery): readonly string[] =>
   files.map((file) => (isFolder && !senders[0]!.platform ? `${file}/` : file));
 
-/** Everything that was handed in, in the order of the names of the files. */
-export const deliveriesIn = async (folder: string): Promise<readonly Delivery[]> => {
-  const entries = entriesIn(folder).filter(
-    ({ name }) => name !== GRADESCOPE_FILE && !OF_TEACHER.test(name),
-  );
+/**
+ * Everything that was handed in, in the order of the names of the files. Throws Fault `usage` if a file about the whole
+ * class cannot be read.
+ */
+export const deliveriesIn = async (
+  folder: string,
+  skipped: Folder['skipped'] = [],
+): Promise<readonly Delivery[]> => {
+  const isOfClass = (name: string): boolean => name === GRADESCOPE_FILE || OF_TEACHER.test(name);
+  const lost = skipped.find((file) => isOfClass(file.path));
+  if (lost)
+    throw new Fault('usage', `${lost.path} in the download cannot be read: ${lost.refusal}`);
+  const entries = entriesIn({ path: folder, skipped }).filter(({ name }) => !isOfClass(name));
   const gradescope = await readGradescope(folder);
   const around = entries.filter((entry) => !gradescope.has(entry.name) && holdsClass(entry));
   const groups = grouped(
@@ -114,6 +161,6 @@ export const deliveriesIn = async (folder: string): Promise<readonly Delivery[]>
     const { submitters = [], ...time } = gradescope.get(delivery.files[0]!) ?? {};
     return submitters.length > 0 ? { ...delivery, senders: submitters, ...time } : delivery;
   });
-  const deeper = await Promise.all(around.map((entry) => deliveriesIn(entry.path)));
+  const deeper = await Promise.all(around.map((entry) => deliveriesIn(entry.path, entry.skipped)));
   return [...here, ...deeper.flat()];
 };
