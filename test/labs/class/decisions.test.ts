@@ -2,7 +2,8 @@
 import { afterAll, expect, test } from 'vitest';
 import { readDecisions } from '#labs/harness/class/cohort/decisions.ts';
 import { labsNamed } from '#labs/harness/class/labs.ts';
-import { cleanUp, temporary, write } from '#test/support/command.ts';
+import { cleanUp, temporary } from '#test/support/command.ts';
+import { write } from './clone.ts';
 
 afterAll(cleanUp);
 

@@ -15,7 +15,7 @@ afterAll(cleanUp);
 type Row = { [column: string]: string };
 
 const [GOOD, STUB] = (await programsOf(LAB)).map(({ files }) => files) as [Files, Files];
-/** It has 88 points. */
+/** It has 85 points. */
 const PART = { ...GOOD, 'answers.ts': STUB['answers.ts']! };
 const COMMENT = 'Feedback comments';
 
@@ -95,7 +95,7 @@ test('three uploads, with resubmissions, overrides and extensions', async () => 
     { Oda_1: GOOD, Tomás_2: PART, Rory_3: PART, Дарья_4: GOOD },
   );
   expect(await run()).toContain('Rory: a draft in Moodle');
-  expect(upload()).toBe('10,8.8,8.8,10,');
+  expect(upload()).toBe('10,8.5,8.5,10,');
   expect(sheet.Дарья[COMMENT]).toContain('2 days late');
   expect(sheet.Rory[COMMENT]).toContain('Not passed: 02.9 and 02.10');
 
@@ -108,8 +108,8 @@ test('three uploads, with resubmissions, overrides and extensions', async () => 
   );
   const second = await run();
   expect(second).toContain('Oda: the grade 7.50 stays');
-  expect(second).toContain('Tomás: from 88 to 100: new work');
-  expect(second).toContain('Rory: from 88 to 50: your decision: 50 points (copied from Oda)');
+  expect(second).toContain('Tomás: from 85 to 100: new work');
+  expect(second).toContain('Rory: from 85 to 50: your decision: 50 points (copied from Oda)');
   expect(second).toContain('Pia: from 0 to no mark: the extension has not ended');
   expect(upload()).toBe('7.50,10,5,10,');
   expect(rowsOf('moodle.csv').map((row) => row['Full name'])).toEqual(['Rory', 'Дарья']);
@@ -126,7 +126,7 @@ test('three uploads, with resubmissions, overrides and extensions', async () => 
   appendFileSync(inOut('decisions.csv'), 'Pia,,6 of 10,,oral exam\n');
   const table = readFileSync(inOut('decisions.csv'));
   const third = await run();
-  expect(third).toContain('Rory: still 50: new work; the checks gave 88, and now give 100');
+  expect(third).toContain('Rory: still 50: new work; the checks gave 85, and now give 100');
   expect(third).toContain('Дарья: from 100 to no mark: the attempt is reopened');
   expect(upload()).toBe('7.50,10,5,,6');
   expect(existsSync(inOut('moodle-grades-only.csv'))).toBe(false);
@@ -145,7 +145,7 @@ test("a group gets one mark and one page, under the group's number", async () =>
   );
   writeFiles(inOut(''), { 'decisions.csv': 'student,points,reason\nRory,37,absent' });
   expect(await run()).toContain('no page Nuri and Pia');
-  expect(upload()).toBe('10,3.7,8.8,8.8');
+  expect(upload()).toBe('10,3.7,8.5,8.5');
   expect(await pages()).toEqual({ 'RampD 1 ONeil_3': expect.not.stringMatching(/Oda|Rory|37 of/) });
   expect(readFileSync(inOut('students/Pia/index.html'), 'utf8')).not.toContain('Nuri');
 });
@@ -177,17 +177,17 @@ test('a folder without a history goes on, also if the run is stopped', async () 
   stopped.child.kill('SIGKILL');
   // On a busy computer, the run may have ended before the signal.
   const said = (await stopped.ended).out + (await run());
-  expect(said).toContain('Oda: from 88 to 100: new work; other checks');
-  expect(said).toContain('Pia and Rory: from 88 to 100: new work');
+  expect(said).toContain('Oda: from 85 to 100: new work; other checks');
+  expect(said).toContain('Pia and Rory: from 85 to 100: new work');
   expect(upload()).toBe('10,4,10');
 });
 
 test('version 1 of the history is read, and a later one is refused', async () => {
-  const { inOut, run, upload } = assignment({ Oda: { Grade: '8.80' } }, { Oda_1: GOOD });
+  const { inOut, run, upload } = assignment({ Oda: { Grade: '8.50' } }, { Oda_1: GOOD });
   writeFiles(inOut('students'), {});
   writeFileSync(inOut('history.json'), '{ "schema": "murmuration/marks-history/2" }');
   expect(await run()).toContain('from a later version');
   cpSync(join(ROOT, 'test/released/marks-history-1.json'), inOut('history.json'));
-  expect(await run()).toContain('Oda: from 88 to 100: new work');
+  expect(await run()).toContain('Oda: from 85 to 100: new work');
   expect(upload()).toBe('10');
 });

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { readClassList } from '#labs/harness/class/cohort/list.ts';
 import { moodleTime } from '#labs/harness/class/cohort/worksheet.ts';
-import { cleanUp, temporary, write } from '#test/support/command.ts';
+import { cleanUp, temporary } from '#test/support/command.ts';
+import { write } from './clone.ts';
 
 afterAll(cleanUp);
 

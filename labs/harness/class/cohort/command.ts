@@ -120,7 +120,6 @@ const run: Command['run'] = async (args, { places, note, say }) => {
   writeHistory(out, { ...before, written });
   replaced.push(...(await writeReport(out, graded)));
   for (const upload of uploads) replaced.push(...(await writeUpload(out, upload)));
-  writeHistory(out, { written, decided: decidedOf(students) });
 
   const pathOf = (file: string): string => shown(places, path.join(out, file));
   const lines = [
@@ -143,6 +142,8 @@ const run: Command['run'] = async (args, { places, note, say }) => {
       `     open      ${shown(places, result.report)}`,
     );
   }
+  // The last run is forgotten only after its differences are printed.
+  writeHistory(out, { written, decided: decidedOf(students) });
   return EXIT.ok;
 };
 
