@@ -13,14 +13,21 @@ import { type Piece, piecesOf } from './structure.ts';
 /** The pieces of a file in each form: as written, compiled to JavaScript, and minified. */
 export type Forms = readonly (readonly Piece[])[];
 
+/** The sources of a program. */
+export interface Sources {
+  readonly files: readonly Forms[];
+  /** The files without answers and tests, which somebody who copies the program may leave behind. */
+  readonly code: readonly Forms[];
+}
+
 /** A correct program of the kit. */
-export interface KitProgram {
+export interface KitProgram extends Sources {
   /** `solution`, `reference` or `correct program "NAME"`. */
   readonly name: string;
-  readonly files: readonly Forms[];
 }
 
 const SOURCE = /\.[cm]?[jt]sx?$/;
+const ANSWERS_OR_TEST = /^answers\.|\.(?:test|spec)\./;
 /** What every student may import, from the root. */
 const GIVEN = /^(?:labs\/(?:checkpoint|given|[^/]+\/given)\.ts$|reference\/contracts\/)/;
 
@@ -46,9 +53,20 @@ const piecesOfFile = async (file: string): Promise<readonly Piece[]> => {
   }
 };
 
-/** The pieces of every source in a folder and below it. */
-export const piecesBelow = async (folder: string): Promise<readonly Piece[]> =>
-  (await Promise.all(sourcesIn(folder).map(piecesOfFile))).flat();
+const sourcesOf = async (
+  paths: readonly string[],
+  read: (file: string) => Promise<Forms>,
+): Promise<Sources> => {
+  const files = await Promise.all(paths.map(read));
+  return {
+    files,
+    code: files.filter((_, index) => !ANSWERS_OR_TEST.test(path.basename(paths[index]!))),
+  };
+};
+
+/** Every source in a folder and below it, only as written. */
+export const sourcesBelow = (folder: string): Promise<Sources> =>
+  sourcesOf(sourcesIn(folder), async (file) => [await piecesOfFile(file)]);
 
 /** A file with a syntax error has only its written form. */
 const formsOf = async (file: string): Promise<Forms> => {
@@ -112,7 +130,7 @@ export const kitPrograms = async (lab: Lab): Promise<readonly KitProgram[]> => {
   return Promise.all(
     programs.map(async ({ name, files }) => ({
       name,
-      files: await Promise.all(files.map(formsOf)),
+      ...(await sourcesOf(files, formsOf)),
     })),
   );
 };

@@ -1,26 +1,15 @@
 /**
  * Finds signs of copying: answers that fit every student, and programs with the same structure, also after names,
- * comments, layout, types, or the order and the files of functions were changed. Code that was written anew is not found.
- *
- * Among students, a program is compared only with the first one of each group that has one of its pieces. So the time
- * grows with the number of programs, not with its square.
+ * comments, layout, types, or the order and the files of functions were changed, and after a few small edits. Code that
+ * was written anew is not found.
  */
 import type { Lab } from '#labs/catalog.ts';
 import type { Cohort, GradedStudent } from '../cohort/graded.ts';
 import { computedAnswers } from './computed-answers.ts';
 import { grouped } from './grouped.ts';
-import {
-  createMatcher,
-  fingerprintsOf,
-  isLong,
-  type Match,
-  SAME_MIN,
-  sizeOf,
-  withInner,
-  without,
-} from './overlap.ts';
-import { kitPrograms, piecesBelow, stubPieces } from './programs.ts';
-import type { Piece } from './structure.ts';
+import { type Compared, groupsOf } from './same-groups.ts';
+import { createMatcher, fingerprintsOf, type Match } from './overlap.ts';
+import { kitPrograms, sourcesBelow, stubPieces } from './programs.ts';
 
 /** Students whose programs have the same structure, or whose answers fit every student. */
 export interface SameText {
@@ -34,51 +23,12 @@ export interface SameText {
   readonly answers?: string;
 }
 
-/** A piece leads to at most so many groups. */
-const GROUPS_MAX = 8;
 /** As in grading. */
 const STUDENTS_AT_ONCE = 2;
 
-interface Program {
-  readonly student: GradedStudent;
-  /** Without those of the stub; after a match, also without those of the kit. */
-  readonly pieces: readonly Piece[];
+interface Program extends Compared<GradedStudent> {
   readonly match: Match | undefined;
 }
-
-interface Group {
-  readonly students: GradedStudent[];
-  share: number;
-}
-
-/** Puts programs into groups, each into the one with which it shares most. */
-const groupsOf = (programs: readonly Program[]): readonly Group[] => {
-  const groups: Group[] = [];
-  const groupsWith = new Map<string, Set<Group>>();
-  for (const { student, pieces } of programs) {
-    const long = withInner(pieces).filter(isLong);
-    const candidates = new Set(
-      long.flatMap((piece) => [...(groupsWith.get(piece.fingerprint) ?? [])]),
-    );
-    const isIn = (group: Group) => (piece: Piece) =>
-      isLong(piece) && groupsWith.get(piece.fingerprint)?.has(group) === true;
-    const [best] = [...candidates]
-      .map((group) => ({ group, same: sizeOf(pieces, isIn(group)) }))
-      .sort((left, right) => right.same - left.same);
-    if (best && best.same >= SAME_MIN) {
-      best.group.students.push(student);
-      best.group.share = Math.min(best.group.share, best.same / sizeOf(pieces, isLong));
-      continue;
-    }
-    const group: Group = { students: [student], share: 1 };
-    groups.push(group);
-    for (const { fingerprint } of long) {
-      const known = groupsWith.get(fingerprint) ?? new Set();
-      if (known.size < GROUPS_MAX) groupsWith.set(fingerprint, known.add(group));
-    }
-  }
-  return groups.filter(({ students }) => students.length > 1);
-};
 
 /** First the students who share code with the kit, then those who share other code with each other. */
 const sameStructureIn = async (lab: Lab, { students }: Cohort): Promise<readonly SameText[]> => {
@@ -90,9 +40,9 @@ const sameStructureIn = async (lab: Lab, { students }: Cohort): Promise<readonly
   for (const student of students) {
     const folder = student.folderOf(lab);
     if (folder === undefined) continue;
-    const pieces = await piecesBelow(folder);
-    const match = matchOf(pieces);
-    programs.push({ student, match, pieces: without(pieces, match ? ofKit : given) });
+    const sources = await sourcesBelow(folder);
+    const match = matchOf(sources.files.flat(2));
+    programs.push({ student, match, sources, given: match ? ofKit : given });
   }
   const withKit = [...grouped(programs, ({ match }) => (match ? [match.kit] : []))].map(
     ([kit, same]) => ({

@@ -1,7 +1,8 @@
 /**
  * The structure of a program: its functions and statements without names, comments, layout and types.
  *
- * Two pieces with the same structure have the same fingerprint, also in another order or in another file.
+ * Two pieces with the same structure have the same fingerprint, also in another order or in another file. Any edit
+ * changes that fingerprint, but it changes only a few of the piece's n-grams: its short sequences of syntax.
  */
 import { createHash } from 'node:crypto';
 import ts from 'typescript';
@@ -11,9 +12,14 @@ export interface Piece {
   /** How many parts of the syntax were compared: about ten a line. */
   readonly size: number;
   readonly fingerprint: string;
+  /** The n-gram that ends at each part, except for the parts of inner pieces. */
+  readonly grams: readonly string[];
   /** The pieces inside this one. */
   readonly inner: readonly Piece[];
 }
+
+/** The length of an n-gram in parts. An edit changes about this many n-grams. */
+export const GRAM_LENGTH = 5;
 
 /** Types, which a compiler removes, and imports, which an editor writes. */
 const isLeftOut = (node: ts.Node): boolean =>
@@ -24,8 +30,10 @@ const isLeftOut = (node: ts.Node): boolean =>
   ts.isModifier(node) ||
   ts.isImportDeclaration(node);
 
+type Wrapper = ts.Node & { readonly expression: ts.Expression };
+
 /** Only the content of these nodes counts. */
-const isWrapper = (node: ts.Node): boolean =>
+const isWrapper = (node: ts.Node): node is Wrapper =>
   ts.isParenthesizedExpression(node) ||
   ts.isAsExpression(node) ||
   ts.isSatisfiesExpression(node) ||
@@ -52,21 +60,50 @@ const isShort = (node: ts.Node): node is Short =>
     !node.propertyName &&
     !node.dotDotDotToken);
 
-const kindOf = (node: ts.Node): ts.SyntaxKind =>
-  ts.isShorthandPropertyAssignment(node) ? ts.SyntaxKind.PropertyAssignment : node.kind;
+/** Kinds of nodes that count as another kind. */
+const SAME_KIND: ReadonlyMap<ts.SyntaxKind, ts.SyntaxKind> = new Map([
+  [ts.SyntaxKind.ShorthandPropertyAssignment, ts.SyntaxKind.PropertyAssignment],
+  [ts.SyntaxKind.GreaterThanToken, ts.SyntaxKind.LessThanToken],
+  [ts.SyntaxKind.GreaterThanEqualsToken, ts.SyntaxKind.LessThanEqualsToken],
+]);
 
-/** Kinds of nodes, texts of literals, and a number for each name, by its first use. */
-const partsOf = (whole: ts.Node): readonly string[] => {
-  const parts: string[] = [];
-  const numbers = new Map<string, number>();
-  const name = (text: string): void => {
-    if (!numbers.has(text)) numbers.set(text, numbers.size);
-    parts.push(`name ${numbers.get(text)}`);
-  };
+const kindOf = ({ kind }: ts.Node): ts.SyntaxKind => SAME_KIND.get(kind) ?? kind;
+
+const contentOf = (node: ts.Node): ts.Node => (isWrapper(node) ? contentOf(node.expression) : node);
+
+/** Whether a comparison is read from right to left, so that `b > a` equals `a < b`, and `a === 0` equals `0 === a`. */
+const isMirrored = ({ left, operatorToken, right }: ts.BinaryExpression): boolean => {
+  const operator = operatorToken.getText();
+  if (operator === '>' || operator === '>=') return true;
+  return (
+    ['===', '!==', '==', '!='].includes(operator) && contentOf(left).kind > contentOf(right).kind
+  );
+};
+
+const isPiece = (node: ts.Node): boolean =>
+  ts.isFunctionLike(node) || (ts.isStatement(node) && !ts.isBlock(node));
+
+const childrenOf = (node: ts.Node): readonly ts.Node[] => {
+  const children: ts.Node[] = [];
+  node.forEachChild((child) => {
+    children.push(child);
+  });
+  return ts.isBinaryExpression(node) && isMirrored(node) ? children.toReversed() : children;
+};
+
+/** A name, or the kind of a node with the text of a literal. */
+type Part = string | { readonly name: string };
+
+/** The parts of these nodes and of all nodes inside them. */
+const partsOf = (
+  nodes: readonly ts.Node[],
+  skips?: (node: ts.Node) => boolean,
+): readonly Part[] => {
+  const parts: Part[] = [];
   const visit = (node: ts.Node): void => {
-    if (isLeftOut(node)) return;
+    if (isLeftOut(node) || skips?.(node)) return;
     if (ts.isIdentifier(node) || ts.isPrivateIdentifier(node)) {
-      name(isProperty(node) ? `.${node.text}` : node.text);
+      parts.push({ name: isProperty(node) ? `.${node.text}` : node.text });
       return;
     }
     if (!isWrapper(node)) {
@@ -77,15 +114,38 @@ const partsOf = (whole: ts.Node): readonly string[] => {
       parts.push(hasText ? `${node.kind} ${node.text}` : `${kindOf(node)}`);
     }
     // `{ clock }` means `{ clock: clock }`, which an editor makes of it when it renames the variable.
-    if (isShort(node)) name(`.${node.name.text}`);
-    node.forEachChild(visit);
+    if (isShort(node)) parts.push({ name: `.${node.name.text}` });
+    childrenOf(node).forEach(visit);
   };
-  whole.forEachChild(visit);
+  nodes.forEach(visit);
   return parts;
 };
 
-const isPiece = (node: ts.Node): boolean =>
-  ts.isFunctionLike(node) || (ts.isStatement(node) && !ts.isBlock(node));
+/** The parts as a text in which each name is a number, by its first use. */
+const textOf = (parts: readonly Part[]): string => {
+  const numbers = new Map<string, number>();
+  const numberOf = (name: string): number => {
+    if (!numbers.has(name)) numbers.set(name, numbers.size);
+    return numbers.get(name)!;
+  };
+  return JSON.stringify(
+    parts.map((part) => (typeof part === 'string' ? part : numberOf(part.name))),
+  );
+};
+
+/** No n-gram crosses the border of a statement, so braces and the order of statements change none. */
+const gramsOf = (piece: ts.Node): readonly string[] => {
+  // The body of `() => x` stands alone, like that of `() => { return x; }`.
+  const sections = ts.isArrowFunction(piece)
+    ? [piece.parameters, [piece.body]]
+    : [childrenOf(piece)];
+  return sections.flatMap((nodes) => {
+    const parts = partsOf(nodes, (node) => isPiece(node) || ts.isBlock(node));
+    return parts.map((_, last) =>
+      textOf(parts.slice(Math.max(0, last + 1 - GRAM_LENGTH), last + 1)),
+    );
+  });
+};
 
 const piecesIn = (node: ts.Node): readonly Piece[] => {
   const pieces: Piece[] = [];
@@ -96,9 +156,9 @@ const piecesIn = (node: ts.Node): readonly Piece[] => {
       pieces.push(...inner);
       return;
     }
-    const parts = partsOf(child);
-    const fingerprint = createHash('sha256').update(JSON.stringify(parts)).digest('hex');
-    pieces.push({ size: parts.length, fingerprint, inner });
+    const parts = partsOf(childrenOf(child));
+    const fingerprint = createHash('sha256').update(textOf(parts)).digest('hex');
+    pieces.push({ size: parts.length, fingerprint, grams: gramsOf(child), inner });
   });
   return pieces;
 };

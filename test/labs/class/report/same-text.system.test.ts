@@ -72,10 +72,12 @@ it('takes no correct program of the kit for a copy of another one, unless it is 
     }
   }
   // These have whole functions of the solution, and the last two extend one program.
+  // The reference of lab 11 is its solution with a few small edits.
   expect(copies).toEqual([
     '06 correct program "by-identity": solution',
     '07 correct program "by-hints": solution',
     '07 correct program "many-pulls": solution',
+    '11 reference: solution',
     '15 correct program "by-hints": solution',
     '15 correct program "pre-vote": correct program "read-index"',
     '15 correct program "read-index": correct program "pre-vote"',
