@@ -56,3 +56,9 @@ test.each([
 ])('%j is refused with the cause', async (rows, cause) => {
   await expect(read(rows)).rejects.toThrow(cause);
 });
+
+test('a table that was saved as a workbook is named', async () => {
+  const out = temporary();
+  write(out, 'decisions.xlsx', 'PK');
+  expect((await readDecisions(out, STUDENTS, [])).unused.join()).toMatch(/^decisions.xlsx. Save/);
+});

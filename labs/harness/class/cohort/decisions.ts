@@ -2,7 +2,7 @@
  * The table in which a teacher overrides points and grants extensions. It lies in the folder of the marks, because it
  * belongs to one assignment. The kit writes its heading once, and then only reads it.
  */
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
@@ -11,7 +11,7 @@ import { MARK, sheetOf, tableKind } from '#reference/terminal/sheet.ts';
 import type { Lab } from '#labs/catalog.ts';
 import { normalName } from '../../context/class-file.ts';
 import { listed } from '../../context/layout.ts';
-import { dueInUtc, readDue } from '../handout/due.ts';
+import { readDue } from '../handout/due.ts';
 import { labsNamed } from '../labs.ts';
 import { grouped } from '../report/grouped.ts';
 import { writeReportFile } from '../reports.ts';
@@ -20,6 +20,8 @@ import { listedNames } from './owners/roster.ts';
 
 export const DECISIONS_FILE = 'decisions.csv';
 const COLUMNS = ['student', 'lab', 'points', 'due', 'reason'];
+/** What a spreadsheet or an editor may call the table when it saves it. */
+const SAVED_AS = /^decisions.*\.(?:csv|txt|xlsx?|ods|numbers)$/;
 
 /** One row of the table. */
 export interface Decision {
@@ -74,9 +76,7 @@ const decisionIn = async (
   );
   const labs = named.length > 0 ? named : counting;
   const due = day && readDue(day);
-  const what = listed(
-    [points && `${points} points`, due && `due ${dueInUtc(due)}`].filter(Boolean),
-  );
+  const what = listed([points && `${points} points`, due && `due ${day}`].filter(Boolean));
   const where = named.length > 0 ? ` for lab ${listed(named.map(({ number }) => number))}` : '';
   return {
     line,
@@ -104,7 +104,7 @@ const finderOf = (students: readonly Listed[]): ((name: string) => readonly List
     if (byGroup.has(key)) return byGroup.get(key)!;
     const fits = listed(found.map((student) => student.name)) || 'nobody on the class list';
     throw new Error(
-      `${asTyped(name)} fits ${fits}. Copy the name from the first column of marks.csv`,
+      `${asTyped(name)} fits ${fits}. Copy the name from the first column of marks.csv, or delete the line`,
     );
   };
 };
@@ -169,7 +169,12 @@ export const readDecisions = async (
 ): Promise<Decisions> => {
   const file = path.join(out, DECISIONS_FILE);
   try {
-    return await decisionsIn(existsSync(file) ? await readTableText(file) : '', students, labs);
+    const text = existsSync(file) ? await readTableText(file) : '';
+    const { of, unused } = await decisionsIn(text, students, labs);
+    const copies = (existsSync(out) ? readdirSync(out) : [])
+      .filter((name) => name !== DECISIONS_FILE && SAVED_AS.test(name))
+      .map((name) => `${name}. Save it as ${DECISIONS_FILE}, in the format "CSV UTF-8"`);
+    return { of, unused: [...unused, ...copies] };
   } catch (error) {
     throw new Fault('usage', `${DECISIONS_FILE}: ${messageOf(error)}`, { cause: error });
   }

@@ -41,7 +41,7 @@ export const uploadLines = (
     ...sentences(
       'note',
       [...merged].some(([graded, { keepsGrade }]) => keepsGrade && !theirsOf(graded)?.isLocked) &&
-        `To replace a grade that stays, write the student's points into ${pathOf(DECISIONS_FILE)}.`,
+        `To replace a grade that stays, write the new one into the column "points" of ${pathOf(DECISIONS_FILE)}, in the form "1 of ${gradeMax ?? pointsMax}".`,
     ),
     ...sentences(
       'upload',
