@@ -30,7 +30,7 @@ test.each([
 
 test('groups, locks and comments in German, beside columns of the teacher', async () => {
   const heading = 'ID;Gruppe;Bewertung;Bewertung kann geändert werden;Feedback als Kommentar';
-  const text = `${heading};due;late;Abzug\nTeilnehmer/in7;A;7,50;Nein;"Gut   ";2027-03-08;yes;3`;
+  const text = `${heading};due;late;Abzug\nTeilnehmer/in7;A;7,50;Nein;Gut   ;2027-03-08;yes;3`;
   expect(await read(text)).toMatchObject({
     group: 'A',
     grade: '7,50',

@@ -66,10 +66,13 @@ const studentIn = (
       });
     }
   };
-  const untrimmed = (column: string): string =>
-    parse(row.text, { delimiter: separator, relax_quotes: true, trim: true })[0]?.[
-      columns.indexOf(column)
-    ] ?? '';
+  // Three spaces after a comment show that it has formatting in Moodle. A spreadsheet saves them without quotes.
+  const untrimmed = (column: string): string => {
+    const at = columns.indexOf(column);
+    const options = { delimiter: separator, relax_quotes: true, relax_column_count: true };
+    const [cell = '', raw = ''] = [row.cells[at], parse(row.text, options)[0]?.[at]];
+    return raw.includes('   ') && raw.trim() === cell ? raw : cell;
+  };
   const byColumn = new Map(columns.map((column, at) => [column, all[at] ?? '']));
   const exported = exportedIn(byColumn, worksheetIn(byColumn, untrimmed));
   const [named] = cells('name');
