@@ -35,6 +35,7 @@ test.each<[string, Run[], RegExp]>([
   ['a comment by hand', [[12, { grade: '12', comment: 'kit 12. Good!' }]], /^nothing: the comment stays/],
   ['the same after a resubmission', [[15, { grade: '12', comment: 'Good' }]], /^grade: the comment stays/],
   ['a comment that is only a picture', [[15, { grade: '12', comment: '   ' }]], /^grade: the comment/],
+  ["a picture below the kit's comment", [[12, { grade: '12', comment: 'kit 12      ' }]], /^nothing: the comment/],
   ['a locked grade', [[15, { grade: '12', isLocked: true }, true]], /^nothing: the grade is locked/],
   ['a grade without work', [[undefined, { grade: '7' }]], /^nothing: the grade 7 stays/],
   ['neither grade nor work', [[undefined, {}]], /^nothing$/],

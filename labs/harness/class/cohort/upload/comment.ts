@@ -31,9 +31,12 @@ export const commentOf = (graded: GradedStudent): string => {
 const wordsOf = (comment: string): string =>
   visible(comment.replaceAll(/<\/?p\b[^<>]*>|&#?\w+;|[&<>"']/g, ' '));
 
-/** Whether the comment in a worksheet is one that was uploaded. */
+/**
+ * Whether the comment in a worksheet is one that was uploaded. Six spaces are the ends of two paragraphs, and the second
+ * may hold the teacher's picture or recording.
+ */
 export const isSameComment = (shown: string, uploaded: string): boolean =>
-  uploaded !== '' && wordsOf(shown) === wordsOf(uploaded);
+  uploaded !== '' && !/ {6}/.test(shown) && wordsOf(shown) === wordsOf(uploaded);
 
 /**
  * Whether a comment would stay as it is if its text were uploaded again. The worksheet drops links, pictures and
