@@ -11,6 +11,7 @@ import * as z from 'zod';
 import { messageOf } from '#contracts/faults.ts';
 import { ROOT } from '#start/built.mjs';
 import { discardFolder } from '#start/busy-files.mjs';
+import { listed } from '../../context/layout.ts';
 import { findSandbox } from '../../grading/sandbox.ts';
 import { readClassFile } from '#labs/harness/context/class-file.ts';
 import { LIST_FILE, readClassList, type Listed } from '../cohort/list.ts';
@@ -50,6 +51,8 @@ const teamOf = (
     ({ name }) =>
       `${name} is not on the class list, so the questions in answers.ts may not be yours. Tell your teacher`,
   );
+  const partners = team.slice(1).map(({ name }) => name);
+  if (partners.length > 0) notes.push(`handed in with ${listed(partners)}`);
   return { team, notes };
 };
 

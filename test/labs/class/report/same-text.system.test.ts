@@ -48,7 +48,7 @@ const studentOf = async (
     folderOf,
     ownSeedOf: () => OWN_SEED,
   });
-  return { student: { name, also: [] }, grade, folderOf, flags: [], own: [] };
+  return { student: { name, also: [] }, grade, folderOf, flags: [], partners: [], own: [] };
 };
 
 /** Each finding as the program of the kit and the names. */
