@@ -9,7 +9,15 @@ export {
   type LinearizabilityOptions,
 } from '#reference/sim/linearizability/check.ts';
 export type { Model, Operation } from '#reference/sim/linearizability/history.ts';
-export { parseJepsenLog } from '#reference/sim/linearizability/jepsen.ts';
+export {
+  parseJepsenHistory,
+  parseJepsenLog,
+  type JepsenHistory,
+  type JepsenOptions,
+} from '#reference/sim/linearizability/jepsen/jepsen.ts';
+export type { JepsenInput, JepsenValue } from '#reference/sim/linearizability/jepsen/operations.ts';
+export { keyValue, type KeyValueInput } from '#reference/sim/linearizability/key-value.ts';
+export { checkKeys, type KeysLinearizability } from '#reference/sim/linearizability/keys.ts';
 export {
   register,
   type RegisterInput,

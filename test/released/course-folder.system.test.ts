@@ -170,7 +170,11 @@ describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (ve
       const { code, out, err } = await run('checker/check.mts');
       expect({ code, err }).toEqual({ code: 0, err: '' });
       const printed = readFileSync(join(course, 'checker/printed.json'), 'utf8');
-      expect(JSON.parse(out)).toMatchObject(JSON.parse(printed));
+      // The release took `:fail :cas` for a comparison that failed. In Jepsen, that operation did not take place.
+      const corrected = JSON.parse(printed, (_name, value) =>
+        Array.isArray(value) ? value.filter((each) => each.response?.output !== 'fail') : value,
+      );
+      expect(JSON.parse(out)).toMatchObject(corrected);
     },
   );
 

@@ -33,7 +33,8 @@ export type Linearizability<Input, Output> =
     }
   | { verdict: 'undecided' };
 
-const STEPS_MAX = 10_000_000;
+/** The default budget. */
+export const STEPS_MAX = 10_000_000;
 
 type Timed = Operation<unknown, unknown>;
 const endOf = ({ response }: Timed): number => response?.at ?? Infinity;
@@ -55,6 +56,14 @@ export const checkLinearizability = <State, Input, Output>(
   model: Model<State, Input, Output>,
   history: readonly Operation<Input, Output>[],
   { stepsMax = STEPS_MAX }: LinearizabilityOptions = {},
+): Linearizability<Input, Output> => checkWithin(model, history, stepsMax, stepsMax);
+
+/** The same with `steps` for the verdict, and `stepsMax` for shortening the witness. */
+export const checkWithin = <State, Input, Output>(
+  model: Model<State, Input, Output>,
+  history: readonly Operation<Input, Output>[],
+  steps: number,
+  stepsMax: number,
 ): Linearizability<Input, Output> => {
   if (!(stepsMax >= 0)) throw new RangeError(`stepsMax must be 0 or more, but is ${stepsMax}.`);
   validateHistory(history);
@@ -63,7 +72,7 @@ export const checkLinearizability = <State, Input, Output>(
   const operationOf = (rank: number) => ranked[rank] as Operation<Input, Output>;
   const calls = ranked.map((operation, rank) => ({ ...operation, rank })).toSorted(byInvocation);
 
-  const outcome = search(complete, calls, { steps: stepsMax });
+  const outcome = search(complete, calls, { steps });
   if (outcome === 'undecided') return { verdict: 'undecided' };
   if ('order' in outcome) return { verdict: 'linearizable', order: outcome.order.map(operationOf) };
 
