@@ -15,10 +15,14 @@ interface Command {
 }
 
 /** `--help` is `help`, and drops all other words but that of a subcommand. */
-const flagsOf = (typed: readonly string[], optionSpec: OptionSpec, subcommand?: string): Flags => {
+const flagsOf = (
+  typed: readonly string[],
+  optionSpec: OptionSpec,
+  subcommands: readonly string[] = [],
+): Flags => {
   const flags = readFlags(typed, optionSpec);
   if (flags.asksFor !== 'help') return flags;
-  return { ...flags, words: ['help', ...flags.words.filter((word) => word === subcommand)] };
+  return { ...flags, words: ['help', ...flags.words.filter((word) => subcommands.includes(word))] };
 };
 
 /** Loaded when asked for: the simulator needs no QUIC, and a question about a hash needs neither. */
@@ -32,10 +36,11 @@ const commands: { readonly [name: string]: (typed: readonly string[]) => Promise
     return { run: node, flags: await nodeFlags(typed) };
   },
   async sim(typed) {
-    const { optionSpec, ledgersSpec } = await import('./commands/sim/words.ts');
+    const { optionSpec, ledgersSpec, historySpec, SUBCOMMANDS } =
+      await import('./commands/sim/words.ts');
     return {
       run: async (words) => (await import('./commands/sim/sim.ts')).sim(words),
-      flags: flagsOf(typed, { ...ledgersSpec, ...optionSpec }, 'ledgers'),
+      flags: flagsOf(typed, { ...ledgersSpec, ...historySpec, ...optionSpec }, SUBCOMMANDS),
       enveloped: optionSpec,
     };
   },

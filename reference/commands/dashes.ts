@@ -89,6 +89,7 @@ export const vocabularies = async (): Promise<readonly OptionSpec[]> => {
     demo.optionSpec,
     sim.optionSpec,
     sim.ledgersSpec,
+    sim.historySpec,
     swarm.optionSpec,
     plumbing.optionSpec,
     ...(await Promise.all(ofNode)),

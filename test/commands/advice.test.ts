@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readRequest } from '#labs/harness/commands/request.ts';
 import { subcommands } from '#reference/commands/node.ts';
-import { ledgersSpec, optionSpec as simWords } from '#reference/commands/sim/words.ts';
+import { historySpec, ledgersSpec, optionSpec as simWords } from '#reference/commands/sim/words.ts';
 import { optionSpec as swarmWords } from '#reference/commands/swarm/swarm.ts';
 import { withDataWords } from '#reference/terminal/commands-here.ts';
 import { quoted } from '#reference/terminal/text.ts';
@@ -55,8 +55,12 @@ it('node knows the subcommand, the verb and the words of all advice', () => {
 it.each([
   [
     'sim',
-    (words: string[]) =>
-      words[0] === 'ledgers' ? readWords(words, ledgersSpec, 1) : readWords(words, simWords, 0),
+    (words: string[]) => {
+      if (words[0] === 'history') return readWords(words, historySpec, 2);
+      return words[0] === 'ledgers'
+        ? readWords(words, ledgersSpec, 1)
+        : readWords(words, simWords, 0);
+    },
   ],
   ['swarm', (words: string[]) => readWords(words, swarmWords, 1)],
   ['lab', readRequest],

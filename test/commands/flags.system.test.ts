@@ -39,6 +39,7 @@ it.each([
   ['node backup -h', 'npm run node backup FILE'],
   ['node init network garden --help', 'npm run node init'],
   ['node init --version', VERSION],
+  ['sim history --nil any --help', 'npm run sim history'],
   ['sim --cut 1 ledgers --help', 'npm run sim ledgers'],
   ['swarm 10 -h', 'Exit codes'],
   ['lab 01 01.1 reset --help', 'npm run lab'],

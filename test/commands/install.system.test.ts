@@ -116,6 +116,13 @@ describe('installed from a tarball', () => {
     const out: unknown = expect.stringMatching(printed);
     expect(await typed(project, words)).toMatchObject({ code, out, changed: [] });
   });
+
+  it('checks and draws a history', async () => {
+    writeFileSync(join(project.folder, 'history.txt'), '0 :invoke :read nil\n0 :ok :read 1\n');
+    const out = expect.stringMatching(/^not linearizable.*^page: /ms);
+    const ran = await typed(project, 'sim history history.txt html');
+    expect(ran).toMatchObject({ code: 1, out, changed: [] });
+  });
 });
 
 /** Compiles the examples of the library as a stranger would, with the compiler and the types of Node.js of this clone. */

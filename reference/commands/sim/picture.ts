@@ -1,6 +1,7 @@
 /** Pictures of a run: `html`, `text` and `mermaid`. */
 import { Fault } from '#contracts/faults.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
+import type { PageContent } from '#reference/picture/drawing.ts';
 import type { Found } from '#reference/picture/recording.ts';
 import { createRecorder, type Recorder } from '#reference/sim/recorder/recorder.ts';
 import type { SimulationReport } from '#reference/sim/simulation.ts';
@@ -49,6 +50,18 @@ export const checkPicture = async ({ to }: Picture): Promise<void> => {
   checkPlace(to);
 };
 
+/** Writes a page, and prints where it is. `name` is for the file, if none was typed. */
+export const writePage = async (
+  { to }: Picture,
+  name: string,
+  content: PageContent,
+): Promise<void> => {
+  const { showPage } = await import('#reference/picture/show.ts');
+  const written = await showPage(name, content, { to, open: to === undefined });
+  console.log(`page: ${quoted(written.file)}`);
+  for (const line of replacedLinesOf(written)) printLine(line);
+};
+
 /** Records the run of this trial. */
 export const recorderOf = (trial: Trial): Recorder =>
   createRecorder(planOfTrial(trial), referenceLayers);
@@ -87,12 +100,8 @@ export const draw = async (
     const { mermaidOf } = await import('#reference/picture/mermaid.ts');
     console.log(mermaidOf(recording));
   } else {
-    const { showPage } = await import('#reference/picture/show.ts');
     const name = title.toLowerCase().replaceAll(',', '');
-    const takes = [{ label: 'Simulator', recording }];
-    const written = await showPage(name, takes, { to, open: to === undefined });
-    console.log(`page: ${quoted(written.file)}`);
-    for (const line of replacedLinesOf(written)) printLine(line);
+    await writePage({ as, to }, name, [{ label: 'Simulator', recording }]);
   }
 };
 

@@ -46,7 +46,7 @@ import {
   withoutIdle,
   type ParsedArgs,
 } from '../../terminal/words.ts';
-import { freshSeed, optionSpec } from './words.ts';
+import { freshSeed, optionSpec, SUBCOMMANDS } from './words.ts';
 
 const summaryLines = (list: {
   readonly [name: string]: { readonly summary: string };
@@ -264,11 +264,13 @@ const RUNS_PER_WORKER_MIN = 10;
 
 /** Runs the command; gives its exit code. */
 export const sim = async (typed: readonly string[]): Promise<number> => {
-  // After `seed` or `to`, "ledgers" is a value.
+  // After `seed` or `to`, the name of a subcommand is a value.
   const at = typed.findIndex(
-    (word, index) => word === 'ledgers' && !['seed', 'to'].includes(typed[index - 1] ?? ''),
+    (word, index) => SUBCOMMANDS.includes(word) && !['seed', 'to'].includes(typed[index - 1] ?? ''),
   );
-  if (at !== -1) return (await import('./ledgers/command.ts')).ledgers(typed.toSpliced(at, 1));
+  const others = typed.toSpliced(at, 1);
+  if (typed[at] === 'ledgers') return (await import('./ledgers/command.ts')).ledgers(others);
+  if (typed[at] === 'history') return (await import('./history/command.ts')).history(others);
   if (typed[0] === 'help') {
     console.log(commandsHere(help()));
     return EXIT.ok;

@@ -6,7 +6,10 @@ import type { OptionSpec } from '../../terminal/words.ts';
 /** The default of the word `seed`. */
 export const freshSeed = (): string => String(randomInt(1, 2 ** 47));
 
-/** Every word of the command, unless it has the word `ledgers`. */
+/** These words choose a command with words of its own. */
+export const SUBCOMMANDS: readonly string[] = ['ledgers', 'history'];
+
+/** Every word of the command without a subcommand. */
 export const optionSpec: OptionSpec = {
   seed: { value: 'SEED', summary: 'the same seed gives the same run', byDefault: 'random' },
   nodes: { value: 'N', summary: 'number of nodes, 2 to 200', byDefault: '5' },
@@ -28,6 +31,10 @@ export const optionSpec: OptionSpec = {
   },
   ledgers: {
     summary: 'compares gossip, a quorum and Raft in one partition; "ledgers help" lists its words',
+    mayBeValue: true,
+  },
+  history: {
+    summary: 'checks a file of Jepsen or Maelstrom; "history help" lists its words',
     mayBeValue: true,
   },
   mixture: {
@@ -76,4 +83,24 @@ export const ledgersSpec: OptionSpec = {
   with: { value: 'mine', summary: 'runs your Raft of lab 15 in place of the reference' },
   json: { summary: 'one line of JSON, with every payment and all balances' },
   envelope,
+};
+
+/** Every word of `npm run sim history FILE`. */
+export const historySpec: OptionSpec = {
+  initial: {
+    value: 'VALUE',
+    summary: 'what a register holds before the first write',
+    byDefault: 'nil',
+  },
+  nil: {
+    value: 'value|any',
+    summary: 'whether a read of nil has seen that value, or matches any as in Knossos',
+    byDefault: 'value',
+    mayBeValue: true,
+  },
+  steps: { value: 'N', summary: 'budget of the search for each key', byDefault: '10000000' },
+  json: { summary: 'one line of JSON' },
+  envelope,
+  html: { summary: 'draws the operations on a page, and opens it in the browser' },
+  to: optionSpec['to']!,
 };

@@ -4,7 +4,7 @@ import { ACCEPTANCE_RULES } from '#contracts/swarm.ts';
 import { SWARM_LIES } from '#reference/swarm/agents/adversaries.ts';
 import { optionSpec as demoWords } from '#reference/commands/demo.ts';
 import { sim } from '#reference/commands/sim/sim.ts';
-import { ledgersSpec, optionSpec as simWords } from '#reference/commands/sim/words.ts';
+import { historySpec, ledgersSpec, optionSpec as simWords } from '#reference/commands/sim/words.ts';
 import { grouped } from '#reference/commands/swarm/chart.ts';
 import {
   AGENTS_DEFAULT,
@@ -47,6 +47,7 @@ hasTables('simulation', {
   'demo words': () => wordsOf(demoWords),
   'sim words': () => wordsOf(simWords),
   'ledgers words': () => wordsOf(ledgersSpec),
+  'history words': () => wordsOf(historySpec),
   'ledgers laws': () => listOf(Object.entries(LEDGER_LAWS)),
   nemeses: summariesOf(NEMESES),
   canaries: () =>
