@@ -71,6 +71,7 @@ export default defineConfig({
         test: { name: 'mine', root: import.meta.dirname, dir: `${import.meta.dirname}/labs/mine` },
       },
     ],
+    tags: [{ name: 'variant', description: 'See test/support/variants.ts.' }],
     // They end what hangs, after the deadline of a single wait (test/support/deadline.ts). No test fails
     // because a shared machine was slow.
     testTimeout: 3 * DEADLINE_MS,

@@ -1,6 +1,6 @@
-/** `.ci/run` with real npm and vitest, in a project that has two small tests in place of the kit's. */
+/** `.ci/run` with real npm and vitest, in a project that has a few small tests in place of the kit's. */
 import { execFileSync } from 'node:child_process';
-import { cpSync, symlinkSync } from 'node:fs';
+import { chmodSync, cpSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { write } from '#test/labs/class/clone.ts';
@@ -11,7 +11,11 @@ for (const name of ['.ci', 'test/support', 'vitest.config.ts']) {
   cpSync(join(ROOT, name), join(project, name), { recursive: true });
 }
 symlinkSync(join(ROOT, 'node_modules'), join(project, 'node_modules'));
-const scripts = { test: 'vitest run --project quick small', check: 'test "$RED" != check' };
+const scripts = {
+  test: 'vitest run --project quick small',
+  check: 'test "$RED" != check',
+  'test:system': 'vitest run --project system',
+};
 write(project, 'package.json', JSON.stringify({ type: 'module', scripts }));
 write(
   project,
@@ -20,8 +24,8 @@ write(
    it.each(['test', 'other'])('%s', (name) => expect(process.env.RED).not.toBe(name));`,
 );
 
-const ci = (words: string, RED = '') =>
-  launch('bash', ['.ci/run', ...words.split(' ')], { cwd: project, env: { RED } }).ended;
+const ci = (words: string, RED = '', PATH = process.env.PATH) =>
+  launch('bash', ['.ci/run', ...words.split(' ')], { cwd: project, env: { RED, PATH } }).ended;
 
 it('runs the named parts in its own order, and lists the times', async () => {
   const { code, out } = await ci('check test');
@@ -38,6 +42,27 @@ it.each([
   expect(out).toContain(`failed with exit code 1: ${part}`);
   expect(out).toMatch(new RegExp(`not run {2}system\\n${passed} passed, 1 failed\\n$`));
   expect(code).toBe(1);
+});
+
+it('counts the variants as skipped, and runs them with the word "full"', async () => {
+  write(
+    project,
+    'test/rows.system.test.ts',
+    `import { expect } from 'vitest';
+     import { itSampled } from './support/variants.ts';
+     itSampled(['sample', 'variant'])('%s', (name) => expect(process.env.RED).not.toBe(name));`,
+  );
+  // This project needs no packages and no tools.
+  write(project, 'reference/start/install.mjs', '');
+  for (const tool of ['apt-get', 'sudo']) {
+    write(project, `bin/${tool}`, '#!/bin/sh\n');
+    chmodSync(join(project, 'bin', tool), 0o755);
+  }
+  const PATH = `${join(project, 'bin')}:${process.env.PATH}`;
+  expect((await ci('system', 'variant', PATH)).out).toMatch(
+    /\n1 system tests were skipped.*\n1 passed, 0 failed\n$/,
+  );
+  expect((await ci('full system', 'variant', PATH)).out).toMatch(/system\n1 passed, 1 failed\n$/);
 });
 
 it.each(['sytem', 'test 1/4', 'system 5/4', 'system 0/4', 'system 1/4 system 2/4'])(

@@ -35,7 +35,7 @@ jobs:
   ci:
     name: CI on Node.js ${{ matrix.node }}
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 150
     strategy:
       fail-fast: false
       matrix:
@@ -52,4 +52,4 @@ jobs:
       - name: Let the tests list the files of a clone that another user owns
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Run CI
-        run: bash .ci/run
+        run: bash .ci/run full

@@ -39,4 +39,4 @@ jobs:
       - name: Get npm 11
         run: npm install --global npm@11
       - name: Run these parts of CI
-        run: bash .ci/run ${{ matrix.parts }}
+        run: bash .ci/run full ${{ matrix.parts }}

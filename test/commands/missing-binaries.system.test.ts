@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { cleanUp, launch, ROOT, temporary } from '#test/support/command.ts';
 import { npmDone } from '#test/support/installed.ts';
+import { itSampled, VARIANT } from '#test/support/variants.ts';
 
 afterAll(cleanUp);
 
@@ -53,7 +54,7 @@ describe('without QUIC', () => {
     clone = cloneWithout('@chainsafe');
   });
 
-  it.each([
+  itSampled([
     `${MAIN} demo`,
     `${LAB} 07 graft of solution`,
     // Its impostor must be dialled over the same transport.
@@ -78,7 +79,7 @@ describe('without LevelDB', () => {
   });
   const refusal = says(4, /LevelDB[^]*npm ci/);
 
-  it.each([
+  itSampled([
     `${MAIN} demo`,
     `${LAB} 07 graft of solution`,
     `${LAB} capstone with mailbox of solution`,
@@ -109,6 +110,7 @@ describe.each([`${START} vitest`, `${LAB} 01 test`])('%s', (words) => {
 
 it.each(['21.7.3', '22.11.0'])(
   'on Node.js %s, the tests name the version that they need, and nodes and labs run',
+  VARIANT,
   async (version) => {
     const [clone, folder] = [withoutViteBinary, temporary()];
     const name = `node-${process.platform}-${process.arch}`;

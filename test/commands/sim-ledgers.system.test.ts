@@ -6,6 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { comparisonLines } from '#reference/commands/sim/ledgers/table.ts';
 import { edited, LAB, mutant } from '#test/labs/lab-15/cluster.ts';
 import { cleanUp, ROOT, run, temporary } from '#test/support/command.ts';
+import { itSampled, VARIANT } from '#test/support/variants.ts';
 
 afterAll(cleanUp);
 
@@ -72,17 +73,20 @@ describe('with mine', () => {
   const inRequest = (code: string) =>
     edited([{ file: 'service.ts', find: '=> raft.propose(command);', replace: `=> { ${code} };` }]);
 
-  it.each(readdirSync(join(SOLUTION, 'wheats')))('passes the correct variant %s', async (name) => {
-    const { code, out } = await withMine(
-      [edited([]), join(SOLUTION, 'wheats', name)],
-      'loss 0.2 json',
-    );
-    expect(code).toBe(0);
-    expect(JSON.parse(out).ledgers[2]).toMatchObject({
-      verdict: 'held',
-      history: { verdict: 'linearizable' },
-    });
-  });
+  itSampled(readdirSync(join(SOLUTION, 'wheats')))(
+    'passes the correct variant %s',
+    async (name) => {
+      const { code, out } = await withMine(
+        [edited([]), join(SOLUTION, 'wheats', name)],
+        'loss 0.2 json',
+      );
+      expect(code).toBe(0);
+      expect(JSON.parse(out).ledgers[2]).toMatchObject({
+        verdict: 'held',
+        history: { verdict: 'linearizable' },
+      });
+    },
+  );
 
   it('names the law that a wrong Raft breaks', async () => {
     const { code, out } = await withMine([mutant('pays-on-arrival')]);
@@ -104,7 +108,7 @@ describe('with mine', () => {
     });
   });
 
-  it('ends if the service never answers', async () => {
+  it('ends if the service never answers', VARIANT, async () => {
     const edits = ['result', 'session.result'].map((result) => ({
       file: 'service.ts',
       find: `[answer(command, ${result})]`,

@@ -47,7 +47,7 @@ it.each([
 it('runs every shard of the system tests for a pull request', () => {
   const { on, jobs } = parse(textOf(`${OWN}/system.yml`));
   expect(Object.keys(on)).toEqual(['push', 'pull_request', 'workflow_call']);
-  expect(commandsOf(jobs.system)).toContain('bash .ci/run ${{ matrix.parts }}');
+  expect(commandsOf(jobs.system)).toContain('bash .ci/run full ${{ matrix.parts }}');
   const shards = jobs.system.strategy.matrix.parts.filter((part) => part.startsWith('system'));
   expect(shards.length).toBeGreaterThan(1);
   expect(shards).toEqual(shards.map((_, index) => `system ${index + 1}/${shards.length}`));

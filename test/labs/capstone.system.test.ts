@@ -11,6 +11,7 @@ import { suspectsByHalves, suspectsOneByOne } from '#labs/harness/capstone/suspe
 import { LABS } from '#labs/catalog.ts';
 import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { ROOT, cleanUp, temporary, until } from '#test/support/command.ts';
+import { itSampled } from '#test/support/variants.ts';
 import { capstone, folderWith, start } from './capstone.ts';
 
 afterAll(cleanUp);
@@ -36,7 +37,7 @@ const mutantOf = async (lab: string): Promise<Mutant> => {
 
 describe('one layer with a fault among solutions', () => {
   // The roll call runs the checks of the labs, and the matrix plays these with every mutant.
-  it.each([LABS[6]!, ...LABS.slice(-3)])(
+  itSampled([LABS[6]!, ...LABS.slice(-3)])(
     'is named in the roll call: $layer',
     async ({ name, layer, number }) => {
       const { edits } = await mutantOf(name);

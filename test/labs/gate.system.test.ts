@@ -15,6 +15,7 @@ import { grade } from '#labs/harness/grading/grade.ts';
 import type { Result } from '#labs/harness/grading/result.ts';
 import { ROOT, cleanUp, launch, temporary, within, type Ran } from '#test/support/command.ts';
 import { preloadInChildren } from '#test/support/other-system.ts';
+import { itSampled } from '#test/support/variants.ts';
 
 let home: string;
 beforeEach(() => {
@@ -109,11 +110,18 @@ describe('a gate that is passed', () => {
     expect((await lab('json')).out).toContain('{"gate":1,"passed":false}');
   });
 
-  it.each([
-    [2, 4, 'content, frames, mailbox, trust and ledger'],
-    [3, 6, 'content, frames, mailbox, trust, ledger, records, gossip and reconciliation'],
-    [4, 5, 'content, frames, mailbox, trust, ledger, records, gossip, reconciliation, quarantine'],
-  ])('runs all layers up to phase %i in one node', async (number, acts, layers) => {
+  itSampled(
+    [
+      [2, 4, 'content, frames, mailbox, trust and ledger'],
+      [3, 6, 'content, frames, mailbox, trust, ledger, records, gossip and reconciliation'],
+      [
+        4,
+        5,
+        'content, frames, mailbox, trust, ledger, records, gossip, reconciliation, quarantine',
+      ],
+    ],
+    ([number]) => number === 4,
+  )('runs all layers up to phase %i in one node', async (number, acts, layers) => {
     const { code, out } = await playGate(number);
     expect(out.replaceAll(/\s+/g, ' ')).toMatch(
       new RegExp(`yours runs your ${layers}.*; ann and ben run`),
@@ -185,7 +193,7 @@ describe('a layer at fault', () => {
     },
   ];
 
-  it.each(FAULTS)(
+  itSampled(FAULTS, ({ gate: number }) => number <= 2)(
     'is named with its line: $file',
     async ({ gate: number, check, file, find, replace, fault }) => {
       edit(file, find, replace);

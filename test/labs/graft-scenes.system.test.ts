@@ -7,6 +7,7 @@ import type { Edit } from '#labs/harness/grading/subject.ts';
 import { inFile } from '#labs/harness/matrix/mutant.ts';
 import { mutantsOf, solutionOf } from '#labs/harness/matrix/subjects.ts';
 import { launch, temporary, within } from '#test/support/command.ts';
+import { itSampled } from '#test/support/variants.ts';
 
 /** Grafts the solution with these edits. The text is one line, without the seconds and the next command. */
 const graft = async (number: string, edits: readonly Edit[] = []) => {
@@ -66,7 +67,7 @@ const EDITS: { readonly [name: string]: readonly Edit[] } = {
   'accepts-everything': inFile('ledger.ts')('return objection(entry) ??', "return 'accepted' ??"),
 };
 
-it.each([
+itSampled([
   [
     '01',
     'sorts-the-top',

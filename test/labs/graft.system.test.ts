@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { stubOf } from '#labs/harness/matrix/subjects.ts';
 import { ROOT } from '#start/built.mjs';
+import { VARIANT } from '#test/support/variants.ts';
 import { LAB, layOut, ownFolder, RECEIVE_LINE } from './variants.ts';
 
 interface Ended {
@@ -127,6 +128,7 @@ describe.concurrent('a graft', () => {
 
   it.for(['linked over QUIC', 'killed with SIGKILL'])(
     'is ended by Ctrl-C after "%s"',
+    VARIANT,
     (moment, { expect }) =>
       inFolder(async (folder) => {
         const { code, text } = await graft(folder, 'solution', moment);

@@ -19,6 +19,8 @@ import { gradePairs } from '#labs/harness/matrix/mutant-pairs.ts';
 import type { CheckResult, Remark } from '#labs/harness/grading/result.ts';
 import { drawFor } from '#labs/harness/grading/target.ts';
 import { expectRecorded } from '#test/support/recorded.ts';
+import { textOf } from '#test/support/text.ts';
+import { runsVariants, VARIANT, variantUnless } from '#test/support/variants.ts';
 import { context, results } from './commands/results.ts';
 import { onScreen, squeezed } from './commands/screen.ts';
 import { describePictures } from './pictures/every-lab.ts';
@@ -41,10 +43,27 @@ const sample = (check: Check): Check => ({
 
 export const TERMS = { seeds: 1, mutantSeeds: 1, sample, atOnce: 2 };
 
+/** The mutants whose tests are no variants: all of lab 07, and of other labs the first one that each check fails. */
+const sampleOf = async (lab: Lab): Promise<ReadonlySet<string>> => {
+  const mutants = await mutantsOf(lab);
+  const isFirst = (mutant: Mutant): boolean =>
+    mutant ===
+    mutants.find(({ killedBy, remark }) => killedBy === mutant.killedBy && remark === undefined);
+  return new Set(
+    mutants.filter((each) => lab.number === '07' || isFirst(each)).map(({ name }) => name),
+  );
+};
+
+const gradeLab = async (lab: Lab): Promise<Matrix> => {
+  const names = await sampleOf(lab);
+  const only = ({ kind, name }) => kind !== 'mutant' || runsVariants() || names.has(name);
+  return runMatrix({ labs: [lab], ...TERMS, only });
+};
+
 /** A lab is graded when the first test asks for it. */
 const matrices = new Map<Lab, Promise<Matrix>>();
 const matrixOf = (lab: Lab): Promise<Matrix> => {
-  if (!matrices.has(lab)) matrices.set(lab, runMatrix({ labs: [lab], ...TERMS }));
+  if (!matrices.has(lab)) matrices.set(lab, gradeLab(lab));
   return matrices.get(lab)!;
 };
 
@@ -156,6 +175,11 @@ export const describeMatrix = (number: string): void => {
     const { checks } = await lab.checkpoint();
     const mutants = await mutantsOf(lab);
     const killed = mutants.filter(({ remark }) => remark === undefined);
+    const names = await sampleOf(lab);
+    const isInSample = ({ name }: Mutant): boolean => names.has(name);
+    const feedbackOf = async (mutant: Mutant): Promise<string> =>
+      [`== ${mutant.name}`, ...repeatable(await linesOf(lab, mutant)), ''].join('\n');
+    const record = `test/labs/feedback/${lab.number}.txt`;
 
     it('finds every subject as it should be, and no check idle', async () => {
       const { rows, idle, unreached } = await matrixOf(lab);
@@ -163,15 +187,22 @@ export const describeMatrix = (number: string): void => {
       expect(wrong.map(({ name, problems }) => ({ name, problems }))).toEqual([]);
       expect(idle).toEqual([]);
       expect(unreached).toEqual([]);
-      const subjects = [...wheatsOf(lab), ...mutants.map(({ name }) => name)];
+      const subjects = [
+        ...wheatsOf(lab),
+        ...(runsVariants() ? mutants.map(({ name }) => name) : names),
+      ];
       expect(rows.map(({ name }) => name)).toEqual(expect.arrayContaining(subjects));
     });
 
-    it('gives a second mistake no points, and charges neither of two mistakes again', async () => {
-      const pairs = await gradePairs(lab);
-      expect(pairs.filter(({ problems }) => problems.length > 0)).toEqual([]);
-      expect(pairs.filter(({ exception }) => !exception).length).toBeGreaterThanOrEqual(2);
-    });
+    it(
+      'gives a second mistake no points, and charges neither of two mistakes again',
+      variantUnless(number === '07'),
+      async () => {
+        const pairs = await gradePairs(lab);
+        expect(pairs.filter(({ problems }) => problems.length > 0)).toEqual([]);
+        expect(pairs.filter(({ exception }) => !exception).length).toBeGreaterThanOrEqual(2);
+      },
+    );
 
     it('has at least three wheats, eight mutants, and one for every check', () => {
       expect(wheatsOf(lab).length).toBeGreaterThanOrEqual(3);
@@ -183,7 +214,7 @@ export const describeMatrix = (number: string): void => {
     });
 
     it('gives the last mutant of a shared child the feedback that a new child gives it', async () => {
-      const mutant = killed.at(-1)!;
+      const mutant = killed.findLast((each) => runsVariants() || isInSample(each))!;
       const [alone] = await gradeSeeds(
         { lab, subject: mutant.name, folder: solutionOf(lab), edits: mutant.edits },
         {
@@ -197,17 +228,24 @@ export const describeMatrix = (number: string): void => {
       );
     });
 
-    it('gives the recorded feedback', async () => {
+    it('gives the recorded feedback', VARIANT, async () => {
       const byName = mutants.toSorted((left, right) => (left.name < right.name ? -1 : 1));
-      const texts = byName.map(async (mutant) =>
-        [`== ${mutant.name}`, ...repeatable(await linesOf(lab, mutant)), ''].join('\n'),
-      );
-      const text = (await Promise.all(texts)).join('\n');
-      expectRecorded(`test/labs/feedback/${lab.number}.txt`, text);
+      expectRecorded(record, (await Promise.all(byName.map(feedbackOf))).join('\n'));
+    });
+
+    it('gives the recorded feedback to the sample', async () => {
+      const recorded = `${textOf(record)}\n`.split(/^(?=== )/m);
+      for (const mutant of mutants.filter(isInSample)) {
+        expect(
+          `${await feedbackOf(mutant)}\n`,
+          `If the code is right, type "npm run renew lab-${number}"`,
+        ).toBe(recorded.find((text) => text.startsWith(`== ${mutant.name}\n`)));
+      }
     });
 
     it.each(mutants.filter(({ remark }) => remark))(
       '$name gets a remark that fits 80 columns',
+      variantUnless(number === '07'),
       async (mutant) => {
         const lines = await linesOf(lab, mutant);
         expect(lines[0]).toMatch(/^ {5}remark {4}[ -~]{1,65}$/);
@@ -218,50 +256,63 @@ export const describeMatrix = (number: string): void => {
     );
 
     describe.each(killed)('$name', (mutant) => {
-      it('is told it shortly, with what was seen, where, and nothing of the kit', async () => {
-        const lines = await linesOf(lab, mutant);
-        const text = lines.join('\n');
-        expect(lines.length).toBeLessThanOrEqual(25);
-        expect(lines.filter((line) => line.length > 100)).toEqual([]);
-        expect(text).toMatch(/^[\n -~]*$/);
-        expect(text).not.toMatch(BANNED);
-        expect(text).not.toMatch(INSIDE);
-        const said = /^ {5}saw {7}\S[^]*^ {5}expected {2}\S/m;
-        expect(text).toMatch(mutant.diagnosis === NO_RESULT ? /^\S+ FAIL {2}\S/ : said);
-        expect(text).toMatch(/^ {5}(?:input|t=)/m);
-        expect(lines.at(-1)).toMatch(/^ {5}next {6}npm run lab (?:replay TOKEN|\d\d hint)$/);
-        expect(runsOf(text).filter((run) => known.has(run))).toEqual([]);
-      });
+      const options = variantUnless(isInSample(mutant));
 
-      it('fits 80 by 24 under watch, with its first bad event, if all later checks fail too', async () => {
-        const kill = await killOf(lab, mutant);
-        const place = checks.findIndex(({ id }) => id === kill.id);
-        const rules = checks[place]!.rules?.map(({ name }, index) => ({ name, holds: index > 0 }));
-        const graded = checks.map(({ id }, index): CheckResult => ({
-          ...kill,
-          ...(rules && { rules }),
-          id,
-          verdict: index < place ? 'pass' : 'fail',
-        }));
-        const takenRows = WATCH_ROWS + TYPE_ROWS;
-        const rows = onScreen(80, () =>
-          feedback(
-            { ...results['fails']!, checks: graded },
-            {
-              ...context,
-              lab,
-              takenRows,
-              pathOf: (file) => `labs/mine/${lab.name}/${file}`,
-              page: `node_modules/murmuration-kit/labs/${lab.name}/README.md`,
-            },
-          ),
-        );
-        expect(rows.length + takenRows).toBeLessThanOrEqual(23);
-        const bad = kill.finding?.trace?.find((event) => event.bad)?.text ?? '';
-        expect(squeezed(...rows)).toContain(squeezed(bad));
-      });
+      it(
+        'is told it shortly, with what was seen, where, and nothing of the kit',
+        options,
+        async () => {
+          const lines = await linesOf(lab, mutant);
+          const text = lines.join('\n');
+          expect(lines.length).toBeLessThanOrEqual(25);
+          expect(lines.filter((line) => line.length > 100)).toEqual([]);
+          expect(text).toMatch(/^[\n -~]*$/);
+          expect(text).not.toMatch(BANNED);
+          expect(text).not.toMatch(INSIDE);
+          const said = /^ {5}saw {7}\S[^]*^ {5}expected {2}\S/m;
+          expect(text).toMatch(mutant.diagnosis === NO_RESULT ? /^\S+ FAIL {2}\S/ : said);
+          expect(text).toMatch(/^ {5}(?:input|t=)/m);
+          expect(lines.at(-1)).toMatch(/^ {5}next {6}npm run lab (?:replay TOKEN|\d\d hint)$/);
+          expect(runsOf(text).filter((run) => known.has(run))).toEqual([]);
+        },
+      );
 
-      it('has a headline of one line, and a place that is there', async () => {
+      it(
+        'fits 80 by 24 under watch, with its first bad event, if all later checks fail too',
+        options,
+        async () => {
+          const kill = await killOf(lab, mutant);
+          const place = checks.findIndex(({ id }) => id === kill.id);
+          const rules = checks[place]!.rules?.map(({ name }, index) => ({
+            name,
+            holds: index > 0,
+          }));
+          const graded = checks.map(({ id }, index): CheckResult => ({
+            ...kill,
+            ...(rules && { rules }),
+            id,
+            verdict: index < place ? 'pass' : 'fail',
+          }));
+          const takenRows = WATCH_ROWS + TYPE_ROWS;
+          const rows = onScreen(80, () =>
+            feedback(
+              { ...results['fails']!, checks: graded },
+              {
+                ...context,
+                lab,
+                takenRows,
+                pathOf: (file) => `labs/mine/${lab.name}/${file}`,
+                page: `node_modules/murmuration-kit/labs/${lab.name}/README.md`,
+              },
+            ),
+          );
+          expect(rows.length + takenRows).toBeLessThanOrEqual(23);
+          const bad = kill.finding?.trace?.find((event) => event.bad)?.text ?? '';
+          expect(squeezed(...rows)).toContain(squeezed(bad));
+        },
+      );
+
+      it('has a headline of one line, and a place that is there', options, async () => {
         const { finding } = await killOf(lab, mutant);
         expect(finding?.headline.length ?? 0).toBeLessThanOrEqual(90);
         const where = /^ {5}where {5}(?<file>\S+):(?<line>\d+) {2}(?<symbol>\w+)$/m.exec(
@@ -273,7 +324,7 @@ export const describeMatrix = (number: string): void => {
         expect(line).toMatch(finding ? new RegExp(`\\b${where['symbol']}\\b`) : /\S/);
       });
     });
-  });
 
-  if (lab.pictures) describePictures(lab, (mutant) => killOf(lab, mutant));
+    if (lab.pictures) describePictures(lab, (mutant) => killOf(lab, mutant), isInSample);
+  });
 };

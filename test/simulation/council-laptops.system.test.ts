@@ -5,6 +5,7 @@ import { createSigner } from '#reference/layers/records/signer.ts';
 import { pageOf } from '#test/docs/manual/page.ts';
 import { run } from '#test/support/clusters.ts';
 import { ann, names, start } from '#test/support/stewards.ts';
+import { itSampled } from '#test/support/variants.ts';
 
 const laptops = async (seed: string, stewards: number) => {
   const council = await start(seed, stewards + 1, stewards);
@@ -38,7 +39,7 @@ test.each([
   expect(row).toContain(`| ${certificates} | ${counts.join(' | ')} |`);
 });
 
-test.each([
+itSampled([
   [2, 1, 60],
   [2, 2, 60],
   [4, 3, 30],

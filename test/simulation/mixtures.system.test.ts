@@ -5,6 +5,7 @@ import { createPool } from '#reference/commands/sim/pool.ts';
 import { replayCommand, type Trial } from '#reference/commands/sim/trial.ts';
 import { NEMESES } from '#reference/sim/nemesis/draw.ts';
 import { seedFrom } from '#test/support/seed.ts';
+import { itSampled } from '#test/support/variants.ts';
 
 const seed = seedFrom('SIM_SEED');
 const pool = await createPool(1);
@@ -39,7 +40,7 @@ describe(`mixtures (SIM_SEED=${seed})`, () => {
 });
 
 describe(`churn (SIM_SEED=${seed})`, () => {
-  it.each(['crash', 'io', 'pause', 'halves', 'loss', 'equivocate'])(
+  itSampled(['crash', 'io', 'pause', 'halves', 'loss', 'equivocate'])(
     'in a mixture with %s holds every law',
     async (name) => {
       expect(

@@ -8,6 +8,7 @@ import type { CouncilPlan, FaultAction } from '#reference/sim/nemesis/plan.ts';
 import { simulate, type SimulationReport } from '#reference/sim/simulation.ts';
 import { reportFailure } from '#reference/terminal/exit.ts';
 import { inProcessOf } from '#test/support/command.ts';
+import { itSampled } from '#test/support/variants.ts';
 
 const typed = (words: string) => inProcessOf({ node: sim, reportFailure })(...words.split(' '));
 
@@ -132,7 +133,7 @@ describe('a scenario', () => {
     throw new Error(`${SEEDS_MAX} seeds did not catch ${canary}`);
   };
 
-  it.each([
+  itSampled([
     ['old-ballots', { reopened: 1 }],
     ['one-direct-vote', { liars: 1 }],
     ['one-witness', { restored: 1 }],

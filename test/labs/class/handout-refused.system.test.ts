@@ -7,6 +7,7 @@ import { kitFiles } from '#labs/harness/class/handout/kit-files.ts';
 import { checkStarts } from '#labs/harness/class/handout/start-check.ts';
 import { cleanUp, launch, ROOT, temporary } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
+import { itSampled } from '#test/support/variants.ts';
 import { cloneOf, make, write } from './clone.ts';
 
 afterAll(cleanUp);
@@ -80,7 +81,7 @@ const objection = async (): Promise<string> => {
   return (error as Error).message;
 };
 
-it.each([`${LAB}/later.ts`, `${LAB}/stub`, `${LAB}/stub/helper.ts`, 'modules/90-own.md'])(
+itSampled([`${LAB}/later.ts`, `${LAB}/stub`, `${LAB}/stub/helper.ts`, 'modules/90-own.md'])(
   'is refused if git does not know %s',
   async (path) => {
     forget(path);
@@ -89,7 +90,7 @@ it.each([`${LAB}/later.ts`, `${LAB}/stub`, `${LAB}/stub/helper.ts`, 'modules/90-
   },
 );
 
-it.each([
+itSampled([
   [
     "import '#solutions/lab-02-frames/frames.ts';",
     /checkpoint.ts:2 needs solutions\/\S+, which no handout has/,

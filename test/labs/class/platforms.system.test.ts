@@ -6,6 +6,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { readGrade } from '#labs/harness/class/document.ts';
 import { questionsSeed } from '#labs/harness/context/class-file.ts';
 import { cleanUp, launch, ROOT, temporary } from '#test/support/command.ts';
+import { VARIANT } from '#test/support/variants.ts';
 import { below, CLASS, type Files, programsOf, writeFiles } from './classes.ts';
 import { FORTY, LAB, makeForty } from './forty.ts';
 
@@ -67,7 +68,7 @@ const markForty = async (platform: 'moodle' | 'canvas', key: 'email' | 'login') 
 
 describe('a class of forty', () => {
   // The rules are those of importgradeslib.php and grade/import/csv/classes/load_data.php.
-  test('goes back to Moodle as a worksheet, or by e-mail addresses', async () => {
+  test('goes back to Moodle as a worksheet, or by e-mail addresses', VARIANT, async () => {
     const folder = await markForty('moodle', 'email');
     expect(tableIn(folder, 'moodle.csv')).toEqual(
       MARKED.map(({ name, number, email, kind }) => ({

@@ -8,6 +8,7 @@ import { findLab } from '#labs/catalog.ts';
 import { cloneOf } from '#test/labs/class/clone.ts';
 import { cleanUp, launch, ROOT, temporary, until } from '#test/support/command.ts';
 import { installedCourse } from '#test/support/installed.ts';
+import { itSampled } from '#test/support/variants.ts';
 
 afterAll(cleanUp);
 
@@ -71,10 +72,13 @@ const clone = async () => {
   return withPackages(folder, ROOT);
 };
 
-it.each([
-  ['a clone', 'labs/mine', clone],
-  ['a course folder', '.', () => installedCourse()],
-])('leads through two labs in %s, and git carries them elsewhere', async (_, place, make) => {
+itSampled(
+  [
+    ['a clone', 'labs/mine', clone],
+    ['a course folder', '.', () => installedCourse()],
+  ],
+  ([kind]) => kind === 'a course folder',
+)('leads through two labs in %s, and git carries them elsewhere', async (_, place, make) => {
   const folder = await make();
   const mine = join(folder, place);
   const watch = openWatch(folder, 'watch');

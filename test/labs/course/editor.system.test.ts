@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { cloneOf, make, write } from '#test/labs/class/clone.ts';
 import { cleanUp, launch, ROOT, temporary, until, within } from '#test/support/command.ts';
 import { installedCourse, npm, npmDone } from '#test/support/installed.ts';
+import { variantUnless } from '#test/support/variants.ts';
 
 afterAll(cleanUp);
 
@@ -49,7 +50,7 @@ describe.each([
   ['a clone', 'labs/mine', 'labs/tsconfig.json', async () => withPackages(clone)],
   ['a handout', 'labs/mine', 'labs/tsconfig.json', handout],
   ['a course folder', '.', 'tsconfig.json', installedCourse],
-])('in %s', (_, mine, tsconfig, create) => {
+])('in %s', (kind, mine, tsconfig, create) => {
   let cwd: string;
   let file: string;
   beforeAll(async () => {
@@ -71,18 +72,22 @@ describe.each([
     );
   };
 
-  it("the language server uses the kit's settings", async () => {
-    const helper = join(cwd, mine, LAB, 'helper.ts');
-    // Only `noUncheckedIndexedAccess` makes the second line an error.
-    writeFileSync(
-      helper,
-      "export { todo } from '#checkpoint';\nexport const first = (all: number[]): number => all[0];\n",
-    );
-    expect(await askServer(helper, ['projectInfo', 'semanticDiagnosticsSync'])).toMatchObject([
-      { configFileName: join(cwd, tsconfig) },
-      [{ code: 2322, start: { line: 2 } }],
-    ]);
-  });
+  it(
+    "the language server uses the kit's settings",
+    variantUnless(kind === 'a course folder'),
+    async () => {
+      const helper = join(cwd, mine, LAB, 'helper.ts');
+      // Only `noUncheckedIndexedAccess` makes the second line an error.
+      writeFileSync(
+        helper,
+        "export { todo } from '#checkpoint';\nexport const first = (all: number[]): number => all[0];\n",
+      );
+      expect(await askServer(helper, ['projectInfo', 'semanticDiagnosticsSync'])).toMatchObject([
+        { configFileName: join(cwd, tsconfig) },
+        [{ code: 2322, start: { line: 2 } }],
+      ]);
+    },
+  );
 
   it.each([0, 1])(
     'launch configuration %i stops at the breakpoint, and nowhere else',

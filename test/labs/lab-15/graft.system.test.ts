@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs';
 import { describe, it, vi } from 'vitest';
 import { stubOf, wheatsOf, withWheat } from '#labs/harness/matrix/subjects.ts';
 import { temporary } from '#test/support/command.ts';
+import { VARIANT } from '#test/support/variants.ts';
 import { graft, LAB, mutant, verdictOf } from './cluster.ts';
 
 // A cluster waits for timers half of the time.
@@ -24,12 +25,17 @@ describe.concurrent('the graft of lab 15', () => {
     expect(readdirSync(TMPDIR).filter((name) => name.includes('graft'))).toEqual([]);
   });
 
-  it.for(wheatsOf(LAB))('passes the wheat %s', async (wheat, { expect }) => {
+  it.for(wheatsOf(LAB))('passes the wheat %s', VARIANT, async (wheat, { expect }) => {
     expect(await withWheat(LAB, wheat, verdictOf)).toBe('passes');
   });
 
+  it('fails a mutant that forgets its vote', async ({ expect }) => {
+    expect(await verdictOf(mutant('vote-in-memory'))).toContain(
+      'has not stored its vote: onRequestVote',
+    );
+  });
+
   it.for([
-    ['vote-in-memory', 'has not stored its vote: onRequestVote'],
     ['candidacy-in-memory', 'has not stored its vote: onElectionTimeout'],
     ['term-in-memory', 'has not stored its term: observeTerm'],
     ['entries-in-memory', 'has not stored its log: onAppendEntries'],
@@ -37,7 +43,7 @@ describe.concurrent('the graft of lab 15', () => {
     ['starts-without-vote', 'has not restored its vote: start'],
     ['starts-without-log', 'has not restored its log: start'],
     ['no-sessions', 'The history is not linearizable'],
-  ] as const)('fails the mutant %s', async ([name, verdict], { expect }) => {
+  ] as const)('fails the mutant %s', VARIANT, async ([name, verdict], { expect }) => {
     expect(await verdictOf(mutant(name))).toContain(verdict);
   });
 

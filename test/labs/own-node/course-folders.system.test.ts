@@ -13,6 +13,7 @@ import {
 } from '#test/support/command.ts';
 import { copyOf, KIT, newCourse, npmDone } from '#test/support/installed.ts';
 import { textOf } from '#test/support/text.ts';
+import { VARIANT } from '#test/support/variants.ts';
 
 const PLAYERS = ['ann', 'ben', 'cleo'];
 /** ann has the plain solutions, and ben these. `two-facts` has another `helloText`. */
@@ -160,7 +161,7 @@ const startTradeAndCut = async (): Promise<void> => {
   for (const command of cut) await type(command);
 };
 
-it('the nodes trade, are cut, are killed, and agree', async () => {
+it('the nodes trade, are cut, are killed, and agree', VARIANT, async () => {
   await startTradeAndCut();
   for (const player of ['ann', 'ben']) {
     expect(await type(`status data game/${player}`)).toMatch(
@@ -228,7 +229,7 @@ const expectWholeHome = async ([ann, ben, cleo]: number[]): Promise<void> => {
   await expectBalances([ann - 2, ben, cleo + 2]);
 };
 
-it('a ledger with wrong balances is named, and leaves the home whole', async () => {
+it('a ledger with wrong balances is named, and leaves the home whole', VARIANT, async () => {
   const place = edit(LEDGER, /balancesOf\(accepted\)/, 'balancesOf([...accepted, ...accepted])');
   await startTradeAndCut();
   await expectBalances([-20, 20, 0], ['ann']);
@@ -236,7 +237,7 @@ it('a ledger with wrong balances is named, and leaves the home whole', async () 
   await expectWholeHome([-5, 10, -5]);
 });
 
-it('a ledger that throws is named with its line, and leaves the home whole', async () => {
+it('a ledger that throws is named with its line, and leaves the home whole', VARIANT, async () => {
   const place = edit(
     LEDGER,
     /waiting\.delete/,

@@ -1,5 +1,5 @@
 /** Both sides of the guards: they leave every correct program alone, and no mutant damages the home or the account. */
-import { describe, expect, it } from 'vitest';
+import { describe, expect } from 'vitest';
 import type { Rule } from '#given/lab-09-merge-quarantine';
 import { findLab } from '#labs/catalog.ts';
 import { NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
@@ -7,13 +7,14 @@ import { loadMutants, wheatsOf, withWheat } from '#labs/harness/matrix/subjects.
 import { differenceAtForks } from '#labs/harness/own-node/forks.ts';
 import { exportOf } from '#test/support/clusters.ts';
 import { ann, ben } from '#test/support/stewards.ts';
+import { itSampled } from '#test/support/variants.ts';
 import { live, load } from './life.ts';
 
 // A simulated node has no mailbox, snapshot file or discovery.
 describe.each(['01', '02', '04', '05', '06', '07', '08', '09'])('lab %s', async (number) => {
   const lab = findLab(number)!;
 
-  it.each(wheatsOf(lab))('runs the correct program %s', async (wheat) => {
+  itSampled(wheatsOf(lab))('runs the correct program %s', async (wheat) => {
     const loaded = await withWheat(lab, wheat, (folder) => load(lab, [], folder));
     const rule = loaded.parts['forks']?.['standing'] as Rule | undefined;
     const hasOtherRule =
@@ -41,7 +42,7 @@ describe.each(['01', '02', '04', '05', '06', '07', '08', '09'])('lab %s', async 
   const kindOf = ({ edits, killedBy }: Mutant): string =>
     edits.every(({ file }) => file === 'answers.ts') ? 'answers' : killedBy;
   const oneForEachCheck = new Map(returning.toReversed().map((each) => [kindOf(each), each]));
-  it.each([...oneForEachCheck.values()])('keeps the home whole with $name', async ({ edits }) => {
+  itSampled([...oneForEachCheck.values()])('keeps the home whole with $name', async ({ edits }) => {
     const life = await live([await load(lab, edits)]);
     await expect(life.expectWhole()).resolves.toBeUndefined();
   });

@@ -6,6 +6,7 @@ import { findLab } from '#labs/catalog.ts';
 import { stubOf } from '#labs/harness/matrix/subjects.ts';
 import { cleanUp, inProcess, resultOf, start, temporary } from '#test/support/command.ts';
 import { foundCooperative } from '#test/support/cooperative.ts';
+import { itSampled } from '#test/support/variants.ts';
 import { folderWith } from '../capstone.ts';
 
 afterAll(cleanUp);
@@ -81,81 +82,92 @@ describe('the choice of layers', () => {
 
 const BEGIN = 'effects.push({ begin: current.message })';
 
-it.each([
+itSampled(
   [
-    'throws Error: no',
-    '05',
-    'ledger.ts',
-    'return decisions;',
-    "throw new Error('no');",
-    'throw new',
-    0,
+    [
+      'throws Error: no',
+      '05',
+      'ledger.ts',
+      'return decisions;',
+      "throw new Error('no');",
+      'throw new',
+      0,
+    ],
+    [
+      'may have returned a wrong value',
+      '05',
+      'ledger.ts',
+      'return decisions;',
+      '',
+      '  add(entry)',
+      0,
+    ],
+    [
+      'may have returned a wrong value',
+      '03',
+      'mailbox.ts',
+      'return decided;',
+      '',
+      '  next(now)',
+      0,
+    ],
+    [
+      'begins a message a second time',
+      '03',
+      'mailbox.ts',
+      BEGIN,
+      `${BEGIN}, ${BEGIN}`,
+      '  next(now)',
+      1,
+    ],
+    [
+      'ends a message as failed',
+      '03',
+      'mailbox.ts',
+      'end(current, as)',
+      "end(current, 'failed')",
+      '  next(now)',
+      1,
+    ],
+    [
+      'was still running after 20 s',
+      '03',
+      'mailbox.ts',
+      'return decided;',
+      'for (;;);',
+      '  next(now)',
+      0,
+    ],
+    [
+      'answers a message with undefined',
+      '03',
+      'mailbox.ts',
+      "return 'accepted';",
+      '',
+      '  post(now',
+      0,
+    ],
+    [
+      'gives no map from accounts',
+      '05',
+      'ledger.ts',
+      'balancesOf(accepted)',
+      'new Map([[undefined, 1n]])',
+      '  balances:',
+      0,
+    ],
+    [
+      'was still running after 20 s',
+      '07',
+      'gossip.ts',
+      'const id = claimedId(claim);',
+      'for (;;) records.open(claim);',
+      '  publish:',
+      0,
+    ],
   ],
-  [
-    'may have returned a wrong value',
-    '05',
-    'ledger.ts',
-    'return decisions;',
-    '',
-    '  add(entry)',
-    0,
-  ],
-  ['may have returned a wrong value', '03', 'mailbox.ts', 'return decided;', '', '  next(now)', 0],
-  [
-    'begins a message a second time',
-    '03',
-    'mailbox.ts',
-    BEGIN,
-    `${BEGIN}, ${BEGIN}`,
-    '  next(now)',
-    1,
-  ],
-  [
-    'ends a message as failed',
-    '03',
-    'mailbox.ts',
-    'end(current, as)',
-    "end(current, 'failed')",
-    '  next(now)',
-    1,
-  ],
-  [
-    'was still running after 20 s',
-    '03',
-    'mailbox.ts',
-    'return decided;',
-    'for (;;);',
-    '  next(now)',
-    0,
-  ],
-  [
-    'answers a message with undefined',
-    '03',
-    'mailbox.ts',
-    "return 'accepted';",
-    '',
-    '  post(now',
-    0,
-  ],
-  [
-    'gives no map from accounts',
-    '05',
-    'ledger.ts',
-    'balancesOf(accepted)',
-    'new Map([[undefined, 1n]])',
-    '  balances:',
-    0,
-  ],
-  [
-    'was still running after 20 s',
-    '07',
-    'gossip.ts',
-    'const id = claimedId(claim);',
-    'for (;;) records.open(claim);',
-    '  publish:',
-    0,
-  ],
-])('stops if a layer %s (lab %s)', async (words, number, file, find, replace, line, paid) => {
+  ([, number]) => number !== '03',
+)('stops if a layer %s (lab %s)', async (words, number, file, find, replace, line, paid) => {
   const ann = await learner(number, file, find, replace);
   const node = ann.start('with mailbox,ledger,records,gossip,quarantine');
   await node.said(/Ctrl-C/);

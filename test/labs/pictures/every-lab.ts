@@ -5,6 +5,7 @@ import type { Lab } from '#labs/catalog.ts';
 import type { CheckResult } from '#labs/harness/grading/result.ts';
 import { NO_RESULT, type Mutant } from '#labs/harness/matrix/mutant.ts';
 import { wheatsOf, withWheat } from '#labs/harness/matrix/subjects.ts';
+import { itSampled } from '#test/support/variants.ts';
 import { marksIn, openPictures } from './drawn.ts';
 
 const chipsIn = (drawing: Drawing) =>
@@ -32,7 +33,11 @@ const expectWhole = (drawing: Drawing) => {
 };
 
 /** @param killOf the failure that the matrix has found for a mutant */
-export const describePictures = (lab: Lab, killOf: (mutant: Mutant) => Promise<CheckResult>) =>
+export const describePictures = (
+  lab: Lab,
+  killOf: (mutant: Mutant) => Promise<CheckResult>,
+  isInSample: (mutant: Mutant) => boolean,
+) =>
   describe(`the pictures of ${lab.name}`, async () => {
     const drawn = await openPictures(lab.number);
     const { pictures, mutants, checkOf } = drawn;
@@ -51,15 +56,15 @@ export const describePictures = (lab: Lab, killOf: (mutant: Mutant) => Promise<C
         return [...marksIn(run), ...chips, ...(finding ? [finding] : [])].map((each) => [id, each]);
       });
 
-    it.each(mutants.filter(({ diagnosis }) => diagnosis !== NO_RESULT))(
-      'marks the mistake of $name',
-      async (mutant) => {
-        const failure = (await drawn.failure(mutant.killedBy, mutant.edits, await killOf(mutant)))!;
-        failures.push(failure);
-        expect(marksIn(failure)).not.toEqual([]);
-        for (const drawing of failure.drawings) expectWhole(drawing);
-      },
-    );
+    itSampled(
+      mutants.filter(({ diagnosis }) => diagnosis !== NO_RESULT),
+      isInSample,
+    )('marks the mistake of $name', async (mutant) => {
+      const failure = (await drawn.failure(mutant.killedBy, mutant.edits, await killOf(mutant)))!;
+      failures.push(failure);
+      expect(marksIn(failure)).not.toEqual([]);
+      for (const drawing of failure.drawings) expectWhole(drawing);
+    });
 
     it('marks nothing for the reference, also on the inputs of those mistakes', async () => {
       const asked = [...examples, ...failures].filter(ofCode);

@@ -1,13 +1,14 @@
 /** The three ledgers over some seeds. seeds.long.test.ts has more. */
-import { expect, it } from 'vitest';
+import { expect } from 'vitest';
 import { gossipDesign, quorumDesign, raftDesign } from '#reference/sim/ledgers/designs.ts';
 import { runStory } from '#reference/sim/ledgers/run.ts';
 import { createRandom } from '#reference/sim/random.ts';
+import { itSampled } from '#test/support/variants.ts';
 import { describeSeeds } from './seeds.ts';
 
 describeSeeds(1, 40);
 
-it.each(['1', '2', '3', '4', '5', '6', '7', '8', '9', '10'])(
+itSampled(['1', '2', '3', '4', '5', '6', '7', '8', '9', '10'])(
   'keeps every law with the words that seed %s draws',
   async (seed) => {
     const random = createRandom(seed);

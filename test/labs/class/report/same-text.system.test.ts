@@ -18,6 +18,7 @@ import { drawFor } from '#labs/harness/grading/target.ts';
 import { solutionOf, stubOf } from '#labs/harness/matrix/subjects.ts';
 import { type Files, writeFiles } from '#test/labs/class/classes.ts';
 import { cleanUp, ROOT, temporary } from '#test/support/command.ts';
+import { itSampled, VARIANT } from '#test/support/variants.ts';
 
 afterAll(async () => {
   await stop();
@@ -60,31 +61,35 @@ const findingsOf = async (lab: Lab, handedIn: { readonly [name: string]: Files }
   return groups.map(({ kit, students }) => [kit, ...students.map(({ student }) => student.name)]);
 };
 
-it('takes no correct program of the kit for a copy of another one, unless it is one', async () => {
-  const copies: string[] = [];
-  for (const lab of allLabs()) {
-    const programs = await kitPrograms(lab);
-    const given = fingerprintsOf(await stubPieces(lab));
-    for (const { name, files } of programs.slice(1)) {
-      const others = programs.filter((other) => other.name !== name);
-      const match = createMatcher(others, given)(files.flatMap(([written]) => written!));
-      if (match) copies.push(`${lab.number} ${name}: ${match.kit}`);
+it(
+  'takes no correct program of the kit for a copy of another one, unless it is one',
+  VARIANT,
+  async () => {
+    const copies: string[] = [];
+    for (const lab of allLabs()) {
+      const programs = await kitPrograms(lab);
+      const given = fingerprintsOf(await stubPieces(lab));
+      for (const { name, files } of programs.slice(1)) {
+        const others = programs.filter((other) => other.name !== name);
+        const match = createMatcher(others, given)(files.flatMap(([written]) => written!));
+        if (match) copies.push(`${lab.number} ${name}: ${match.kit}`);
+      }
     }
-  }
-  // These have whole functions of the solution, and the last two extend one program.
-  // The reference of lab 11 is its solution with a few small edits.
-  expect(copies).toEqual([
-    '06 correct program "by-identity": solution',
-    '07 correct program "by-hints": solution',
-    '07 correct program "many-pulls": solution',
-    '11 reference: solution',
-    '15 correct program "by-hints": solution',
-    '15 correct program "pre-vote": correct program "read-index"',
-    '15 correct program "read-index": correct program "pre-vote"',
-  ]);
-});
+    // These have whole functions of the solution, and the last two extend one program.
+    // The reference of lab 11 is its solution with a few small edits.
+    expect(copies).toEqual([
+      '06 correct program "by-identity": solution',
+      '07 correct program "by-hints": solution',
+      '07 correct program "many-pulls": solution',
+      '11 reference: solution',
+      '15 correct program "by-hints": solution',
+      '15 correct program "pre-vote": correct program "read-index"',
+      '15 correct program "read-index": correct program "pre-vote"',
+    ]);
+  },
+);
 
-it.each(allLabs())(
+itSampled(allLabs())(
   'finds the solution of lab $number in each form, and not its stub',
   async (lab) => {
     const names = lab.files.filter((file) => file !== 'answers.ts');
