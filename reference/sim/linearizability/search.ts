@@ -20,12 +20,14 @@ export const search = <State, Input, Output>(
 ): Outcome => {
   // A call is ready to go next unless another call, not in the order yet, ended before it began.
   const choiceAt = (state: State, ready: Call<Input, Output>[], invoked: number) => {
+    const sorted = ready.length;
     let deadline = ready[0]?.response?.at ?? Infinity;
     for (let call = calls[invoked]; call && call.invokedAt <= deadline; call = calls[++invoked]) {
       ready.push(call);
       deadline = Math.min(deadline, call.response?.at ?? Infinity);
     }
-    return { state, ready: ready.toSorted((a, b) => a.rank - b.rank), invoked, tried: 0 };
+    if (ready.length > sorted) ready.sort((a, b) => a.rank - b.rank);
+    return { state, ready, invoked, tried: 0 };
   };
   const stack = [choiceAt(model.initial, [], 0)];
   const order: number[] = [];
