@@ -79,7 +79,7 @@ describe('a log', () => {
   });
 
   it('cannot have two tests, because the second begins with an empty register', () => {
-    expect(() => parseJepsenHistory(test + test)).toThrow(/Line 14 .*second test.* line 9/);
+    expect(() => parseJepsenHistory(test + test)).toThrow(/Line 14 .*second test/);
   });
 });
 

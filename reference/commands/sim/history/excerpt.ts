@@ -44,25 +44,14 @@ export const excerptOf = (
     .toSorted((a, b) => lastEventOf(b) - lastEventOf(a));
   const before = latest.filter(({ response }) => response && response.at < culprit.invokedAt);
   const lastWrite = before.find(({ input }) => !isRead(input));
-  const withSource = (reader: JepsenOperation | undefined): (JepsenOperation | undefined)[] => [
-    reader,
-    reader &&
-      latest.find(
-        ({ input, invokedAt }) =>
-          'value' in input &&
-          input.value === seenBy(reader) &&
-          invokedAt < lastEventOf(reader) &&
-          input !== reader.input,
-      ),
-  ];
+  const lastRead = before[0] === lastWrite ? undefined : before[0];
+  const sourceOf = (reader: JepsenOperation): JepsenOperation | undefined =>
+    latest
+      .filter((each) => each !== reader && each.invokedAt < lastEventOf(reader))
+      .find(({ input }) => 'value' in input && input.value === seenBy(reader));
   const since = latest.filter((each) => lastEventOf(each) > (lastWrite?.invokedAt ?? 0));
-  const chosen = new Set([
-    ...withSource(culprit),
-    lastWrite,
-    ...withSource(before[0] === lastWrite ? undefined : before[0]),
-    ...since,
-  ]);
-  return [...chosen]
+  const causes = [sourceOf(culprit), lastWrite, lastRead, lastRead && sourceOf(lastRead)];
+  return [...new Set([culprit, ...causes, ...since])]
     .filter((each) => each !== undefined)
     .slice(0, SHOWN_MAX)
     .toSorted((a, b) => a.invokedAt - b.invokedAt);

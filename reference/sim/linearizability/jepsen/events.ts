@@ -91,7 +91,7 @@ function* entriesOfLines(text: string): Generator<Entry> {
   const lines = text.split('\n');
   let lastEvent = '';
   let isLog = false;
-  let endedIn: number | undefined;
+  let hasEnded = false;
   for (const [index, raw] of lines.entries()) {
     const [line, words] = [index + 1, raw.trim()];
     if (words === '') continue;
@@ -101,14 +101,14 @@ function* entriesOfLines(text: string): Generator<Entry> {
     const message = words.slice(header.length);
     isLog ||= logger !== undefined;
     // The analysis after the end of a test may print events again, without a logger.
-    const mayBeEvent = logger === undefined ? endedIn === undefined : EVENT_LOGGERS.has(logger);
+    const mayBeEvent = logger === undefined ? !hasEnded : EVENT_LOGGERS.has(logger);
     const entry = mayBeEvent ? entryOfMessage(message, line) : 'other';
 
     if (typeof entry === 'object') {
-      if (endedIn) refuse(line, `this is a second test. Split the file at line ${endedIn}`);
+      if (hasEnded) refuse(line, 'a second test begins here. Split the file before this line');
       lastEvent = words;
     } else if (logger === 'jepsen.core' && lastEvent !== '' && END_OF_TEST.test(message)) {
-      endedIn ??= line;
+      hasEnded = true;
     } else if (line === lines.length && shapeOf(lastEvent).startsWith(shapeOf(words))) {
       refuse(line, 'the file is cut off in this line');
     } else if (!isLog && EDN_EVENT.test(words)) {
