@@ -11,6 +11,8 @@ export type Outcome = { order: number[] } | { stuckAt: number } | 'undecided';
 
 /** A cache entry costs one step for this many characters, so that the budget also bounds memory. */
 const CHARACTERS_PER_STEP = 16;
+/** A `Set` in V8 holds no more, whatever the budget is. */
+const ENTRIES_MAX = 2 ** 24;
 
 /** Looks for an order of `calls`, which are sorted by invocation. Takes its steps from `budget`. */
 export const search = <State, Input, Output>(
@@ -58,6 +60,7 @@ export const search = <State, Input, Output>(
     const next = choiceAt(state, rest, invoked);
     const entry = [next.invoked, next.ready.map(({ rank }) => rank), key].join(' ');
     budget.steps -= (entry.length - key.length) / CHARACTERS_PER_STEP;
+    if (seen.size === ENTRIES_MAX) return 'undecided';
     if (seen.has(entry)) continue;
     seen.add(entry);
     stack.push(next);

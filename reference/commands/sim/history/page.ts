@@ -8,14 +8,14 @@ import { callText, excerptOf, shortened, SHOWN_MAX } from './excerpt.ts';
 import { contentsOf, headlineOf, hintOf, onKey, type Verdict } from './report.ts';
 
 const LAW = 'the history is linearizable';
-const BAR_CHARACTERS_MAX = 14;
+const BAR_CHARACTERS_MAX = 11;
 
 const nameOf = (client: string | number): string => `client ${shortened(String(client))}`;
 
-/** A long value stays in its row. The line keeps two equal operations of a client from forming one bar. */
-const barText = (operation: JepsenOperation): string => {
-  const call = callText(operation);
-  return `${call.length <= BAR_CHARACTERS_MAX ? call : operation.input.kind} (line\u00A0${lineOf(operation.invokedAt)})`;
+/** A long value stays in its row. The page joins equal texts into one bar, so each gets its own number of spaces. */
+const barText = (operation: JepsenOperation, index: number): string => {
+  const call = callText(operation).replace(' -> ', ' ');
+  return (call.length <= BAR_CHARACTERS_MAX ? call : operation.input.kind) + ' '.repeat(index);
 };
 
 const timelineOf = (
@@ -31,7 +31,7 @@ const timelineOf = (
     );
     if (!running) return null;
     return {
-      text: barText(running),
+      text: barText(running, shown.indexOf(running)),
       tone: running.response ? 'active' : 'pending',
       isWrong: running === culprit,
     };
