@@ -74,7 +74,8 @@ const main = async ([name = '', ...typed]: readonly string[]): Promise<number> =
 /**
  * A reader that has seen enough (`| head -1`) closes the pipe: not an error of ours. What runs on is told
  * to end as if its terminal were gone, and tidies up; anything else has nothing left to say. But a subcommand of `node`
- * may be in the middle of its payments, so it goes on to its end and to its own exit code.
+ * may be in the middle of its payments, so it goes on to its end and to its own exit code. So does `sim history`,
+ * whose exit code is its verdict.
  *
  * A terminal that is gone is no reason to end: a command that should end with it gets SIGHUP, and one that a
  * person has detached goes on.
@@ -86,7 +87,8 @@ const onStdoutError = (error: NodeJS.ErrnoException): void => {
       reportFailure(new Fault('store_failed', `standard output: ${error.message}`), false),
     );
   }
-  if (!process.emit('SIGHUP') && process.argv[2] !== 'node') process.exit(EXIT.ok);
+  const goesOn = process.argv[2] === 'node' || process.argv[3] === 'history';
+  if (!process.emit('SIGHUP') && !goesOn) process.exit(EXIT.ok);
 };
 process.stdout.on('error', onStdoutError);
 // A log that nobody reads ends no node.
