@@ -2,7 +2,7 @@
 import type { Lab } from '../catalog.ts';
 import { nextLine } from './context/layout.ts';
 import type { FolderSubject } from './context/places.ts';
-import type { Where } from './grading/result.ts';
+import type { SourceLine } from './grading/result.ts';
 
 /** Whose files of which lab. */
 export interface Naming {
@@ -29,7 +29,7 @@ export const print = (...lines: readonly string[]): void => {
 
 /** `labs/mine/lab-07-gossip-sync/gossip.ts:64  take`. */
 export const whereText = (
-  { file, line, symbol }: Where,
+  { file, line, symbol }: SourceLine,
   pathOf: (file: string) => string,
 ): string => `${pathOf(file)}:${line}${symbol === undefined ? '' : `  ${symbol}`}`;
 
@@ -38,8 +38,11 @@ export const unfinishedWords = (task: string, place: string): string =>
   `${task} is not written yet: ${place}`;
 
 /** A complaint that begins with a file of theirs, from where people stand. */
-export const placed = ({ subject }: Naming, reason: string, where: Where | undefined): string =>
-  where && reason.startsWith(`${where.file}:`) ? subject.pathOf(reason) : reason;
+export const placed = (
+  { subject }: Naming,
+  reason: string,
+  where: SourceLine | undefined,
+): string => (where && reason.startsWith(`${where.file}:`) ? subject.pathOf(reason) : reason);
 
 /** Says why it goes no further, and what to do; gives the exit code. */
 export const fail = (naming: Naming, lines: readonly string[], code: number): number => {

@@ -5,7 +5,9 @@ import { describe, expect, it } from 'vitest';
 import { ELECTIVES, findLab, LABS, type Lab } from '#labs/catalog.ts';
 import type { Check, Finding, Parts } from '#labs/checkpoint.ts';
 import { bundleOnce } from '#labs/harness/grading/bundle.ts';
-import { PARENTHESES } from '#labs/harness/grading/parentheses.ts';
+import { diskFiles } from '#labs/harness/grading/node/files.ts';
+import { nodeHost } from '#labs/harness/grading/node/host.ts';
+import { PARENTHESES } from '#labs/harness/checks/parentheses.ts';
 import { type Edit, folderSubject, type Subject } from '#labs/harness/grading/subject.ts';
 import { drawFor } from '#labs/harness/grading/target.ts';
 import { stubOf } from '#labs/harness/matrix/subjects.ts';
@@ -20,11 +22,12 @@ const editedStub = async (
   edits: readonly Omit<Edit, 'file'>[],
 ): Promise<Parts | string> => {
   const subject = folderSubject(
+    diskFiles,
     lab,
     stubOf(lab),
     edits.map((edit) => ({ file: 'answers.ts', ...edit })),
   ) as Subject;
-  const bundle = await bundleOnce({ ...subject, parts: { answers: 'answers.ts' } });
+  const bundle = await bundleOnce(nodeHost, { ...subject, parts: { answers: 'answers.ts' } });
   return bundle.ok ? runInThisContext(bundle.script)() : bundle.problem.reason;
 };
 

@@ -5,6 +5,7 @@ import { expect } from 'vitest';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import { playLongRun, type LongRunFailure } from '#labs/harness/capstone/long-run.ts';
 import { nodesWith } from '#labs/harness/gates/nodes.ts';
+import { nodeHost } from '#labs/harness/grading/node/host.ts';
 import { bundleOf, isBundled } from '#labs/harness/grading/others.ts';
 import { partsOf } from '#labs/harness/graft/guarding.ts';
 import type { Mutant } from '#labs/harness/matrix/mutant.ts';
@@ -28,7 +29,7 @@ export const capstone = (words: string): Promise<Ran> => start(words).ended;
 
 /** Plays only the long run, in this process, with the layer in this folder. */
 export const longRunOf = async (lab: Lab, folder: string): Promise<LongRunFailure | undefined> => {
-  const bundled = await bundleOf({ lab, folder });
+  const bundled = await bundleOf(nodeHost, { lab, folder });
   if (!isBundled(bundled)) throw new Error(bundled.problem.reason);
   const parts = partsOf({ lab: lab.number, ...bundled.bundle }, { called() {}, returned() {} });
   const adapter = await lab.adapter!();

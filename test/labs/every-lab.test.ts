@@ -7,6 +7,8 @@ import { describe, expect, it } from 'vitest';
 import { allLabs, findLab, type Lab } from '#labs/catalog.ts';
 import type { Check, Parts } from '#labs/checkpoint.ts';
 import { createBundler } from '#labs/harness/grading/bundle.ts';
+import { diskFiles } from '#labs/harness/grading/node/files.ts';
+import { nodeHost } from '#labs/harness/grading/node/host.ts';
 import { folderSubject, type Edit, type Subject } from '#labs/harness/grading/subject.ts';
 import { drawFor } from '#labs/harness/grading/target.ts';
 import { NO_RESULT } from '#labs/harness/matrix/mutant.ts';
@@ -25,7 +27,10 @@ const partsIn = async (folder: string, { files }: Lab): Promise<Parts> => {
 
 /** The solution with these edits. */
 const editedParts = async (lab: Lab, edits: readonly Edit[]): Promise<Parts> => {
-  const bundler = await createBundler(folderSubject(lab, solutionOf(lab), edits) as Subject);
+  const bundler = await createBundler(
+    nodeHost,
+    folderSubject(diskFiles, lab, solutionOf(lab), edits) as Subject,
+  );
   const bundle = await bundler.rebuild();
   await bundler.dispose();
   if (!bundle.ok) throw new Error(bundle.problem.reason);

@@ -6,6 +6,7 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { findLab } from '#labs/catalog.ts';
 import { playingWith } from '#labs/harness/gossip-world/playing.ts';
+import { diskFiles } from '#labs/harness/grading/node/files.ts';
 import { folderSubject } from '#labs/harness/grading/subject.ts';
 import { whereIs } from '#labs/harness/grading/where.ts';
 import { adapter } from '#labs/lab-07-gossip-sync/adapter.ts';
@@ -88,7 +89,7 @@ it.each([
   ],
   ['const f = () => {\n  let turn = 0;\n};\n', { file: 'log.ts', line: 1, symbol: 'all' }],
 ])('leads to the variable: %j', (text, where) => {
-  const subject = folderSubject(lab, `${ROOT}/solutions/lab-07-gossip-sync`);
+  const subject = folderSubject(diskFiles, lab, `${ROOT}/solutions/lab-07-gossip-sync`);
   const texts = new Map([
     ['log.ts', 'export const all: Did[] = [];\n'],
     ['gossip.ts', text],

@@ -4,6 +4,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { solutionOf, stubOf, wheatsOf, withWheat } from '#labs/harness/matrix/subjects.ts';
 import { withLoaded } from '#labs/harness/grading/with-loaded.ts';
 import { placesFor, subjectOf, type FolderSubject } from '#labs/harness/context/places.ts';
+import { nodeHost } from '#labs/harness/grading/node/host.ts';
 import { versus } from '#labs/harness/versus/versus.ts';
 import { lockstep } from '#labs/harness/versus/lockstep.ts';
 import { createRandom } from '#reference/sim/random.ts';
@@ -53,7 +54,7 @@ describe('versus', () => {
           .inputs({ random, own: random })
           .filter((_, index) => index % 3 === 0);
         const match = { comparison: comparison!, reference };
-        const found = await withLoaded({ lab: LAB, subject: wheat, folder }, (loaded) =>
+        const found = await withLoaded(nodeHost, { lab: LAB, subject: wheat, folder }, (loaded) =>
           lockstep(loaded, match, inputs),
         );
         expect(found).toMatchObject({ ok: true, value: { kind: 'equal', inputs: inputs.length } });

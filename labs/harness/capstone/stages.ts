@@ -4,6 +4,7 @@ import { chooseTransport } from '#reference/commands/local-cluster.ts';
 import { fittedMessage, terminalColumns } from '#reference/terminal/fitted.ts';
 import type { Place } from '#checkpoint';
 import { counted, listed } from '../context/layout.ts';
+import { nodeHost } from '../grading/node/host.ts';
 import { createTally, type Calls } from '../graft/calls.ts';
 import { playNodes, type StoryEnding } from '../graft/graft.ts';
 import type { Cast } from '../graft/story.ts';
@@ -11,8 +12,8 @@ import { tellSwarm } from '../graft/swarm.ts';
 import { survey } from '../graft/survey.ts';
 import { troubleWords, type Grafted, type Trouble } from '../graft/trouble.ts';
 import { blame, placeOf } from '../grading/others.ts';
-import type { Where } from '../grading/result.ts';
-import type { Loaded } from '../grading/target.ts';
+import type { SourceLine } from '../grading/result.ts';
+import type { LoadedCode } from '../grading/target.ts';
 import { whereIs } from '../grading/where.ts';
 import { withLoaded } from '../grading/with-loaded.ts';
 import type { Reply } from '../grading/wire.ts';
@@ -47,7 +48,7 @@ export interface StageOutcome {
   readonly calls?: Calls;
 }
 
-const textOf = ({ pathOf }: Pick<Grafted, 'pathOf'>, { file, line, symbol }: Where): string =>
+const textOf = ({ pathOf }: Pick<Grafted, 'pathOf'>, { file, line, symbol }: SourceLine): string =>
   `${pathOf(file)}:${line}${symbol === undefined ? '' : `  ${symbol}`}`;
 
 /** The line that a stack leads to, if it is of this layer; else `place`, or the main function of the lab. */
@@ -69,7 +70,7 @@ export interface RollCall extends StageOutcome {
 
 /** One layer by itself: the checks of its lab that look at code. */
 const callOne = async ({ lab, subject: { name, folder, pathOf } }: Naming) => {
-  const found = await withLoaded({ lab, subject: name, folder }, async (loaded) => ({
+  const found = await withLoaded(nodeHost, { lab, subject: name, folder }, async (loaded) => ({
     graft: { lab, folder, pathOf, subject: loaded.code.subject, bundle: loaded.bundle },
     ...(await survey(lab, loaded, Infinity)),
   }));
@@ -147,13 +148,15 @@ const seenIn = (
       return { saw: `${reply.name}: ${reply.message}`, stack: reply.stack };
     case 'unfinished':
       return { saw: `task ${reply.task} is not written`, stack: reply.stack };
+    case 'unmeasured':
+      throw new Error('the capstone measures no memory');
     default:
       return { saw: `a node ${reply.reason}` };
   }
 };
 
 const playWeeks = async (
-  { runner }: Loaded,
+  { runner }: LoadedCode,
   weeks: readonly Week[],
   grafts: readonly Grafted[],
 ): Promise<{ readonly payments: number; readonly week?: Week; readonly seen?: Seen }> => {
@@ -175,7 +178,7 @@ const playWeeks = async (
 };
 
 const playLong = async (
-  { runner }: Loaded,
+  { runner }: LoadedCode,
   seed: string,
   grafts: readonly Grafted[],
 ): Promise<Seen | undefined> => {
@@ -223,7 +226,7 @@ export const badWeek = async (
     others: grafts,
     limits: LIMITS,
   };
-  const play = async (loaded: Loaded): Promise<StageOutcome> => {
+  const play = async (loaded: LoadedCode): Promise<StageOutcome> => {
     const weeks = weeksOf(seed, RUNS.among, RUNS.alone);
     const { payments, week, seen } = await playWeeks(loaded, weeks, grafts);
     if (week && seen) {
@@ -244,7 +247,7 @@ export const badWeek = async (
     }
     return { text: `${weeks.length} runs, ${payments} payments, ${long}: all laws held` };
   };
-  const found = await withLoaded(target, play, grafts);
+  const found = await withLoaded(nodeHost, target, play, grafts);
   if (!found.ok) throw new Error(found.problem.reason);
   return found.value;
 };

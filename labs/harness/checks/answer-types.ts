@@ -1,6 +1,6 @@
 /** An answer of another type than its question expects: converted if its meaning is clear, and else explained. */
 import type { Finding } from '#checkpoint';
-import { hasObjectAsBody, PARENTHESES } from '../grading/parentheses.ts';
+import { hasObjectAsBody, PARENTHESES } from './parentheses.ts';
 
 /** The type of an answer: `['number']` is a list of numbers, and the key `*` stands for every key of an object. */
 export type Form = 'number' | 'string' | 'any' | readonly [Form] | { readonly [key: string]: Form };

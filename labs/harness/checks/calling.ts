@@ -1,6 +1,6 @@
 /** Calls a function of the learner's. What comes back has the type that the stub names, or it throws and says so. */
 import type { Parts } from '#checkpoint';
-import { textOf, whileHearing } from '../grading/child/printed.ts';
+import { textOf, whileHearing } from '../world/hearing.ts';
 
 /**
  * Makes one call of the learner's code under a short name, such as `add(ann#2)`. What the call prints is shown behind

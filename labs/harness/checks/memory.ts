@@ -1,23 +1,60 @@
 /**
- * What a piece of work costs in memory, counted in bytes and not in time: a busy machine changes nothing.
- * Both numbers hold the heap and the buffers outside it.
+ * Measures the memory that code uses, on the heap and in buffers. Unlike time, bytes are the same on a busy machine.
+ *
+ * A browser cannot measure memory. There these functions throw, and the input gets the verdict `environment`, even if the
+ * check catches the error. For a goal or a figure, which must not change the verdict, ask `canMeasureMemory` first.
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
-// Taken now: later there may be no global of this name.
-const { memoryUsage } = process;
+/** The part of a host that measures memory. */
+export interface MemoryMeter {
+  usedBytes(): number;
+  collectGarbage(): void;
+}
 
-const usedBytes = (): number => {
-  const { heapUsed, arrayBuffers } = memoryUsage();
-  return heapUsed + arrayBuffers;
+// The global is read now, because the child's closed realm does not have it.
+const { process: node } = globalThis;
+let gc: (() => void) | undefined;
+
+/** The meter of Node.js. It is also the default, so that a lab's tests can call a check without a grader. */
+export const nodeMeter: MemoryMeter = {
+  usedBytes() {
+    const { heapUsed, arrayBuffers } = node.memoryUsage();
+    return heapUsed + arrayBuffers;
+  },
+  collectGarbage() {
+    setFlagsFromString('--expose_gc');
+    gc ??= runInNewContext('gc') as () => void;
+    // The buffers that one collection finds are freed only during the next ones.
+    for (let round = 0; round < 4; round++) gc();
+  },
+};
+
+let meter: MemoryMeter | undefined = nodeMeter;
+let reportMissing = (): void => {};
+
+/** A child passes on the meter of its host. If there is none, each attempt to measure calls `onMissing`. */
+export const setMemoryMeter = (ofHost: MemoryMeter | undefined, onMissing: () => void): void => {
+  meter = ofHost;
+  reportMissing = onMissing;
+};
+
+/** Whether `observe` can measure memory on this host. */
+export const canMeasureMemory = (): boolean => meter !== undefined;
+
+const requireMeter = (): MemoryMeter => {
+  if (meter) return meter;
+  reportMissing();
+  throw new Error('this host cannot measure memory');
 };
 
 /**
- * Bytes that are allocated while the steps run one after the other, also those that are free again. Ends early
- * above `bytesMax`. A collection in the middle of a step hides what this step has allocated, and never adds.
+ * Runs the steps in order, and returns the bytes that they allocate, including those that are free again. It stops early
+ * above `bytesMax`. A garbage collection during a step can make the result too small, but not too large.
  */
 export const allocatedBy = (steps: Iterable<() => void>, bytesMax: number): number => {
+  const { usedBytes } = requireMeter();
   let bytes = 0;
   for (const step of steps) {
     const before = usedBytes();
@@ -28,24 +65,16 @@ export const allocatedBy = (steps: Iterable<() => void>, bytesMax: number): numb
   return bytes;
 };
 
-let collect: (() => void) | undefined;
-
-/** Frees everything that nobody holds. The buffers of one collection are gone after the next ones. */
-const collectAll = (): void => {
-  setFlagsFromString('--expose_gc');
-  collect ??= runInNewContext('gc') as () => void;
-  for (let round = 0; round < 4; round++) collect();
-};
-
-/** Bytes that are in use after everything that nobody holds is gone. */
+/** Returns the bytes that are in use after a full garbage collection. */
 export const heldBytes = (): number => {
-  collectAll();
+  const { collectGarbage, usedBytes } = requireMeter();
+  collectGarbage();
   return usedBytes();
 };
 
 /**
- * Bytes that one of several equal things holds: so much more is free when they are gone. If they have worked long, what
- * the engine did to make them fast can add some 100 KiB in all.
+ * Makes `count` equal objects, and returns the bytes that one of them keeps alive. If their code has run for long, the
+ * engine's optimised code can add some 100 KiB in all.
  */
 export const heldByEach = (count: number, make: () => object): number => {
   const things = Array.from({ length: count }, make);

@@ -1,5 +1,5 @@
 /** For calls of the learner's code beside the input of a check: what they print is not shown. */
-import { quietly } from '../grading/child/printed.ts';
+import { quietly } from '../world/hearing.ts';
 
 export { quietly };
 

@@ -11,7 +11,7 @@ import { ROOT, scriptOptions } from '#start/bundle.mjs';
 /** What grades, on both sides of the process boundary, and the checks of all labs. */
 const GRADERS = [
   'labs/harness/grading/grade.ts',
-  'labs/harness/grading/child/child.ts',
+  'labs/harness/grading/node/child-host.ts',
   'labs/catalog.ts',
 ];
 

@@ -7,7 +7,7 @@ import type { Lab } from '#labs/catalog.ts';
 import { filesIn } from '../context/folder.ts';
 import { isStubIn } from '../context/released-stubs.ts';
 import { seedFor } from '../context/seed.ts';
-import type { Sandbox } from '../grading/sandbox.ts';
+import type { Sandbox } from '../grading/node/sandbox.ts';
 import { notPassed } from '../grading/check.ts';
 import { grade } from '../grading/grade.ts';
 import type { CheckResult, Result, CheckVerdict } from '../grading/result.ts';

@@ -24,7 +24,7 @@ import { remember } from '../commands/grade-lab.ts';
 import { fingerprintOf } from '../commands/progress.ts';
 import { reasonOf } from '../commands/reason.ts';
 import { noteUpgrade } from '../commands/upgrade.ts';
-import { findSandbox } from '../grading/sandbox.ts';
+import { findSandbox } from '../grading/node/sandbox.ts';
 import { exitCodeOf } from '../grading/result.ts';
 import { termsOf } from './asked.ts';
 import type { Command } from './command.ts';

@@ -2,22 +2,25 @@
  * `npm run lab 07 case`: what `answers.ts` is asked, drawn for this learner. `case 07.14` shows all that
  * happened in the case, `case 07.14 ann` what happened on one node. `of PATH` shows what is asked there.
  */
+import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { Check, Question } from '#checkpoint';
-import { hasBareTodo, PARENTHESES } from '../grading/parentheses.ts';
-import { answersIn, drawFor } from '../grading/target.ts';
+import { hasBareTodo, PARENTHESES } from '../checks/parentheses.ts';
+import { ANSWERS, isEarlierFolder } from '../grading/subject.ts';
+import { drawFor } from '../grading/target.ts';
 import type { CommandContext } from '../context/context.ts';
 import { eventLines } from './verdict/trace.ts';
 import type { Grading } from './verdict/grader.ts';
 import { field, hanging, nextLine } from '../context/layout.ts';
+import { diskFiles } from '../grading/node/files.ts';
 import type { LabRequest } from './request.ts';
 
 /** The questions of a check; none for one that looks at code. */
 const questionsOf = (check: Check, grading: Grading): readonly Question[] =>
   check.question
     ? check
-        .inputs(drawFor(check, grading, grading.subject.folder))
+        .inputs(drawFor(check, grading, isEarlierFolder(diskFiles, grading.subject.folder)))
         .map((input) => check.question!(input))
     : [];
 
@@ -102,7 +105,8 @@ export const showCase = async (
         : questions.flatMap((question) => eventsOf(question, who, nothing, context));
     return [...hanging(`${check.id} ${check.verb}  `, check.law), ...lines];
   });
-  const isBare = subject.folder !== undefined && hasBareTodo(answersIn(subject.folder));
+  const isBare =
+    subject.folder !== undefined && hasBareTodo(diskFiles.readAscii(join(subject.folder, ANSWERS)));
   context.say(
     ...parts,
     `     answer    ${subject.pathOf('answers.ts')}`,

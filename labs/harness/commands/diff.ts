@@ -6,7 +6,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { Fault } from '#contracts/faults.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { allLabs, type Lab } from '#labs/catalog.ts';
-import { readText } from '../grading/source-text.ts';
+import { readText } from '../grading/node/source-text.ts';
 import type { SourceFile } from './code/functions.ts';
 import type { CommandContext } from '../context/context.ts';
 import { filesIn } from '../context/folder.ts';

@@ -18,6 +18,7 @@ import { shown, type Places } from '../context/places.ts';
 import { isStubIn } from '../context/released-stubs.ts';
 import { keepSeed, SEED_FILE, seedIn } from '../context/seed.ts';
 import type { LabProgress } from '../context/state.ts';
+import { diskFiles } from '../grading/node/files.ts';
 import { SCHEDULES_FILE } from '../world/schedules-file.ts';
 import { findExact, findSpelled } from '../grading/spelling.ts';
 import { missingTools } from './verdict/tools.ts';
@@ -54,8 +55,8 @@ const fixLetterCase = (places: Places, lab: Lab): string | undefined => {
   const folder = places.learners(lab);
   const renamed: string[] = [];
   for (const name of lab.files) {
-    const found = findSpelled(folder, name);
-    if (found === undefined || findExact(folder, name) !== undefined) continue;
+    const found = findSpelled(diskFiles, folder, name);
+    if (found === undefined || findExact(diskFiles, folder, name) !== undefined) continue;
     renameSync(found, join(folder, name));
     renamed.push(`${basename(found)} to ${name}`);
   }

@@ -8,7 +8,7 @@ import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { LABS, type Lab, type Phase } from '#labs/catalog.ts';
 import { grade } from '../grading/grade.ts';
-import { exitCodeOf, type CheckResult, type Result, type Where } from '../grading/result.ts';
+import { exitCodeOf, type CheckResult, type Result, type SourceLine } from '../grading/result.ts';
 import type { CommandContext } from '../context/context.ts';
 import { field, fieldLine, hanging, listed, nextLine, type Paint } from '../context/layout.ts';
 import type { FolderSubject } from '../context/places.ts';
@@ -103,7 +103,7 @@ const labLines = (graded: readonly GradedLab[], { good, open }: Paint): string[]
   });
 
 /** The line that the scenario blames. It names files from its own folder. */
-const whereIn = ({ folder }: FolderSubject, { where }: CheckResult): Where | undefined =>
+const whereIn = ({ folder }: FolderSubject, { where }: CheckResult): SourceLine | undefined =>
   where && {
     ...where,
     file: relative(folder, resolve(import.meta.dirname, where.file)).replaceAll('\\', '/'),

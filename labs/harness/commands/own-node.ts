@@ -11,7 +11,7 @@ import { listed as itemsOf, type ParsedArgs } from '#reference/terminal/words.ts
 import type { CommandContext } from '../context/context.ts';
 import { listed } from '../context/layout.ts';
 import { openContext } from '../context/open.ts';
-import { stop as stopBundler } from '../grading/bundle.ts';
+import { stop as stopBundler } from '../grading/node/bundler.ts';
 import { objectionTo } from '../graft/layer-labs.ts';
 import type { Grafted } from '../graft/trouble.ts';
 import { bundleMine } from '../own-node/bundling.ts';

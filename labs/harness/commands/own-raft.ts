@@ -5,7 +5,7 @@ import { ELECTIVES } from '#labs/catalog.ts';
 import type { RaftProgram } from '#reference/sim/ledgers/raft.ts';
 import { advised } from '#reference/terminal/commands-here.ts';
 import { openContext } from '../context/open.ts';
-import { stop as stopBundler } from '../grading/bundle.ts';
+import { stop as stopBundler } from '../grading/node/bundler.ts';
 import { describeThrown } from '../grading/child/thrown.ts';
 import { guardedLayers, watched, type Watch } from '../graft/guard.ts';
 import { partsOf, startWatchdog } from '../graft/guarding.ts';

@@ -12,7 +12,7 @@ import type { GradedLab } from './gate.ts';
 import { hanging, nextLine } from '../context/layout.ts';
 import { subjectOf, type FolderSubject, type Subject } from '../context/places.ts';
 import { changeNote, classNotes } from '../context/questions.ts';
-import { editorVariables } from '../grading/editor-debugger.ts';
+import { editorVariables } from '../grading/node/editor-debugger.ts';
 import { hasGraft, isLayer, makesLayers } from '../graft/layer-labs.ts';
 import type { LabAction } from './grammar.ts';
 import type { LabRequest } from './request.ts';
@@ -79,7 +79,7 @@ const prepareWatch = async (request: LabRequest, context: CommandContext): Promi
 
 const replay = async (request: LabRequest, context: CommandContext): Promise<number> => {
   const { readToken } = await import('../grading/token.ts');
-  const { replay } = await import('../grading/replay.ts');
+  const { replay } = await import('../grading/grade.ts');
   const { sourceOf } = await import('./verdict/open-grader.ts');
   const { holds, printReplay } = await import('./replay.ts');
   const token = request.token ?? '';

@@ -11,7 +11,8 @@ import type { Picture } from '#labs/pictures.ts';
 import { allowanceText } from '../grading/allowance.ts';
 import { illustrate } from '../grading/illustration.ts';
 import { judgeReply } from '../grading/judge.ts';
-import { replyTo, type Scene } from '../grading/replay.ts';
+import { nodeHost } from '../grading/node/host.ts';
+import { replyTo, type ReplayInput } from '../grading/replay.ts';
 import { exitCodeOf, type Result, type StandIn } from '../grading/result.ts';
 import { standInsOf } from '../grading/slips.ts';
 import type { Source } from '../grading/target.ts';
@@ -41,7 +42,11 @@ const LABELS: { readonly [subject: string]: string } = {
   solution: 'The solution',
 };
 
-const titleOf = ({ check }: Scene, { lab }: Grading, standIns: readonly StandIn[] = []): string => {
+const titleOf = (
+  { check }: ReplayInput,
+  { lab }: Grading,
+  standIns: readonly StandIn[] = [],
+): string => {
   const title = `Lab ${lab.number}, check ${check.id}`;
   return standIns.length === 0 ? title : `${title}, ${allowanceText({ standIns })}`;
 };
@@ -53,9 +58,13 @@ const pathsOf = ({ subject }: Grading, source?: Source): ((file: string) => stri
   source ? (file) => file : subject.pathOf;
 
 /** Plays a run of nodes with that code. Throws Fault `usage` where the code does not get to the end. */
-const record = async (scene: Scene, grading: Grading, source?: Source): Promise<Recording> => {
+const record = async (
+  scene: ReplayInput,
+  grading: Grading,
+  source?: Source,
+): Promise<Recording> => {
   const { check, seeds, input } = scene;
-  const loaded = await withLoaded(termsOf(grading, source), async (child) => {
+  const loaded = await withLoaded(nodeHost, termsOf(grading, source), async (child) => {
     const { code, runner } = child;
     const standIns = await standInsOf({ loaded: child, check, seeds });
     const reply = await replyTo(runner, { check, seeds, input }, standIns);
@@ -80,7 +89,7 @@ const record = async (scene: Scene, grading: Grading, source?: Source): Promise<
 
 /** Both codes on the same scene. Where the learner's does not get to the end, the reference alone, and why. */
 const takesOf = async (
-  scene: Scene,
+  scene: ReplayInput,
   grading: Grading,
   { note }: CommandContext,
 ): Promise<readonly Take[]> => {
@@ -99,13 +108,13 @@ const takesOf = async (
 
 /** The graded code, then the reference. A question has no reference, because that would be its answer. */
 const illustrationsOf = (
-  scene: Scene,
+  scene: ReplayInput,
   picture: Picture,
   grading: Grading,
 ): Promise<readonly Illustration[]> => {
   const { id, law, question } = scene.check;
   const illustrationOf = async (source?: Source): Promise<Illustration> => {
-    const drawn = await withLoaded(termsOf(grading, source), (loaded) =>
+    const drawn = await withLoaded(nodeHost, termsOf(grading, source), (loaded) =>
       illustrate(loaded, scene, picture, pathsOf(grading, source)),
     );
     const { standIns, ...shown } = drawn.ok
@@ -145,7 +154,7 @@ export const drawPage = async (
 
 /** Draws the scene: a page, or the trace on standard output. Whether the code keeps every law there. */
 export const draw = async (
-  scene: Scene,
+  scene: ReplayInput,
   grading: Grading,
   { form, to }: Wish,
   context: CommandContext,
@@ -178,7 +187,7 @@ export const draw = async (
 /** Says so if the page does not show the failure that the verdict shows. */
 const otherFailureLines = (
   { checks, problem }: Result,
-  { check }: Scene,
+  { check }: ReplayInput,
   holds: boolean,
 ): string[] => {
   const failed = checks.find(({ verdict }) => verdict === 'fail');

@@ -2,7 +2,7 @@
 import { Fault } from '#contracts/faults.ts';
 import type { OwnSchedule } from '#labs/lab-15-replicated-log/checks/own-line.ts';
 import { grade } from '../grading/grade.ts';
-import type { Scene } from '../grading/replay.ts';
+import type { ReplayInput } from '../grading/replay.ts';
 import { gossipRules } from '../play/gossip-rules.ts';
 import { raftRules } from '../play/raft-rules.ts';
 import type { Rules } from '../play/rules.ts';
@@ -18,7 +18,7 @@ import type { LabRequest } from './request.ts';
 import type { Grading } from './verdict/grader.ts';
 
 /** The run with which a play begins. */
-interface Opened extends Scene {
+interface Opened extends ReplayInput {
   readonly hasFailed: boolean;
 }
 

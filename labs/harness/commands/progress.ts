@@ -5,6 +5,7 @@ import { isWorkLeft } from '../context/earlier.ts';
 import type { Places } from '../context/places.ts';
 import { seedIn } from '../context/seed.ts';
 import type { LabProgress } from '../context/state.ts';
+import { diskFiles } from '../grading/node/files.ts';
 import { isStubIn } from '../context/released-stubs.ts';
 import { findSpelled } from '../grading/spelling.ts';
 import { hashOfFiles } from './last-grading.ts';
@@ -35,7 +36,7 @@ export const fingerprintOf = ({ learners }: Places, lab: Lab): string =>
 export const hasWork = (places: Places, lab: Lab): boolean => {
   const folder = places.learners(lab);
   const isWritten = (name: string): boolean =>
-    findSpelled(folder, name) !== undefined && !isStubIn(folder, places.stub(lab), name);
+    findSpelled(diskFiles, folder, name) !== undefined && !isStubIn(folder, places.stub(lab), name);
   try {
     return isWorkLeft(places, lab) || lab.files.some(isWritten);
   } catch {

@@ -4,8 +4,10 @@ import type { Lab } from '#labs/catalog.ts';
 import type { Check } from '#checkpoint';
 import { listed } from '../context/layout.ts';
 import { checkOf } from '../grading/known.ts';
-import { inputOf, type ReplayTerms, type Scene } from '../grading/replay.ts';
+import { diskFiles } from '../grading/node/files.ts';
+import { inputOf, type ReplayRequest, type ReplayInput } from '../grading/replay.ts';
 import type { Result } from '../grading/result.ts';
+import { isEarlierFolder } from '../grading/subject.ts';
 import { drawFor, type Source } from '../grading/target.ts';
 import { readToken } from '../grading/token.ts';
 import { checkCommand } from '../naming.ts';
@@ -47,7 +49,7 @@ export const refuseUndrawn = async (
 export const termsOf = (
   { lab, subject, ownSeed }: Grading,
   source: Source = sourceOf(subject),
-): ReplayTerms => ({
+): ReplayRequest => ({
   lab,
   subject: source.reference ? 'reference' : subject.name,
   ownSeed,
@@ -59,11 +61,11 @@ export const sceneOfToken = async (
   text: string,
   grading: Grading,
   form: PictureForm = 'html',
-): Promise<Scene> => {
+): Promise<ReplayInput> => {
   const token = readToken(text);
   await refuseUndrawn(grading, token.check, form);
   const check = checkOf(await grading.lab.checkpoint(), token.check)!;
-  return { check, ...inputOf(check, token, termsOf(grading)) };
+  return { check, ...inputOf(diskFiles, check, token, termsOf(grading)) };
 };
 
 /** The first failing run of a result that can be drawn; if there is none, one that passes. */
@@ -71,7 +73,7 @@ export const sceneOf = async (
   result: Result,
   grading: Grading,
   form: PictureForm,
-): Promise<Scene> => {
+): Promise<ReplayInput> => {
   const { lab, check: wanted, subject } = grading;
   const drawn = await drawnChecks(lab, form);
   const failed = result.checks.find(
@@ -89,7 +91,7 @@ export const sceneOf = async (
     checks.find(({ id }) => id === pictures?.showcase);
   const check = showcaseIn(passed) ?? passed.at(-1) ?? showcaseIn(asked) ?? asked[0];
   if (!check) throw new Fault('usage', `check ${wanted} is drawn only if one of its runs fails`);
-  const inputs = check.inputs(drawFor(check, grading, subject.folder));
+  const inputs = check.inputs(drawFor(check, grading, isEarlierFolder(diskFiles, subject.folder)));
   return {
     check,
     seeds: grading,

@@ -8,13 +8,14 @@ import type { CommandContext } from '../context/context.ts';
 import { filesIn, isSameFile } from '../context/folder.ts';
 import { field } from '../context/layout.ts';
 import { inFolder, isBelow, shown, subjectOf, type Subject } from '../context/places.ts';
-import { findSandbox } from '../grading/sandbox.ts';
+import { diskFiles } from '../grading/node/files.ts';
+import { findSandbox } from '../grading/node/sandbox.ts';
 import { findExact } from '../grading/spelling.ts';
 import type { LabAction } from './grammar.ts';
 
 /** Whether the folder has all the code of a lab, and can be graded where it is. */
 const isLabFolder = ({ files }: Lab, folder: string): boolean =>
-  files.every((file) => file === 'answers.ts' || findExact(folder, file) !== undefined);
+  files.every((file) => file === 'answers.ts' || findExact(diskFiles, folder, file) !== undefined);
 
 /** The folder in a submission that has these files of the copy; undefined if they are in an archive. */
 const originOf = (place: string, copy: string, names: readonly string[]): string | undefined => {

@@ -8,6 +8,9 @@ import { join } from 'node:path';
 import * as z from 'zod';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { unmarked } from '#reference/host/plain-text.ts';
+import { CLASS_SEED_DIGITS } from './class-seed.ts';
+
+export { isOfClass } from './class-seed.ts';
 
 export interface ClassFile {
   readonly schema: 'murmuration/class/1';
@@ -106,9 +109,6 @@ export const classFileIn = (folders: readonly string[]): ClassFile | undefined =
   return undefined;
 };
 
-/** The digits of a student's seed. A seed that a learner's computer draws has 12. */
-const SEED_DIGITS = 16;
-
 /** A name as it is compared: an accent that was typed in two ways, other letter cases and further spaces are equal. */
 export const normalName = (name: string): string =>
   name.normalize('NFKC').trim().replaceAll(/\s+/g, ' ').toLowerCase();
@@ -118,8 +118,4 @@ export const questionsSeed = ({ seed }: Pick<ClassFile, 'seed'>, name: string): 
   createHmac('sha256', seed)
     .update(JSON.stringify(['murmuration/questions/1', normalName(name)]))
     .digest('hex')
-    .slice(0, SEED_DIGITS);
-
-/** Whether a seed of questions follows from a class and a name. */
-export const isOfClass = (ownSeed: string): boolean =>
-  ownSeed.length === SEED_DIGITS && /^[0-9a-f]+$/.test(ownSeed);
+    .slice(0, CLASS_SEED_DIGITS);

@@ -1,4 +1,4 @@
-/** What keeps the code under test from files, the network and other programs. `grading/sandbox.ts` finds it. */
+/** What keeps the code under test from files, the network and other programs. `grading/node/sandbox.ts` finds it. */
 export interface Sandbox {
   /** The limits of the code, as the rest of a sentence: `cannot reach files, programs or network`. */
   readonly words: string;

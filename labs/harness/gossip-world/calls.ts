@@ -5,7 +5,7 @@
 import type { Effect } from '#contracts/effects.ts';
 import type { Gossip } from '#contracts/gossip.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
-import { textOf, whileHearing } from '../grading/child/printed.ts';
+import { textOf, whileHearing } from '../world/hearing.ts';
 import { valueText } from '../world/value-text.ts';
 
 /** What the world is told about calls. */

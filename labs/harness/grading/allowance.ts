@@ -1,6 +1,6 @@
 /** The words for what a check did not hold against the code: its stand-ins, and the inputs that it left out. */
 import { counted, listed } from '../context/layout.ts';
-import type { Allowance, CheckResult, LeftOut, StandIn } from './result.ts';
+import type { Allowance, CheckResult, LeftOutInputs, StandIn } from './result.ts';
 
 /** `with the reference's groups in overlay.ts, because yours fails 13.1`. */
 const standInsText = (standIns: readonly StandIn[]): string => {
@@ -12,7 +12,7 @@ const standInsText = (standIns: readonly StandIn[]): string => {
   return `with the reference's ${listed(names)}, because yours ${standIns.length === 1 ? 'fails' : 'fail'} ${ids}`;
 };
 
-const leftOutText = ({ inputs, reportedBy }: LeftOut): string =>
+const leftOutText = ({ inputs, reportedBy }: LeftOutInputs): string =>
   `with ${counted(inputs, 'failing input')} left out, whose cause is reported by ${listed(reportedBy)}`;
 
 /** Empty if all inputs ran on the learner's code alone. */

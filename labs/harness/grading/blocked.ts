@@ -4,24 +4,24 @@
  */
 import path from 'node:path';
 import type { Check, Finding } from '#checkpoint';
-import { gradeCheck, notPassed, type Terms } from './check.ts';
-import { blame, type Broken, type Bundled, isBundled, placeOf } from './others.ts';
-import type { CheckResult, Where } from './result.ts';
-import type { Loaded } from './target.ts';
+import { gradeCheck, notPassed, type GradeOptions } from './check.ts';
+import { blame, type BrokenLab, type BundledLab, isBundled, placeOf } from './others.ts';
+import type { CheckResult, SourceLine } from './result.ts';
+import type { LoadedCode } from './target.ts';
 import { whereIs } from './where.ts';
 
 /** A line of another lab, named from the graded folder: `../lab-07-gossip-sync/log.ts`. */
-const seenFrom = (base: string, folder: string, { file, ...where }: Where): Where => ({
+const seenFrom = (base: string, folder: string, { file, ...where }: SourceLine): SourceLine => ({
   file: path.relative(base, path.join(folder, file)).replaceAll('\\', '/'),
   ...where,
 });
 
 /** The code as it is graded among those: a stack leads to the line of whichever lab it was. */
-const among = (loaded: Loaded, others: readonly Bundled[]): Loaded => {
+const among = (loaded: LoadedCode, others: readonly BundledLab[]): LoadedCode => {
   const { code, bundle, runner } = loaded;
   const { base } = code.subject;
   const labs = others.map(({ lab }) => lab.number);
-  const locate = (stack: string): Where | undefined => {
+  const locate = (stack: string): SourceLine | undefined => {
     const found = blame(stack, [{ subject: code.subject, bundle }, ...others]);
     return found && seenFrom(base, found.code.subject.base, found.where);
   };
@@ -37,9 +37,9 @@ const among = (loaded: Loaded, others: readonly Bundled[]): Loaded => {
 
 const blocked = (
   check: Check,
-  { lab }: Bundled | Broken,
+  { lab }: BundledLab | BrokenLab,
   words: string,
-  where?: Where,
+  where?: SourceLine,
   finding?: Finding,
 ) => ({
   ...notPassed(
@@ -53,7 +53,12 @@ const blocked = (
 });
 
 /** What went wrong among the layers of that lab, and its line; its main function, if no stack names one. */
-const blockedBy = async (loaded: Loaded, check: Check, other: Bundled, found: CheckResult) => {
+const blockedBy = async (
+  loaded: LoadedCode,
+  check: Check,
+  other: BundledLab,
+  found: CheckResult,
+) => {
   const { base } = loaded.code.subject;
   const { where, finding, reason = finding?.headline ?? found.verdict } = found;
   const isTheirs = where?.file.startsWith('..') === true;
@@ -65,12 +70,12 @@ const blockedBy = async (loaded: Loaded, check: Check, other: Bundled, found: Ch
 
 /** Grades one check among the learner's other layers. What the check itself throws is a defect. */
 export const gradeAmong = async (
-  loaded: Loaded,
-  others: readonly (Bundled | Broken)[],
+  loaded: LoadedCode,
+  others: readonly (BundledLab | BrokenLab)[],
   check: Check,
-  terms: Terms,
+  terms: GradeOptions,
 ): Promise<CheckResult> => {
-  const broken = others.find((other): other is Broken => !isBundled(other));
+  const broken = others.find((other): other is BrokenLab => !isBundled(other));
   const bundled = others.filter(isBundled);
   const together = broken ? undefined : await gradeCheck(among(loaded, bundled), check, terms);
   if (together?.verdict === 'pass') return together;

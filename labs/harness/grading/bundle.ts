@@ -2,15 +2,12 @@
  * The parts under test as one script: each file's exports by the file's name, and the way back from a
  * stack to the line that somebody wrote.
  */
-import { createRequire, SourceMap } from 'node:module';
 import path from 'node:path';
-import { pathToFileURL } from 'node:url';
 import type * as esbuild from 'esbuild';
-import { ROOT } from '#start/built.mjs';
-import { oldPaths } from '#start/old-paths.mjs';
-import { createImports, ENTRY, loaderOf, type Reading, RULE } from './imports.ts';
-import { type FirstError, lacksParentheses, PARENTHESES } from './parentheses.ts';
-import type { LoadProblem, Where } from './result.ts';
+import type { GraderHost, HostBundler, SourceLookup } from './host.ts';
+import { createImports, ENTRY, loaderOf, type SourcesRead, RULE } from './imports.ts';
+import { type FirstError, lacksParentheses, PARENTHESES } from '../checks/parentheses.ts';
+import type { LoadProblem, SourceLine } from './result.ts';
 import { ANSWERS, EditMismatch, hashOf, isUnderTest, type Subject } from './subject.ts';
 import { SCRIPT } from './wire.ts';
 
@@ -27,11 +24,11 @@ export interface Bundle {
   /** SHA-256 over them. */
   readonly code: string;
   /** The topmost line of a stack that belongs to the code under test. */
-  readonly locate: (stack: string) => Where | undefined;
+  readonly locate: (stack: string) => SourceLine | undefined;
 }
 
 /** What stands in the way, about the files as far as they could be read. */
-export interface Unloadable {
+export interface LoadFailure {
   readonly ok: false;
   readonly problem: LoadProblem;
   readonly code: string;
@@ -44,16 +41,9 @@ export interface Bundler {
    * @throws EditMismatch if an edit does not apply.
    * @throws Error if the kit's own files are at fault.
    */
-  readonly rebuild: () => Promise<Bundle | Unloadable>;
+  readonly rebuild: () => Promise<Bundle | LoadFailure>;
   readonly dispose: () => Promise<void>;
 }
-
-/** Loaded when the children have been started, and by `require`: `import` takes 25 ms longer to list its exports. */
-const openService = (): typeof esbuild =>
-  createRequire(import.meta.url)('esbuild') as typeof esbuild;
-
-/** Ends the bundler's service, which otherwise waits for more work. */
-export const stop = (): Promise<void> => openService().stop();
 
 /** An import by a relative path, as the bundler prints it. A computed path has its fixed beginning there. */
 const IMPORTED = /\b(?:from|import)\s*(["'])(\.{1,2}\/.*?)\1/g;
@@ -66,10 +56,14 @@ export interface RelativeImport {
 }
 
 /** What a module imports by relative paths, types too. The bundler's parser reads it, and opens no file. */
-export const importsIn = async (file: string, text: string): Promise<readonly RelativeImport[]> => {
+export const importsIn = async (
+  bundler: HostBundler,
+  file: string,
+  text: string,
+): Promise<readonly RelativeImport[]> => {
   const loader = loaderOf(file);
   if (loader === undefined || !/\.\\?\//.test(text)) return [];
-  const { code } = await openService()
+  const { code } = await bundler
     .transform(text.replaceAll(/^import type (?=[{*])/gm, 'import '), {
       loader,
       charset: 'utf8',
@@ -118,19 +112,23 @@ const problemOf = (subject: Subject, messages: readonly esbuild.Message[]): Load
   return { kind, reason, where: { file, line: location.line } };
 };
 
-const firstError: FirstError = (text) =>
-  openService()
-    .transform(text, { loader: 'ts', logLevel: 'silent' })
-    .then(
+const firstErrorBy =
+  (bundler: HostBundler): FirstError =>
+  (text) =>
+    bundler.transform(text, { loader: 'ts', logLevel: 'silent' }).then(
       () => undefined,
       ({ errors }: Partial<esbuild.TransformFailure>) => errors?.[0]?.location ?? undefined,
     );
 
 /** A syntax error in the answers names its repair, if that is a pair of parentheses. */
-const withRepair = async (problem: LoadProblem, { texts }: Reading): Promise<LoadProblem> => {
+const withRepair = async (
+  bundler: HostBundler,
+  problem: LoadProblem,
+  { texts }: SourcesRead,
+): Promise<LoadProblem> => {
   const { kind, where } = problem;
   if (kind !== 'syntax' || where?.file !== ANSWERS) return problem;
-  if (!(await lacksParentheses(texts.get(ANSWERS) ?? '', firstError))) return problem;
+  if (!(await lacksParentheses(texts.get(ANSWERS) ?? '', firstErrorBy(bundler)))) return problem;
   return { ...problem, reason: `${ANSWERS}:${where.line} cannot be read: ${PARENTHESES}` };
 };
 
@@ -146,25 +144,30 @@ const symbolIn = (line: string, text: string): { symbol?: string } => {
   return found === undefined ? {} : { symbol: found };
 };
 
-const createLocate = (subject: Subject, json: string, texts: ReadonlyMap<string, string>) => {
-  let map: SourceMap | undefined;
-  return (stack: string): Where | undefined => {
-    map ??= new SourceMap(JSON.parse(json) as ConstructorParameters<typeof SourceMap>[0]);
+const createLocate = (
+  bundler: HostBundler,
+  subject: Subject,
+  json: string,
+  texts: ReadonlyMap<string, string>,
+) => {
+  let lookUp: SourceLookup | undefined;
+  return (stack: string): SourceLine | undefined => {
+    lookUp ??= bundler.readSourceMap(json);
     for (const line of stack.split('\n')) {
       const found = /parts-under-test\.js:(?<line>\d+):(?<column>\d+)/.exec(line)?.groups;
       if (!found) continue;
-      const entry = map.findEntry(Number(found['line']) - 1, Number(found['column']) - 1);
-      if (!('originalSource' in entry)) continue;
-      const file = path.normalize(entry.originalSource).replaceAll('\\', '/');
+      const source = lookUp(Number(found['line']), Number(found['column']));
+      if (!source) continue;
+      const file = path.normalize(source.file).replaceAll('\\', '/');
       const text = texts.get(file);
       if (text === undefined || Object.hasOwn(subject.given, file)) continue;
-      return { file, line: entry.originalLine + 1, ...symbolIn(line, text) };
+      return { file, line: source.line, ...symbolIn(line, text) };
     }
     return undefined;
   };
 };
 
-const optionsOf = (subject: Subject, reading: Reading) => {
+const optionsOf = ({ files }: GraderHost, subject: Subject, reading: SourcesRead) => {
   // The answers run when they are first read, so a long search in them takes no time from the checks of the code.
   const exports = Object.entries(subject.parts).map(([name, file]) =>
     file === ANSWERS
@@ -197,13 +200,13 @@ const optionsOf = (subject: Subject, reading: Reading) => {
     legalComments: 'none',
     logLevel: 'silent',
     tsconfigRaw: { compilerOptions: { target: 'es2023', alwaysStrict: true } },
-    plugins: [createImports(subject, reading), ...(subject.trusted ? [oldPaths(ROOT)] : [])],
+    plugins: [createImports(files, subject, reading)],
   } as const satisfies esbuild.BuildOptions;
 };
 
-export const createBundler = async (subject: Subject): Promise<Bundler> => {
-  const reading: Reading = { texts: new Map(), complaints: [] };
-  const context = await openService().context(optionsOf(subject, reading));
+export const createBundler = async (host: GraderHost, subject: Subject): Promise<Bundler> => {
+  const reading: SourcesRead = { texts: new Map(), complaints: [] };
+  const context = await host.bundler.context(optionsOf(host, subject, reading), subject.trusted);
 
   /** Edits of files that nobody imports apply nowhere. */
   const complaints = () => {
@@ -215,15 +218,15 @@ export const createBundler = async (subject: Subject): Promise<Bundler> => {
     const texts = new Map(reading.texts);
     const map = files.find((file) => file.path.endsWith('.map'))!.text;
     const script = files.find((file) => file.path.endsWith(SCRIPT))!.text;
-    const inline = Buffer.from(map).toString('base64');
+    const inline = (): string => Buffer.from(map).toString('base64');
     return {
       ok: true,
       script,
-      filename: pathToFileURL(path.join(subject.base, SCRIPT)).href,
-      mapped: () => `${script}\n//# sourceMappingURL=data:application/json;base64,${inline}`,
+      filename: host.files.urlOf(path.join(subject.base, SCRIPT)),
+      mapped: () => `${script}\n//# sourceMappingURL=data:application/json;base64,${inline()}`,
       texts,
       code: hashOf(texts),
-      locate: createLocate(subject, map, texts),
+      locate: createLocate(host.bundler, subject, map, texts),
     };
   };
 
@@ -235,14 +238,15 @@ export const createBundler = async (subject: Subject): Promise<Bundler> => {
         const { outputFiles } = await context.rebuild();
         const [complaint] = complaints();
         if (complaint !== undefined) throw new EditMismatch(complaint);
-        return bundle(outputFiles);
+        return bundle(outputFiles!);
       } catch (error) {
         const { errors } = error as { readonly errors?: readonly esbuild.Message[] };
         if (!errors?.[0]) throw error;
         const [complaint] = reading.complaints;
         if (complaint !== undefined) throw new EditMismatch(complaint, { cause: error });
         const code = hashOf(reading.texts);
-        return { ok: false, problem: await withRepair(problemOf(subject, errors), reading), code };
+        const problem = await withRepair(host.bundler, problemOf(subject, errors), reading);
+        return { ok: false, problem, code };
       }
     },
     dispose: () => context.dispose(),
@@ -250,8 +254,11 @@ export const createBundler = async (subject: Subject): Promise<Bundler> => {
 };
 
 /** Bundles the files once. Throws as `rebuild` does. */
-export const bundleOnce = async (subject: Subject): Promise<Bundle | Unloadable> => {
-  const bundler = await createBundler(subject);
+export const bundleOnce = async (
+  host: GraderHost,
+  subject: Subject,
+): Promise<Bundle | LoadFailure> => {
+  const bundler = await createBundler(host, subject);
   try {
     return await bundler.rebuild();
   } finally {

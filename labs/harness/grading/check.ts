@@ -1,32 +1,31 @@
 /** One check of a result: tried on its inputs, explained by the smallest that fails. */
-import { ELECTIVES } from '#labs/catalog.ts';
 import type { Check } from '#checkpoint';
 import { allowanceText } from './allowance.ts';
-import type { Failure } from './judge.ts';
+import { type Failure, NEEDS_TERMINAL } from './judge.ts';
 import type { CheckResult } from './result.ts';
-import { inputsOf, type Judged, runCheck } from './run.ts';
-import { decide, type Decision, type Inquiry, confirmedCause, withStandIns } from './slips.ts';
-import { findEarlier, findSmallest, type Found } from './smallest.ts';
+import { inputsOf, type JudgedInput, runCheck } from './run.ts';
+import { decide, type Decision, type CheckContext, confirmedCause, withStandIns } from './slips.ts';
+import { findEarlier, findSmallest, type FailingInput } from './smallest.ts';
 import { answersProblemFor } from './subject.ts';
-import type { Loaded, Seeds } from './target.ts';
+import type { LoadedCode, Seeds } from './target.ts';
 import { type Token, writeToken, WRITTEN_CHARACTERS_MAX } from './token.ts';
 import { printedIn } from './wire.ts';
 
 /** Seeds, and what is graded. */
-export interface Terms extends Seeds {
+export interface GradeOptions extends Seeds {
   /** Ids of the checks to grade; without them, all. */
   readonly checks?: readonly string[];
   /** Called after each check, in the order in which they end. */
   readonly onCheck?: (result: CheckResult) => void;
   /** A check to grade before all others. The result of the lab is the same with and without it. */
-  readonly first?: First;
+  readonly first?: FirstCheck;
   /** Also measures the lab's figure, and which rules of a failed check hold. JSON and reports have neither. */
   readonly withProgress?: boolean;
   /** After it, no further check is begun, and the grading throws its reason. */
   readonly signal?: AbortSignal;
 }
 
-export interface First {
+export interface FirstCheck {
   readonly check: string;
   /** Not called if the code cannot be loaded, or if the check is so slow that it has to wait for its turn. */
   readonly onResult: (result: CheckResult) => void;
@@ -70,9 +69,9 @@ const remembered = (failure: Failure, earlier: string | undefined): Failure => {
 };
 
 /** What a token says of the code that failed. */
-const originOf = ({ code, bundle }: Loaded): Pick<Token, 'code' | 'isElective'> => ({
+const originOf = ({ lab, bundle }: LoadedCode): Pick<Token, 'code' | 'isElective'> => ({
   code: bundle.code,
-  isElective: ELECTIVES.some(({ name }) => name === code.subject.labName),
+  isElective: lab.isElective === true,
 });
 
 /** A token that holds the whole input; undefined if the input has no numbers, or too many. */
@@ -80,7 +79,7 @@ export const writtenToken = (
   { id, written }: Check,
   seed: string,
   input: unknown,
-  loaded: Loaded,
+  loaded: LoadedCode,
 ): string | undefined => {
   const choices = written?.write(input);
   return (
@@ -90,16 +89,16 @@ export const writtenToken = (
 
 /** The rest of a failure's result: about the smallest input, with a token that names it. */
 const explain = async (
-  inquiry: Inquiry,
+  inquiry: CheckContext,
   { standIns, misses, leftOutFor }: Decision,
-  found: Found,
+  found: FailingInput,
   inputs: readonly unknown[],
   kept: readonly number[] = [],
 ) => {
   const { loaded, check } = inquiry;
   const { seed } = inquiry.seeds;
   const { code, runner } = withStandIns(loaded, standIns);
-  const isLeftOut = async (judged: Judged): Promise<boolean> =>
+  const isLeftOut = async (judged: JudgedInput): Promise<boolean> =>
     leftOutFor.length < misses.length &&
     (await confirmedCause(judged, inquiry, standIns)) !== undefined;
   const tokenOf = (choices: readonly number[]) =>
@@ -125,7 +124,7 @@ const proofOf = (
   check: Check,
   { observations, standIns, leftOutFor }: Decision,
   inputs: readonly unknown[],
-  { withProgress }: Terms,
+  { withProgress }: GradeOptions,
 ): Partial<CheckResult> => {
   if (leftOutFor.length > 0) {
     const reportedBy = [...new Set(leftOutFor.map((cause) => cause.check))];
@@ -149,21 +148,32 @@ const proofOf = (
 
 /** Grades one check. What the check itself throws is a defect. */
 export const gradeCheck = async (
-  loaded: Loaded,
+  loaded: LoadedCode,
   check: Check,
-  terms: Terms,
+  terms: GradeOptions,
 ): Promise<CheckResult> => {
   const problem = answersProblemFor(loaded.code.subject, check);
   if (problem) return { ...notPassed(check, problem.reason), where: problem.where };
   if (check.verb !== 'implement' && !('answers' in loaded.code.subject.parts)) {
     return notPassed(check, 'answers.ts is not there', 'unfinished');
   }
-  const inputs = inputsOf(check, terms, loaded.code.subject.base);
+  const inputs = inputsOf(check, terms, loaded.code.subject);
   if (inputs.length === 0) throw new Error('it has no inputs');
   const inquiry = { loaded, check, seeds: terms };
   const decision = await decide(inquiry, (standIns) => runCheck(loaded, check, inputs, standIns));
   const { miss, standIns, printed } = decision;
   const replaced = standIns.length > 0 && { standIns };
+  if (!miss && decision.unmeasured > 0) {
+    const passed = decision.observations.length;
+    const others = passed === 0 ? '' : `; it passes here on ${passed} of ${inputs.length} inputs`;
+    return {
+      ...notPassed(check, `${NEEDS_TERMINAL}${others}`, 'environment'),
+      tried: inputs.length - decision.unmeasured,
+      needsTerminal: true,
+      ...replaced,
+      ...printed,
+    };
+  }
   if (!miss) {
     return {
       ...headOf(check),

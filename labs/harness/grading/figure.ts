@@ -1,13 +1,13 @@
 /** The figure of a passed check, measured on inputs that are the same for every learner. */
 import type { Check, Figure } from '#checkpoint';
 import { judgeReply } from './judge.ts';
-import type { Loaded } from './target.ts';
+import type { LoadedCode } from './target.ts';
 import { createTimeLimits } from './time-limit.ts';
 import { LIMITS } from './wire.ts';
 
 /** Returns undefined if the check has no `figureInputs`, or if the code fails on one of them. */
 export const figureOf = async (
-  { code, runner }: Loaded,
+  { code, runner }: LoadedCode,
   check: Check,
   replyMs = LIMITS.replyMs,
 ): Promise<Figure | undefined> => {

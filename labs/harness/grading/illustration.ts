@@ -3,10 +3,10 @@ import type { Illustration } from '#reference/picture/drawing.ts';
 import type { Picture } from '#labs/pictures.ts';
 import { whereText } from '../naming.ts';
 import { judgeReply } from './judge.ts';
-import { replyTo, type Scene } from './replay.ts';
+import { replyTo, type ReplayInput } from './replay.ts';
 import type { Allowance } from './result.ts';
 import { standInsOf } from './slips.ts';
-import type { Loaded } from './target.ts';
+import type { LoadedCode } from './target.ts';
 
 /**
  * Code that throws or does not return gets a finding, and no drawings.
@@ -14,8 +14,8 @@ import type { Loaded } from './target.ts';
  * @param pathOf gives a file of the code as people read it.
  */
 export const illustrate = async (
-  loaded: Loaded,
-  scene: Scene,
+  loaded: LoadedCode,
+  scene: ReplayInput,
   picture: Picture,
   pathOf: (file: string) => string,
 ): Promise<Pick<Illustration, 'finding' | 'problem' | 'drawings'> & Allowance> => {
@@ -26,7 +26,9 @@ export const illustrate = async (
   const reply = await replyTo(runner, { ...scene, input }, standIns);
   const judgement = judgeReply(code, check, input, reply);
   if (judgement.verdict === 'defect') throw new Error(judgement.reason);
-  if (judgement.verdict === 'unfinished') return { drawings: [], problem: judgement.reason };
+  if (judgement.verdict === 'unfinished' || judgement.verdict === 'environment') {
+    return { drawings: [], problem: judgement.reason };
+  }
   const found = 'finding' in judgement ? judgement.finding : undefined;
   const drawings = reply.kind === 'observed' ? picture.draw(input, reply.observation, found) : [];
   if (judgement.verdict === 'pass') return { drawings, standIns };

@@ -2,13 +2,11 @@
  * What a lab may import: what the kit has for it, and the files of its own folder. Anything else is refused
  * with the line that asks for it. And the one place that reads the files under test, where edits are made.
  */
-import { realpathSync } from 'node:fs';
 import path from 'node:path';
 import type { Loader, Metafile, OnResolveArgs, PartialMessage, Plugin } from 'esbuild';
 import { messageOf } from '#contracts/faults.ts';
-import { ROOT } from '#start/built.mjs';
+import type { HostFiles } from './host.ts';
 import { candidatesOf, type ImportTarget, labFileOf, targetOf } from './import-paths.ts';
-import { readText } from './source-text.ts';
 import { findExact, findSpelled } from './spelling.ts';
 import { ANSWERS, type Edit, isUnderTest, type Subject } from './subject.ts';
 
@@ -41,13 +39,14 @@ export const loaderOf = (file: string): Loader | undefined =>
 
 /** How an import is spelled whose file is not there, if another spelling leads to one. */
 const respell = (
+  files: HostFiles,
   home: string,
   inside: string,
   { path: name, resolveDir }: OnResolveArgs,
 ): string | undefined => {
   const [typed] = candidatesOf(inside);
   const found = [typed, `${typed}.ts`, path.join(typed, 'index.ts')]
-    .map((each) => findSpelled(home, each))
+    .map((each) => findSpelled(files, home, each))
     .find((each) => each !== undefined);
   if (found === undefined) return undefined;
   if (!name.startsWith('#')) {
@@ -70,7 +69,7 @@ const targetIn = (subject: Subject, request: OnResolveArgs): ImportTarget | unde
 };
 
 /** Where the import of a lab's file leads. */
-const resolveImport = (subject: Subject, request: OnResolveArgs) => {
+const resolveImport = (files: HostFiles, subject: Subject, request: OnResolveArgs) => {
   const { path: name, kind, importer } = request;
   if (kind !== 'import-statement' && nameIn(subject, importer) !== ENTRY) {
     return refuse(`loads ${name} while it runs: imports stand at the top of a file`);
@@ -80,19 +79,19 @@ const resolveImport = (subject: Subject, request: OnResolveArgs) => {
 
   const { file: inside } = target;
   const isOwn = target.home === 'lab';
-  const home = isOwn ? subject.base : ROOT;
+  const home = isOwn ? subject.base : files.root;
   const part = isOwn ? labFileOf(Object.values(subject.parts), inside) : undefined;
   const file = [...candidatesOf(inside), ...(part === undefined ? [] : [part])]
-    .map((each) => findExact(home, each))
+    .map((each) => findExact(files, home, each))
     .find((each) => each !== undefined);
   if (file === undefined) {
     const given = isOwn ? subject.given[inside] : undefined;
-    if (given !== undefined) return { path: path.join(ROOT, given) };
-    const right = respell(home, inside, request);
+    if (given !== undefined) return { path: path.join(files.root, given) };
+    const right = respell(files, home, inside, request);
     return refuse(`imports ${name}, which is not there${right ? ` (${right} is)` : ''}`);
   }
   // A link could lead out of the folder.
-  const isLinkedOut = !isWithin(realpathSync(home), realpathSync(file));
+  const isLinkedOut = !isWithin(files.realPath(home), files.realPath(file));
   return isLinkedOut ? refuse(`imports ${name}: ${RULE}`) : { path: file };
 };
 
@@ -107,7 +106,7 @@ const apply = (text: string, edits: readonly Edit[], complain: (words: string) =
     return edited;
   }, text);
 
-export interface Reading {
+export interface SourcesRead {
   /** Texts of the files under test, edited, by their names from the base. */
   readonly texts: Map<string, string>;
   /** Edits that do not apply. */
@@ -121,7 +120,7 @@ export interface Reading {
 const patternErrors = (
   subject: Subject,
   { inputs }: Metafile,
-  { texts }: Reading,
+  { texts }: SourcesRead,
 ): PartialMessage[] =>
   Object.entries(inputs).flatMap(([file, { imports }]) => {
     const text = texts.get(file);
@@ -137,13 +136,17 @@ const patternErrors = (
   });
 
 /** Reads the files under test into `reading`, which the caller empties before a build. */
-export const createImports = (subject: Subject, reading: Reading): Plugin => ({
+export const createImports = (
+  files: HostFiles,
+  subject: Subject,
+  reading: SourcesRead,
+): Plugin => ({
   name: 'imports',
   setup(build) {
     build.onLoad({ filter: TEXT_FILES }, async ({ path: file }) => {
       if (!isUnderTest(subject, file)) return undefined;
       const name = nameIn(subject, file);
-      const text = await readText(file).catch((error: unknown) => {
+      const text = await files.readText(file).catch((error: unknown) => {
         if (name !== ANSWERS) throw error;
         return { errors: [{ text: messageOf(error), location: { file: name, line: 1 } }] };
       });
@@ -159,7 +162,7 @@ export const createImports = (subject: Subject, reading: Reading): Plugin => ({
       ({ metafile }) => metafile && { errors: patternErrors(subject, metafile, reading) },
     );
     build.onResolve({ filter: /./ }, (request) =>
-      isUnderTest(subject, request.importer) ? resolveImport(subject, request) : undefined,
+      isUnderTest(subject, request.importer) ? resolveImport(files, subject, request) : undefined,
     );
   },
 });

@@ -2,8 +2,8 @@
 import { messageOf } from '#contracts/faults.ts';
 import type { Check, Finding } from '#checkpoint';
 import type { Bundle } from './bundle.ts';
-import { hasBareTodo, PARENTHESES } from './parentheses.ts';
-import type { Where } from './result.ts';
+import { hasBareTodo, PARENTHESES } from '../checks/parentheses.ts';
+import type { SourceLine } from './result.ts';
 import { ANSWERS, type Subject } from './subject.ts';
 import { whereIs } from './where.ts';
 import { type Reply, SCRIPT } from './wire.ts';
@@ -11,11 +11,11 @@ import { type Reply, SCRIPT } from './wire.ts';
 /** What a reply means. */
 export type Judgement =
   | { readonly verdict: 'pass' }
-  | { readonly verdict: 'fail'; readonly finding: Finding; readonly where: Where }
+  | { readonly verdict: 'fail'; readonly finding: Finding; readonly where: SourceLine }
   | {
       readonly verdict: 'fail';
       readonly reason: string;
-      readonly where: Where;
+      readonly where: SourceLine;
       /** What it was given, in words. */
       readonly input?: string;
     }
@@ -23,10 +23,14 @@ export type Judgement =
       readonly verdict: 'unfinished';
       readonly reason: string;
       readonly task: string;
-      readonly where: Where;
+      readonly where: SourceLine;
     }
+  /** The input measures memory, and the host cannot do that. */
+  | { readonly verdict: 'environment'; readonly reason: string; readonly where: SourceLine }
   /** A check that throws: the kit's own fault. */
   | { readonly verdict: 'defect'; readonly reason: string };
+
+export const NEEDS_TERMINAL = 'needs the terminal, because a browser cannot measure memory';
 
 export type Failure = Extract<Judgement, { readonly verdict: 'fail' }>;
 
@@ -53,7 +57,7 @@ export const wordsOfThrown = (name: string, message: string): string => {
 export const oneLine = (text: string): string => text.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim();
 
 /** A complaint that follows a line of code, or stands alone. */
-const sentence = (at: Where | undefined, words: string): string =>
+const sentence = (at: SourceLine | undefined, words: string): string =>
   oneLine(at ? `${at.file}:${at.line} ${words}` : words);
 
 /** Whether a stack begins in a file of the kit, whatever was called on the way there. */
@@ -106,6 +110,8 @@ export const judgeReply = (code: Code, check: Check, input: unknown, reply: Repl
         : sentence(at, words);
       return { verdict: 'fail', reason: oneLine(reason), where: at ?? place(), ...given() };
     }
+    case 'unmeasured':
+      return { verdict: 'environment', reason: NEEDS_TERMINAL, where: place() };
     case 'unusable':
       return { verdict: 'fail', reason: `${check.place.symbol} ${reply.reason}`, where: place() };
     case 'died': {

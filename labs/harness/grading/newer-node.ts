@@ -7,7 +7,8 @@
 import type { Check } from '#checkpoint';
 import type { Bundle } from './bundle.ts';
 import { type BuiltIn, ITERATORS, missingBuiltIns, TRAPPED } from './child/built-ins.ts';
-import type { CheckResult, Result, Where } from './result.ts';
+import type { GraderHost } from './host.ts';
+import type { CheckResult, Result, SourceLine } from './result.ts';
 import { inputsOf } from './run.ts';
 import type { Subject } from './subject.ts';
 import { openRunner, type Seeds, type Target } from './target.ts';
@@ -29,12 +30,16 @@ const mayNeed = ({ owner, member }: BuiltIn, sources: string, failures: string):
   return has(`${owner.endsWith('.prototype') ? '' : owner}\\.${member}\\b`);
 };
 
-const wordsOf = ({ owner, member, since }: BuiltIn, { file, line }: Where): string => {
+const wordsOf = (
+  host: GraderHost,
+  { owner, member, since }: BuiltIn,
+  { file, line }: SourceLine,
+): string => {
   const name = owner === 'globalThis' ? member : `${owner}.${member}`;
-  return `${file}:${line} uses ${name}, which Node.js ${Number.parseInt(process.versions.node)} lacks; Node.js ${since} has it`;
+  return `${file}:${line} uses ${name}, which ${host.name} lacks; Node.js ${since} has it`;
 };
 
-interface Graded {
+interface GradedCode {
   readonly target: Target;
   readonly subject: Subject;
   readonly bundle: Bundle;
@@ -43,7 +48,11 @@ interface Graded {
 }
 
 /** The same verdicts and points, with the reason of each failure that reaches a missing built-in. */
-export const withNodeReasons = async (result: Result, graded: Graded): Promise<Result> => {
+export const withNodeReasons = async (
+  host: GraderHost,
+  result: Result,
+  graded: GradedCode,
+): Promise<Result> => {
   const { target, subject, bundle, seeds } = graded;
   const failed = result.checks.filter(({ verdict }) => verdict === 'fail');
   if (failed.length === 0 || target.debug) return result;
@@ -54,12 +63,12 @@ export const withNodeReasons = async (result: Result, graded: Graded): Promise<R
   const trappedIn = (reply: Reply) => {
     if (reply.kind !== 'threw' || reply.name !== TRAPPED) return undefined;
     const [builtIn, where] = [traps[Number(reply.message)], bundle.locate(reply.stack)];
-    return builtIn && where && { reason: wordsOf(builtIn, where), where };
+    return builtIn && where && { reason: wordsOf(host, builtIn, where), where };
   };
-  const runner = await openRunner({ ...target, traps }, subject);
+  const runner = await openRunner(host, { ...target, traps }, subject);
   const explained = async (failure: CheckResult): Promise<CheckResult> => {
     const check = graded.checks.find(({ id }) => id === failure.id)!;
-    const inputs = inputsOf(check, seeds, subject.base).slice(0, failure.tried);
+    const inputs = inputsOf(check, seeds, subject).slice(0, failure.tried);
     for await (const reply of runner.observe(check.id, inputs, [], failure.standIns)) {
       const trapped = trappedIn(reply);
       if (!trapped) continue;

@@ -5,11 +5,12 @@
 import type { Lab } from '#labs/catalog.ts';
 import type { Place } from '#checkpoint';
 import { type Bundle, bundleOnce } from './bundle.ts';
-import type { LoadProblem, Where } from './result.ts';
+import type { GraderHost } from './host.ts';
+import type { LoadProblem, SourceLine } from './result.ts';
 import { folderSubject, type Subject, withoutAnswers } from './subject.ts';
 
 /** A lab, and the folder with the learner's files of it. */
-export interface Written {
+export interface LabFolder {
   readonly lab: Lab;
   readonly folder: string;
   /** Its own checks fail. If the labs fail together, it is tried before the others. */
@@ -17,24 +18,27 @@ export interface Written {
 }
 
 /** The same, bundled. */
-export interface Bundled extends Written {
+export interface BundledLab extends LabFolder {
   readonly subject: Subject;
   readonly bundle: Bundle;
 }
 
 /** The same, if it cannot be bundled. */
-export interface Broken extends Written {
+export interface BrokenLab extends LabFolder {
   readonly problem: LoadProblem;
 }
 
-export const isBundled = (other: Bundled | Broken): other is Bundled => 'bundle' in other;
+export const isBundled = (other: BundledLab | BrokenLab): other is BundledLab => 'bundle' in other;
 
 /** Bundles the code of a folder once. A layer needs no answers. */
-export const bundleOf = async (written: Written): Promise<Bundled | Broken> => {
-  const whole = folderSubject(written.lab, written.folder);
+export const bundleOf = async (
+  host: GraderHost,
+  written: LabFolder,
+): Promise<BundledLab | BrokenLab> => {
+  const whole = folderSubject(host.files, written.lab, written.folder);
   if ('kind' in whole) return { ...written, problem: whole };
   const subject = withoutAnswers(whole);
-  const bundle = await bundleOnce(subject);
+  const bundle = await bundleOnce(host, subject);
   return bundle.ok ? { ...written, subject, bundle } : { ...written, problem: bundle.problem };
 };
 
@@ -42,7 +46,7 @@ export const bundleOf = async (written: Written): Promise<Bundled | Broken> => {
 export const blame = <Code extends { readonly bundle: Pick<Bundle, 'filename' | 'locate'> }>(
   stack: string,
   codes: readonly Code[],
-): { readonly code: Code; readonly where: Where } | undefined => {
+): { readonly code: Code; readonly where: SourceLine } | undefined => {
   for (const line of stack.split('\n')) {
     const code = codes.find(({ bundle }) => line.includes(bundle.filename));
     const where = code?.bundle.locate(line);

@@ -2,12 +2,12 @@
 import type { Probe } from '#checkpoint';
 import type { Remark } from './result.ts';
 import { runCheck } from './run.ts';
-import { decide, type Inquiry } from './slips.ts';
+import { decide, type CheckContext } from './slips.ts';
 import { createTimeLimits } from './time-limit.ts';
 import { LIMITS } from './wire.ts';
 
 /** The remark on the first input of a probe that fails. What a failed check reports is not said again. */
-const tryProbe = async (inquiry: Inquiry, probe: Probe): Promise<Remark | undefined> => {
+const tryProbe = async (inquiry: CheckContext, probe: Probe): Promise<Remark | undefined> => {
   const { loaded, check } = inquiry;
   const judging = probe.judge ? { ...check, judge: probe.judge.bind(probe) } : check;
   const { miss, misses, leftOutFor } = await decide({ ...inquiry, check: judging }, (standIns) =>
@@ -30,7 +30,7 @@ const tryProbe = async (inquiry: Inquiry, probe: Probe): Promise<Remark | undefi
  * @throws Error if a probe itself throws: a defect of the kit.
  */
 export const remarksOn = async (
-  inquiry: Inquiry,
+  inquiry: CheckContext,
   replyMs = LIMITS.replyMs,
 ): Promise<readonly Remark[]> => {
   // A limit of their own, because a loop here must not shorten the time of a check.

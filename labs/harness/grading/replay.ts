@@ -1,28 +1,30 @@
 /** A failing input once more, from the token that names it: against the code that failed, or any other. */
 import { Fault } from '#contracts/faults.ts';
+import type { GraderHost, HostFiles } from './host.ts';
 import type { Check, TraceLine } from '#checkpoint';
 import { judgeReply } from './judge.ts';
 import { checkOf } from './known.ts';
 import type { Replay, StandIn } from './result.ts';
 import type { Runner } from './runner.ts';
 import { confirmedCause, standInsOf } from './slips.ts';
-import { answersProblemFor } from './subject.ts';
-import { drawFor, type Loaded, type Seeds, type Target } from './target.ts';
+import { answersProblemFor, isEarlierFolder } from './subject.ts';
+import { drawFor, type LoadedCode, type Seeds, type Target } from './target.ts';
 import { readToken, type Token } from './token.ts';
 import { printedIn, type Reply } from './wire.ts';
 import { withLoaded } from './with-loaded.ts';
 
-export type ReplayTerms = Target & {
+export type ReplayRequest = Target & {
   /** Of this learner, as when it was graded. */
   readonly ownSeed: string;
 };
 
 /** The input that a token names, and the answer that it holds, if the check keeps answers. */
 export const inputOf = (
+  files: HostFiles,
   check: Check,
   { seed, choices }: Token,
-  { ownSeed, folder }: ReplayTerms,
-): Omit<Scene, 'check'> => {
+  { ownSeed, folder }: ReplayRequest,
+): Omit<ReplayInput, 'check'> => {
   const seeds = { seed, ownSeed };
   if (check.written) return { seeds, input: check.written.read(choices) };
   const [index, ...path] = choices;
@@ -31,7 +33,7 @@ export const inputOf = (
       'usage',
       `check ${check.id} has no such input: the token is of another kit or learner`,
     );
-  const inputs = check.inputs(drawFor(check, seeds, folder));
+  const inputs = check.inputs(drawFor(check, seeds, isEarlierFolder(files, folder)));
   if (index! >= inputs.length) throw gone();
   if (check.kept && path.length > 0) {
     return { seeds, input: inputs[index!], answer: check.kept.read(path) };
@@ -65,7 +67,7 @@ const marked = (
 };
 
 /** One input of a check, and the answer that a token has kept for it. */
-export interface Scene {
+export interface ReplayInput {
   readonly check: Check;
   /** Of the grading to which the input belongs. They decide about the stand-ins. */
   readonly seeds: Seeds;
@@ -76,7 +78,7 @@ export interface Scene {
 /** What the loaded code does with the input. A kept answer takes the place of the code. */
 export const replyTo = async (
   runner: Runner,
-  { check, input, answer }: Scene,
+  { check, input, answer }: ReplayInput,
   standIns: readonly StandIn[],
 ): Promise<Reply> => {
   if (answer !== undefined) return { kind: 'observed', observation: answer };
@@ -86,24 +88,31 @@ export const replyTo = async (
 
 /** Under a debugger, another child finds the stand-ins, so that only the token's input reaches a breakpoint. */
 const standInsIn = async (
-  loaded: Loaded,
-  { check, seeds }: Scene,
-  terms: ReplayTerms,
+  host: GraderHost,
+  loaded: LoadedCode,
+  { check, seeds }: ReplayInput,
+  terms: ReplayRequest,
 ): Promise<readonly StandIn[]> => {
-  const find = (each: Loaded) => standInsOf({ loaded: each, check, seeds });
+  const find = (each: LoadedCode) => standInsOf({ loaded: each, check, seeds });
   if (!terms.debug || !check.uses) return find(loaded);
-  const found = await withLoaded({ ...terms, debug: false }, find);
+  const found = await withLoaded(host, { ...terms, debug: false }, find);
   return found.ok ? found.value : [];
 };
 
-const run = async (loaded: Loaded, scene: Scene, sameCode: boolean, terms: ReplayTerms) => {
+const run = async (
+  host: GraderHost,
+  loaded: LoadedCode,
+  scene: ReplayInput,
+  sameCode: boolean,
+  terms: ReplayRequest,
+) => {
   const { code, runner } = loaded;
   const { check, seeds, input } = scene;
   const problem = answersProblemFor(code.subject, check);
   if (problem && scene.answer === undefined) {
     return { verdict: 'fail' as const, reason: problem.reason, where: problem.where, events: [] };
   }
-  const standIns = await standInsIn(loaded, scene, terms);
+  const standIns = await standInsIn(host, loaded, scene, terms);
   const reply = await replyTo(runner, scene, standIns);
   const judgement = judgeReply(code, check, input, reply);
   const observation = reply.kind === 'observed' ? reply.observation : undefined;
@@ -124,18 +133,26 @@ const run = async (loaded: Loaded, scene: Scene, sameCode: boolean, terms: Repla
  * @throws Fault `usage` if the token is damaged, or names no input of this lab.
  * @throws Error if an edit does not apply, or the kit does not start.
  */
-export const replay = async (text: string, terms: ReplayTerms): Promise<Replay> => {
+export const replayOn = async (
+  host: GraderHost,
+  text: string,
+  terms: ReplayRequest,
+): Promise<Replay> => {
   const token = readToken(text);
   const check = checkOf(await terms.lab.checkpoint(), token.check);
   if (!check) throw new Fault('usage', `lab ${terms.lab.number} has no check ${token.check}`);
-  const asked = inputOf(check, token, terms);
+  const asked = inputOf(host.files, check, token, terms);
   const isKept = asked.answer !== undefined && { isKept: true };
   const head = { check: check.id, law: check.law, ...isKept };
   const isSame = (code: string) => code.startsWith(token.code);
 
-  const replayed = await withLoaded(terms, async (loaded) => {
+  const replayed = await withLoaded(host, terms, async (loaded) => {
     const sameCode = isSame(loaded.bundle.code);
-    return { ...head, sameCode, ...(await run(loaded, { check, ...asked }, sameCode, terms)) };
+    return {
+      ...head,
+      sameCode,
+      ...(await run(host, loaded, { check, ...asked }, sameCode, terms)),
+    };
   });
   if (replayed.ok) return replayed.value;
   const { reason, where } = replayed.problem;

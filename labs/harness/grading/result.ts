@@ -8,7 +8,7 @@ import type { CheckVerdict } from '../context/verdict.ts';
 export type { CheckVerdict };
 
 /** A line of the learner's own. */
-export interface Where {
+export interface SourceLine {
   /** From the graded folder: `clock.ts`. */
   readonly file: string;
   /** From 1. */
@@ -28,7 +28,7 @@ export interface StandIn extends Place {
 }
 
 /** Inputs that fail and cost no points, because other checks report their cause. */
-export interface LeftOut {
+export interface LeftOutInputs {
   readonly inputs: number;
   readonly reportedBy: readonly string[];
 }
@@ -36,7 +36,7 @@ export interface LeftOut {
 /** What a check did not hold against the code, so that a slip is charged once. */
 export interface Allowance {
   readonly standIns?: readonly StandIn[];
-  readonly leftOut?: LeftOut;
+  readonly leftOut?: LeftOutInputs;
 }
 
 export interface CheckResult extends Allowance {
@@ -57,11 +57,13 @@ export interface CheckResult extends Allowance {
   readonly reason?: string;
   /** Beside a `reason`: what the code was given, in words. */
   readonly input?: string;
-  readonly where?: Where;
+  readonly where?: SourceLine;
   /** A check that this one stands on, and that is not written yet. */
   readonly waitsFor?: string;
   /** Of a blocked check: the number of the learner's other lab that is at fault. */
   readonly blockedBy?: string;
+  /** With the verdict `environment`: no input has failed, but some measure memory, which a browser cannot do. */
+  readonly needsTerminal?: boolean;
   /** The task of the stub's body that was reached. */
   readonly task?: string;
   /** Replays the failing input: `npm run lab replay TOKEN`. */
@@ -104,7 +106,7 @@ export interface Remark extends Pick<CheckResult, 'finding' | 'reason'> {
   readonly text: string;
   /** That input in full, in words. */
   readonly input: string;
-  readonly where: Where;
+  readonly where: SourceLine;
 }
 
 /** The code could not be loaded at all. */
@@ -113,7 +115,7 @@ export interface LoadProblem {
   readonly kind: 'syntax' | 'import' | 'threw' | 'export' | 'ended' | 'time' | 'memory';
   /** One line, in words. */
   readonly reason: string;
-  readonly where?: Where;
+  readonly where?: SourceLine;
 }
 
 export interface Result {
@@ -147,7 +149,7 @@ export interface Replay extends Pick<Allowance, 'standIns'> {
   readonly finding?: Finding;
   readonly reason?: string;
   readonly input?: string;
-  readonly where?: Where;
+  readonly where?: SourceLine;
   /** What the code printed meanwhile, capped. */
   readonly printed?: string;
   /** The same with the names of the trace, where nodes of a world printed it; capped in front. */
@@ -166,13 +168,13 @@ const EXITS: readonly (readonly [CheckVerdict, number])[] = [
 ];
 
 /** What the exit code depends on. */
-interface Graded {
+interface Verdicts {
   readonly problem?: LoadProblem;
   readonly checks: readonly { readonly verdict: CheckVerdict }[];
 }
 
 /** The exit code of a result, as every command of the kit counts. */
-export const exitCodeOf = ({ problem, checks }: Graded): number => {
+export const exitCodeOf = ({ problem, checks }: Verdicts): number => {
   if (problem) return 1;
   const found = EXITS.find(([verdict]) => checks.some((check) => check.verdict === verdict));
   return found?.[1] ?? 0;

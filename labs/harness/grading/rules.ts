@@ -3,7 +3,7 @@ import type { Rule } from '#checkpoint';
 import { judgeReply } from './judge.ts';
 import type { RuleResult, StandIn } from './result.ts';
 import { inputsOf } from './run.ts';
-import { type Inquiry, confirmedCause } from './slips.ts';
+import { type CheckContext, confirmedCause } from './slips.ts';
 import { createTimeLimits } from './time-limit.ts';
 import { LIMITS, type Reply } from './wire.ts';
 
@@ -12,13 +12,13 @@ import { LIMITS, type Reply } from './wire.ts';
  * back, or it breaks none of them this time.
  */
 export const rulesOf = async (
-  inquiry: Inquiry,
+  inquiry: CheckContext,
   standIns: readonly StandIn[] = [],
   replyMs = LIMITS.replyMs,
 ): Promise<readonly RuleResult[] | undefined> => {
   const { loaded, check, seeds } = inquiry;
   const { code, runner } = loaded;
-  const inputs = inputsOf(check, seeds, code.subject.base);
+  const inputs = inputsOf(check, seeds, code.subject);
   const rules = (check.rules ?? []).filter((rule) => inputs.some((each) => rule.isTriedBy(each)));
   runner.wait(createTimeLimits(replyMs)());
   const replies: Reply[] = [];
@@ -27,15 +27,21 @@ export const rulesOf = async (
     replies.push(reply);
   }
   const broken = new Set<Rule>();
+  const unmeasured = new Set<Rule>();
   for (const [index, reply] of replies.entries()) {
     const input = inputs[index];
     for (const rule of rules.filter((each) => !broken.has(each) && each.isTriedBy(input))) {
       const judging = rule.judge ? { ...check, judge: rule.judge.bind(rule) } : check;
       const judgement = judgeReply(code, judging, input, reply);
       if (judgement.verdict === 'pass') continue;
-      if (!(await confirmedCause({ input, reply, judgement }, inquiry, standIns))) broken.add(rule);
+      const cause = await confirmedCause({ input, reply, judgement }, inquiry, standIns);
+      if (judgement.verdict === 'environment' || cause?.isUnmeasured) unmeasured.add(rule);
+      else if (!cause) broken.add(rule);
     }
   }
   if (replies.length < inputs.length || broken.size === 0) return undefined;
-  return rules.map((rule) => ({ name: rule.name, holds: !broken.has(rule) }));
+  // A rule that the host could not measure is not known to hold, so it is left out.
+  return rules
+    .filter((rule) => broken.has(rule) || !unmeasured.has(rule))
+    .map((rule) => ({ name: rule.name, holds: !broken.has(rule) }));
 };

@@ -2,29 +2,32 @@
 import type { Cause, Check, FailedInput } from '#checkpoint';
 import { type Judgement, judgeReply } from './judge.ts';
 import type { StandIn } from './result.ts';
-import { drawFor, type Loaded, type Seeds } from './target.ts';
-import { type Printed, printedIn, type Reply } from './wire.ts';
+import type { Subject } from './subject.ts';
+import { drawFor, type LoadedCode, type Seeds } from './target.ts';
+import { type ConsoleOutput, printedIn, type Reply } from './wire.ts';
 
 /** An input, and what came of it. */
-export interface Judged {
+export interface JudgedInput {
   readonly input: unknown;
   readonly reply: Reply;
   readonly judgement: Judgement;
 }
 
 /** An input that did not pass. */
-export interface Miss extends Judged {
+export interface Miss extends JudgedInput {
   readonly index: number;
-  readonly judgement: Exclude<Judgement, { readonly verdict: 'pass' }>;
+  readonly judgement: Exclude<Judgement, { readonly verdict: 'pass' | 'environment' }>;
 }
 
-export interface Run {
+export interface CheckRun {
   readonly standIns: readonly StandIn[];
   /** Of the inputs that passed. */
   readonly observations: readonly unknown[];
   readonly misses: readonly Miss[];
+  /** The number of inputs that have neither passed nor failed, because the host cannot measure memory. */
+  readonly unmeasured: number;
   /** Of the first input at which the code printed something. */
-  readonly printed: Printed;
+  readonly printed: ConsoleOutput;
 }
 
 const lastDrawn = new WeakMap<
@@ -33,8 +36,8 @@ const lastDrawn = new WeakMap<
 >();
 
 /** The same seeds give the same inputs, so `watch` draws them once: 100 ms of every save in lab 06. */
-export const inputsOf = (check: Check, seeds: Seeds, folder: string): readonly unknown[] => {
-  const draw = drawFor(check, seeds, folder);
+export const inputsOf = (check: Check, seeds: Seeds, subject: Subject): readonly unknown[] => {
+  const draw = drawFor(check, seeds, subject.isEarlier);
   const key = JSON.stringify([seeds.seed, seeds.ownSeed, draw.isEarlier]);
   const last = lastDrawn.get(check);
   if (last?.key === key) return last.inputs;
@@ -44,7 +47,7 @@ export const inputsOf = (check: Check, seeds: Seeds, folder: string): readonly u
 };
 
 /** A failure as the checks of a lab see it. */
-export const failedInputOf = ({ input, reply, judgement }: Judged): FailedInput => ({
+export const failedInputOf = ({ input, reply, judgement }: JudgedInput): FailedInput => ({
   input,
   ...(reply.kind === 'observed' && { observation: reply.observation }),
   ...('finding' in judgement && { finding: judgement.finding }),
@@ -53,31 +56,33 @@ export const failedInputOf = ({ input, reply, judgement }: Judged): FailedInput 
 });
 
 /** The mistakes that the check suspects behind a failure. Code that did not come back has left no evidence. */
-export const causesOf = (check: Check, judged: Judged): readonly Cause[] =>
+export const causesOf = (check: Check, judged: JudgedInput): readonly Cause[] =>
   judged.judgement.verdict === 'fail' && ['observed', 'threw'].includes(judged.reply.kind)
     ? (check.causes?.(failedInputOf(judged)) ?? [])
     : [];
 
 /** Tries the inputs in their order, up to the first miss that no other check can explain. */
 export const runCheck = async (
-  { code, runner }: Loaded,
+  { code, runner }: LoadedCode,
   check: Check,
   inputs: readonly unknown[],
   standIns: readonly StandIn[],
-): Promise<Run> => {
+): Promise<CheckRun> => {
   const observations: unknown[] = [];
   const misses: Miss[] = [];
-  let printed: Printed = {};
+  let unmeasured = 0;
+  let printed: ConsoleOutput = {};
   for await (const reply of runner.observe(check.id, inputs, [], standIns)) {
-    const index = observations.length + misses.length;
+    const index = observations.length + misses.length + unmeasured;
     const input = inputs[index];
     const judgement = judgeReply(code, check, input, reply);
     if (printed.printed === undefined) printed = printedIn(reply);
-    if (judgement.verdict !== 'pass') {
+    if (judgement.verdict === 'environment') unmeasured++;
+    else if (judgement.verdict !== 'pass') {
       const miss = { index, input, reply, judgement };
       misses.push(miss);
       if (causesOf(check, miss).length === 0) break;
     } else if (reply.kind === 'observed') observations.push(reply.observation);
   }
-  return { standIns, observations, misses, printed };
+  return { standIns, observations, misses, unmeasured, printed };
 };

@@ -3,18 +3,18 @@
  * that dies takes one input with it; the next request gets a new child.
  */
 import { Fault } from '#contracts/faults.ts';
+import type { Sandbox } from '../context/sandbox.ts';
 import type { Place } from '#checkpoint';
 import type { BuiltIn } from './child/built-ins.ts';
-import type { Sandbox } from './sandbox.ts';
+import type { Child, GraderHost } from './host.ts';
 import { always, createTimeLimits, type TimeLimit, type CheckTimeLimit } from './time-limit.ts';
-import { type Child, startChild } from './process.ts';
 import {
-  type Died,
+  type ChildExit,
   type Limits,
   LIMITS,
-  type Line,
-  type Load,
-  type Question,
+  type ChildMessage,
+  type LoadRequest,
+  type ObserveRequest,
   type Reply,
 } from './wire.ts';
 
@@ -33,7 +33,7 @@ export interface RunnerOptions {
 }
 
 /** What is loaded: the parts under test, and other labs that may be in place beside them. */
-type Parts = Pick<Load, 'script' | 'filename' | 'others'>;
+type Scripts = Pick<LoadRequest, 'script' | 'filename' | 'others'>;
 
 export interface Runner {
   /** While there is nothing to do: the kit warms up until parts are loaded, so that these are observed sooner. */
@@ -46,7 +46,7 @@ export interface Runner {
    * @returns undefined if they loaded.
    * @throws Error if the kit itself does not start.
    */
-  load(parts: Parts): Promise<Reply | undefined>;
+  load(parts: Scripts): Promise<Reply | undefined>;
   /**
    * What came of each input, in their order; ends early after a `died`. The parts are loaded anew for
    * it, so what an earlier request left in a variable is not there. The caller may stop early.
@@ -69,17 +69,17 @@ export interface Runner {
 }
 
 /** A line about a batch. */
-type Answer = Exclude<Line, { readonly kind: 'ready' }>;
+type BatchMessage = Exclude<ChildMessage, { readonly kind: 'ready' }>;
 
 const SLOW_START =
   'this computer lacks time or memory to start the grading process: close other programs, then try again';
 
 /** Starts a child at once: it gets ready while the parts are bundled. */
-export const createRunner = (options: RunnerOptions): Runner => {
+export const createRunner = (host: GraderHost, options: RunnerOptions): Runner => {
   const { kit, others = [], trusted = false, debug = false, sandbox, traps } = options;
   const limits = { ...LIMITS, ...options.limits };
   let timeLimit = createTimeLimits(limits.replyMs)();
-  let parts: Parts | undefined;
+  let parts: Scripts | undefined;
   let child: Child | undefined;
   let batch = 0;
 
@@ -94,7 +94,9 @@ export const createRunner = (options: RunnerOptions): Runner => {
   // The reference imports packages, and a debugger comes over the network.
   const isSandboxed = sandbox !== undefined && !trusted && !debug;
   const launch = (): Promise<Child> =>
-    whenReady(startChild({ kit, others, limits, debug, traps, ...(isSandboxed && { sandbox }) }));
+    whenReady(
+      host.startChild({ kit, others, limits, debug, traps, ...(isSandboxed && { sandbox }) }),
+    );
   let spare: Promise<Child> | undefined;
   const startSpare = () => {
     spare = launch();
@@ -111,7 +113,7 @@ export const createRunner = (options: RunnerOptions): Runner => {
     if (!isRehearsing) return;
     isRehearsing = false;
     spare = spare?.then((waiting) => {
-      waiting.say({ rehearse: false });
+      waiting.send({ rehearse: false });
       return whenReady(waiting);
     });
     spare?.catch(() => {});
@@ -140,7 +142,7 @@ export const createRunner = (options: RunnerOptions): Runner => {
     });
     if (hasLooped) startSpare();
     child = started;
-    started.say({ ...parts!, trusted, limits });
+    started.send({ ...parts!, trusted, limits });
     const loaded = await lineOf(started, always(limits.replyMs));
     if (loaded.kind === 'observed') return started;
     dismiss();
@@ -152,7 +154,7 @@ export const createRunner = (options: RunnerOptions): Runner => {
     asked: Child,
     number: number,
     limits: TimeLimit,
-  ): Promise<Answer | Died> => {
+  ): Promise<BatchMessage | ChildExit> => {
     for (;;) {
       const line = await lineOf(asked, limits);
       if (line.kind === 'died' || (line.kind !== 'ready' && line.batch === number)) return line;
@@ -160,13 +162,13 @@ export const createRunner = (options: RunnerOptions): Runner => {
   };
 
   /** Hands the inputs over. A child that still hangs on earlier ones is replaced, once. */
-  const ask = async (question: Omit<Question, 'batch'>): Promise<Child | Reply> => {
-    let died: Died | undefined;
+  const ask = async (question: Omit<ObserveRequest, 'batch'>): Promise<Child | Reply> => {
+    let died: ChildExit | undefined;
     for (let attempt = 0; attempt < 2; attempt++) {
       const asked = child ?? (await start());
       if ('kind' in asked) return asked;
       batch++;
-      asked.say({ batch, ...question });
+      asked.send({ batch, ...question });
       const begun = await nextOf(asked, batch, always(limits.replyMs / (attempt === 0 ? 4 : 1)));
       if (begun.kind !== 'died') return asked;
       died = begun;
@@ -179,7 +181,7 @@ export const createRunner = (options: RunnerOptions): Runner => {
     rehearse() {
       if (isRehearsing || !spare) return;
       isRehearsing = true;
-      spare.then((waiting) => waiting.say({ rehearse: true })).catch(() => {});
+      spare.then((waiting) => waiting.send({ rehearse: true })).catch(() => {});
     },
     endRehearsal,
     async load(script) {
@@ -187,7 +189,7 @@ export const createRunner = (options: RunnerOptions): Runner => {
       if (parts) timeLimit = createTimeLimits(limits.replyMs)();
       parts = script;
       if (child) {
-        child.say({ ...parts, trusted, limits });
+        child.send({ ...parts, trusted, limits });
         if ((await nextOf(child, 0, always(limits.replyMs))).kind === 'observed') return undefined;
         // The earlier parts may be the cause, so a new child decides.
         dismiss();
@@ -230,7 +232,7 @@ export const createRunner = (options: RunnerOptions): Runner => {
 };
 
 /** A line that answers an input. */
-const replyOf = (line: Line | Died): Reply => {
+const replyOf = (line: ChildMessage | ChildExit): Reply => {
   if (line.kind === 'ready' || line.kind === 'begun') throw new Error(`unasked: ${line.kind}`);
   return line;
 };

@@ -6,23 +6,23 @@
  * need the verdicts of other checks. These are found here, so a check gets the same verdict when it is graded alone.
  */
 import type { Cause, Check, Replaceable } from '#checkpoint';
-import { type Code, judgeReply } from './judge.ts';
+import { type Code, type Judgement, judgeReply } from './judge.ts';
 import { checkOf } from './known.ts';
 import type { StandIn } from './result.ts';
 import {
   causesOf,
   failedInputOf,
   inputsOf,
-  type Judged,
+  type JudgedInput,
   type Miss,
-  type Run,
+  type CheckRun,
   runCheck,
 } from './run.ts';
-import type { Loaded, Seeds } from './target.ts';
+import type { LoadedCode, Seeds } from './target.ts';
 import { IDEA, type IdeaInput } from './wire.ts';
 
 /** The run that decides about a check. */
-export interface Decision extends Run {
+export interface Decision extends CheckRun {
   /** The first miss that counts. Without one, the check has passed. */
   readonly miss?: Miss;
   /** For each input that is left out, its cause. */
@@ -30,8 +30,8 @@ export interface Decision extends Run {
 }
 
 /** A question about one check of some code. */
-export interface Inquiry {
-  readonly loaded: Loaded;
+export interface CheckContext {
+  readonly loaded: LoadedCode;
   readonly check: Check;
   readonly seeds: Seeds;
   /**
@@ -45,7 +45,7 @@ const gathered = new WeakMap<Code, Map<unknown, Promise<unknown>>>();
 
 /** Runs the code for evidence, once for all checks and children. It takes no time from the check that asks. */
 const evidence = <Value>(
-  { code, runner }: Loaded,
+  { code, runner }: LoadedCode,
   key: string | Replaceable,
   gather: () => Promise<Value>,
 ): Promise<Value> => {
@@ -61,17 +61,17 @@ const evidence = <Value>(
 };
 
 /** Decides about a check whose own result is not being written. */
-const decideAside = (inquiry: Inquiry): Promise<Decision> => {
+const decideAside = (inquiry: CheckContext): Promise<Decision> => {
   const { loaded, check, seeds } = inquiry;
   return decide(inquiry, (standIns) =>
     evidence(loaded, JSON.stringify([check.id, seeds.seed, seeds.ownSeed, standIns]), () =>
-      runCheck(loaded, check, inputsOf(check, seeds, loaded.code.subject.base), standIns),
+      runCheck(loaded, check, inputsOf(check, seeds, loaded.code.subject), standIns),
     ),
   );
 };
 
 /** The failure that another check reports, if it has one. */
-const failureOf = async (id: string, inquiry: Inquiry): Promise<Miss | undefined> => {
+const failureOf = async (id: string, inquiry: CheckContext): Promise<Miss | undefined> => {
   const waiting = [...(inquiry.waiting ?? []), inquiry.check.id];
   if (id === inquiry.check.id) return undefined;
   const check = checkOf(await inquiry.loaded.lab.checkpoint(), id);
@@ -83,7 +83,7 @@ const failureOf = async (id: string, inquiry: Inquiry): Promise<Miss | undefined
 /** A function that calls one with a slip may show its idea only beside that stand-in. */
 const hasTheIdea = async (
   used: Replaceable,
-  { loaded, check }: Inquiry,
+  { loaded, check }: CheckContext,
   earlier: readonly StandIn[],
 ): Promise<boolean> => {
   const input: IdeaInput = { check: check.id, use: check.uses!.indexOf(used) };
@@ -98,7 +98,7 @@ const hasTheIdea = async (
 };
 
 /** A function has a slip if it has the idea, and fails a check of its own. */
-const standInsFor = async (inquiry: Inquiry): Promise<readonly StandIn[]> => {
+const standInsFor = async (inquiry: CheckContext): Promise<readonly StandIn[]> => {
   const standIns: StandIn[] = [];
   for (const used of inquiry.check.uses ?? []) {
     if (!(await hasTheIdea(used, inquiry, standIns))) continue;
@@ -111,39 +111,48 @@ const standInsFor = async (inquiry: Inquiry): Promise<readonly StandIn[]> => {
   return standIns;
 };
 
+interface ConfirmedCause extends Cause {
+  /** Its control needs a measurement of memory, so this host can neither charge the failure nor excuse it. */
+  readonly isUnmeasured?: boolean;
+}
+
 /** The first of the check's causes for this failure for which there is evidence. */
 export const confirmedCause = async (
-  judged: Judged,
-  inquiry: Inquiry,
+  judged: JudgedInput,
+  inquiry: CheckContext,
   standIns: readonly StandIn[] = [],
-): Promise<Cause | undefined> => {
+): Promise<ConfirmedCause | undefined> => {
   const { loaded, check, waiting = [] } = inquiry;
-  const passes = async (control: unknown): Promise<boolean> => {
+  const verdictOn = async (control: unknown): Promise<Judgement['verdict']> => {
     const { value: reply } = await evidence(
       loaded,
       JSON.stringify([check.id, control, standIns]),
       () => loaded.runner.observe(check.id, [control], [], standIns).next(),
     );
-    return judgeReply(loaded.code, check, control, reply!).verdict === 'pass';
+    return judgeReply(loaded.code, check, control, reply!).verdict;
   };
   for (const cause of causesOf(check, judged)) {
     if (!waiting.includes(cause.check)) {
       const theirs = await failureOf(cause.check, inquiry);
       if (!theirs || cause.isSame?.(failedInputOf(theirs)) === false) continue;
     }
-    if (cause.control === undefined || (await passes(cause.control))) return cause;
+    const verdict = cause.control === undefined ? 'pass' : await verdictOn(cause.control);
+    if (verdict === 'pass') return cause;
+    if (verdict === 'environment') return { ...cause, isUnmeasured: true };
   }
   return undefined;
 };
 
 /** Goes through the misses of a run, up to the first one that no other check reports. */
-const decisionOn = async (run: Run, inquiry: Inquiry): Promise<Decision> => {
-  const leftOutFor: Cause[] = [];
+const decisionOn = async (run: CheckRun, inquiry: CheckContext): Promise<Decision> => {
+  const leftOutFor: ConfirmedCause[] = [];
   for (const miss of run.misses) {
     const cause = await confirmedCause(miss, inquiry, run.standIns);
     if (!cause) return { ...run, leftOutFor, miss };
     leftOutFor.push(cause);
   }
+  const unmeasured = run.unmeasured + leftOutFor.filter((cause) => cause.isUnmeasured).length;
+  if (unmeasured > 0) return { ...run, leftOutFor, unmeasured };
   // A check never passes without an input or a control that has passed.
   const hasPassed =
     run.observations.length > 0 || leftOutFor.some(({ control }) => control !== undefined);
@@ -152,8 +161,8 @@ const decisionOn = async (run: Run, inquiry: Inquiry): Promise<Decision> => {
 
 /** Applies the rule. Code that passes as it is written runs once. */
 export const decide = async (
-  inquiry: Inquiry,
-  runWith: (standIns: readonly StandIn[]) => Promise<Run>,
+  inquiry: CheckContext,
+  runWith: (standIns: readonly StandIn[]) => Promise<CheckRun>,
 ): Promise<Decision> => {
   const asWritten = await runWith([]);
   const hasFailed = asWritten.misses[0]?.judgement.verdict === 'fail';
@@ -167,11 +176,14 @@ export const decide = async (
 };
 
 /** The stand-ins with which a check gets its verdict: a replay and a picture use the same. */
-export const standInsOf = async (inquiry: Inquiry): Promise<readonly StandIn[]> =>
+export const standInsOf = async (inquiry: CheckContext): Promise<readonly StandIn[]> =>
   (await standInsFor(inquiry)).length === 0 ? [] : (await decideAside(inquiry)).standIns;
 
 /** The same code, which runs with these stand-ins unless a request names others. */
-export const withStandIns = (loaded: Loaded, standIns: readonly StandIn[] = []): Loaded => ({
+export const withStandIns = (
+  loaded: LoadedCode,
+  standIns: readonly StandIn[] = [],
+): LoadedCode => ({
   ...loaded,
   runner: {
     ...loaded.runner,

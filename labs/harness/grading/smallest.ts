@@ -1,9 +1,9 @@
 /** The smallest input that still fails: what a person can follow by hand. */
 import type { Check } from '#checkpoint';
 import { type Code, type Failure, type Judgement, judgeReply } from './judge.ts';
-import type { Judged } from './run.ts';
+import type { JudgedInput } from './run.ts';
 import type { Runner } from './runner.ts';
-import { type Printed, printedIn, type Reply } from './wire.ts';
+import { type ConsoleOutput, printedIn, type Reply } from './wire.ts';
 
 /** Whether two failures are one, seen about two inputs. */
 const isSame = (left: Failure, right: Judgement): boolean => {
@@ -17,11 +17,11 @@ const isSame = (left: Failure, right: Judgement): boolean => {
 
 const ATTEMPTS_MAX = 150;
 
-export interface Smallest {
+export interface SmallestFailure {
   readonly failure: Failure;
   readonly input: unknown;
   /** What it printed. */
-  readonly printed: Printed;
+  readonly printed: ConsoleOutput;
   /** The index of the input, then of each smaller one that was chosen. */
   readonly choices: readonly number[];
   /** How many events a replay of it lists. */
@@ -29,7 +29,7 @@ export interface Smallest {
 }
 
 /** A failure, and the place of its input among those of the check. */
-export interface Found {
+export interface FailingInput {
   readonly input: unknown;
   readonly index: number;
   readonly failure: Failure;
@@ -48,7 +48,7 @@ export const findEarlier = async (
   code: Code,
   runner: Runner,
   check: Check,
-  { input, index }: Found,
+  { input, index }: FailingInput,
   inputs: readonly unknown[],
 ): Promise<number | undefined> => {
   for (const [earlier, before] of inputs.slice(0, Math.min(index, ATTEMPTS_MAX)).entries()) {
@@ -70,10 +70,10 @@ export const findSmallest = async (
   code: Code,
   runner: Runner,
   check: Check,
-  found: Found,
+  found: FailingInput,
   isShort: (choices: readonly number[]) => boolean,
-  isLeftOut?: (judged: Judged) => Promise<boolean>,
-): Promise<Smallest | undefined> => {
+  isLeftOut?: (judged: JudgedInput) => Promise<boolean>,
+): Promise<SmallestFailure | undefined> => {
   let { input } = found;
   let choices: readonly number[] = [found.index];
   const alone = await tryOut(code, runner, check, [input]);

@@ -1,11 +1,9 @@
 /** What is graded: a folder of a learner, the solution, or the reference's reading of the same parts. */
 import { createHash } from 'node:crypto';
-import { existsSync, realpathSync } from 'node:fs';
 import path from 'node:path';
-import { ROOT } from '#start/built.mjs';
 import type { Lab } from '#labs/catalog.ts';
+import type { HostFiles } from './host.ts';
 import type { Check } from '#checkpoint';
-import { referenceFilesOf } from '../context/places.ts';
 import type { LoadProblem } from './result.ts';
 import { findExact, findSpelled } from './spelling.ts';
 
@@ -36,6 +34,8 @@ export interface Subject {
   readonly given: { readonly [file: string]: string };
   /** Imports what it likes: the reference. */
   readonly trusted: boolean;
+  /** Whether the folder began with the first release, which asked other questions. */
+  readonly isEarlier: boolean;
   readonly edits: readonly Edit[];
   /** Why `answers.ts` is not loaded with the code. */
   readonly answersProblem?: Required<LoadProblem>;
@@ -55,27 +55,35 @@ const linkProblem = (file: string): LoadProblem => ({
   reason: `${file} is a link out of the folder`,
 });
 
+/** Only the first release put `questions.ts` into a learner's folder, where `answers.ts` imported it. */
+export const isEarlierFolder = (files: HostFiles, folder: string | undefined): boolean =>
+  folder !== undefined &&
+  (files.exists(path.join(folder, 'questions.ts')) ||
+    files.readAscii(path.join(folder, ANSWERS)).includes('./questions.'));
+
 /** The files of a folder. A missing one is a problem, and so is a link, unless it is the answers. */
 export const folderSubject = (
+  files: HostFiles,
   lab: Lab,
   folder: string,
   edits: readonly Edit[] = [],
 ): Subject | LoadProblem => {
-  if (!existsSync(folder)) return { kind: 'import', reason: 'the folder is not there' };
-  const base = realpathSync(folder);
-  const isThere = (file: string) => findExact(base, file) !== undefined;
-  const isElsewhere = (file: string) => path.dirname(realpathSync(path.join(base, file))) !== base;
+  if (!files.exists(folder)) return { kind: 'import', reason: 'the folder is not there' };
+  const base = files.realPath(folder);
+  const isThere = (file: string) => findExact(files, base, file) !== undefined;
+  const isElsewhere = (file: string) =>
+    path.dirname(files.realPath(path.join(base, file))) !== base;
   const missing = lab.files.find((file) => file !== ANSWERS && !isThere(file));
   if (missing !== undefined) {
-    const other = findSpelled(base, missing);
+    const other = findSpelled(files, base, missing);
     const is = other === undefined ? '' : ` (${path.basename(other)} is)`;
     return { kind: 'import', reason: `${missing} is not there${is}` };
   }
-  const files = lab.files.filter(isThere);
-  const links = files.filter(isElsewhere);
+  const present = lab.files.filter(isThere);
+  const links = present.filter(isElsewhere);
   const linked = links.find((file) => file !== ANSWERS);
   if (linked !== undefined) return linkProblem(linked);
-  const parts = Object.fromEntries(files.map((file) => [nameOf(file), file]));
+  const parts = Object.fromEntries(present.map((file) => [nameOf(file), file]));
   return {
     labName: lab.name,
     base,
@@ -83,6 +91,7 @@ export const folderSubject = (
     folders: ['.'],
     given: givenOf(lab),
     trusted: false,
+    isEarlier: isEarlierFolder(files, base),
     edits,
     ...(links.includes(ANSWERS) && {
       answersProblem: { ...linkProblem(ANSWERS), where: { file: ANSWERS, line: 1 } },
@@ -104,15 +113,20 @@ export const answersProblemFor = (
 ): Subject['answersProblem'] =>
   verb !== 'implement' || place.file === ANSWERS ? answersProblem : undefined;
 
-export const referenceSubject = (lab: Lab, edits: readonly Edit[] = []): Subject => ({
+export const referenceSubject = (
+  files: HostFiles,
+  lab: Lab,
+  edits: readonly Edit[] = [],
+): Subject => ({
   labName: lab.name,
-  base: ROOT,
+  base: files.root,
   parts: Object.fromEntries(
-    Object.entries(referenceFilesOf(lab)).map(([file, place]) => [nameOf(file), place]),
+    Object.entries(files.referenceOf(lab)).map(([file, place]) => [nameOf(file), place]),
   ),
-  folders: [...new Set(Object.values(referenceFilesOf(lab)).map((place) => path.dirname(place)))],
+  folders: [...new Set(Object.values(files.referenceOf(lab)).map((place) => path.dirname(place)))],
   given: {},
   trusted: true,
+  isEarlier: false,
   edits,
 });
 

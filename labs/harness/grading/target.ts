@@ -1,17 +1,15 @@
 /** What is graded, and on which terms: from a folder to code that is loaded into a child. */
-import { existsSync, readFileSync } from 'node:fs';
-import path from 'node:path';
 import { createRandom } from '#reference/sim/random.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { Check, Draw } from '#checkpoint';
-import { isOfClass } from '../context/class-file.ts';
-import { type Bundle, bundleOnce, type Bundler, type Unloadable } from './bundle.ts';
+import { isOfClass } from '../context/class-seed.ts';
+import type { Sandbox } from '../context/sandbox.ts';
+import { type Bundle, bundleOnce, type Bundler, type LoadFailure } from './bundle.ts';
 import type { BuiltIn } from './child/built-ins.ts';
-import type { Sandbox } from './sandbox.ts';
+import type { GraderHost, HostFiles } from './host.ts';
 import { type Code, oneLine, wordsOfThrown } from './judge.ts';
-import { kitOf } from './kit.ts';
-import type { Bundled, Written } from './others.ts';
-import type { LoadProblem, Where } from './result.ts';
+import type { BundledLab, LabFolder } from './others.ts';
+import type { LoadProblem, SourceLine } from './result.ts';
 import { createRunner, type Runner } from './runner.ts';
 import {
   ANSWERS,
@@ -39,7 +37,7 @@ export type Target = Source & {
   readonly checkpoint?: string;
   readonly limits?: Partial<Limits>;
   /** The learner's other labs, whose layers are in place of the reference's. */
-  readonly others?: readonly Written[];
+  readonly others?: readonly LabFolder[];
   /** Waits for a debugger and lifts the limits of time. */
   readonly debug?: boolean;
   /** Processes that share the checks; as many as this computer can use, if not said. */
@@ -59,7 +57,7 @@ export interface Seeds {
 }
 
 /** Code that loaded, and a child that has it. */
-export interface Loaded {
+export interface LoadedCode {
   readonly lab: Lab;
   readonly code: Code;
   readonly bundle: Bundle;
@@ -69,28 +67,19 @@ export interface Loaded {
 export const isProblem = (subject: Subject | LoadProblem): subject is LoadProblem =>
   'kind' in subject;
 
-export const subjectOf = ({ lab, folder, edits }: Target): Subject | LoadProblem =>
-  folder === undefined ? referenceSubject(lab, edits) : folderSubject(lab, folder, edits);
+export const subjectOf = (
+  files: HostFiles,
+  { lab, folder, edits }: Target,
+): Subject | LoadProblem =>
+  folder === undefined
+    ? referenceSubject(files, lab, edits)
+    : folderSubject(files, lab, folder, edits);
 
-/** The text of `answers.ts`, good enough to search it; empty if the file cannot be read. */
-export const answersIn = (folder: string): string => {
-  try {
-    // Byte by byte, and without the zeros of UTF-16: any encoding that an editor saves.
-    return readFileSync(path.join(folder, ANSWERS), 'latin1').replaceAll('\0', '');
-  } catch {
-    return '';
-  }
-};
-
-/** Only the first release put `questions.ts` into a learner's folder, where `answers.ts` imported it. */
-const isEarlier = (folder: string): boolean =>
-  existsSync(path.join(folder, 'questions.ts')) || answersIn(folder).includes('./questions.');
-
-/** @param folder the learner's: outside a class, its answers decide which questions are asked. */
-export const drawFor = ({ id }: Check, { seed, ownSeed }: Seeds, folder?: string): Draw => ({
+/** @param isEarlier Whether the learner's folder began with the first release. In a class, that changes nothing. */
+export const drawFor = ({ id }: Check, { seed, ownSeed }: Seeds, isEarlier = false): Draw => ({
   random: createRandom(seed).fork(id),
   own: createRandom(ownSeed).fork(id),
-  isEarlier: folder !== undefined && !isOfClass(ownSeed) && isEarlier(folder),
+  isEarlier: isEarlier && !isOfClass(ownSeed),
 });
 
 const problemOfLoading = ({ locate }: Bundle, reply: Reply): LoadProblem => {
@@ -113,7 +102,11 @@ const problemOfLoading = ({ locate }: Bundle, reply: Reply): LoadProblem => {
  *
  * @throws Error if the kit is at fault.
  */
-export const openRunner = async (target: Target, { trusted }: Subject): Promise<Runner> => {
+export const openRunner = async (
+  host: GraderHost,
+  target: Target,
+  { trusted }: Subject,
+): Promise<Runner> => {
   const {
     lab,
     checkpoint = `labs/${lab.name}/checkpoint.ts`,
@@ -122,8 +115,8 @@ export const openRunner = async (target: Target, { trusted }: Subject): Promise<
     debug = false,
   } = target;
   const others = (target.others ?? []).map((other) => other.lab.number);
-  const kit = await kitOf(checkpoint, undefined, others.length > 0);
-  return createRunner({
+  const kit = await host.childScript(checkpoint, others.length > 0);
+  return createRunner(host, {
     kit,
     others,
     trusted,
@@ -135,26 +128,26 @@ export const openRunner = async (target: Target, { trusted }: Subject): Promise<
 };
 
 /** The same code in each of several children. */
-export interface LoadedAll {
+export interface LoadedChildren {
   readonly ok: true;
   readonly bundle: Bundle;
-  readonly children: readonly Loaded[];
+  readonly children: readonly LoadedCode[];
 }
 
 /** Why files did not load, and the line of `answers.ts` that was running. */
-interface Failed extends Unloadable {
-  readonly origin?: Where | undefined;
+interface FailedLoad extends LoadFailure {
+  readonly origin?: SourceLine | undefined;
 }
 
 /** The topmost line of `answers.ts` in a stack. */
-const originOf = ({ locate }: Bundle, stack: string): Where | undefined =>
+const originOf = ({ locate }: Bundle, stack: string): SourceLine | undefined =>
   stack
     .split('\n')
     .map(locate)
     .find((where) => where?.file === ANSWERS);
 
 /** A problem that the code alone does not have. Its reason begins with `answers.ts`. */
-const problemOfAnswers = ({ problem, origin }: Failed): Required<LoadProblem> => {
+const problemOfAnswers = ({ problem, origin }: FailedLoad): Required<LoadProblem> => {
   const { kind, reason } = problem;
   if (problem.where?.file === ANSWERS)
     return { kind, reason: oneLine(reason), where: problem.where };
@@ -170,20 +163,21 @@ const problemOfAnswers = ({ problem, origin }: Failed): Required<LoadProblem> =>
  * @throws Error if the kit is at fault.
  */
 export const load = async (
+  host: GraderHost,
   target: Target,
   subject: Subject,
   bundler: Bundler,
   runners: readonly Runner[],
-  others: readonly Bundled[] = [],
-): Promise<LoadedAll | Unloadable> => {
+  others: readonly BundledLab[] = [],
+): Promise<LoadedChildren | LoadFailure> => {
   const besides = others.map(({ lab, bundle: { script, filename } }) => [
     lab.number,
     { script, filename },
   ]);
   const start = async (
     loaded: Subject,
-    bundle: Bundle | Unloadable,
-  ): Promise<LoadedAll | Failed> => {
+    bundle: Bundle | LoadFailure,
+  ): Promise<LoadedChildren | FailedLoad> => {
     if (!bundle.ok) return bundle;
     const script = target.debug === true ? bundle.mapped() : bundle.script;
     const parts = { script, filename: bundle.filename, others: Object.fromEntries(besides) };
@@ -199,7 +193,7 @@ export const load = async (
   };
 
   const alone = withoutAnswers(subject);
-  if (subject.answersProblem) return start(alone, await bundleOnce(alone));
+  if (subject.answersProblem) return start(alone, await bundleOnce(host, alone));
   const bundle = await bundler.rebuild();
   const whole = await start(subject, bundle);
   if (whole.ok || subject.parts['answers'] !== ANSWERS) return whole;
@@ -207,5 +201,8 @@ export const load = async (
   if (!bundle.ok && Object.values(alone.parts).includes(bundle.problem.where?.file ?? ''))
     return whole;
   const answersProblem = problemOfAnswers(whole);
-  return start({ ...alone, answersProblem }, { ...(await bundleOnce(alone)), code: whole.code });
+  return start(
+    { ...alone, answersProblem },
+    { ...(await bundleOnce(host, alone)), code: whole.code },
+  );
 };

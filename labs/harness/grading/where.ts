@@ -1,6 +1,6 @@
 /** Where to look: the line at which a function is written. */
 import { TOP, type Place } from '#checkpoint';
-import type { Where } from './result.ts';
+import type { SourceLine } from './result.ts';
 import { fileOf, type Subject } from './subject.ts';
 
 /** What a line looks like that defines a function, from the surest to the vaguest. */
@@ -36,7 +36,7 @@ const VARIABLE =
 const STATIC = /^\s+(?:(?:public|private|protected) )?static (?:readonly )?(?<field>#?\w+)\s*[:=;]/;
 
 /** The first such variable of this file, or of another one; else the file's first line. */
-const topOf = (file: string, texts: ReadonlyMap<string, string>): Where => {
+const topOf = (file: string, texts: ReadonlyMap<string, string>): SourceLine => {
   for (const name of new Set([file, ...texts.keys()])) {
     for (const [index, line] of (texts.get(name) ?? '').split('\n').entries()) {
       const found = (VARIABLE.exec(line) ?? STATIC.exec(line))?.groups;
@@ -52,7 +52,7 @@ export const whereIs = (
   subject: Subject,
   texts: ReadonlyMap<string, string>,
   { file, symbol }: Place,
-): Where => {
+): SourceLine => {
   const name = fileOf(subject, file);
   if (symbol === TOP) return topOf(name, texts);
   return { file: name, line: lineOf(texts.get(name) ?? '', symbol) ?? 1, symbol };

@@ -1,9 +1,4 @@
-/**
- * What the grading process and the child say to each other: one JSON value a line.
- *
- * The first line to the child is a nonce, and every line from it begins with that nonce, so nothing
- * that the code under test prints or writes can be taken for an answer.
- */
+/** The protocol between the grader and a child. Each message is one JSON value, and the host carries it. */
 import type { Place } from '#checkpoint';
 
 /** The name under which the parts appear in stacks. */
@@ -47,7 +42,7 @@ export const LIMITS: Limits = {
  * Before the first request. `true`: the child runs the kit's own code, which makes that code fast. `false`: it stops
  * after the current input, and answers `ready`.
  */
-export interface Rehearsal {
+export interface RehearsalRequest {
   readonly rehearse: boolean;
 }
 
@@ -59,7 +54,7 @@ export interface Script {
 }
 
 /** The first request: the parts, as one script. */
-export interface Load extends Script {
+export interface LoadRequest extends Script {
   /** The learner's other labs by number, for checks that ask for them. */
   readonly others?: { readonly [lab: string]: Script };
   /** May `require`: the reference alone. */
@@ -68,7 +63,7 @@ export interface Load extends Script {
 }
 
 /** Every later request: the inputs of one check. It ends the work on the request before it. */
-export interface Question {
+export interface ObserveRequest {
   readonly batch: number;
   readonly check: string;
   readonly inputs: readonly unknown[];
@@ -77,6 +72,8 @@ export interface Question {
   /** Exports that the reference's replace. */
   readonly standIns?: readonly Place[];
 }
+
+export type ChildRequest = RehearsalRequest | LoadRequest | ObserveRequest;
 
 /** What came of one input, or of loading. */
 export type ChildOutcome =
@@ -88,11 +85,13 @@ export type ChildOutcome =
       readonly message: string;
       readonly stack: string;
     }
+  /** The check tried to measure memory, and the host cannot do that. */
+  | { readonly kind: 'unmeasured' }
   /** What came back is no JSON, or too much. */
   | { readonly kind: 'unusable'; readonly reason: string };
 
 /** The child is no more. */
-export interface Died {
+export interface ChildExit {
   readonly kind: 'died';
   readonly how: 'time' | 'memory' | 'ended';
   /** One line, in words, without a subject: `was still running after 2 s`. */
@@ -101,21 +100,25 @@ export interface Died {
   readonly stack?: string;
 }
 
+/** Returns the `reason` for a child that exceeded this time limit. */
+export const timeoutText = (limitMs: number): string =>
+  `was still running after ${limitMs / 1000} s`;
+
 /** What the code printed, capped. */
-export interface Printed {
+export interface ConsoleOutput {
   /** As it was printed, from the beginning. */
   readonly printed?: string;
   /** What nodes of a world printed, with the names of the world, up to the end. */
   readonly printedByNodes?: string;
 }
 
-export const printedIn = ({ printed, printedByNodes }: Printed): Printed => ({
+export const printedIn = ({ printed, printedByNodes }: ConsoleOutput): ConsoleOutput => ({
   ...(printed !== undefined && { printed }),
   ...(printedByNodes !== undefined && { printedByNodes }),
 });
 
 /** A line from the child. */
-export type Line =
+export type ChildMessage =
   | { readonly kind: 'ready' }
   | { readonly kind: 'begun'; readonly batch: number }
   | ({
@@ -123,10 +126,10 @@ export type Line =
       /** Processor time that the code took for it. Other work on the computer does not change it. */
       readonly spentMs: number;
     } & ChildOutcome &
-      Printed);
+      ConsoleOutput);
 
 /** What the grading process learns about one input. */
-export type Reply = (ChildOutcome | Died) & Printed;
+export type Reply = (ChildOutcome | ChildExit) & ConsoleOutput;
 
 /** This environment variable lists, as JSON, the missing built-ins for which the child sets traps. */
 export const TRAPS = 'MURMURATION_TRAPS';

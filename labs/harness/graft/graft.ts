@@ -31,6 +31,7 @@ import type { Lab } from '#labs/catalog.ts';
 import { discardFolder } from '#start/busy-files.mjs';
 import { nextLine } from '../context/layout.ts';
 import { endOnSignals } from '../context/signals.ts';
+import { nodeHost } from '../grading/node/host.ts';
 import { bundleOf, isBundled } from '../grading/others.ts';
 import { withLoaded } from '../grading/with-loaded.ts';
 import type { CallCounts } from './calls.ts';
@@ -72,6 +73,7 @@ const prepare = async (
   const { lab, subject } = naming;
   const { name, folder, pathOf } = subject;
   const found = await withLoaded(
+    nodeHost,
     { lab, subject: name, folder },
     async ({ code, bundle, ...rest }) => ({
       graft: { lab, folder, pathOf, subject: code.subject, bundle },
@@ -93,7 +95,7 @@ const prepare = async (
   }
   const grafts: Grafted[] = [];
   for (const other of others) {
-    const bundled = await bundleOf({ lab: other.lab, folder: other.subject.folder });
+    const bundled = await bundleOf(nodeHost, { lab: other.lab, folder: other.subject.folder });
     if (!isBundled(bundled)) {
       const words = placed(other, bundled.problem.reason, bundled.problem.where);
       return fail(other, [`blocked by lab ${other.lab.number}: ${words}`], EXIT.inconclusive);

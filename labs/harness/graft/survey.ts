@@ -1,5 +1,5 @@
 /** What is known of a layer before it goes into a node: which tasks are unfinished, which checks fail. */
-import { drawFor, type Loaded } from '../grading/target.ts';
+import { drawFor, type LoadedCode } from '../grading/target.ts';
 import type { Failure, Judgement } from '../grading/judge.ts';
 import { runCheck } from '../grading/run.ts';
 import { decide } from '../grading/slips.ts';
@@ -21,7 +21,7 @@ export interface Survey {
 }
 
 /** The first judgement that counts against the code, and whether the child died over it. */
-const judgeFirst = async (loaded: Loaded, check: Check, inputsMax: number) => {
+const judgeFirst = async (loaded: LoadedCode, check: Check, inputsMax: number) => {
   const inputs = check.inputs(drawFor(check, SEEDS)).slice(0, inputsMax);
   const { miss } = await decide({ loaded, check, seeds: SEEDS }, (standIns) =>
     runCheck(loaded, check, inputs, standIns),
@@ -31,7 +31,11 @@ const judgeFirst = async (loaded: Loaded, check: Check, inputsMax: number) => {
 };
 
 /** Looks at the code alone, not at answers; gives up early over code that does not come back. */
-export const survey = async (lab: Lab, loaded: Loaded, inputsMax = INPUTS_MAX): Promise<Survey> => {
+export const survey = async (
+  lab: Lab,
+  loaded: LoadedCode,
+  inputsMax = INPUTS_MAX,
+): Promise<Survey> => {
   const { checks } = await lab.checkpoint();
   const failing: string[] = [];
   let first: Failure | undefined;

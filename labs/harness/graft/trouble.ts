@@ -4,7 +4,7 @@
  */
 import { writeSync } from 'node:fs';
 import { oneLine, wordsOfThrown } from '../grading/judge.ts';
-import { blame, type Bundled } from '../grading/others.ts';
+import { blame, type BundledLab } from '../grading/others.ts';
 import type { describeThrown } from '../grading/child/thrown.ts';
 import { whereIs } from '../grading/where.ts';
 import { unfinishedWords } from '../naming.ts';
@@ -62,7 +62,7 @@ const predicateOf = (
 };
 
 /** The learner's files of one lab, and how people read their names. */
-export interface Grafted extends Bundled {
+export interface Grafted extends BundledLab {
   pathOf(file: string): string;
   /** The checks of its lab that it is known to fail. */
   readonly failing?: readonly string[];

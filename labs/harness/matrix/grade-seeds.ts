@@ -4,10 +4,11 @@
  */
 import type { Check } from '#checkpoint';
 import { gradeCheck } from '../grading/check.ts';
+import { nodeHost } from '../grading/node/host.ts';
 import { remarksOn } from '../grading/remarks.ts';
 import type { CheckResult, Remark } from '../grading/result.ts';
 import type { Runner } from '../grading/runner.ts';
-import { type Loaded, openRunner, type Target } from '../grading/target.ts';
+import { type LoadedCode, openRunner, type Target } from '../grading/target.ts';
 import { withLoaded } from '../grading/with-loaded.ts';
 
 /** What came of one seed: a result for each check, in their order. */
@@ -30,10 +31,10 @@ export interface SharedChild {
 export const createSharedChild = (): SharedChild => {
   let kept: { readonly lab: string; readonly runner: Runner } | undefined;
   return {
-    async open(target, subject) {
+    async open(host, target, subject) {
       if (kept?.lab !== target.lab.name) {
         kept?.runner.close();
-        kept = { lab: target.lab.name, runner: await openRunner(target, subject) };
+        kept = { lab: target.lab.name, runner: await openRunner(host, target, subject) };
       }
       return { ...kept.runner, close() {} };
     },
@@ -63,7 +64,7 @@ export const gradeSeeds = async (
   target: Target,
   { checks, seeds, untilFirst, child }: SeedTerms,
 ): Promise<readonly SeedResult[]> => {
-  const gradeAll = async (code: Loaded): Promise<readonly SeedResult[]> => {
+  const gradeAll = async (code: LoadedCode): Promise<readonly SeedResult[]> => {
     const { answersProblem } = code.code.subject;
     if (answersProblem) throw new Error(answersProblem.reason);
     const graded: SeedResult[] = [];
@@ -85,7 +86,7 @@ export const gradeSeeds = async (
     }
     return graded;
   };
-  const loaded = await withLoaded(target, gradeAll, [], child?.open);
+  const loaded = await withLoaded(nodeHost, target, gradeAll, [], child?.open);
   if (loaded.ok) return loaded.value;
   throw new Error(loaded.problem.reason);
 };

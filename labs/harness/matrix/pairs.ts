@@ -9,6 +9,7 @@ import type { LayerName, NodeLayers } from '#contracts/layers.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { planWith } from '#reference/sim/nemesis/draw.ts';
 import { simulate, type SimulationReport } from '#reference/sim/simulation.ts';
+import { nodeHost } from '../grading/node/host.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import type { Parts } from '#checkpoint';
 import { bundleOf, isBundled } from '../grading/others.ts';
@@ -44,7 +45,7 @@ const nameOf = ({ lab, wheat = 'solution' }: Variant): string => `${lab.layer} (
 
 const partsOf = async ({ lab, wheat }: Variant): Promise<Parts> => {
   const load = async (folder: string): Promise<Parts> => {
-    const bundled = await bundleOf({ lab, folder });
+    const bundled = await bundleOf(nodeHost, { lab, folder });
     if (!isBundled(bundled)) throw new Error(bundled.problem.reason);
     const { script, filename } = bundled.bundle;
     return (new Script(script, { filename }).runInThisContext() as (_: undefined) => Parts)(

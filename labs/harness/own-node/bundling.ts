@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { Fault } from '#contracts/faults.ts';
 import type { Lab } from '#labs/catalog.ts';
 import { mineOf, type Places } from '../context/places.ts';
+import { nodeHost } from '../grading/node/host.ts';
 import { bundleOf, isBundled } from '../grading/others.ts';
 import type { Grafted } from '../graft/trouble.ts';
 import { placed } from '../naming.ts';
@@ -16,7 +17,7 @@ export const bundleMine = async (lab: Lab, places: Places): Promise<Grafted> => 
       `lab ${lab.number} is not begun in this folder: type "npm run lab ${lab.number}"`,
     );
   }
-  const bundled = await bundleOf({ lab, folder: subject.folder });
+  const bundled = await bundleOf(nodeHost, { lab, folder: subject.folder });
   if (isBundled(bundled)) return { ...bundled, pathOf: subject.pathOf };
   const problem = placed({ lab, subject }, bundled.problem.reason, bundled.problem.where);
   throw new Fault(

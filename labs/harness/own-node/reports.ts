@@ -7,7 +7,7 @@ import { printWarning } from '#reference/terminal/print.ts';
 import { describeThrown } from '../grading/child/thrown.ts';
 import { oneLine, wordsOfThrown } from '../grading/judge.ts';
 import { blame } from '../grading/others.ts';
-import type { Where } from '../grading/result.ts';
+import type { SourceLine } from '../grading/result.ts';
 import { whereIs } from '../grading/where.ts';
 import { definitionOf, type Grafted } from '../graft/trouble.ts';
 import type { Culprit, Reporter } from './guards/reporter.ts';
@@ -25,7 +25,7 @@ export interface Reports extends Reporter {
 
 interface Location {
   readonly code: Grafted;
-  readonly where: Where;
+  readonly where: SourceLine;
 }
 
 const sentence = ({ code, where }: Location, what: string): string => {

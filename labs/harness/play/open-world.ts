@@ -13,10 +13,11 @@ import { watchFolder } from '../context/saves.ts';
 import { whereText } from '../naming.ts';
 import { writtenToken } from '../grading/check.ts';
 import { judgeReply, type Judgement } from '../grading/judge.ts';
-import type { Where } from '../grading/result.ts';
-import { readText } from '../grading/source-text.ts';
+import { diskFiles } from '../grading/node/files.ts';
+import type { SourceLine } from '../grading/result.ts';
+import { readText } from '../grading/node/source-text.ts';
 import { findSpelled } from '../grading/spelling.ts';
-import type { Loaded } from '../grading/target.ts';
+import type { LoadedCode } from '../grading/target.ts';
 import { foundIn } from '../gossip-world/recording.ts';
 import type { Seen } from './checkpoint.ts';
 import type { Rules } from './rules.ts';
@@ -75,7 +76,7 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
     return steps;
   };
 
-  const shownWhere = (where: Where, whose: Whose): string =>
+  const shownWhere = (where: SourceLine, whose: Whose): string =>
     // Files of the reference are named from the project's root.
     whereText(where, whose === 'mine' ? subject.pathOf : (file) => file);
 
@@ -95,7 +96,7 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
 
   /** Plays the steps; if the code comes to no end, as many of them as it can, by halves. */
   const see = async (
-    loaded: Loaded,
+    loaded: LoadedCode,
     steps: Turn,
   ): Promise<{ readonly seen?: Seen; readonly judgement: Judgement }> => {
     const play = async (count: number) => {
@@ -121,7 +122,7 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
 
   /** The first law that is broken, now or in the end; or else what stands in the way of knowing. */
   const foresee = async (
-    loaded: Loaded,
+    loaded: LoadedCode,
     steps: Turn,
     whose: Whose,
   ): Promise<Partial<PlayedSchedule>> => {
@@ -143,7 +144,7 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
   };
 
   /** The shortest schedule in which the lab's own check finds the fault; undefined if it finds none. */
-  const shortest = async (loaded: Loaded, steps: Turn): Promise<unknown> => {
+  const shortest = async (loaded: LoadedCode, steps: Turn): Promise<unknown> => {
     for (const schedule of rules.testsOf(steps)) {
       const found = await smallest(loaded, own.check, schedule);
       if (found) return found;
@@ -174,7 +175,10 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
       const line = rules.lineOf(found);
       const read = own.read(line);
       if ('reason' in read) throw new Fault('usage', `this is no schedule: ${read.reason}`);
-      await addLine(findSpelled(subject.folder, own.file) ?? join(subject.folder, own.file), line);
+      await addLine(
+        findSpelled(diskFiles, subject.folder, own.file) ?? join(subject.folder, own.file),
+        line,
+      );
       return { line, file: subject.pathOf(own.file) };
     },
     standing: () => checkWatcher.now(),

@@ -6,7 +6,7 @@ import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
 import type { FolderSubject } from '../context/places.ts';
-import { stop } from '../grading/bundle.ts';
+import { stop } from '../grading/node/bundler.ts';
 import { openWorld } from './open-world.ts';
 import { hasDisplay, openPrivately, remoteLines } from './opening.ts';
 import type { Rules } from './rules.ts';

@@ -2,12 +2,14 @@
 import type { Check } from '#checkpoint';
 import { type Bundler, createBundler } from '../grading/bundle.ts';
 import { type Judgement, judgeReply } from '../grading/judge.ts';
+import { diskFiles } from '../grading/node/files.ts';
+import { nodeHost } from '../grading/node/host.ts';
 import type { LoadProblem } from '../grading/result.ts';
 import { findSmallest } from '../grading/smallest.ts';
 import {
   isProblem,
   load,
-  type Loaded,
+  type LoadedCode,
   openRunner,
   subjectOf,
   type Target,
@@ -16,7 +18,7 @@ import type { Reply } from '../grading/wire.ts';
 
 export interface Player {
   /** The code, loaded; or why it cannot be. */
-  ready(): Promise<Loaded | LoadProblem>;
+  ready(): Promise<LoadedCode | LoadProblem>;
   /** The code has changed: it is loaded anew when it is asked for. */
   renew(): void;
   close(): Promise<void>;
@@ -25,14 +27,14 @@ export interface Player {
 export const createPlayer = (given: Target): Player => {
   const target: Target = { ...given, checkpoint: 'labs/harness/play/checkpoint.ts' };
   let bundler: Bundler | undefined;
-  let loading: Promise<Loaded | LoadProblem> | undefined;
+  let loading: Promise<LoadedCode | LoadProblem> | undefined;
 
-  const start = async (): Promise<Loaded | LoadProblem> => {
-    const subject = subjectOf(target);
+  const start = async (): Promise<LoadedCode | LoadProblem> => {
+    const subject = subjectOf(diskFiles, target);
     if (isProblem(subject)) return subject;
-    bundler ??= await createBundler(subject);
-    const runner = await openRunner(target, subject);
-    const found = await load(target, subject, bundler, [runner]);
+    bundler ??= await createBundler(nodeHost, subject);
+    const runner = await openRunner(nodeHost, target, subject);
+    const found = await load(nodeHost, target, subject, bundler, [runner]);
     if (found.ok) return found.children[0]!;
     runner.close();
     return found.problem;
@@ -63,7 +65,7 @@ export interface JudgedRun {
 
 /** Plays one input. */
 export const perform = async (
-  { code, runner }: Loaded,
+  { code, runner }: LoadedCode,
   check: Check,
   input: unknown,
 ): Promise<JudgedRun> => {
@@ -75,7 +77,7 @@ export const perform = async (
 
 /** The smallest input that fails as this one does; undefined if this one does not fail. */
 export const smallest = async <Input>(
-  loaded: Loaded,
+  loaded: LoadedCode,
   check: Check,
   input: Input,
 ): Promise<Input | undefined> => {

@@ -1,7 +1,7 @@
 /** Two programs, input by input: the first point at which they show something else, for the smallest input. */
 import { type Check, type Comparison, type Parts, type Point, type Sight } from '#checkpoint';
 import { judgeReply, type Judgement } from '../grading/judge.ts';
-import type { Loaded } from '../grading/target.ts';
+import type { LoadedCode } from '../grading/target.ts';
 import { VERSUS } from '../grading/wire.ts';
 
 /** A point at which they differ. */
@@ -66,7 +66,7 @@ interface Compared {
 
 /** What came of each input, until something is found. */
 async function* compareAll(
-  { code, runner }: Loaded,
+  { code, runner }: LoadedCode,
   match: Match,
   inputs: readonly unknown[],
 ): AsyncGenerator<Compared, void> {
@@ -89,13 +89,13 @@ async function* compareAll(
 }
 
 /** What is found first, if anything is. */
-const firstOf = async (loaded: Loaded, match: Match, inputs: readonly unknown[]) => {
+const firstOf = async (loaded: LoadedCode, match: Match, inputs: readonly unknown[]) => {
   for await (const { found } of compareAll(loaded, match, inputs)) if (found) return found;
   return undefined;
 };
 
 /** The same for an input as small as possible. */
-const shrink = async (loaded: Loaded, match: Match, found: Difference): Promise<Difference> => {
+const shrink = async (loaded: LoadedCode, match: Match, found: Difference): Promise<Difference> => {
   let smallest = found;
   for (let attempts = 0; attempts < ATTEMPTS_MAX;) {
     const smaller = match.comparison.smaller?.(smallest.input) ?? [];
@@ -109,7 +109,7 @@ const shrink = async (loaded: Loaded, match: Match, found: Difference): Promise<
 
 /** Compares on all of them, and gives the first thing found in its smallest form. */
 export const lockstep = async (
-  loaded: Loaded,
+  loaded: LoadedCode,
   match: Match,
   inputs: readonly unknown[],
 ): Promise<Difference | LockstepFailure | Equal> => {

@@ -9,6 +9,7 @@ import { createRandom } from '#reference/sim/random.ts';
 import type { Comparison } from '#checkpoint';
 import { COLUMNS_MAX, counted, field, fieldLine, nextLine } from '../context/layout.ts';
 import { endOnSignals } from '../context/signals.ts';
+import { nodeHost } from '../grading/node/host.ts';
 import { withLoaded } from '../grading/with-loaded.ts';
 import { hasGraft } from '../graft/layer-labs.ts';
 import { commandOf, fail, placed, print, unfinishedWords, type Naming } from '../naming.ts';
@@ -95,7 +96,7 @@ export const versus = async (
   const target = { lab, subject: subject.name, folder: subject.folder };
   const random = createRandom(seed).fork('versus');
   const inputs = comparison.inputs({ random, own: random });
-  const outcome = await withLoaded(target, async (loaded) => {
+  const outcome = await withLoaded(nodeHost, target, async (loaded) => {
     const found = await lockstep(loaded, { comparison, reference }, inputs);
     if (found.kind === 'equal') return equal(naming, comparison, next, found);
     if (found.kind === 'fails') return fails(naming, comparison, found);

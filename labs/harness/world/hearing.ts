@@ -30,3 +30,18 @@ export const whileHearing = <Value>(hears: Hear, act: () => Value): Value => {
 
 /** Hands a print to the world that is calling a node, and returns its line. undefined if there is no such world. */
 export const heard = (values: readonly unknown[]): string | undefined => hear?.(values);
+
+let quietCalls = 0;
+
+/** Whether the console must drop what is printed now. */
+export const isQuiet = (): boolean => quietCalls > 0;
+
+/** Calls `act` and drops what it prints. Use it to repeat a call whose output the learner has already seen. */
+export const quietly = <Value>(act: () => Value): Value => {
+  quietCalls++;
+  try {
+    return act();
+  } finally {
+    quietCalls--;
+  }
+};

@@ -4,7 +4,7 @@
  * for each node: what does not happen then comes of such a variable.
  */
 import { TOP, type Finding } from '#checkpoint';
-import { quietly } from '../grading/child/printed.ts';
+import { quietly } from './hearing.ts';
 
 /** The run; if it breaks a law that it keeps with a copy of the code for each node, it says so. */
 export const noteSharing = <Run extends { readonly shares?: boolean }>(

@@ -2,7 +2,7 @@
 import type { Parts, TraceLine } from '#checkpoint';
 import { handOver } from '#labs/harness/checks/awkward.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
-import { textOf, whileHearing } from '#labs/harness/grading/child/printed.ts';
+import { textOf, whileHearing } from '#labs/harness/world/hearing.ts';
 import * as given from '../given.ts';
 import type { Decoder } from '../given.ts';
 import { bytesOf, cutAt, listText, shownBytes, type Bytes, type Stream } from './streams.ts';

@@ -6,15 +6,15 @@
  */
 import type { Figure, Goal } from '#checkpoint';
 import type { Past } from '#given/lab-05-mini-ledger';
-import { allocatedBy } from '#labs/harness/checks/memory.ts';
+import { allocatedBy, canMeasureMemory } from '#labs/harness/checks/memory.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { drawMoves, ENTRIES_MAX, entriesOf } from './history.ts';
 
 /** The price of one call of `balance` and one of `keep`. */
 export interface Price {
   readonly steps: number;
-  /** They allocate at most `KILOBYTES_MAX`. */
-  readonly isSmall: boolean;
+  /** They allocate at most `KILOBYTES_MAX`. A browser cannot measure that, and leaves it out. */
+  readonly isSmall?: boolean;
 }
 
 const AUTHORS = ['ann', 'ben', 'cleo', 'dora'];
@@ -59,22 +59,28 @@ export const priceOf = (createPast: () => Past): Price => {
     const { links, author } = entry;
     steps = 0;
     const calls = [() => void past.balance(links, author), () => past.keep(entry, true)];
-    const bytes = allocatedBy(calls, Number.POSITIVE_INFINITY);
+    let bytes = 0;
+    if (canMeasureMemory()) bytes = allocatedBy(calls, Number.POSITIVE_INFINITY);
+    else for (const call of calls) call();
     return { steps, bytes };
   });
   return {
     steps: medianOf(prices.map((price) => price.steps)),
-    isSmall: medianOf(prices.map(({ bytes }) => bytes)) <= KILOBYTES_MAX * 1_000,
+    ...(canMeasureMemory() && {
+      isSmall: medianOf(prices.map(({ bytes }) => bytes)) <= KILOBYTES_MAX * 1_000,
+    }),
   };
 };
 
 /** `12 steps and at most 20 kB`. */
 export const priceText = ({ steps, isSmall }: Price): string =>
-  `${steps} steps and ${isSmall ? 'at most' : 'more than'} ${KILOBYTES_MAX} kB`;
+  isSmall === undefined
+    ? `${steps} steps (measuring its memory needs the terminal)`
+    : `${steps} steps and ${isSmall ? 'at most' : 'more than'} ${KILOBYTES_MAX} kB`;
 
 /** Only a representation whose cost does not grow with the history meets the goal. */
 export const goalOf = (price: Price): Goal => ({
-  isMet: price.steps <= STEPS_MAX && price.isSmall,
+  isMet: price.steps <= STEPS_MAX && price.isSmall === true,
   text: `at most ${STEPS_MAX} steps and ${KILOBYTES_MAX} kB for one more entry; your past.ts takes ${priceText(price)}`,
 });
 
@@ -83,7 +89,8 @@ export const figureOf = ({ steps, isSmall }: Price): Figure => ({
   reference: REFERENCE_PRICE.steps,
   unit: 'steps for one more entry',
   better: 'less',
-  ...(!isSmall && {
+  ...(isSmall === undefined && { price: 'measuring its memory needs the terminal' }),
+  ...(isSmall === false && {
     price: `over ${KILOBYTES_MAX} kB of new memory, which the steps do not count`,
   }),
 });

@@ -95,17 +95,6 @@ export const listNetworks = async (): Promise<readonly Subnet[]> => {
   );
 };
 
-/** All addresses of this computer. None while the system does not tell them, as when too many files are open. */
-export const ownAddresses = (): readonly string[] => {
-  try {
-    return Object.values(networkInterfaces()).flatMap((list = []) =>
-      list.map(({ address }) => address),
-    );
-  } catch {
-    return [];
-  }
-};
-
 /** Chooses the networks on which a node speaks, each time that they may have changed. */
 export type ChooseNetworks = (networks: readonly Subnet[]) => readonly Subnet[];
 

@@ -11,7 +11,7 @@
 import type { QueryOutgoingPacket, ResponseOutgoingPacket } from 'multicast-dns';
 import type { Sighting } from '#contracts/discovery.ts';
 import type { Did } from '#contracts/identifiers.ts';
-import { ownAddresses } from './interfaces.ts';
+import { ownAddresses } from './own-addresses.ts';
 
 /** The kind of service that nodes announce and look for. It deviates from RFC 6763 section 7, which wants `_udp` for QUIC. */
 export const SERVICE = '_icn._tcp.local';

@@ -1,6 +1,6 @@
 /** Addresses that people give to dial: which of them lead nowhere, and why. */
 import { isIPv4 } from 'node:net';
-import { ownAddresses } from '#reference/host/mdns/interfaces.ts';
+import { ownAddresses } from '#reference/host/mdns/own-addresses.ts';
 import {
   addressHint,
   formatAddress,

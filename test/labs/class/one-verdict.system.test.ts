@@ -10,7 +10,7 @@ import { placesFor } from '#labs/harness/context/places.ts';
 import { seedFor } from '#labs/harness/context/seed.ts';
 import { grade } from '#labs/harness/grading/grade.ts';
 import type { Result } from '#labs/harness/grading/result.ts';
-import { findSandbox, type Sandbox } from '#labs/harness/grading/sandbox.ts';
+import { findSandbox, type Sandbox } from '#labs/harness/grading/node/sandbox.ts';
 import { cleanUp, ROOT, temporary } from '#test/support/command.ts';
 import { write } from './clone.ts';
 

@@ -3,6 +3,7 @@ import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:f
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { grade } from '#labs/harness/grading/grade.ts';
+import { nodeHost } from '#labs/harness/grading/node/host.ts';
 import { bundleOf, isBundled } from '#labs/harness/grading/others.ts';
 import { hasBrokenAnswers } from '#labs/harness/grading/result.ts';
 import { launch, MAIN, ROOT, temporary } from '#test/support/command.ts';
@@ -54,7 +55,9 @@ it('runs nothing of the answers in a check of the code', async () => {
 });
 
 it('bundles a layer without the answers', async () => {
-  expect(isBundled(await bundleOf({ lab, folder: makeFolder({ 'answers.ts': '(' }) }))).toBe(true);
+  expect(
+    isBundled(await bundleOf(nodeHost, { lab, folder: makeFolder({ 'answers.ts': '(' }) })),
+  ).toBe(true);
 });
 
 it('tells the owner of an old stub about the parentheses, and the teacher about the line', async () => {

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { LOOK_MS, startStopwatch } from '#labs/harness/grading/usage.ts';
+import { LOOK_MS, startStopwatch } from '#labs/harness/grading/node/usage.ts';
 
 /** One thread. Node.js sleeps at its start while its other threads wait for a core, and sleep counts. */
 const LOOP = ['sh', '-c', 'while :; do :; done'] as const;

@@ -3,7 +3,8 @@ import { readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from '
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { describe, expect, it, vi } from 'vitest';
-import { kitOf } from '#labs/harness/grading/kit.ts';
+import { nodeHost } from '#labs/harness/grading/node/host.ts';
+import { kitOf } from '#labs/harness/grading/node/kit.ts';
 import { createRunner, type Runner } from '#labs/harness/grading/runner.ts';
 import type { Reply } from '#labs/harness/grading/wire.ts';
 import { DEADLINE_MS } from '#test/support/deadline.ts';
@@ -26,7 +27,7 @@ const observed = (total: number) => ({ kind: 'observed', observation: { total } 
 describe('a runner', () => {
   it('starts a child again after one has died', async () => {
     const kit = await kitOf(CHECKPOINT);
-    const runner = createRunner({ kit, limits: { replyMs: 500 } });
+    const runner = createRunner(nodeHost, { kit, limits: { replyMs: 500 } });
     try {
       expect(await runner.load(partsOf(SUM))).toBeUndefined();
       const inputs = [1, 2, 10, 3].map((left) => ({ left, right: 1 }));
@@ -44,7 +45,7 @@ describe('a runner', () => {
 
   it('does not blame a check for what the one before it left running', async () => {
     const kit = await kitOf(CHECKPOINT);
-    const runner = createRunner({ kit, limits: { replyMs: 500 } });
+    const runner = createRunner(nodeHost, { kit, limits: { replyMs: 500 } });
     try {
       await runner.load(partsOf(SUM));
       const inputs = [1, 10].map((left) => ({ left, right: 1 }));
@@ -62,7 +63,10 @@ describe('a runner', () => {
     ['has ended', 2],
     ['never ends', 10],
   ])('loads other parts after a request that %s', async (_, left) => {
-    const runner = createRunner({ kit: await kitOf(CHECKPOINT), limits: { replyMs: 500 } });
+    const runner = createRunner(nodeHost, {
+      kit: await kitOf(CHECKPOINT),
+      limits: { replyMs: 500 },
+    });
     try {
       await runner.load(partsOf(SUM));
       const inputs = [1, left].map((each) => ({ left: each, right: 1 }));
@@ -75,7 +79,7 @@ describe('a runner', () => {
   });
 
   it('keeps nothing of a child whose answers nobody reads', async () => {
-    const runner = createRunner({ kit: await kitOf(CHECKPOINT) });
+    const runner = createRunner(nodeHost, { kit: await kitOf(CHECKPOINT) });
     await runner.load(partsOf(SUM));
     const inputs = Array.from({ length: 20_000 }, () => ({ left: 1, right: 1 }));
     for await (const reply of runner.observe('01.1', inputs)) {
@@ -90,7 +94,10 @@ describe('a runner', () => {
   });
 
   it('does not blame the parts for what the kit does before them', async () => {
-    const runner = createRunner({ kit: await kitOf(CHECKPOINT), limits: { replyMs: 300 } });
+    const runner = createRunner(nodeHost, {
+      kit: await kitOf(CHECKPOINT),
+      limits: { replyMs: 300 },
+    });
     try {
       runner.rehearse();
       expect(await runner.load(partsOf(SUM))).toBeUndefined();
@@ -108,7 +115,7 @@ describe('a runner', () => {
       `let nonce; process.stdin.on('data', (data) => {
         nonce ??= String(data).split('\\n')[0]; ${answer} process.exit(0); });`,
     );
-    const runner = createRunner({ kit });
+    const runner = createRunner(nodeHost, { kit });
     expect(await runner.load(partsOf(SUM))).toEqual({
       kind: 'died',
       how: 'ended',
@@ -121,7 +128,7 @@ describe('a runner', () => {
     async () => {
       const kit = path.join(makeEmptyFolder(), 'kit.cjs');
       writeFileSync(kit, "process.kill(process.pid, 'SIGKILL');");
-      const runner = createRunner({ kit });
+      const runner = createRunner(nodeHost, { kit });
       await expect(runner.load(partsOf(SUM))).rejects.toMatchObject({
         code: 'environment',
         message: expect.stringMatching(/memory is short: close other programs/) as string,
@@ -132,7 +139,7 @@ describe('a runner', () => {
   it('refuses a kit that does not start', async () => {
     const kit = path.join(makeEmptyFolder(), 'kit.cjs');
     writeFileSync(kit, 'process.exit(0);');
-    const runner = createRunner({ kit });
+    const runner = createRunner(nodeHost, { kit });
     await expect(runner.load(partsOf(SUM))).rejects.toThrow('did not start: it ended the process');
   });
 });

@@ -2,8 +2,9 @@
 import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { commandIn, findSandbox } from '#labs/harness/grading/sandbox.ts';
+import { commandIn, findSandbox } from '#labs/harness/grading/node/sandbox.ts';
 import { grade } from '#labs/harness/grading/grade.ts';
+import { nodeHost } from '#labs/harness/grading/node/host.ts';
 import { createRunner } from '#labs/harness/grading/runner.ts';
 import { makeEmptyFolder, makeFolder, targetOf, TERMS } from './fixture/lab.ts';
 
@@ -40,7 +41,7 @@ it('lets a script of the npm package read the packages that it imports', () => {
 it('keeps a child from what its words say', async () => {
   const kit = path.join(makeEmptyFolder(), 'kit.cjs');
   writeFileSync(kit, REACHES);
-  const runner = createRunner({ kit, sandbox });
+  const runner = createRunner(nodeHost, { kit, sandbox });
   try {
     const reply = await runner.load({ script: '', filename: '' });
     expect(JSON.parse((reply as { message: string }).message)).toEqual({

@@ -6,6 +6,8 @@ import { resultSchema } from '#labs/harness/class/result-schema.ts';
 import { feedback } from '#labs/harness/commands/verdict/feedback.ts';
 import { grade, replay, stop } from '#labs/harness/grading/grade.ts';
 import { illustrate } from '#labs/harness/grading/illustration.ts';
+import { diskFiles } from '#labs/harness/grading/node/files.ts';
+import { nodeHost } from '#labs/harness/grading/node/host.ts';
 import { inputOf } from '#labs/harness/grading/replay.ts';
 import { readToken } from '#labs/harness/grading/token.ts';
 import { withLoaded } from '#labs/harness/grading/with-loaded.ts';
@@ -77,9 +79,11 @@ describe('stand-ins', () => {
     expect(await replay(token!, terms)).toMatchObject({ finding, standIns });
 
     const check = (await lab.checkpoint()).checks[2]!;
-    const scene = { check, ...inputOf(check, readToken(token!), terms) };
+    const scene = { check, ...inputOf(diskFiles, check, readToken(token!), terms) };
     const picture = (await lab.pictures!()).checks['13.3']!;
-    const drawn = await withLoaded(terms, (loaded) => illustrate(loaded, scene, picture, String));
+    const drawn = await withLoaded(nodeHost, terms, (loaded) =>
+      illustrate(loaded, scene, picture, String),
+    );
     expect(drawn).toMatchObject({ value: { finding, standIns } });
 
     const repaired = await replay(token!, termsOf(SOLUTION));
@@ -131,7 +135,7 @@ describe('causes', () => {
 
   it('count in the survey before a graft as in a verdict', async () => {
     const terms = wrongIf('n < 0');
-    const surveyed = await withLoaded(terms, (loaded) => survey(terms.lab, loaded));
+    const surveyed = await withLoaded(nodeHost, terms, (loaded) => survey(terms.lab, loaded));
     expect(surveyed).toMatchObject({ value: { failing: ['01.1', '01.3'] } });
   });
 

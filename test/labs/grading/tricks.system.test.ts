@@ -2,7 +2,7 @@
  * Programs that do not do their work, in the sandbox that this computer offers: no points, and one line that says why.
  */
 import { expect, it } from 'vitest';
-import { findSandbox } from '#labs/harness/grading/sandbox.ts';
+import { findSandbox } from '#labs/harness/grading/node/sandbox.ts';
 import { grade } from '#labs/harness/grading/grade.ts';
 import { checkOf, makeFolder, targetOf, TERMS } from './fixture/lab.ts';
 import { TRICKS } from './fixture/tricks.ts';

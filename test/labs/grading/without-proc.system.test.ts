@@ -4,8 +4,8 @@ import { PassThrough } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { grade } from '#labs/harness/grading/grade.ts';
-import { findSandbox } from '#labs/harness/grading/sandbox.ts';
-import { hasProc, usageFromReports } from '#labs/harness/grading/usage.ts';
+import { findSandbox } from '#labs/harness/grading/node/sandbox.ts';
+import { hasProc, usageFromReports } from '#labs/harness/grading/node/usage.ts';
 import { playPlatform, preloadInChildren, replace } from '#test/support/other-system.ts';
 import { checkOf, makeFolder, targetOf, TERMS } from './fixture/lab.ts';
 

@@ -7,7 +7,7 @@ import { checkpoint } from '#labs/lab-07-gossip-sync/checkpoint.ts';
 import { FAULTS, type Fault } from '#labs/lab-07-gossip-sync/checks/faults.ts';
 import { findLab } from '#labs/catalog.ts';
 import { grade, stop } from '#labs/harness/grading/grade.ts';
-import { replay } from '#labs/harness/grading/replay.ts';
+import { replay } from '#labs/harness/grading/grade.ts';
 import { solutionOf } from '#labs/harness/matrix/subjects.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import * as answers from '#solutions/lab-07-gossip-sync/answers.ts';

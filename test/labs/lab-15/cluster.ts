@@ -2,6 +2,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findLab } from '#labs/catalog.ts';
+import { nodeHost } from '#labs/harness/grading/node/host.ts';
 import { bundleOf, isBundled } from '#labs/harness/grading/others.ts';
 import type { Edit } from '#labs/harness/grading/subject.ts';
 import { playCluster } from '#labs/harness/graft/cluster/perform.ts';
@@ -28,7 +29,7 @@ export const mutant = (name: string): string =>
 
 /** The real run alone, without the checks that the command runs before it: `passes`, or what went wrong and where. */
 export const verdictOf = async (folder: string): Promise<string> => {
-  const code = await bundleOf({ lab: LAB, folder });
+  const code = await bundleOf(nodeHost, { lab: LAB, folder });
   if (!isBundled(code)) throw new Error(code.problem.reason);
   const ending = await playCluster(code, () => {});
   if (!ending) return 'passes';

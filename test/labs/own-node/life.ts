@@ -3,6 +3,8 @@ import { expect } from 'vitest';
 import { asJson } from '#contracts/records.ts';
 import type { Lab } from '#labs/catalog.ts';
 import { createBundler } from '#labs/harness/grading/bundle.ts';
+import { diskFiles } from '#labs/harness/grading/node/files.ts';
+import { nodeHost } from '#labs/harness/grading/node/host.ts';
 import { folderSubject, type Edit } from '#labs/harness/grading/subject.ts';
 import { partsOf } from '#labs/harness/graft/guarding.ts';
 import { solutionOf } from '#labs/harness/matrix/subjects.ts';
@@ -25,9 +27,9 @@ import { ann, ben, cleo, dan, names, over } from '#test/support/stewards.ts';
 const unwatched = { called() {}, returned() {} };
 
 export const load = async (lab: Lab, edits: readonly Edit[] = [], folder = solutionOf(lab)) => {
-  const subject = folderSubject(lab, folder, edits);
+  const subject = folderSubject(diskFiles, lab, folder, edits);
   if ('kind' in subject) throw new Error(subject.reason);
-  const bundler = await createBundler(subject);
+  const bundler = await createBundler(nodeHost, subject);
   const bundle = await bundler.rebuild();
   await bundler.dispose();
   if (!bundle.ok) throw new Error(bundle.problem.reason);

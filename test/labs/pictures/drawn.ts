@@ -3,10 +3,12 @@ import type { Drawing, Graph, Timeline } from '#reference/picture/drawing.ts';
 import { findLab } from '#labs/catalog.ts';
 import { gradeCheck } from '#labs/harness/grading/check.ts';
 import { illustrate } from '#labs/harness/grading/illustration.ts';
+import { diskFiles } from '#labs/harness/grading/node/files.ts';
+import { nodeHost } from '#labs/harness/grading/node/host.ts';
 import { inputOf } from '#labs/harness/grading/replay.ts';
 import type { CheckResult } from '#labs/harness/grading/result.ts';
 import type { Edit } from '#labs/harness/grading/subject.ts';
-import { drawFor, type Loaded, type Source } from '#labs/harness/grading/target.ts';
+import { drawFor, type LoadedCode, type Source } from '#labs/harness/grading/target.ts';
 import { readToken } from '#labs/harness/grading/token.ts';
 import { withLoaded } from '#labs/harness/grading/with-loaded.ts';
 import { createSharedChild } from '#labs/harness/matrix/grade-seeds.ts';
@@ -25,15 +27,15 @@ export const openPictures = async (number: string, seed = '1') => {
 
   const using = async <Value>(
     source: Source & { edits?: readonly Edit[] },
-    use: (loaded: Loaded) => Promise<Value>,
+    use: (loaded: LoadedCode) => Promise<Value>,
   ) => {
     const open = source.reference ? undefined : child.open;
-    const used = await withLoaded({ lab, subject: 'drawn', ...source }, use, [], open);
+    const used = await withLoaded(nodeHost, { lab, subject: 'drawn', ...source }, use, [], open);
     if (!used.ok) throw new Error(used.problem.reason);
     return used.value;
   };
 
-  const drawn = async (loaded: Loaded, id: string, asked: { input: unknown }) => {
+  const drawn = async (loaded: LoadedCode, id: string, asked: { input: unknown }) => {
     const check = checkOf(id);
     const shown = await illustrate(
       loaded,
@@ -50,7 +52,7 @@ export const openPictures = async (number: string, seed = '1') => {
       const { token } = known ?? (await gradeCheck(loaded, checkOf(id), seeds));
       const terms = { lab, subject: 'drawn', ...solution, ...seeds };
       if (token === undefined) return undefined;
-      return drawn(loaded, id, inputOf(checkOf(id), readToken(token), terms));
+      return drawn(loaded, id, inputOf(diskFiles, checkOf(id), readToken(token), terms));
     });
 
   /** What a program does with inputs of these checks; without an input, with the example. */

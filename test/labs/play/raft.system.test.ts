@@ -2,9 +2,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
-import { grade } from '#labs/harness/grading/grade.ts';
+import { grade, replay } from '#labs/harness/grading/grade.ts';
 import { checkOf } from '#labs/harness/grading/known.ts';
-import { inputOf, replay } from '#labs/harness/grading/replay.ts';
+import { diskFiles } from '#labs/harness/grading/node/files.ts';
+import { inputOf } from '#labs/harness/grading/replay.ts';
 import { readToken } from '#labs/harness/grading/token.ts';
 import { inFile } from '#labs/harness/matrix/mutant.ts';
 import { raftRules } from '#labs/harness/play/raft-rules.ts';
@@ -88,6 +89,7 @@ it.each([
   const folder = folderWith(editsOf(mutant));
   const { token, finding } = await gradeOne(folder, check);
   const { input } = inputOf(
+    diskFiles,
     checkOf(await lab.checkpoint(), check),
     readToken(token),
     termsOf(folder),

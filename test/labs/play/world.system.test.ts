@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, it } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
 import { grade } from '#labs/harness/grading/grade.ts';
-import { replay } from '#labs/harness/grading/replay.ts';
+import { replay } from '#labs/harness/grading/grade.ts';
 import { openWorld } from '#labs/harness/play/open-world.ts';
 import { FIRST_STEPS, gossipRules } from '#labs/harness/play/gossip-rules.ts';
 import type { PlayWorld } from '#labs/harness/play/world.ts';

@@ -7,7 +7,7 @@ import { capital } from '#reference/terminal/words.ts';
 import { counted, field } from '../../context/layout.ts';
 import { makeFolder } from '../../context/make-folder.ts';
 import { shown } from '../../context/places.ts';
-import { findSandbox } from '../../grading/sandbox.ts';
+import { findSandbox } from '../../grading/node/sandbox.ts';
 import type { Command } from '../command.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { changesSince, decidedOf } from './changes.ts';

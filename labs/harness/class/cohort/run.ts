@@ -7,7 +7,7 @@ import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { type Grade, readGrade, writtenGrade } from '../document.ts';
 import { needsNewerNode } from '../../grading/result.ts';
-import type { Sandbox } from '../../grading/sandbox.ts';
+import type { Sandbox } from '../../grading/node/sandbox.ts';
 import { FORMATS } from '../formats/formats.ts';
 import { kitHere } from '../kit.ts';
 import { writeReportFile } from '../reports.ts';

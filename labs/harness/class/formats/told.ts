@@ -10,7 +10,7 @@ import {
   hasBrokenAnswers,
   type Remark,
   type Result,
-  type Where,
+  type SourceLine,
 } from '../../grading/result.ts';
 
 /** `07.4 merge takes the larger counter of each node`. */
@@ -64,7 +64,7 @@ export const stateOf = ({ problem, checks }: Result): string => {
   return verdict === 'unfinished' ? `${id} is not written yet` : `${id}: ${headlineOf(open)}`;
 };
 
-const placeOf = ({ file, line, symbol }: Where): string =>
+const placeOf = ({ file, line, symbol }: SourceLine): string =>
   `${file}:${line}${symbol === undefined ? '' : `  ${symbol}`}`;
 
 /** `2 days 3 hours late`, `25 minutes late`. */

@@ -12,7 +12,7 @@ import { messageOf } from '#contracts/faults.ts';
 import { ROOT } from '#start/built.mjs';
 import { discardFolder } from '#start/busy-files.mjs';
 import { listed } from '../../context/layout.ts';
-import { findSandbox } from '../../grading/sandbox.ts';
+import { findSandbox } from '../../grading/node/sandbox.ts';
 import { readClassFile } from '#labs/harness/context/class-file.ts';
 import { LIST_FILE, readClassList, type Listed } from '../cohort/list.ts';
 import { gradescopeSender } from '../cohort/owners/gradescope-export.ts';

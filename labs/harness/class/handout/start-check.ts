@@ -31,7 +31,7 @@ interface Missing {
 type Row = Pick<Lab, 'number' | 'name' | 'files' | 'chapter' | 'reference'>;
 
 /** It is started by its name, so no program imports it. */
-const GRADING_CHILD = 'labs/harness/grading/child/child.ts';
+const GRADING_CHILD = 'labs/harness/grading/node/child-host.ts';
 const LOADING_MAX_MS = 120_000;
 const AGAIN = 'Then type this command again';
 

@@ -9,9 +9,10 @@ import type { Lab } from '#labs/catalog.ts';
 import { questionsSeed } from '../../context/class-file.ts';
 import { seedFor } from '../../context/seed.ts';
 import { judgeReply } from '../../grading/judge.ts';
-import { findSandbox, type Sandbox } from '../../grading/sandbox.ts';
-import { readText } from '../../grading/source-text.ts';
-import { drawFor, type Loaded } from '../../grading/target.ts';
+import { nodeHost } from '../../grading/node/host.ts';
+import { findSandbox, type Sandbox } from '../../grading/node/sandbox.ts';
+import { readText } from '../../grading/node/source-text.ts';
+import { drawFor, type LoadedCode } from '../../grading/target.ts';
 import { withLoaded } from '../../grading/with-loaded.ts';
 import type { GradedStudent } from '../cohort/graded.ts';
 
@@ -45,7 +46,7 @@ const questionsOf = (lab: Lab, check: Check): readonly (readonly unknown[])[] =>
 };
 
 /** Whether the answers are right for all others, and differ. One value that fits all is the question's property. */
-const fitsAll = async ({ code, runner }: Loaded, lab: Lab, check: Check): Promise<boolean> => {
+const fitsAll = async ({ code, runner }: LoadedCode, lab: Lab, check: Check): Promise<boolean> => {
   const different = new Set<string>();
   for (const inputs of questionsOf(lab, check)) {
     const answers: string[] = [];
@@ -84,7 +85,7 @@ export const computedAnswers = async (
   const text = await readText(path.join(folder, 'answers.ts'));
   if (!usesNames(ts.createSourceFile('', text, ts.ScriptTarget.Latest))) return [];
   const target = { lab, folder, subject: 'mine', sandbox: await (sandbox ??= findSandbox()) };
-  const ran = await withLoaded(target, async (loaded) => {
+  const ran = await withLoaded(nodeHost, target, async (loaded) => {
     const ids: string[] = [];
     for (const check of checks) if (await fitsAll(loaded, lab, check)) ids.push(check.id);
     return ids;

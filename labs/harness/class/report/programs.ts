@@ -6,7 +6,7 @@ import { ROOT } from '#start/built.mjs';
 import { oldPaths } from '#start/old-paths.mjs';
 import type { Lab } from '#labs/catalog.ts';
 import { referenceFilesOf } from '../../context/places.ts';
-import { readText } from '../../grading/source-text.ts';
+import { readText } from '../../grading/node/source-text.ts';
 import { solutionOf, stubOf, wheatsOf } from '../../matrix/subjects.ts';
 import { type Piece, piecesOf } from './structure.ts';
 

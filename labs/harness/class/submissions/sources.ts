@@ -7,7 +7,8 @@ import { ROOT } from '#start/built.mjs';
 import type { Lab } from '#labs/catalog.ts';
 import { importsIn, type RelativeImport } from '../../grading/bundle.ts';
 import { candidatesOf, targetOf } from '../../grading/import-paths.ts';
-import { sourceText } from '../../grading/source-text.ts';
+import { nativeBundler } from '../../grading/node/bundler.ts';
+import { sourceText } from '../../grading/node/source-text.ts';
 import { type File, FILE_BYTES_MAX } from './contents.ts';
 import { isSameName } from './layout.ts';
 
@@ -69,7 +70,7 @@ export const readSources = async (lab: Lab, files: readonly File[]): Promise<Sou
       const text = await textOf(file);
       handedIn.set(name, text);
       characters += text.length;
-      for (const imported of await importsIn(name, text)) {
+      for (const imported of await importsIn(nativeBundler, name, text)) {
         for (const each of filesFor(lab, byName, name, imported)) wanted.add(each);
       }
       return true;

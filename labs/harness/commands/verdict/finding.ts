@@ -1,11 +1,11 @@
 /** The fields of a failure: input, saw, expected, because and where. */
 import type { Finding } from '#checkpoint';
 import { field, fieldLine } from '#labs/harness/context/layout.ts';
-import type { Where } from '../../grading/result.ts';
+import type { SourceLine } from '../../grading/result.ts';
 import { whereText } from '../../naming.ts';
 
 /** A field whose text keeps its spacing: a path is never wrapped. */
-export const whereLine = (where: Where, pathOf: (file: string) => string): string =>
+export const whereLine = (where: SourceLine, pathOf: (file: string) => string): string =>
   fieldLine('where', whereText(where, pathOf));
 
 /** A step of a schedule; a line is not broken within one. */

@@ -1,12 +1,12 @@
 /** Grading as the commands need it: opened once, asked as often as somebody saves. */
 import type { Lab } from '#labs/catalog.ts';
-import type { Terms } from '../../grading/check.ts';
-import type { Written } from '../../grading/others.ts';
+import type { GradeOptions } from '../../grading/check.ts';
+import type { LabFolder } from '../../grading/others.ts';
 import type { Result } from '../../grading/result.ts';
 import type { Subject } from '#labs/harness/context/places.ts';
 
 /** What is graded, and with which chance. */
-export interface Grading extends Pick<Terms, 'withProgress'> {
+export interface Grading extends Pick<GradeOptions, 'withProgress'> {
   readonly lab: Lab;
   readonly subject: Subject;
   /** The long verdict is wanted. */
@@ -24,11 +24,11 @@ export interface Grading extends Pick<Terms, 'withProgress'> {
   /** The only check to grade: the map remembers nothing of it. */
   readonly check?: string;
   /** The learner's other labs, whose layers are in place `with mine`. */
-  readonly others?: readonly Written[];
+  readonly others?: readonly LabFolder[];
 }
 
 /** How a command follows one grading while it runs. */
-export type Watching = Pick<Terms, 'first' | 'onCheck' | 'signal'>;
+export type Watching = Pick<GradeOptions, 'first' | 'onCheck' | 'signal'>;
 
 export interface Grader {
   grade(watching?: Watching): Promise<Result>;

@@ -10,7 +10,7 @@ import {
   type Paint,
 } from '#labs/harness/context/layout.ts';
 import { allowanceText } from '../../grading/allowance.ts';
-import { PARENTHESES } from '../../grading/parentheses.ts';
+import { PARENTHESES } from '../../checks/parentheses.ts';
 import { type CheckResult, hasBrokenAnswers } from '../../grading/result.ts';
 import type { FeedbackContext } from './feedback-context.ts';
 import { findingLines, inputLines, whereLine } from './finding.ts';

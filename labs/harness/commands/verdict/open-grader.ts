@@ -1,5 +1,5 @@
 /** Opens the real grader; apart from grader.ts, because it loads the bundler. */
-import { stop } from '../../grading/bundle.ts';
+import { stop } from '../../grading/node/bundler.ts';
 import { createGrader } from '../../grading/grade.ts';
 import type { OpenGrader } from './grader.ts';
 import type { Subject } from '#labs/harness/context/places.ts';

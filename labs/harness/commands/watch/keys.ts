@@ -5,7 +5,7 @@ import type { Lab } from '#labs/catalog.ts';
 import { readText } from '../../book/contents.ts';
 import type { CommandContext } from '../../context/context.ts';
 import { hanging } from '../../context/layout.ts';
-import { replay } from '../../grading/replay.ts';
+import { replay } from '../../grading/grade.ts';
 import type { Result } from '../../grading/result.ts';
 import { hasGraft } from '../../graft/layer-labs.ts';
 import { showCase } from '../case.ts';

@@ -69,12 +69,17 @@ export const missingBuiltIns = (): readonly BuiltIn[] =>
     });
 
 /** Each built-in stays `undefined`. A read by the code under test is reported, even if its error is caught. */
-export const setTraps = (builtIns: readonly BuiltIn[], report: (read: Error) => void): void => {
+export const setTraps = (
+  builtIns: readonly BuiltIn[],
+  toV8Stack: (stack: string) => string,
+  report: (read: Error) => void,
+): void => {
   for (const [index, { owner, member }] of builtIns.entries()) {
     const get = (): undefined => {
       const read = Object.assign(new Error(String(index)), { name: TRAPPED });
       Error.captureStackTrace(read, get);
-      if (read.stack?.split('\n')[1]?.includes(SCRIPT)) report(read);
+      const caller = /^ +at .*/m.exec(toV8Stack(read.stack ?? ''))?.[0];
+      if (caller?.includes(SCRIPT)) report(read);
     };
     Object.defineProperty(objectOf(owner), member, { get });
   }

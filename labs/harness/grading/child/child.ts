@@ -1,52 +1,33 @@
 /**
  * The child: runs the code under test and says what happened; what that means is judged elsewhere.
  *
- * Requests come in over standard input, answers go out over descriptor 3. The realm is closed before
- * the first line of the code under test runs, so all that is used here is imported, not global.
+ * The realm is closed before the first line of the code under test runs. From then on, only the host reaches the machine.
  */
-import { writeSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import process from 'node:process';
-import { setImmediate } from 'node:timers';
-import * as vm from 'node:vm';
 import { createRandom } from '#reference/sim/random.ts';
+import { setMemoryMeter } from '../../checks/memory.ts';
+import { quietly } from '../../world/hearing.ts';
+import type { ChildHost } from '../host.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
 import type { Adapter, Check, Checkpoint, Parts, Place } from '#checkpoint';
 import { checkOf } from '../known.ts';
-import { type BuiltIn, setTraps } from './built-ins.ts';
-import { createPrinter, quietly } from './printed.ts';
+import { setTraps } from './built-ins.ts';
+import { createPrinter } from './printed.ts';
 import { closeRealm } from './realm.ts';
 import { partOf, withAssignments } from './stand-ins.ts';
 import { describeThrown } from './thrown.ts';
-import { startUsageReports } from './usage-reports.ts';
 import {
   IDEA,
   LIMITS,
-  TRAPS,
-  USAGE_REPORTS,
   VERSUS,
   type IdeaInput,
-  type Load,
+  type LoadRequest,
   type ChildOutcome,
-  type Question,
-  type Rehearsal,
+  type ObserveRequest,
+  type ChildRequest,
   type Script,
 } from '../wire.ts';
 
-const ANSWERS = 3;
 const MB = 1024 * 1024;
-
-/** Writes all of it: a pipe takes what it has room for. */
-const write = (text: string): void => {
-  const bytes = Buffer.from(text);
-  for (let written = 0; written < bytes.length;) {
-    try {
-      written += writeSync(ANSWERS, bytes, written);
-    } catch (error) {
-      if ((error as { code?: unknown }).code !== 'EAGAIN') throw error;
-    }
-  }
-};
 
 class NotExported extends Error {
   override readonly name = 'NotExported';
@@ -67,23 +48,26 @@ const guard = (modules: Parts): Parts => {
   return Object.fromEntries(guarded) as Parts;
 };
 
-/** Each call of the result runs the script anew. */
-const compile = ({ script, filename, trusted }: Script & { trusted: boolean }) => {
-  const compiled = new vm.Script(script, { filename });
-  const require = trusted ? createRequire(process.argv[1]!) : undefined;
-  return (standIns?: readonly unknown[]): Parts =>
-    (compiled.runInThisContext() as (...given: unknown[]) => Parts)(require, standIns);
+/** Each call of the result runs the script again. */
+const createLoader = (
+  host: ChildHost,
+  script: Script & { trusted: boolean },
+  standIns?: readonly unknown[],
+) => {
+  const evaluate = host.compile(script, script.trusted);
+  return (): Parts => guard(evaluate(standIns) as Parts);
 };
 
-const createLoader = (script: Script & { trusted: boolean }, standIns?: readonly unknown[]) => {
-  const evaluate = compile(script);
-  return (): Parts => guard(evaluate(standIns));
-};
-
-const createLoaderWith = (request: Load, places: readonly Place[], reference: Parts) => {
-  const script = withAssignments(request.script, quietly(compile(request)), places);
+const createLoaderWith = (
+  host: ChildHost,
+  request: LoadRequest,
+  places: readonly Place[],
+  reference: Parts,
+) => {
+  const modules = quietly(host.compile(request, request.trusted)) as Parts;
+  const script = withAssignments(request.script, modules, places);
   const standIns = places.map((place) => reference[partOf(place)]![place.symbol]);
-  return createLoader({ ...request, script }, standIns);
+  return createLoader(host, { ...request, script }, standIns);
 };
 
 /** What a request names: a check, the comparison, or the test of an idea. */
@@ -96,8 +80,13 @@ const observerOf = (checkpoint: Checkpoint, id: string): Pick<Check, 'observe' |
   };
 };
 
+const thrownAsJson = (host: ChildHost, thrown: unknown): string => {
+  const outcome = describeThrown(thrown);
+  return JSON.stringify({ ...outcome, stack: host.toV8Stack(outcome.stack) });
+};
+
 /** Does it, and says what came of it: an answer as text, or what was thrown. */
-const attempt = (act: () => unknown, observationMB: number): string => {
+const attempt = (host: ChildHost, act: () => unknown, observationMB: number): string => {
   const unusable = (reason: string) =>
     JSON.stringify({ kind: 'unusable', reason } satisfies ChildOutcome);
   try {
@@ -110,24 +99,22 @@ const attempt = (act: () => unknown, observationMB: number): string => {
     }
     return `{"kind":"observed","observation":${text}}`;
   } catch (thrown) {
-    return JSON.stringify(describeThrown(thrown));
+    return thrownAsJson(host, thrown);
   }
 };
 
 /** The same for what takes several turns of the event loop. */
-const attemptLater = async (act: () => unknown, observationMB: number): Promise<string> => {
+const attemptLater = async (
+  host: ChildHost,
+  act: () => unknown,
+  observationMB: number,
+): Promise<string> => {
   try {
     const observation = await act();
-    return attempt(() => observation, observationMB);
+    return attempt(host, () => observation, observationMB);
   } catch (thrown) {
-    return JSON.stringify(describeThrown(thrown));
+    return thrownAsJson(host, thrown);
   }
-};
-
-/** Processor time that this process has taken so far. */
-const usedMs = (): number => {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1_000;
 };
 
 /** Something to do for a request. */
@@ -153,28 +140,36 @@ function* rehearsalOf({ checks, reference }: Checkpoint): Generator<void, void> 
   }
 }
 
+/** The host calls these functions of a running child. */
+export interface ChildServer {
+  /** Handles one request of the grader. */
+  receive(json: string): void;
+  /** Makes an uncaught exception or an unhandled rejection the outcome of the current input. */
+  onUncaught(thrown: unknown): void;
+}
+
 /**
- * Serves requests until the grading process closes the channel. `adapters` are those of the labs that may be
- * in place beside the one under test.
+ * Closes the realm, and tells the grader that the child is ready.
+ *
+ * @param adapters The adapters of the other labs that may run beside the one under test.
  */
 export const serve = (
+  host: ChildHost,
   checkpoint: Checkpoint,
   adapters: { readonly [lab: string]: Adapter } = {},
-): void => {
-  let nonce = '';
+): ChildServer => {
   let limits = LIMITS;
-  let loaded: Load | undefined;
+  let loaded: LoadRequest | undefined;
   let load: (() => Parts) | undefined;
   let loadOthers: { readonly [lab: string]: () => Parts } = {};
   let queue: Job[] = [];
   let working = false;
-  /** What a promise threw after the call was over. */
+  /** This outcome replaces that of `observe`: an uncaught error, a trap, or a measurement that is not possible. */
   let stray: string | undefined;
   const printer = createPrinter(() => limits.printedCharactersMax);
 
-  const say = (json: string) => write(`${nonce} ${json}\n`);
-  const note = (thrown: unknown) => {
-    stray ??= JSON.stringify(describeThrown(thrown));
+  const onUncaught = (thrown: unknown) => {
+    stray ??= thrownAsJson(host, thrown);
   };
 
   /** One input a turn of the event loop: promises that it leaves behind run before it is answered. */
@@ -183,16 +178,16 @@ export const serve = (
     working = job !== undefined;
     if (!job) return;
     stray = undefined;
-    const usedBeforeMs = usedMs();
+    const usedBeforeMs = host.usedMs();
     const answer = (outcome: string): void =>
-      void setImmediate(() => {
-        const spentMs = usedMs() - usedBeforeMs;
+      host.nextTurn(() => {
+        const spentMs = host.usedMs() - usedBeforeMs;
         const tail = JSON.stringify({ batch: job.batch, spentMs, ...printer.take() }).slice(1);
-        say(`${(stray ?? outcome).slice(0, -1)},${tail}`);
+        host.send(`${(stray ?? outcome).slice(0, -1)},${tail}`);
         work();
       });
-    if (job.waits) void attemptLater(job.act, limits.observationMB).then(answer);
-    else answer(attempt(job.act, limits.observationMB));
+    if (job.waits) void attemptLater(host, job.act, limits.observationMB).then(answer);
+    else answer(attempt(host, job.act, limits.observationMB));
   };
 
   const enqueue = (jobs: Job[]) => {
@@ -209,7 +204,7 @@ export const serve = (
     return layers;
   };
 
-  const ask = ({ batch, check: id, inputs, others = [], standIns = [] }: Question) => {
+  const ask = ({ batch, check: id, inputs, others = [], standIns = [] }: ObserveRequest) => {
     const check = observerOf(checkpoint, id);
     let copy = standIns.length === 0 ? load : undefined;
     let parts: Parts | undefined;
@@ -218,67 +213,50 @@ export const serve = (
       batch,
       waits: check.waits === true,
       act() {
-        copy ??= createLoaderWith(loaded!, standIns, checkpoint.reference);
+        copy ??= createLoaderWith(host, loaded!, standIns, checkpoint.reference);
         // Loaded anew for each request: what one check leaves in a variable, no other finds there.
         return check.observe((parts ??= copy()), input, (layers ??= layersOf(others)), copy);
       },
     }));
-    say(JSON.stringify({ kind: 'begun', batch }));
+    host.send(JSON.stringify({ kind: 'begun', batch }));
     enqueue(jobs);
   };
 
   const rehearsal = rehearsalOf(checkpoint);
   const rehearse = (): void => {
-    if (!rehearsal.next().done) setImmediate(rehearse);
+    if (!rehearsal.next().done) host.nextTurn(rehearse);
   };
   const endRehearsal = (): void => {
     rehearsal.return();
-    say('{"kind":"ready"}');
+    host.send('{"kind":"ready"}');
   };
 
-  const loadParts = (request: Load): void => {
+  const loadParts = (request: LoadRequest): void => {
     limits = request.limits;
     loaded = request;
-    load = createLoader(request);
+    load = createLoader(host, request);
     const besides = Object.entries(request.others ?? {}).map(([lab, script]) => [
       lab,
-      createLoader({ ...script, trusted: false }),
+      createLoader(host, { ...script, trusted: false }),
     ]);
     loadOthers = Object.fromEntries(besides) as typeof loadOthers;
     // A look into the answers runs them, and shows whether they load.
     enqueue([{ batch: 0, act: () => void Reflect.has(load!()['answers'] ?? {}, '') }]);
   };
 
-  const receive = (line: string) => {
-    if (nonce === '') {
-      nonce = line;
-      setTraps(JSON.parse(process.env[TRAPS] ?? '[]') as readonly BuiltIn[], note);
-      closeRealm(printer.console);
-      say('{"kind":"ready"}');
-      return;
-    }
-    const request = JSON.parse(line) as Load | Question | Rehearsal;
+  const receive = (json: string): void => {
+    const request = JSON.parse(json) as ChildRequest;
     if ('check' in request) ask(request);
     else if ('script' in request) loadParts(request);
     else if (request.rehearse) rehearse();
     else endRehearsal();
   };
 
-  const listen = (): void => {
-    process.on('unhandledRejection', note);
-    process.on('uncaughtException', note);
-    let received: string[] = [];
-    process.stdin.setEncoding('utf8');
-    process.stdin.on('data', (chunk: string) => {
-      const [end, ...begun] = chunk.split('\n');
-      received.push(end!);
-      for (const part of begun) {
-        receive(received.join(''));
-        received = [part];
-      }
-    });
-  };
-
-  if (process.env[USAGE_REPORTS.variable]) void startUsageReports().then(listen);
-  else listen();
+  setMemoryMeter(host.memoryMeter, () => {
+    stray ??= JSON.stringify({ kind: 'unmeasured' } satisfies ChildOutcome);
+  });
+  setTraps(host.traps, host.toV8Stack, onUncaught);
+  closeRealm(printer.console);
+  host.send('{"kind":"ready"}');
+  return { receive, onUncaught };
 };

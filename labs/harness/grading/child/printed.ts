@@ -3,33 +3,21 @@
  * The child makes it. A world that runs in the child hears at once what is printed while it calls a node;
  * in any other process the console is the usual one, and nothing is heard.
  */
-import { heard, textOf } from '../../world/hearing.ts';
-import type { Printed } from '../wire.ts';
+import { heard, isQuiet, textOf } from '../../world/hearing.ts';
+import type { ConsoleOutput } from '../wire.ts';
 
-export { textOf, whileHearing } from '../../world/hearing.ts';
+// Labs that teachers wrote for a release import these from here.
+export { quietly, textOf, whileHearing } from '../../world/hearing.ts';
 
 export interface Printer {
   readonly console: { readonly [method: string]: (...values: unknown[]) => void };
   /** What was printed since the last call, if anything, and how much was cut. */
-  take(): Printed;
+  take(): ConsoleOutput;
 }
 
 const PRINTS = 'debug dir error info log table trace warn'.split(' ');
 const SILENT = `clear count countReset dirxml group groupCollapsed groupEnd profile profileEnd time
   timeEnd timeLog timeStamp`.split(/\s+/);
-
-let isQuiet = false;
-
-/** Does something whose prints were heard before. */
-export const quietly = <Value>(act: () => Value): Value => {
-  const wasQuiet = isQuiet;
-  isQuiet = true;
-  try {
-    return act();
-  } finally {
-    isQuiet = wasQuiet;
-  }
-};
 
 export const createPrinter = (charactersMax: () => number): Printer => {
   let kept = '';
@@ -37,7 +25,7 @@ export const createPrinter = (charactersMax: () => number): Printer => {
   /** The last of it, whole: the line before a failure says most. */
   let byNodes: string[] = [];
   const print = (...values: unknown[]) => {
-    if (isQuiet) return;
+    if (isQuiet()) return;
     const byNode = heard(values);
     if (byNode !== undefined) byNodes.push(`${byNode}\n`.slice(0, charactersMax()));
     while (byNodes.join('').length > charactersMax()) byNodes.shift();

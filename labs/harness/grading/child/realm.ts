@@ -94,7 +94,7 @@ const createTimelessDate = (): DateConstructor => {
 const allowBelow = (prototype: object, names: readonly string[]): void => {
   for (const name of names) {
     const found = Object.getOwnPropertyDescriptor(prototype, name);
-    if (!found || !('value' in found)) continue;
+    if (!found?.configurable || !('value' in found)) continue;
     const inherited: unknown = found.value;
     Object.defineProperty(prototype, name, {
       enumerable: false,

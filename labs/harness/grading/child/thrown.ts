@@ -5,7 +5,7 @@
 import { Unfinished } from '#checkpoint';
 import type { ChildOutcome } from '../wire.ts';
 
-type Thrown = Extract<ChildOutcome, { readonly kind: 'threw' | 'unfinished' }>;
+type ThrownOutcome = Extract<ChildOutcome, { readonly kind: 'threw' | 'unfinished' }>;
 
 const MESSAGE_CHARACTERS_MAX = 400;
 const STACK_CHARACTERS_MAX = 20_000;
@@ -29,7 +29,7 @@ const findUnfinished = (thrown: unknown): object | undefined => {
   return undefined;
 };
 
-const look = (thrown: unknown): Thrown => {
+const look = (thrown: unknown): ThrownOutcome => {
   if (typeof thrown !== 'object' || thrown === null) {
     const shown = String(thrown).slice(0, MESSAGE_CHARACTERS_MAX);
     const message = `${shown} was thrown, which is not an error`;
@@ -48,7 +48,7 @@ const look = (thrown: unknown): Thrown => {
   };
 };
 
-export const describeThrown = (thrown: unknown): Thrown => {
+export const describeThrown = (thrown: unknown): ThrownOutcome => {
   try {
     return look(thrown);
   } catch {

@@ -16,7 +16,7 @@ import { wordsToRun } from '#start/built.mjs';
 import { discardFolder } from '#start/busy-files.mjs';
 import { COLUMNS_MAX, field, fieldLine, hanging, nextLine, wrap } from '../../context/layout.ts';
 import { signalsHandled } from '../../context/signals.ts';
-import type { Bundled } from '../../grading/others.ts';
+import type { BundledLab } from '../../grading/others.ts';
 import { whereIs } from '../../grading/where.ts';
 import { commandOf, fail, print, whereText, type Naming } from '../../naming.ts';
 import { throwIfOfDisk } from '../disk-errors.ts';
@@ -34,7 +34,7 @@ const endingOf = (error: unknown): Ending => {
 
 /** Returns why the story ended early, if it did. */
 export const playCluster = async (
-  { lab, bundle: { script, filename } }: Bundled,
+  { lab, bundle: { script, filename } }: BundledLab,
   say: Say,
 ): Promise<Ending | void> => {
   const transport = await chooseTransport(printLine);

@@ -16,13 +16,14 @@ export const kitProgram = (checkpoint: string, isAmongOthers: boolean): KitProgr
   const name = programOf(checkpoint);
   const lines = [
     `import { checkpoint } from ${JSON.stringify(`./${checkpoint}`)};`,
-    "import { serve } from './labs/harness/grading/child/child.ts';",
+    "import { serveInProcess } from './labs/harness/grading/node/child-host.ts';",
   ];
-  if (!isAmongOthers) return { name, contents: [...lines, 'serve(checkpoint);'].join('\n') };
+  if (!isAmongOthers)
+    return { name, contents: [...lines, 'serveInProcess(checkpoint);'].join('\n') };
   const contents = [
     ...lines,
     "import { adaptersOf } from './labs/harness/grading/child/adapters.ts';",
-    'serve(checkpoint, await adaptersOf(process.argv.slice(2)));',
+    'serveInProcess(checkpoint, await adaptersOf(process.argv.slice(2)));',
   ];
   return { name: `${name}.among-others`, contents: contents.join('\n') };
 };

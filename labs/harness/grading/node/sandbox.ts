@@ -1,12 +1,12 @@
 /**
  * The sandbox keeps the code under test from files, the network and other programs, as far as the system offers that.
- * Two walls stand on every system: the closed realm (`child/realm.ts`), and verdicts that another process makes.
+ * Two walls stand on every system: the closed realm (`../child/realm.ts`), and verdicts that another process makes.
  */
 import { execFile } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import type { Sandbox } from '../context/sandbox.ts';
+import type { Sandbox } from '../../context/sandbox.ts';
 
 export type { Sandbox };
 

@@ -80,7 +80,7 @@ export const usageFromProc = (pid: number): Usage => ({
  */
 const ELAPSED_SHARE = 1 / 10;
 
-/** Reads the lines of `child/usage-reports.ts`. */
+/** Reads the lines of `usage-reports.ts`. */
 export const usageFromReports = (reports: Readable): Usage => {
   let [usedMB, processorMs] = [0, 0];
   createInterface({ input: reports })

@@ -4,42 +4,11 @@ import { randomUUID } from 'node:crypto';
 import type { Readable } from 'node:stream';
 import { Fault } from '#contracts/faults.ts';
 import { ROOT } from '#start/built.mjs';
-import type { BuiltIn } from './child/built-ins.ts';
+import type { Child, ChildOptions } from '../host.ts';
+import { type ChildExit, type ChildMessage, timeoutText, TRAPS, USAGE_REPORTS } from '../wire.ts';
 import { editorVariables } from './editor-debugger.ts';
-import { type Sandbox, commandIn, ENVIRONMENT } from './sandbox.ts';
-import type { TimeLimit } from './time-limit.ts';
+import { commandIn, ENVIRONMENT } from './sandbox.ts';
 import { hasProc, LOOK_MS, usageFromProc, usageFromReports } from './usage.ts';
-import {
-  type Died,
-  type Limits,
-  type Line,
-  type Load,
-  type Question,
-  type Rehearsal,
-  TRAPS,
-  USAGE_REPORTS,
-} from './wire.ts';
-
-export interface Child {
-  say(request: Rehearsal | Load | Question): void;
-  /**
-   * The next line, or why there is none. Ends the child if it takes longer.
-   *
-   * @throws Error if the computer is the reason: no child could be started, or the system ended it.
-   */
-  next(limit: TimeLimit): Promise<Line | Died>;
-  end(): void;
-}
-
-export interface ChildOptions {
-  readonly kit: string;
-  readonly others: readonly string[];
-  readonly limits: Limits;
-  /** Waits for a debugger, whose address node prints; nothing is limited in time. */
-  readonly debug: boolean;
-  readonly sandbox?: Sandbox;
-  readonly traps?: readonly BuiltIn[] | undefined;
-}
 
 const MB = 1024 * 1024;
 /** Answers that wait here; a child that has more to say waits until they are taken. */
@@ -89,9 +58,8 @@ const start = ({ kit, others, limits, debug, sandbox, traps }: ChildOptions): Ch
 
 export const startChild = (options: ChildOptions): Child => {
   const { limits, debug } = options;
-  const seconds = (ms: number) => `${ms / 1000} s`;
-  const DIED: { readonly [how in Died['how']]: (limitMs: number) => string } = {
-    time: (limitMs) => `was still running after ${seconds(limitMs)}`,
+  const DIED: { readonly [how in ChildExit['how']]: (limitMs: number) => string } = {
+    time: timeoutText,
     memory: () => `used more than ${limits.memoryMB} MB`,
     ended: () => 'ended the process',
   };
@@ -100,15 +68,15 @@ export const startChild = (options: ChildOptions): Child => {
   const child = start(options);
   const reports = child.stdio[USAGE_REPORTS.descriptor] as Readable | null;
   const usage = reports ? usageFromReports(reports) : usageFromProc(child.pid ?? 0);
-  const lines: Line[] = [];
-  let died: Died['how'] | undefined;
+  const lines: ChildMessage[] = [];
+  let died: ChildExit['how'] | undefined;
   /** Why the computer could not start the child, or go on with it. */
   let trouble: Error | undefined;
   let usedMB = 0;
   let gone = false;
   let wake = () => {};
 
-  const end = (how?: Died['how']) => {
+  const end = (how?: ChildExit['how']) => {
     died ??= how;
     child.kill('SIGKILL');
   };
@@ -138,7 +106,7 @@ export const startChild = (options: ChildOptions): Child => {
       pieces = [piece];
       received = 0;
       if (line.startsWith(`${nonce} `))
-        lines.push(JSON.parse(line.slice(nonce.length + 1)) as Line);
+        lines.push(JSON.parse(line.slice(nonce.length + 1)) as ChildMessage);
     }
     if (lines.length >= LINES_MAX) answers.pause();
     received += chunk.length;
@@ -172,8 +140,8 @@ export const startChild = (options: ChildOptions): Child => {
   }, CHECK_MEMORY_MS);
   watch.unref();
 
-  const say = (text: string) => void child.stdin!.write(`${text}\n`);
-  say(nonce);
+  const writeLine = (text: string) => void child.stdin!.write(`${text}\n`);
+  writeLine(nonce);
 
   /** Resolves when a line is there or the child is gone. Ends the child when its time is over. */
   const arrival = (limitMs: () => number) =>
@@ -197,7 +165,7 @@ export const startChild = (options: ChildOptions): Child => {
     });
 
   return {
-    say: (request) => say(JSON.stringify(request)),
+    send: (request) => writeLine(JSON.stringify(request)),
     async next({ limitMs, isLate }) {
       if (lines.length === 0) await arrival(limitMs);
       const line = lines.shift();

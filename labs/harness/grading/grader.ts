@@ -1,0 +1,191 @@
+/**
+ * Grades one lab: from a folder to a result. What the code did is observed in a child; every verdict
+ * is made here, so nothing that the code does can make one.
+ */
+import { Fault } from '#contracts/faults.ts';
+import { gradeAll, unable } from './all-checks.ts';
+import type { Check } from '#checkpoint';
+import { type Bundle, type Bundler, createBundler, type LoadFailure } from './bundle.ts';
+import { notPassed, type GradeOptions } from './check.ts';
+import type { GraderHost } from './host.ts';
+import { withNodeReasons } from './newer-node.ts';
+import { bundleOf, isBundled } from './others.ts';
+import { ownIn } from './own.ts';
+import type { CheckResult, LoadProblem, Result } from './result.ts';
+import { EditMismatch, hashOf, type Subject } from './subject.ts';
+import type { Runner } from './runner.ts';
+import { isProblem, load, openRunner, subjectOf, type Target } from './target.ts';
+import { checkSeed } from './token.ts';
+
+export interface Grader {
+  /**
+   * Grades the files as they are now.
+   *
+   * @throws Fault `usage` if the seed does not fit into a token.
+   * @throws EditMismatch if an edit does not apply.
+   * @throws Error if a check is unknown.
+   */
+  readonly grade: (terms: GradeOptions) => Promise<Result>;
+  /** Gets a child ready for the next grade, and warms it up: while somebody is writing. */
+  readonly prepare: () => void;
+  readonly close: () => Promise<void>;
+}
+
+/** The reference answers no questions, so it is asked none. */
+const checksOf = (
+  { reference }: Target,
+  checks: readonly Check[],
+  { checks: ids }: GradeOptions,
+): readonly Check[] => {
+  const asked = reference ? checks.filter(({ verb }) => verb === 'implement') : checks;
+  const unknown = ids?.find((id) => !checks.some((check) => check.id === id));
+  if (unknown !== undefined) throw new Error(`no check is called ${unknown}`);
+  return ids ? asked.filter(({ id }) => ids.includes(id)) : asked;
+};
+
+/** More children are not faster: the grading process has little to do beside them. */
+const CHILDREN_MAX = 2;
+
+/** A grader that stays: what is bundled once is cheap to bundle again. */
+export const createGraderOn = (host: GraderHost, target: Target): Grader => {
+  const { lab, children = Math.min(CHILDREN_MAX, host.cores) } = target;
+  let bundler: Bundler | undefined;
+  let spare: Promise<readonly Runner[]> | undefined;
+  const open = (subject: Subject, asked = children): Promise<readonly Runner[]> => {
+    // Under a debugger one is enough, and so it is for one check.
+    const count = target.debug === true || asked < 2 ? 1 : children;
+    const opened = Promise.all(
+      Array.from({ length: count }, () => openRunner(host, target, subject)),
+    );
+    // An error is thrown where the runners are awaited.
+    opened.catch(() => {});
+    return opened;
+  };
+
+  const run = async (terms: GradeOptions): Promise<Result> => {
+    checkSeed(terms.seed);
+    const subject = subjectOf(host.files, target);
+    if (!isProblem(subject)) {
+      // First of all: children get ready while the rest is loaded here.
+      const runners = await (spare ??= open(subject, terms.checks?.length)).catch(() => []);
+      for (const runner of runners) runner.endRehearsal();
+      bundler ??= await createBundler(host, subject);
+    }
+    const checkpoint = await lab.checkpoint();
+    const own =
+      target.folder === undefined ? undefined : await ownIn(host.files, checkpoint, target.folder);
+    if (!own && checkpoint.own && terms.checks?.includes(checkpoint.own.check.id)) {
+      const { check, file } = checkpoint.own;
+      throw new Fault(
+        'usage',
+        `${check.id} tries what you write into ${file}, and there is nothing`,
+      );
+    }
+    const known = [...checkpoint.checks, ...(own ? [own.check] : [])];
+    const checks = checksOf(target, known, terms);
+    const finish = (code: string, results: readonly CheckResult[], problem?: LoadProblem) => ({
+      schema: 'murmuration/result/1' as const,
+      lab: lab.number,
+      subject: target.subject,
+      seed: terms.seed,
+      code,
+      ...(problem && { problem }),
+      checks: results,
+      remarks: [],
+      points: results.reduce((sum, { points }) => sum + points, 0),
+      pointsMax: checks.reduce((sum, { points }) => sum + points, 0),
+      notCovered: checkpoint.notCovered,
+    });
+    const fail = (code: string, problem: LoadProblem) =>
+      finish(
+        code,
+        checks.map((check) => notPassed(check, problem.reason)),
+        problem,
+      );
+    const blame = (error: unknown) =>
+      finish(
+        hashOf(new Map()),
+        checks.map((check) => unable(host, check, error)),
+      );
+
+    if (isProblem(subject)) return fail(hashOf(new Map()), subject);
+    // A computer that cannot look for the reason still gives the verdict.
+    const explain = async (result: Result, bundle: Bundle | LoadFailure): Promise<Result> =>
+      bundle.ok
+        ? withNodeReasons(host, result, { target, subject, bundle, checks, seeds: terms }).catch(
+            () => result,
+          )
+        : result;
+    try {
+      const others = await Promise.all((target.others ?? []).map((other) => bundleOf(host, other)));
+      const whole = others.filter(isBundled);
+      const loaded = await load(host, target, subject, bundler!, await spare!, whole);
+      if (!loaded.ok) {
+        const result = fail(loaded.code, loaded.problem);
+        return loaded.problem.kind === 'threw'
+          ? await explain(result, await bundler!.rebuild())
+          : result;
+      }
+      const graded = await gradeAll(
+        host,
+        loaded.children,
+        others,
+        checks,
+        own,
+        terms,
+        target.limits?.replyMs,
+      );
+      const finished = { ...finish(loaded.bundle.code, graded.results), remarks: graded.remarks };
+      const result = await explain(finished, loaded.bundle);
+      const haveAnswersThrown = loaded.children[0]!.code.subject.answersProblem?.kind === 'threw';
+      return haveAnswersThrown ? await explain(result, await bundler!.rebuild()) : result;
+    } catch (error) {
+      if (error instanceof EditMismatch || error === terms.signal?.reason) throw error;
+      return blame(error);
+    }
+  };
+
+  const close = (): void => {
+    void spare?.then((runners) => runners.forEach((runner) => runner.close())).catch(() => {});
+    spare = undefined;
+  };
+
+  return {
+    async grade(terms) {
+      try {
+        return await run(terms);
+      } finally {
+        close();
+      }
+    },
+    prepare() {
+      const subject = subjectOf(host.files, target);
+      if (isProblem(subject) || spare) return;
+      spare = open(subject);
+      spare.then((runners) => runners.forEach((runner) => runner.rehearse())).catch(() => {});
+    },
+    async close() {
+      close();
+      await bundler?.dispose();
+    },
+  };
+};
+
+/**
+ * Grades a lab once.
+ *
+ * @throws Fault `usage` if the seed does not fit into a token.
+ * @throws EditMismatch if an edit does not apply.
+ * @throws Error if a check is unknown.
+ */
+export const gradeOn = async (
+  host: GraderHost,
+  request: Target & GradeOptions,
+): Promise<Result> => {
+  const grader = createGraderOn(host, request);
+  try {
+    return await grader.grade(request);
+  } finally {
+    await grader.close();
+  }
+};

@@ -1,0 +1,79 @@
+/**
+ * The host of a child in Node.js. Requests arrive on standard input and messages leave on descriptor 3, one in each line.
+ *
+ * The first line from the grader is a nonce. Every line of the child begins with it, so the code under test cannot forge
+ * a message. This file imports `process` and `setImmediate`, because the closed realm has no such globals.
+ */
+import { writeSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import process from 'node:process';
+import { setImmediate } from 'node:timers';
+import * as vm from 'node:vm';
+import type { Adapter, Checkpoint } from '#checkpoint';
+import { nodeMeter } from '../../checks/memory.ts';
+import type { BuiltIn } from '../child/built-ins.ts';
+import { type ChildServer, serve } from '../child/child.ts';
+import type { ChildHost } from '../host.ts';
+import { TRAPS, USAGE_REPORTS } from '../wire.ts';
+import { startUsageReports } from './usage-reports.ts';
+
+const MESSAGE_DESCRIPTOR = 3;
+
+/** Writes the whole text. One call may write only a part, because a pipe has limited room. */
+const write = (text: string): void => {
+  const bytes = Buffer.from(text);
+  for (let written = 0; written < bytes.length;) {
+    try {
+      written += writeSync(MESSAGE_DESCRIPTOR, bytes, written);
+    } catch (error) {
+      if ((error as { code?: unknown }).code !== 'EAGAIN') throw error;
+    }
+  }
+};
+
+const createHost = (nonce: string): ChildHost => ({
+  send: (json) => write(`${nonce} ${json}\n`),
+  compile({ script, filename }, isTrusted) {
+    const compiled = new vm.Script(script, { filename });
+    const require = isTrusted ? createRequire(process.argv[1]!) : undefined;
+    return (standIns) =>
+      (compiled.runInThisContext() as (...given: unknown[]) => unknown)(require, standIns);
+  },
+  nextTurn: (act) => void setImmediate(act),
+  usedMs() {
+    const { user, system } = process.cpuUsage();
+    return (user + system) / 1_000;
+  },
+  toV8Stack: (stack) => stack,
+  memoryMeter: nodeMeter,
+  traps: JSON.parse(process.env[TRAPS] ?? '[]') as readonly BuiltIn[],
+});
+
+/** Serves the checkpoint until the grader closes standard input. */
+export const serveInProcess = (
+  checkpoint: Checkpoint,
+  adapters?: { readonly [lab: string]: Adapter },
+): void => {
+  let server: ChildServer | undefined;
+  const receive = (line: string): void => {
+    if (server) server.receive(line);
+    else server = serve(createHost(line), checkpoint, adapters);
+  };
+  const listen = (): void => {
+    process.on('unhandledRejection', (thrown) => server?.onUncaught(thrown));
+    process.on('uncaughtException', (thrown) => server?.onUncaught(thrown));
+    let received: string[] = [];
+    process.stdin.setEncoding('utf8');
+    process.stdin.on('data', (chunk: string) => {
+      const [end, ...begun] = chunk.split('\n');
+      received.push(end!);
+      for (const part of begun) {
+        receive(received.join(''));
+        received = [part];
+      }
+    });
+  };
+
+  if (process.env[USAGE_REPORTS.variable]) void startUsageReports().then(listen);
+  else listen();
+};

@@ -1,0 +1,18 @@
+/** The grader's host in Node.js. `child-host.ts` is its other half, which runs in each child. */
+import { availableParallelism } from 'node:os';
+import { explained } from '#reference/terminal/exit.ts';
+import type { GraderHost } from '../host.ts';
+import { nativeBundler } from './bundler.ts';
+import { diskFiles } from './files.ts';
+import { kitOf } from './kit.ts';
+import { startChild } from './process.ts';
+
+export const nodeHost: GraderHost = {
+  name: `Node.js ${Number.parseInt(process.versions.node)}`,
+  cores: availableParallelism(),
+  files: diskFiles,
+  bundler: nativeBundler,
+  childScript: (checkpoint, isAmongOthers) => kitOf(checkpoint, undefined, isAmongOthers),
+  startChild,
+  explain: explained,
+};
