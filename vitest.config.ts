@@ -3,6 +3,7 @@
  *
  *   NAME.test.ts          `npm test`
  *   NAME.system.test.ts   `npm run test:system`, in CI for each commit
+ *   NAME.site.test.ts     `npm run test:site`, in CI for each commit, with the packages of `.docs`
  *   NAME.long.test.ts     `npm run test:long`, every night
  *
  * package.json sets the number of workers: one for each core, and more for the system tests, which often wait.
@@ -14,6 +15,7 @@ import { plainImports } from './test/support/vitest/plain-imports.ts';
 import { timesInto } from './test/support/vitest/times.ts';
 
 const SYSTEM = 'test/**/*.system.test.ts';
+const SITE = 'test/**/*.site.test.ts';
 const LONG = 'test/**/*.long.test.ts';
 /** Example tests for learners. They fail with the stub beside them. */
 const EXAMPLES = '**/stub/*.test.ts';
@@ -62,9 +64,10 @@ export default defineConfig({
   plugins: [plainImports],
   test: {
     projects: [
-      project('quick', ['test/**/*.test.ts'], [SYSTEM, LONG, EXAMPLES]),
+      project('quick', ['test/**/*.test.ts'], [SYSTEM, SITE, LONG, EXAMPLES]),
       project('system', [SYSTEM], ALONE),
       project('alone', ALONE),
+      project('site', [SITE]),
       project('long', [LONG]),
       // For `npx vitest` with the path of a learner's own test. No script of the kit runs this project.
       {

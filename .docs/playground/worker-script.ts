@@ -23,6 +23,8 @@ const STAND_INS = {
   'node:path': standIn('path'),
   'node:timers/promises': standIn('timers'),
   'node:util': standIn('util'),
+  'node:v8': standIn('system'),
+  'node:vm': standIn('system'),
   'node:zlib': standIn('zlib'),
 };
 
@@ -58,11 +60,13 @@ const noticesOf = ({ outputs }: Metafile): string => {
  * The entry may use `await` at its top level. If it throws, the Worker gets an `error` event.
  *
  * @param alias Further names that the entry imports, each with the path of its file.
+ * @param options With `keepsNames`, classes and error messages have the same names as in Node.js.
  * @throws Error if the entry has exports, or needs a part of Node.js that has no stand-in.
  */
 export const workerScript = async (
   entry: string,
   alias: Readonly<Record<string, string>> = {},
+  { keepsNames = false } = {},
 ): Promise<string> => {
   const { outputFiles, metafile } = await build({
     entryPoints: [entry],
@@ -74,7 +78,8 @@ export const workerScript = async (
     bundle: true,
     write: false,
     metafile: true,
-    minify: true,
+    minify: !keepsNames,
+    minifyWhitespace: true,
     // Only this format allows `await` at the top level.
     format: 'esm',
     platform: 'browser',

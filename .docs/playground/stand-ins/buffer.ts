@@ -1,4 +1,4 @@
-/** `node:buffer` and the global `Buffer` for a browser: the package `buffer`, and the encoding base64url, which it lacks. */
+/** `node:buffer` and the global `Buffer` for a browser: the package `buffer`, and what it lacks. */
 import { Buffer as Packaged } from 'buffer/index.js';
 
 type Method = (this: unknown, ...values: unknown[]) => unknown;
@@ -26,6 +26,18 @@ extend(
       return base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
     },
 );
+
+/** For a method whose first argument may be any Uint8Array in Node.js, and must be a Buffer in the package. */
+const takingBytes = (method: Method): Method =>
+  function (first, ...rest) {
+    if (!(first instanceof Uint8Array)) return method.call(this, first, ...rest);
+    const view = Packaged.from(first.buffer as ArrayBuffer, first.byteOffset, first.byteLength);
+    return method.call(this, view, ...rest);
+  };
+
+for (const name of ['copy', 'equals', 'indexOf', 'lastIndexOf']) {
+  extend(Packaged.prototype, name, takingBytes);
+}
 
 /** As in Node.js. An unknown encoding throws. */
 export const Buffer = Packaged as unknown as BufferConstructor;

@@ -2,7 +2,16 @@
 import { CLASS_FILE } from '#labs/harness/context/class-file.ts';
 
 /** They need solutions or tests that students do not have. */
-const SCRIPTS = ['bench', 'ci', 'matrix', 'pictures', 'renew', 'test:long', 'test:system'];
+const SCRIPTS = [
+  'bench',
+  'ci',
+  'matrix',
+  'pictures',
+  'renew',
+  'test:long',
+  'test:site',
+  'test:system',
+];
 
 interface Manifest {
   readonly files: readonly string[];

@@ -116,7 +116,8 @@ const allowBelow = (prototype: object, names: readonly string[]): void => {
 const keepName = (prototype: object): void => {
   const above = Object.create(Reflect.getPrototypeOf(prototype)) as object;
   place(above, 'constructor', prototype.constructor);
-  Object.setPrototypeOf(prototype, above);
+  // A browser refuses this for EventTarget, from which its global object inherits.
+  Reflect.setPrototypeOf(prototype, above);
 };
 
 /** Built-ins that people inherit from, or whose methods they replace on one object. */

@@ -34,10 +34,13 @@ const write = (text: string): void => {
 const createHost = (nonce: string): ChildHost => ({
   send: (json) => write(`${nonce} ${json}\n`),
   compile({ script, filename }, isTrusted) {
-    const compiled = new vm.Script(script, { filename });
+    let compiled: vm.Script | undefined;
     const require = isTrusted ? createRequire(process.argv[1]!) : undefined;
-    return (standIns) =>
-      (compiled.runInThisContext() as (...given: unknown[]) => unknown)(require, standIns);
+    return (standIns) => {
+      // The engine can refuse what the bundler accepts, such as a wrong regular expression. The caller reports that.
+      compiled ??= new vm.Script(script, { filename });
+      return (compiled.runInThisContext() as (...given: unknown[]) => unknown)(require, standIns);
+    };
   },
   nextTurn: (act) => void setImmediate(act),
   usedMs() {
