@@ -1,15 +1,16 @@
 /**
- * What a checkpoint is: a list of checks, each a law with two halves.
+ * Defines the types and helpers for writing a lab's checks. A checkpoint is the list of a lab's checks, and each check
+ * tests one law: a property that the code must have.
  *
- * `observe` runs beside the code under test, in a process of its own, and says what happened; `judge`
- * runs in the grading process and says what that means. No check imports a test runner, so the same
- * ones serve the learner's command, the kit's own tests, the reference, the solution and the mutants.
+ * A check has two halves. `observe` runs with the code under test in a child (a separate process or a Web Worker), and
+ * returns what happened. `judge` runs in the grader, and decides whether the law held. No check imports a test runner,
+ * so the same checks serve the learner's command, the kit's own tests, the reference, the solution and the mutants.
  */
 import type { LayerName, Layers, NodeLayers } from '#contracts/layers.ts';
 import type { About, Recording } from '#reference/picture/recording.ts';
 import type { Random } from '#reference/sim/random.ts';
 
-/** Thrown by the body of a stub: this has not been written yet. */
+/** The error that a stub throws when its task is not written yet. */
 export class Unfinished extends Error {
   override readonly name = 'Unfinished';
   readonly task: string;
@@ -19,201 +20,213 @@ export class Unfinished extends Error {
   }
 }
 
-/** The body of a stub; takes the place of any value. */
+/** Throws `Unfinished`. A stub can use this call in place of a value of any type. */
 export const todo = (task: string): never => {
   throw new Unfinished(task);
 };
 
-/** Implement looks at code; the other three look at `answers.ts`. */
+/** The kind of a task. An `implement` check tests code, and the other three kinds test `answers.ts`. */
 export type Verb = 'implement' | 'trace' | 'explain' | 'debug';
 
-/** What the code under test exports, by file: `clock.ts` is `parts.clock`. */
+/** The parts are the exports of the code under test, by file. The exports of `clock.ts` are in `parts.clock`. */
 export type Parts = { readonly [file: string]: { readonly [name: string]: unknown } };
 
 /**
- * Makes whole layers from these parts; the reference implements the others. `earlier` are the layers that
- * the learner's other labs put into the same node: a lab that completes one of them builds on it.
+ * Builds complete layers from a lab's parts. The reference implements the remaining layers. `earlier` holds the layers
+ * that the learner's other labs put into the same node, so that a lab can extend one of those layers.
  */
 export type Adapter = (
   parts: Parts,
   earlier?: Partial<NodeLayers>,
 ) => Partial<NodeLayers & Pick<Layers, 'hierarchy'>>;
 
-/** A place in the learner's folder: the function in which the work of a check is done. */
+/** A location in the learner's folder, usually the function that a check tests. */
 export interface Place {
   readonly file: string;
   readonly symbol: string;
 }
 
-/** In place of a function: the variables at the top of a file. */
+/** The `symbol` of a place that means a file's top-level variables instead of a function. */
 export const TOP = '';
 
-/** One event of a trace: plain words, a virtual time where there is one, and whether it is the first bad one. */
+/** One event of a trace: its text, its virtual time if it has one, and whether it is the first bad event. */
 export interface TraceLine {
   readonly atMs?: number;
-  /** Its time is shown in milliseconds, not in seconds. */
+  /** Whether the time is shown in milliseconds instead of seconds. */
   readonly inMs?: boolean;
   readonly text: string;
   readonly bad?: boolean;
-  /** What is said of a bad one; that it is the first, if nothing else. */
+  /** The label of a bad event. The default is `first bad event`. */
   readonly mark?: string;
-  /** The code under test printed it: `console.log` of a node. */
+  /** Whether the code under test printed this line, for example with `console.log` in a node. */
   readonly printed?: boolean;
-  /** In a question: the nodes on which it happened. A line without them belongs to every node. */
+  /** The nodes on which an event of a question happened. Without this list, the event belongs to every node. */
   readonly nodes?: readonly string[];
 }
 
-/** What a check found wrong. Sentences about nodes, entries and clocks; no names from the harness. */
+/** A failure, as a check explains it. Write about nodes, entries and clocks, and use no names from the harness. */
 export interface Finding {
-  /** The misconception that this looks like, from a closed list: `clock-over-a-hole`. */
+  /** The name of the likely misconception, from a fixed list: `clock-over-a-hole`. */
   readonly diagnosis: string;
-  /** One sentence of at most 90 characters. */
+  /** A summary of the failure, in one sentence of at most 90 characters. */
   readonly headline: string;
   readonly input?: string;
   readonly saw: string;
   readonly expected: string;
-  /** The invariant that connects the two. */
+  /** The invariant that explains why `expected` is right and `saw` is wrong. */
   readonly because: string;
-  /** At most 8 lines; unchanged state left out. */
+  /** The events that show the failure, in at most 8 lines. Leave out state that did not change. */
   readonly trace?: readonly TraceLine[];
-  /** The call that went wrong, by the name that `named` gave it. What this call printed is marked. */
+  /** The name that `named` gave to the failing call. The console output of this call is marked. */
   readonly call?: string;
-  /** Where to look, if not at the place of the check. */
+  /** The place that the learner should look at. The default is the check's `place`. */
   readonly place?: Place;
-  /** Of a run of nodes: what a picture of it marks. */
+  /** The things to mark in the picture, if the finding is about a run of nodes. */
   readonly about?: About;
 }
 
-/** What `answers.ts` is asked, and what there is to look at. */
+/** A question that the learner answers in `answers.ts`, with the material needed to answer it. */
 export interface Question {
   readonly lines: readonly string[];
-  /** All that happened, where the question is about a run. */
+  /** All events of the run, if the question is about a run. */
   readonly events?: readonly TraceLine[];
-  /** The same run for a picture; its title says which one. */
+  /** A recording from which the run is drawn. The recording's title identifies the run. */
   readonly recording?: Recording;
 }
 
-/** Chance for the inputs of a check. */
+/** Seeded random sources for a check's inputs. */
 export interface Draw {
-  /** Of this run. */
+  /** The random source with the seed of this run. */
   readonly random: Random;
-  /** Of this learner, the same in every run: for questions that are answered by hand. */
+  /** The random source with the learner's seed, the same in every run. Use it for questions answered by hand. */
   readonly own: Random;
-  /** The folder began with the first release: its answers belong to the questions of that time. */
+  /** Whether the first release created the learner's folder, so that the answers are for that release's questions. */
   readonly isEarlier?: boolean;
 }
 
-/** A goal beyond the pass. It has no points, and changes no verdict. */
+/** An optional goal that is harder than passing. It has no points, and changes no verdict. */
 export interface Goal {
   readonly isMet: boolean;
-  /** The goal, and the learner's figure beside it. */
+  /** A description of the goal, together with the learner's result. */
   readonly text: string;
 }
 
-/** What the learner's decision costs or gains, beside the reference. Neither number depends on the seed. */
+/** A measurement that compares the learner's design with the reference. Neither number depends on the seed. */
 export interface Figure {
   readonly value: number;
   readonly reference: number;
   /** The words after the number: `messages`. */
   readonly unit: string;
   readonly better: 'less' | 'more';
-  /** In `the reference needs 205`. The default is `needs` if less is better, and else `reaches`. */
+  /** The verb in `the reference needs 205`. The default is `needs` if less is better, and otherwise `reaches`. */
   readonly verb?: string;
-  /** What the number leaves out, if a choice can improve it at another cost: `4.3 rounds; the reference 1.2`. */
+  /** The other side of a trade-off, which `value` does not show: `4.3 rounds; the reference 1.2`. */
   readonly price?: string;
 }
 
-/** One of several rules of a large check. The verdict of a failure says which of them hold. */
+/** One of several rules of a large check. When the check fails, the verdict shows which rules hold. */
 export interface Rule<Input = unknown, Observation = unknown> {
-  /** What must be true, in a few words: `memory is bounded`. */
+  /** The rule in a few words: `memory is bounded`. */
   readonly name: string;
   isTriedBy(input: Input): boolean;
-  /** In place of the check's, where one input tries several rules. */
+  /** Replaces the check's `judge` for this rule. Use it when one input tests several rules. */
   judge?(input: Input, observation: Observation): Finding | undefined;
 }
 
 /**
- * Inputs that cost no points: the real node cannot bring them to this layer, or their rule is only good practice. They
- * are observed as those of their check are, once that has passed. The first one that fails gives a remark.
+ * A probe is a set of extra inputs that cost no points, because a real node cannot pass them to this layer, or because
+ * they only test good practice. After the check has passed, its `observe` runs on these inputs. The first input that
+ * fails produces a remark: a note to the learner that does not change the verdict.
  */
 export interface Probe<Input = unknown, Observation = unknown> {
-  /** A few words joined by hyphens: `inherited-name`. */
+  /** The probe's name, as a few words joined by hyphens: `inherited-name`. */
   readonly name: string;
-  /** Few, small and fixed. */
+  /** Returns a few small, fixed inputs. */
   inputs(): readonly Input[];
-  /** What goes wrong with which input, in at most 58 characters: `balances fails for an account named "constructor"`. */
+  /**
+   * Describes the failure and its input in at most 58 characters: `balances fails for an account named "constructor"`.
+   */
   text(input: Input): string;
-  /** In place of the check's, for a rule that the check does not demand. */
+  /** Replaces the check's `judge`, to test a rule that the check does not require. */
   judge?(input: Input, observation: Observation): Finding | undefined;
 }
 
-/** Answers in numbers, and back. Only answers that were written can be read. */
+/**
+ * Serialises an answer or an input as numbers for a token, the short string that replays a failure. `read` only has to
+ * accept numbers that `write` returned.
+ */
 export interface Kept<Answer> {
-  /** undefined: this answer has no numbers. */
+  /** Returns undefined if this answer cannot be serialised. */
   write(answer: Answer): readonly number[] | undefined;
   read(numbers: readonly number[]): Answer;
 }
 
 /**
- * Functions that have checks of their own, and that other checks run too. They have a slip if they have the idea, and
- * fail one of their checks.
+ * Functions that have their own checks, and that other checks also call. They have a slip (a small mistake) if they
+ * pass `hasTheIdea` but fail one of their own checks. The other checks can then run with stand-ins (the reference's
+ * versions of the functions), so that the slip costs points only once.
  */
 export interface Replaceable {
   readonly file: string;
-  /** Exports of the file. Several are replaced together, if they share a format. */
+  /** The names of the file's exports to replace. List several if they share a data format. */
   readonly symbols: readonly string[];
-  /** Ids of their own checks. */
+  /** The ids of the checks that test these functions directly. */
   readonly checks: readonly string[];
-  /** Whether they are right far from any border. Constant functions must not be. A throw counts as false. */
+  /**
+   * Tests the functions on ordinary inputs, far from edge cases. A constant function must fail this test. An exception
+   * counts as false.
+   */
   hasTheIdea(parts: Parts): boolean;
 }
 
-/** An input that fails: with an observation and a finding, or with the line at which the code threw. */
+/** A failing input, with either an observation and a finding, or the line at which the code threw. */
 export interface FailedInput<Input = unknown, Observation = unknown> {
   readonly input: Input;
   readonly observation?: Observation;
   readonly finding?: Finding;
-  /** `log.ts:12`. */
+  /** The file and line at which the code threw: `log.ts:12`. */
   readonly thrownAt?: string;
 }
 
-/** A mistake that another check is about, and the evidence that it is behind a failure. */
+/** A possible cause of a failure: a mistake that another check tests for, and the evidence that would confirm it. */
 export interface Cause<Input = unknown> {
-  /** The id of that check. It must fail. */
+  /** The id of the other check. The cause is confirmed only if that check fails. */
   readonly check: string;
-  /** Whether the failure of that check shows the same mistake. */
+  /** Returns whether the other check's failure shows the same mistake. */
   isSame?(theirs: FailedInput): boolean;
-  /** The failing input without what provokes the mistake. It must pass. */
+  /** The failing input without the detail that triggers the mistake. This control must pass to confirm the cause. */
   readonly control?: Input;
 }
 
-/** Inputs and observations cross a process boundary: both are JSON. */
+/** The test of one law. Inputs and observations must be JSON, because they are sent between grader and child. */
 export interface Check<Input = unknown, Observation = unknown> {
-  /** `07.4`; the number after the dot is never given to another check. */
+  /** The check's id, such as `07.4`. The number after the dot is never reused for another check. */
   readonly id: string;
   readonly verb: Verb;
-  /** The law, as a sentence. */
+  /** The property that the check tests, as a sentence. */
   readonly law: string;
   readonly points: number;
   readonly place: Place;
-  /** Checks without which this one cannot pass: while they are not written, it waits for them. */
+  /**
+   * The ids of the checks that this check depends on. While one is `unfinished`, a failure here is `unfinished` too.
+   */
   readonly after?: readonly string[];
-  /** If the check fails, it runs again with the reference's functions in place of those among these that have a slip. */
+  /** Functions that this check relies on. If the check fails, it runs again with stand-ins for those with a slip. */
   readonly uses?: readonly Replaceable[];
   /**
-   * Where no function can be replaced: what may be behind a failure. If one cause is confirmed, the input is left out,
-   * and the pass says that in place of `proves`. A pass needs one input or one control that has passed. Called in the
-   * grading process.
+   * Returns the possible causes of a failure, for cases where no function can be replaced. If a cause is confirmed, the
+   * input is left out, and a pass reports that instead of the text of `proves`. A pass still needs one input or one
+   * control that has passed. Runs in the grader.
    */
   causes?(failed: FailedInput<Input, Observation>): readonly Cause<Input>[];
-  /** The way of thinking, the idea, the shape of the answer; never the answer. */
+  /** Three hints: how to think about the task, the idea, and the outline of the answer. No hint gives the answer. */
   readonly hints: readonly [string, string, string];
-  /** What is tried, first the plainest. Called in the grading process. */
+  /** Returns the inputs to test, the simplest first. Runs in the grader. */
   inputs(draw: Draw): readonly Input[];
   /**
-   * Runs the code under test on one input. What it throws is told apart by the runner. `others` are the
-   * learner's other layers `with mine`; without them the reference fills their places. `load` gives a copy
-   * of the parts that shares no variable with them.
+   * Runs the code under test on one input, in the child. The harness catches and classifies any exception. `others`
+   * holds the learner's other layers in a run `with mine`, and the reference supplies the layers that are missing.
+   * `load` returns a new copy of the parts that shares no variable with `parts`.
    */
   observe(
     parts: Parts,
@@ -221,79 +234,87 @@ export interface Check<Input = unknown, Observation = unknown> {
     others?: Partial<NodeLayers>,
     load?: () => Parts,
   ): Observation | Promise<Observation>;
-  /** `observe` gives a promise: whole nodes run in it. Without this, a promise is a mistake of the code under test. */
+  /**
+   * Set this if `observe` returns a promise, for example because it runs whole nodes. Otherwise a promise counts as a
+   * mistake of the code under test.
+   */
   readonly waits?: boolean;
-  /** undefined: the law held. Called in the grading process; total: any JSON may have come back. */
+  /** Returns a finding, or undefined if the law held. It must handle any JSON as observation. Runs in the grader. */
   judge(input: Input, observation: Observation): Finding | undefined;
-  /** The parts of its law. They have no points of their own. */
+  /** The rules that make up the law. They have no points of their own. */
   readonly rules?: readonly Rule<Input, Observation>[];
-  /** What is tried after a pass, without points. */
+  /** The probes that run after the check has passed. They have no points. */
   readonly probes?: readonly Probe<Input, Observation>[];
-  /** Inputs smaller than this one, for the search of the smallest that still fails; most promising first. */
+  /** Returns smaller inputs, the most promising first, for shrinking: the search for the smallest failing input. */
   smaller?(input: Input): readonly Input[];
-  /** An input in words, for code that threw or did not come back. Called in the grading process. */
+  /** Describes an input on which the code threw or did not return. Runs in the grader. */
   inputText?(input: Input): string;
-  /** Of a check that looks at `answers.ts`: what is asked. Called in the grading process. */
+  /** Returns the question, for a check that tests `answers.ts`. Runs in the grader. */
   question?(input: Input): Question;
-  /** With it, the token of a failure holds the answer: a replay plays that one, whatever `answers.ts` says now. */
+  /** Stores a failing answer in the token. A replay then uses that answer, whatever `answers.ts` contains now. */
   readonly kept?: Kept<Observation>;
-  /** With it, the token of a failure holds the input, which nothing draws again: the learner wrote it. */
+  /** Stores a failing input in the token. Use it for inputs that the learner wrote, which no seed can reproduce. */
   readonly written?: Kept<Input>;
-  /** What happened, a line an event, for a replay. Called in the grading process. */
+  /** Returns the trace that a replay shows, with one line for each event. Runs in the grader. */
   describe?(input: Input, observation: Observation): readonly TraceLine[];
-  /** The run that was observed, for a picture; its title and finding are added. Called in the grading process. */
+  /** Returns the observed run for a picture. The harness adds the title and the finding. Runs in the grader. */
   recording?(input: Input, observation: Observation): Omit<Recording, 'title' | 'finding'>;
   /**
-   * What a pass says: what has been tried, with its number, and where the learner decided something, what
-   * that cost beside the reference. Called in the grading process.
+   * Returns the message for a pass: what was tested, and on how many inputs. If the learner made a design decision, the
+   * message also compares its cost with the reference. Runs in the grader.
    */
   proves(count: number, observations: readonly Observation[], inputs: readonly Input[]): string;
-  /** A harder goal for the learner's decision, judged after a pass. Called in the grading process. */
+  /** Judges a harder goal for the learner's design, after the check has passed. Runs in the grader. */
   goal?(observations: readonly Observation[], inputs: readonly Input[]): Goal;
-  /** The number to beat, after a pass. One check of a lab has it. Called in the grading process. */
+  /**
+   * Returns the figure that the learner can try to improve after a pass. One check per lab has it. Runs in the grader.
+   */
   figure?(observations: readonly Observation[], inputs: readonly Input[]): Figure;
-  /** Fixed inputs for `figure`, where those of the check are drawn. A failure there costs the figure, and no points. */
+  /** Returns fixed inputs for `figure`, if the check's inputs are random. A failure on them loses only the figure. */
   figureInputs?(): readonly Input[];
 }
 
-/** What code shows at one point, in words. */
+/** The visible state of the code at one point of a run, as text. */
 export interface Point {
-  /** Which point: `3 s after "meet ann ben"`. */
+  /** A description of the point: `3 s after "meet ann ben"`. */
   readonly at: string;
-  /** By name, of a node or a result. Only what the contract settles: two correct programs show the same. */
+  /**
+   * The state of each node or result, by name. Include only what the contract specifies, so that any two correct
+   * programs show the same state.
+   */
   readonly shows: { readonly [name: string]: string };
-  /** The last things that happened before it. */
+  /** The last events before this point. */
   readonly before?: readonly TraceLine[];
 }
 
-/** What `versus` sees of one input. */
+/** The observation that the `versus` command makes for one input. */
 export interface Sight {
   readonly points: readonly Point[];
-  /** What it took, by name: printed side by side, never compared. */
+  /** The costs of the run, by name. They are printed side by side, and never count as a difference. */
   readonly costs?: { readonly [name: string]: number };
 }
 
-/** How `versus` runs the learner's code and the reference side by side. */
+/** Defines how the `versus` command runs the learner's code and the reference side by side. */
 export interface Comparison<Input = unknown> extends Pick<
   Check<Input, Sight>,
   'place' | 'inputs' | 'smaller'
 > {
-  /** One of the inputs, in a word: `schedule`. */
+  /** The word for one input: `schedule`. */
   readonly noun: string;
-  /** As a check does, and at once. */
+  /** Works like a check's `observe`, but must be synchronous. */
   observe(parts: Parts, input: Input, others?: Partial<NodeLayers>, load?: () => Parts): Sight;
   inputText(input: Input): string;
-  /** Words behind a cost that its name does not explain. */
+  /** An explanation to print after each cost whose name is not clear enough. */
   readonly costWords?: { readonly [name: string]: string };
 }
 
-/** Inputs that a learner writes down beside the code. */
+/** Test inputs that the learner writes in a file next to the code. */
 export interface OwnInputs {
-  /** Their file in the learner's folder. */
+  /** The name of the input file in the learner's folder. */
   readonly file: string;
-  /** Tries them. It has no points, and no inputs of its own. */
+  /** The check that runs the learner's inputs. It has no points, and no inputs of its own. */
   readonly check: Check;
-  /** What the text of that file asks for; or its first line that cannot be read, and why. */
+  /** Parses the input file. Returns the inputs, or the first invalid line and the reason why it is invalid. */
   read(
     text: string,
   ): { readonly inputs: readonly unknown[] } | { readonly line: number; readonly reason: string };
@@ -302,17 +323,20 @@ export interface OwnInputs {
 /** All checks of a lab or a gate. */
 export interface Checkpoint {
   readonly checks: readonly Check[];
-  /** A failure with one of these diagnoses gets these hints, in place of those of its check. */
+  /** Hints for specific diagnoses. For a failure with such a diagnosis, they replace the check's hints. */
   readonly hintsByDiagnosis?: HintsByDiagnosis;
-  /** It is graded where the learner's folder has such a file. */
+  /** The learner's own inputs. They are graded only if the learner's folder has the input file. */
   readonly own?: OwnInputs;
-  /** What no check of this lab looks at, and which lab does. */
+  /** A note on what this lab does not test, and which lab tests it. */
   readonly notCovered: string;
-  /** The reference behind the learner's interface, by file. */
+  /** The reference implementation, with the same files and exports as the learner's code. */
   readonly reference: Parts;
-  /** Layers that its checks run besides the one under test: `with mine` puts the learner's there. None if not said. */
+  /**
+   * The layers that the checks run besides the layer under test. `with mine` uses the learner's versions of these
+   * layers. The default is none.
+   */
   readonly around?: readonly LayerName[];
-  /** What yours and the reference must show alike; a lab in which nothing must has none. */
+  /** The comparison of the learner's code with the reference. Omit it if the two need not agree on anything. */
   readonly versus?: Comparison;
 }
 
@@ -321,15 +345,15 @@ export interface CheckDefinition<Input, Observation> extends Omit<
   Check<Input, Observation>,
   'verb' | 'hints'
 > {
-  /** The default is `implement`. */
+  /** The kind of the task. The default is `implement`. */
   readonly verb?: Verb;
-  /** Without them, the checkpoint must add them with `withHints`. */
+  /** If the hints are omitted here, the checkpoint must add them with `withHints`. */
   readonly hints?: Check['hints'];
 }
 
 const NO_HINTS: Check['hints'] = ['', '', ''];
 
-/** Declares a check: input and observation are inferred, and forgotten for the list. */
+/** Declares a check. The input and observation types are inferred, then erased so that all checks fit in one list. */
 export const check = <Input, Observation>(
   definition: CheckDefinition<Input, Observation>,
 ): Check => ({
@@ -342,8 +366,8 @@ export const check = <Input, Observation>(
 export type Hints = { readonly [id: string]: Check['hints'] };
 
 /**
- * One to three hints for a known mistake; the last one says what to change. The key is the diagnosis. Where that has
- * several causes, `DIAGNOSIS in FUNCTION` comes first, and then `DIAGNOSIS in CHECK`.
+ * One to three hints for each known mistake. The last hint explains what to change. The key is the diagnosis. For a
+ * diagnosis with several causes, the key `DIAGNOSIS in FUNCTION` is looked up first, and then `DIAGNOSIS in CHECK`.
  */
 export type HintsByDiagnosis = { readonly [diagnosis: string]: readonly string[] };
 
@@ -355,5 +379,5 @@ export const withHints = (hints: Hints, checks: readonly Check[]): readonly Chec
     return { ...each, hints: found };
   });
 
-/** Declares a comparison: its input is inferred, and forgotten for the checkpoint. */
+/** Declares a comparison. The input type is inferred, then erased so that the comparison fits in a checkpoint. */
 export const comparison = <Input>(definition: Comparison<Input>): Comparison => definition;

@@ -1,4 +1,4 @@
-/** An answer of another type than its question expects: converted if its meaning is clear, and else explained. */
+/** Handles an answer of an unexpected type: converts it if its meaning is clear, and otherwise explains the error. */
 import type { Finding } from '#checkpoint';
 import { hasObjectAsBody, PARENTHESES } from './parentheses.ts';
 
@@ -7,7 +7,7 @@ export type Form = 'number' | 'string' | 'any' | readonly [Form] | { readonly [k
 
 /** The part of an answer that has a wrong type. */
 export interface Mismatch {
-  /** From the answer: `balances.ann`, `accepted[0]`, or '' for all of it. */
+  /** The path within the answer: `balances.ann`, `accepted[0]`, or '' for the whole answer. */
   readonly path: string;
   readonly saw: string;
   readonly expected?: string;
@@ -22,7 +22,7 @@ const tagOf = (value: object): string => Object.prototype.toString.call(value).s
 
 const below = (path: string, key: string): string => (path === '' ? key : `${path}.${key}`);
 
-/** A Map as an object, a Set or a typed array as a list, a BigInt as a number. What they hold stays as it is. */
+/** Converts a Map to an object, a Set or typed array to a list, and a BigInt to a number. The conversion is shallow. */
 export const converted = (value: unknown): unknown => {
   if (typeof value === 'bigint') return Number(value);
   if (!isObject(value)) return value;
@@ -34,7 +34,7 @@ export const converted = (value: unknown): unknown => {
   return 'toJSON' in value && typeof value.toJSON === 'function' ? value.toJSON() : value;
 };
 
-/** A value in words, if JSON has nothing like it. */
+/** Describes a value that JSON cannot represent. Returns undefined for any other value. */
 const beyondJson = (value: unknown): string | undefined => {
   if (value === undefined) return 'undefined';
   if (typeof value === 'number') return Number.isFinite(value) ? undefined : String(value);
@@ -45,13 +45,13 @@ const beyondJson = (value: unknown): string | undefined => {
   return `${/^[AEIO]/.test(tag) ? 'an' : 'a'} ${tag}`;
 };
 
-/** An answer as JSON. `null` stands for each part that JSON cannot carry, and `lost` is the first of these. */
+/** An answer as JSON. `null` replaces each value that cannot be serialised, and `lost` describes the first one. */
 export interface Carried {
   readonly json: unknown;
   readonly lost?: Mismatch;
 }
 
-/** Converts an answer with all that it holds. */
+/** Converts an answer to JSON, including all nested values. */
 export const asJson = (answer: unknown): Carried => {
   let lost: Mismatch | undefined;
   const copy = (given: unknown, path: string, parents: readonly unknown[]): unknown => {
@@ -79,7 +79,7 @@ export const asJson = (answer: unknown): Carried => {
   return { json, ...(lost && { lost }) };
 };
 
-/** Why the function with this source has returned undefined. */
+/** Explains why the function with this source text returned undefined. */
 export const nothingReturned = (source: string): Mismatch => ({
   path: '',
   saw: 'undefined: the function returns nothing',
@@ -103,7 +103,7 @@ const jsonText = (json: unknown): string =>
     ? 'null'
     : `the ${Array.isArray(json) ? 'list' : typeof json} ${JSON.stringify(json).slice(0, 100)}`;
 
-/** Each part of an answer that does not have its form. Keys that are missing or unknown are left to the question. */
+/** Yields each value in an answer that does not match its form. The question handles missing and unknown keys. */
 function* mismatchesIn(json: unknown, form: Form, path = ''): Generator<Mismatch, void> {
   if (form === 'any' || typeof json === form) return;
   if (typeof form === 'string' || !isObject(json) || isList(form) !== Array.isArray(json)) {
@@ -122,9 +122,9 @@ function* mismatchesIn(json: unknown, form: Form, path = ''): Generator<Mismatch
 }
 
 /**
- * What is wrong with the types in an answer, if anything.
+ * Returns a finding if an answer contains a value of a wrong type.
  *
- * @param name of one question among several.
+ * @param name The name of the question, if the check asks several.
  */
 export const typeFinding = (
   { json, lost }: Carried,

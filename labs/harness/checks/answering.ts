@@ -1,14 +1,15 @@
 /**
- * Checks that look at `answers.ts`, for every lab. Questions are drawn for one learner; what was answered
- * comes back as JSON, and is judged in the grading process.
+ * Builds the checks that test `answers.ts`, for every lab. Questions are generated from the learner's seed. The child
+ * returns each answer as JSON, and the grader judges it.
  *
- *   comparing     an answer has parts, each held against what is true: trace and debug
- *   witnessing    an answer is a witness: right code stands it, faulty code does not: explain
+ * - `comparing` compares each part of an answer with the correct value. It is for `trace` and `debug` tasks.
+ * - `witnessing` expects a witness: an input that breaks faulty code but not correct code. It is for `explain` tasks.
  *
- * `explaining` and `debugging` make whole checks of them, about three nodes and their faults.
+ * `gossip-world/explaining.ts` and `gossip-world/debugging.ts` use these two functions to build complete checks about
+ * three nodes and their faults.
  *
- * An answer is a value, or a function that returns it. If a check asks several questions, both may hold one
- * answer for each question, by its name. A function may also return the answer to the question it is called with.
+ * An answer is a value, or a function that returns the value. If a check asks several questions, the value may hold one
+ * answer under each question's name. A function may also return only the answer to the question in its arguments.
  */
 import {
   check,
@@ -30,7 +31,7 @@ import {
   typeFinding,
 } from './answer-types.ts';
 
-/** An answer as it was given, cut to a line or two; a list of words without its signs. */
+/** Formats an answer in at most 300 characters. A list of strings is shown without brackets and quotes. */
 export const printed = (value: unknown): string => {
   const isList = Array.isArray(value) && value.length > 0;
   const isWords = isList && value.every((each) => typeof each === 'string');
@@ -39,41 +40,41 @@ export const printed = (value: unknown): string => {
 
 type Fields = { readonly [name: string]: unknown };
 
-/** The fields of an answer; none if it is no object. */
+/** Returns the fields of an answer, or no fields if the answer is not an object. */
 export const fields = (value: unknown): Fields =>
   typeof value === 'object' && value !== null ? { ...value } : {};
 
-/** What a lab says of a task, whatever is asked. */
+/** The properties that a lab defines for every task, whatever its question is. */
 export interface Task {
   readonly id: string;
   readonly law: string;
   readonly points: number;
-  /** Without them, the checkpoint must add them with `withHints`. */
+  /** If the hints are omitted here, the checkpoint must add them with `withHints`. */
   readonly hints?: Check['hints'];
 }
 
-/** What is asked, without how an answer is judged. */
-interface Asked<Input> extends Task {
+/** The definition of a task's questions, without the rule for judging an answer. */
+interface QuestionTask<Input> extends Task {
   readonly verb: Verb;
-  /** The export of `answers.ts`. */
+  /** The name under which `answers.ts` exports the answer. */
   readonly symbol: string;
-  /** The type of the answer to one question. With it, a wrong type is told apart from a wrong value. */
+  /** The type of the answer to one question. It lets the check distinguish a wrong type from a wrong value. */
   readonly form?: Form;
-  /** The questions of one learner. */
+  /** Generates the questions for one learner. */
   readonly draw: (draw: Draw) => readonly Input[];
-  /** What a function is called with. */
+  /** Returns the arguments for an answer that is a function. */
   readonly argumentsOf: (input: Input) => readonly unknown[];
-  /** Of one question among several. */
+  /** Returns the name of a question, if the check asks several. */
   readonly nameOf?: (input: Input) => string;
   readonly question: (input: Input) => Question;
   readonly kept?: Kept<unknown>;
   readonly proves: string;
 }
 
-/** The key under which an observation says what JSON could not carry. Any other observation is the answer itself. */
+/** The key that marks an answer which could not be fully serialised. Any other observation is the answer itself. */
 const INCOMPLETE = 'murmuration/incomplete';
 
-/** What `answers.ts` answers to one question, as an observation. */
+/** Reads the answer to one question from `answers.ts`, and returns it as an observation. */
 const answerOf = (parts: Parts, symbol: string, given: readonly unknown[], name = ''): unknown => {
   const written = parts['answers']![symbol];
   const isFunction = typeof written === 'function';
@@ -97,7 +98,7 @@ const answerIn = (observation: unknown): Carried => {
 };
 
 const asking = <Input>(
-  { symbol, form = 'any', draw, argumentsOf, nameOf, proves, ...asked }: Asked<Input>,
+  { symbol, form = 'any', draw, argumentsOf, nameOf, proves, ...asked }: QuestionTask<Input>,
   judge: (input: Input, answer: unknown) => Finding | undefined,
   describe?: (input: Input, answer: unknown) => readonly TraceLine[],
 ): Check =>
@@ -111,7 +112,7 @@ const asking = <Input>(
       const mistyped = typeFinding(answer, form, nameOf?.(input));
       if (!mistyped) return judge(input, answer.json);
       try {
-        // A question may accept more than its form, and then the type costs no points.
+        // A question may accept more types than its form lists. An accepted answer loses no points for its type.
         return judge(input, answer.json) && mistyped;
       } catch {
         return mistyped;
@@ -124,20 +125,20 @@ const asking = <Input>(
     proves: () => proves,
   });
 
-/** One thing that an answer says. */
+/** One part of an answer: whether it is right, and the finding to show if it is wrong. */
 export interface Part extends Omit<Finding, 'input' | 'trace' | 'place'> {
   readonly isRight: boolean;
 }
 
-interface Comparing<Input> extends Asked<Input> {
-  /** What was asked, in a line. */
+interface ComparingTask<Input> extends QuestionTask<Input> {
+  /** Describes the question in one line. */
   readonly inputText: (input: Input) => string;
-  /** In the order in which they are looked at; the first wrong one is shown. */
+  /** Returns the parts of an answer in the order in which they are judged. Only the first wrong part is shown. */
   readonly partsOf: (input: Input, answer: Fields) => readonly Part[];
 }
 
-/** The parts of an answer are held against what is true. */
-export const comparing = <Input>({ inputText, partsOf, ...asked }: Comparing<Input>): Check =>
+/** Builds a check that compares each part of an answer with the correct value. */
+export const comparing = <Input>({ inputText, partsOf, ...asked }: ComparingTask<Input>): Check =>
   asking(asked, (input, answer) => {
     const wrong = partsOf(input, fields(answer)).find(({ isRight }) => !isRight);
     if (!wrong) return undefined;
@@ -145,38 +146,38 @@ export const comparing = <Input>({ inputText, partsOf, ...asked }: Comparing<Inp
     return { ...finding, input: inputText(input) };
   });
 
-/** What came of a witness. */
+/** The result of running a witness. */
 export interface Played {
-  /** What is not as it should be, such as `ben lacks ann#1`. */
+  /** The things that went wrong, such as `ben lacks ann#1`. */
   readonly harms: readonly string[];
-  /** What else there is to see where nothing is wrong. */
+  /** The text to show if `harms` is empty. */
   readonly outcome: string;
-  /** The few lines that show it. */
+  /** The few events that explain the result. */
   readonly trace?: readonly TraceLine[];
-  /** All that happened. */
+  /** All events of the run. */
   readonly events?: readonly TraceLine[];
 }
 
-interface Witnessing<Input, Witness> extends Asked<Input> {
-  /** What is played: `nodes`. */
+interface WitnessingTask<Input, Witness> extends QuestionTask<Input> {
+  /** A plural noun for the things that the witness runs on: `nodes`. */
   readonly subjects: string;
-  /** The witness in an answer, or why there is none. */
+  /** Parses the witness in an answer, or returns a finding that explains why the answer is invalid. */
   readonly read: (input: Input, answer: unknown) => { readonly witness: Witness } | Finding;
-  /** The fault that the witness must show, and those that it must not. */
+  /** Returns the fault that the witness must expose, and the faults that it must not expose. */
   readonly faultsOf: (input: Input) => {
     readonly shown: string;
     readonly hidden: readonly string[];
   };
-  /** Plays it on right code, or on code with a fault. */
+  /** Runs the witness on code with the given fault, or on correct code if no fault is given. */
   readonly play: (input: Input, witness: Witness, fault?: string) => Played;
-  /** The harm that this learner is asked for, in words; and whether it is what came. */
+  /** Returns a description of the failure that this learner must cause, and a test for that failure. */
   readonly wish: (input: Input) => {
     readonly text: string;
     readonly isMet: (harms: readonly string[], witness: Witness) => boolean;
   };
 }
 
-/** Any witness counts: it is played on right and on faulty code. */
+/** Builds a check that runs the learner's witness on correct and on faulty code. Any witness that works is accepted. */
 export const witnessing = <Input, Witness>({
   subjects,
   read,
@@ -184,8 +185,8 @@ export const witnessing = <Input, Witness>({
   play,
   wish,
   ...asked
-}: Witnessing<Input, Witness>): Check => {
-  /** What is wrong with an answer, and the play that shows it. */
+}: WitnessingTask<Input, Witness>): Check => {
+  /** Judges an answer. Returns the finding, if there is one, and the run that decided the result. */
   const look = (
     input: Input,
     answer: unknown,

@@ -1,34 +1,34 @@
 /**
- * Awkward inputs: the values at which ordinary code goes wrong. A check puts them among its fixed inputs, so that no
- * verdict depends on the seed. `labs/README.md` has the list of kinds to go through for each function.
+ * Provides edge cases: the values on which ordinary code often fails. A check includes them in its fixed inputs, so
+ * that no verdict depends on the seed. `labs/README.md` lists the kinds of edge case to consider for each function.
  *
- * An input crosses to the learner's process as JSON. A large input is therefore given by its size, and bytes by the
- * name of their form: `observe` builds them.
+ * An input is sent to the child as JSON. Therefore describe a large input by its size, and bytes by the name of their
+ * form, and build the real value in `observe`.
  */
 
-/** One below a border, the border itself, and one beyond it. */
+/** Returns a boundary value with its two neighbours, in ascending order. */
 export const around = (border: number): readonly number[] => [border - 1, border, border + 1];
 
-/** The JSON values that `if (value)` takes for nothing, and the empty ones. */
+/** The falsy JSON values, the empty list and the empty object. */
 export const EMPTY_VALUES = ['', 0, false, null, [], {}] as const;
 
-/** Sizes that are beyond a limit which a program has without saying so. */
+/** Sizes that exceed the implicit limits of typical programs. */
 export const BEYOND = {
-  /** A byte. */
+  /** A number that does not fit in one byte. */
   bits8: 257,
-  /** Two bytes, and the round numbers below that: a cache of 1 000, a buffer of 64 KiB. */
+  /** A number that exceeds two bytes, and also common round limits: a cache of 1 000, a buffer of 64 KiB. */
   bits16: 65_537,
-  /** `x | 0`, `x << 1` and an `Int32Array`. `Date.now()` is far beyond it. */
+  /** A number that overflows `x | 0`, `x << 1` and an `Int32Array`. `Date.now()` is much larger still. */
   bits31: 2 ** 31 + 1,
-  /** `x >>> 0` and a `Uint32Array`. */
+  /** A number that overflows `x >>> 0` and a `Uint32Array`. */
   bits32: 2 ** 32 + 1,
-  /** The depth of a recursion. Node.js stops at about 11 000 calls. */
+  /** A recursion depth that overflows the stack. Node.js allows about 11 000 nested calls. */
   recursion: 20_000,
-  /** The arguments of `push(...items)` or `Math.max(...items)`. Node.js takes about 125 000. */
+  /** An argument count too large for `push(...items)` or `Math.max(...items)`. Node.js allows about 125 000. */
   spread: 200_000,
 } as const;
 
-/** A time as a real node passes it: milliseconds since 1970. */
+/** A timestamp like those that a real node passes, in milliseconds since 1970. */
 export const WALL_CLOCK_MS = 1_800_000_000_000;
 
 /** Names that every plain object has already, or treats in a special way. */
@@ -54,19 +54,22 @@ export const AWKWARD_STRINGS = [
  * compares UTF-16 code units.
  */
 export const CONFUSABLE = {
-  /** For `startsWith` and `includes`. */
+  /** A pair that `startsWith` and `includes` confuse. */
   prefix: ['ann', 'anna'],
-  /** For `toLowerCase`. */
+  /** A pair that `toLowerCase` makes equal. */
   letterCase: ['Ann', 'ann'],
-  /** `localeCompare` gives the other order. */
+  /** A pair that `localeCompare` puts in the opposite order. */
   locale: ['Zoe', 'ann'],
-  /** Numbers, and the keys of an object, have the other order. */
+  /** A pair that has the opposite order as numbers, and as the keys of an object. */
   digits: ['10', '9'],
-  /** `normalize` makes them equal. */
+  /** A pair that `normalize` makes equal. */
   accent: ['e\u0301', '\u00E9'],
 } as const satisfies { readonly [kind: string]: readonly [string, string] };
 
-/** Every combination of the values of several parameters, the last one changing fastest. No constant passes them all. */
+/**
+ * Returns every combination of the parameters' values (the Cartesian product), with the last parameter changing
+ * fastest. Code that hard-codes a parameter cannot pass all combinations.
+ */
 export const combinations = <Row extends object>(values: {
   readonly [Name in keyof Row]: readonly Row[Name][];
 }): readonly Row[] =>
@@ -75,14 +78,14 @@ export const combinations = <Row extends object>(values: {
     [{}],
   ) as Row[];
 
-/** The steps of two instances in turn, so that each is interrupted in the middle of its work. */
+/** Interleaves the steps of two instances, so that each instance is interrupted in the middle of its work. */
 export const inTurns = <Step>(first: readonly Step[], second: readonly Step[]): readonly Step[] =>
   Array.from({ length: Math.max(first.length, second.length) }, (_, index) => [
     ...first.slice(index, index + 1),
     ...second.slice(index, index + 1),
   ]).flat();
 
-/** The forms in which Node.js hands over bytes, each in words for the `input` of a finding. */
+/** The forms in which Node.js passes bytes, each with a description for the `input` of a finding. */
 export const BYTE_FORMS = {
   plain: 'a Uint8Array',
   buffer: 'a Buffer, as a socket or a file gives it',
@@ -94,12 +97,12 @@ export const BYTE_FORMS = {
 /** The name of a form of bytes. */
 export type ByteForm = keyof typeof BYTE_FORMS;
 
-/** What lies around a view, and what overwrites reused memory. */
+/** The byte that fills the memory around a view, and that overwrites reused memory. */
 export const FILLER = 0xee;
 
 const MARGIN_BYTES = 5;
 
-/** Calls `use` with a copy of the bytes in that form. A Buffer has an offset, and its `slice` does not copy. */
+/** Calls `use` with a copy of the bytes in the given form. A Buffer has an offset, and its `slice` does not copy. */
 export const handOver = <Value>(
   bytes: Uint8Array,
   form: ByteForm,

@@ -1,21 +1,26 @@
-/** Calls a function of the learner's. What comes back has the type that the stub names, or it throws and says so. */
+/**
+ * Calls the learner's functions, and throws a clear error if a result does not have the type that the stub declares.
+ */
 import type { Parts } from '#checkpoint';
 import { textOf, whileHearing } from '../world/hearing.ts';
 
 /**
- * Makes one call of the learner's code under a short name, such as `add(ann#2)`. What the call prints is shown behind
- * this name. A finding that has the same name as its `call` gets these lines marked.
+ * Runs one call of the learner's code under a short name, such as `add(ann#2)`. The call's console output is shown with
+ * this name as a prefix. If a finding has the same name in `call`, those lines are marked.
  */
 export const named = <Value>(call: string, act: () => Value): Value =>
   whileHearing((values) => `${call}: ${textOf(values, Number.POSITIVE_INFINITY)}`, act);
 
-/** Whether a value is what a function must return. */
+/** Tests whether a value is a valid return value of a function. */
 export type Returns = (value: unknown) => boolean;
 
 const wordsOf = (value: unknown): string =>
   value instanceof Promise ? 'a promise' : (JSON.stringify(value) ?? String(value)).slice(0, 80);
 
-/** The function is looked up when it is called: a check needs only the functions that it is about. */
+/**
+ * Wraps a function of the learner, and throws a TypeError if its result fails `isRight`. The function is looked up at
+ * each call, so a check needs only the exports that it really calls.
+ */
 export const calling =
   <Given extends readonly unknown[], Result>(
     parts: Parts,

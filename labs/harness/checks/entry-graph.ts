@@ -7,24 +7,24 @@ const BOXES_MAX = 9;
 const ROW_MAX = 3;
 const SUFFIXES = ['th', 'st', 'nd', 'rd'];
 
-/** `1st` for the index 0. */
+/** Returns the ordinal for an index: `1st` for 0. */
 export const ordinal = (index: number): string => {
   const number = index + 1;
   const isTeen = Math.floor(number / 10) % 10 === 1;
   return `${number}${isTeen ? 'th' : (SUFFIXES[number % 10] ?? 'th')}`;
 };
 
-/** The beginning of a text from the code under test, which can have any length. */
+/** Shortens a text to `lengthMax` characters. Text from the code under test can have any length. */
 export const truncated = (text: string, lengthMax = 40): string =>
   text.length > lengthMax ? `${text.slice(0, lengthMax - 3)}...` : text;
 
-/** What a mark says if a picture has no shorter words for it. */
+/** Returns the default label of a marked box: the result that the finding expected. */
 export const expectedBy = (finding: Finding | undefined): string | undefined =>
   finding && truncated(`expected: ${finding.expected}`, 120);
 
 /**
- * So many boxes, in their order: those in `focus`, then the nearest by arrows, then the last of the others.
- * Without a focus, the search begins at the last box.
+ * Selects up to `count` boxes, and keeps their order. It prefers the boxes in `focus`, then the nearest boxes along the
+ * arrows, then the last of the remaining boxes. Without a focus, the search begins at the last box.
  */
 export const nearest = (
   boxes: readonly Box[],
@@ -44,7 +44,7 @@ export const nearest = (
   return boxes.filter((box) => kept.has(box));
 };
 
-/** Puts each box into the first row below its parents that has room. A line counts the parents that are not there. */
+/** Puts each box into the first row below its parents that has room. An extra line counts any parents not drawn. */
 const inRows = (boxes: readonly Box[]): readonly Box[] => {
   const placed = new Map<Box, Box & { readonly row: number }>();
   const place = (box: Box): number => {
@@ -67,16 +67,16 @@ const inRows = (boxes: readonly Box[]): readonly Box[] => {
   return [...placed.values()];
 };
 
-interface Entries extends Pick<Graph, 'title' | 'caption' | 'legend' | 'boxes'> {
+interface EntryGraphOptions extends Pick<Graph, 'title' | 'caption' | 'legend' | 'boxes'> {
   /** The first sentence of the caption, if the graph has arrows. */
   readonly arrows?: string;
   /** Names of boxes that must be drawn, besides the marked ones. */
   readonly focus?: readonly (string | undefined)[];
-  /** If no box is marked, the finding is about the whole result, which then gets a box of its own. */
+  /** The finding to show. If no box is marked, it is about the whole result, which then gets its own box. */
   readonly finding?: Finding | undefined;
 }
 
-/** The graph of these boxes, which can have any order. Of a large one, it keeps the part around the marked boxes. */
+/** Builds a graph from boxes in any order. A large graph is reduced to the area around the marked boxes. */
 export const entryGraph = ({
   boxes,
   caption,
@@ -84,7 +84,7 @@ export const entryGraph = ({
   focus = [],
   finding,
   ...rest
-}: Entries): Graph => {
+}: EntryGraphOptions): Graph => {
   const marked = boxes.filter(({ wrong }) => wrong !== undefined).map(({ name }) => name);
   const drawn = [...inRows(nearest(boxes, [...marked, ...focus], BOXES_MAX))];
   const absent = boxes.length - drawn.length;

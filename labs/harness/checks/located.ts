@@ -1,4 +1,4 @@
-/** A judge knows which entry and which step its finding is about. A picture needs that, and a result leaves it out. */
+/** Lets a judge attach an entry and a step to its finding. A picture needs this location, but a result omits it. */
 import type { Finding } from '#checkpoint';
 
 export interface Location {
@@ -12,7 +12,7 @@ export interface Location {
 
 export type Located = Finding & Location;
 
-/** The finding as a check returns it. */
+/** Removes the location from a finding, so that a check can return the finding. */
 export const withoutLocation = (located: Located | undefined): Finding | undefined => {
   if (!located) return undefined;
   const { step: _step, entry: _entry, cause: _cause, ...finding } = located;

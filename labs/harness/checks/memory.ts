@@ -1,8 +1,9 @@
 /**
  * Measures the memory that code uses, on the heap and in buffers. Unlike time, bytes are the same on a busy machine.
  *
- * A browser cannot measure memory. There these functions throw, and the input gets the verdict `environment`, even if the
- * check catches the error. For a goal or a figure, which must not change the verdict, ask `canMeasureMemory` first.
+ * A browser cannot measure memory. There these functions throw, and the input gets the verdict `environment`, even if
+ * the check catches the error. For a goal or a figure, which must not change the verdict, call `canMeasureMemory`
+ * first.
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -34,7 +35,7 @@ export const nodeMeter: MemoryMeter = {
 let meter: MemoryMeter | undefined = nodeMeter;
 let reportMissing = (): void => {};
 
-/** A child passes on the meter of its host. If there is none, each attempt to measure calls `onMissing`. */
+/** Sets the meter of the child's host. If the host has no meter, each attempt to measure calls `onMissing`. */
 export const setMemoryMeter = (ofHost: MemoryMeter | undefined, onMissing: () => void): void => {
   meter = ofHost;
   reportMissing = onMissing;
@@ -50,7 +51,7 @@ const requireMeter = (): MemoryMeter => {
 };
 
 /**
- * Runs the steps in order, and returns the bytes that they allocate, including those that are free again. It stops early
+ * Runs the steps in order, and returns the bytes that they allocate, including bytes already freed. It stops early
  * above `bytesMax`. A garbage collection during a step can make the result too small, but not too large.
  */
 export const allocatedBy = (steps: Iterable<() => void>, bytesMax: number): number => {

@@ -1,9 +1,9 @@
-/** For calls of the learner's code beside the input of a check: what they print is not shown. */
+/** Hides the console output of extra calls to the learner's code, which are not part of a check's input. */
 import { quietly } from '../world/hearing.ts';
 
 export { quietly };
 
-/** Whether the test returns true. Code that throws has not passed. */
+/** Runs a test with its console output hidden, and returns its result. An exception counts as false. */
 export const passesQuietly = (test: () => boolean): boolean => {
   try {
     return quietly(test);

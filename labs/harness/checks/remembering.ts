@@ -1,6 +1,6 @@
-/** Results of the reference that a pass shows next to the learner's. `watch` asks for the same ones at every save. */
+/** Caches the reference's results that a pass shows next to the learner's, because `watch` needs them at every save. */
 
-/** The same function, which computes its result once for each input. Inputs are compared by identity. */
+/** Memoises a function, so that it computes its result once for each input. Inputs are compared by identity. */
 export const remembering = <Input extends object, Value extends object>(
   compute: (input: Input) => Value,
 ): ((input: Input) => Value) => {

@@ -1,20 +1,20 @@
-/** A list of steps that a learner wrote as an answer, such as `['write ann', 'wait 2']`. */
+/** Parses a list of steps that a learner wrote as an answer, such as `['write ann', 'wait 2']`. */
 import type { Finding } from '#checkpoint';
 import { printed } from './answering.ts';
 
-interface Asked<Step> {
+interface StepsOptions<Step> {
   readonly isStep: (value: unknown) => value is Step;
   readonly stepsMax: number;
-  /** Which question the answer is for. */
+  /** A description of the question, for the `input` of a finding. */
   readonly input: string;
-  /** `"write ann" or "lose ann ben"`. */
+  /** Examples of valid steps: `"write ann" or "lose ann ben"`. */
   readonly examples: string;
 }
 
-/** The steps in an answer, or what is wrong with it. */
+/** Returns the steps in an answer, or a finding that explains why the answer is invalid. */
 export const readSteps = <Step>(
   answer: unknown,
-  { isStep, stepsMax, input, examples }: Asked<Step>,
+  { isStep, stepsMax, input, examples }: StepsOptions<Step>,
 ): { readonly witness: readonly Step[] } | Finding => {
   const steps: readonly unknown[] = Array.isArray(answer) ? answer : [];
   if (steps.length === 0 || steps.length > stepsMax) {

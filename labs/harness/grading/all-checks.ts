@@ -1,4 +1,4 @@
-/** Grades all checks of loaded code: shares them among the children, and then adds remarks, the figure and rules. */
+/** Grades all checks of loaded code: distributes them among the children, then adds remarks, the figure and rules. */
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Check } from '#checkpoint';
 import { gradeAmong } from './blocked.ts';
@@ -14,7 +14,7 @@ import type { LoadedCode } from './target.ts';
 import { beforeTurn, createTimeLimits, type CheckTimeLimit } from './time-limit.ts';
 import { LIMITS } from './wire.ts';
 
-/** A check that fails because another is not written yet waits for it: nothing is wrong so far. */
+/** Changes a failure to `unfinished` if the check depends on a check whose task is not written yet. */
 const waiting = (
   result: CheckResult,
   { after = [] }: Check,
@@ -27,14 +27,14 @@ const waiting = (
   return { ...head, verdict: 'unfinished', reason: `waits for ${awaited.id}` };
 };
 
-/** A check that could not be tried: because of this computer, or of the kit. */
+/** Returns the result of a check that could not run, because of this computer or because of a defect in the kit. */
 export const unable = (host: GraderHost, check: Check, error: unknown): CheckResult => {
   const known = host.explain(error);
   const isComputer = known instanceof Fault && known.code === 'environment';
   return notPassed(check, messageOf(known), isComputer ? 'environment' : 'defect');
 };
 
-/** Each child takes the next check that nobody has taken; the results are in the order of the checks. */
+/** Grades the checks from a queue that all children share. The results are in the order of the checks. */
 export const gradeAll = async (
   host: GraderHost,
   children: readonly LoadedCode[],
@@ -55,10 +55,12 @@ export const gradeAll = async (
     const attempt = () =>
       gradeOne(child, check).catch((error: unknown) => unable(host, check, error));
     const result = await attempt();
-    // Memory may be short for a moment only.
+    // Retry once, because a lack of memory may be temporary.
     return result.verdict === 'environment' && !result.needsTerminal ? attempt() : result;
   };
-  /** undefined: it ran out of time, and only its turn decides how much time it has. */
+  /**
+   * Grades a check early. Returns undefined after a timeout, because the real limit depends on the checks before it.
+   */
   const gradeFirst = async (check: Check): Promise<CheckResult | undefined> => {
     let hasLooped = false;
     const timeLimit = beforeTurn(replyMs, () => (hasLooped = true));
@@ -72,9 +74,9 @@ export const gradeAll = async (
 
   const results: CheckResult[] = [];
   const remarks: (readonly Remark[])[] = [];
-  // The last ones cost most: begun first, they do not leave one child waiting for the other.
+  // The last checks are the slowest. Starting them first keeps one child from being idle at the end.
   const queue = [...checks.entries()].reverse().values();
-  // A loop in an answer must not shorten the time of the code.
+  // An infinite loop in an answer must not shorten the time limit of the code.
   const [nextForCode, nextForAnswer] = [createTimeLimits(replyMs), createTimeLimits(replyMs)];
   const work = async (child: LoadedCode): Promise<void> => {
     const passed = new Map<number, Check>();
@@ -87,7 +89,7 @@ export const gradeAll = async (
       if (result.verdict === 'pass') passed.set(place, check);
       terms.onCheck?.(result);
     }
-    // Probes come last, so that nothing which they do to a child can reach a check.
+    // Probes run last, so that their side effects in a child cannot affect a check.
     for (const [place, check] of passed) {
       if (terms.signal?.aborted) return;
       try {
@@ -95,7 +97,7 @@ export const gradeAll = async (
         const figure = terms.withProgress && (await figureOf(child, check, replyMs));
         if (figure) results[place] = { ...results[place]!, figure };
       } catch (error) {
-        // A computer that cannot run a probe loses the remark, and the points stay.
+        // If the computer cannot run a probe, the remark is lost but the points stay.
         const result = unable(host, check, error);
         if (result.verdict === 'defect') results[place] = result;
       }
@@ -108,7 +110,7 @@ export const gradeAll = async (
   const shown = settled.findIndex(({ verdict }) => verdict === 'fail');
   if (terms.withProgress && checks[shown]?.rules) {
     const inquiry = { loaded: children[0]!, check: checks[shown], seeds: terms };
-    // A computer that cannot try the rules still gives the verdict.
+    // If the computer cannot test the rules, the verdict is still reported.
     const rules = await rulesOf(inquiry, settled[shown]!.standIns, replyMs).catch(() => undefined);
     if (rules) settled[shown] = { ...settled[shown]!, rules };
   }

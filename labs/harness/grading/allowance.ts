@@ -1,8 +1,10 @@
-/** The words for what a check did not hold against the code: its stand-ins, and the inputs that it left out. */
+/**
+ * Describes a check's allowance to the learner: the stand-ins that it used, and the failing inputs that it left out.
+ */
 import { counted, listed } from '../context/layout.ts';
 import type { Allowance, CheckResult, LeftOutInputs, StandIn } from './result.ts';
 
-/** `with the reference's groups in overlay.ts, because yours fails 13.1`. */
+/** Returns a text such as `with the reference's groups in overlay.ts, because yours fails 13.1`. */
 const standInsText = (standIns: readonly StandIn[]): string => {
   const names = [...new Set(standIns.map(({ file }) => file))].map((file) => {
     const symbols = standIns.filter((each) => each.file === file).map(({ symbol }) => symbol);
@@ -15,14 +17,14 @@ const standInsText = (standIns: readonly StandIn[]): string => {
 const leftOutText = ({ inputs, reportedBy }: LeftOutInputs): string =>
   `with ${counted(inputs, 'failing input')} left out, whose cause is reported by ${listed(reportedBy)}`;
 
-/** Empty if all inputs ran on the learner's code alone. */
+/** Describes an allowance. The text is empty if the check used no stand-in and left out no input. */
 export const allowanceText = ({ standIns = [], leftOut }: Allowance): string =>
   [
     ...(standIns.length > 0 ? [standInsText(standIns)] : []),
     ...(leftOut ? [leftOutText(leftOut)] : []),
   ].join('; ');
 
-/** A sentence for the passes with the same stand-ins, and one for all passes that left inputs out. */
+/** Returns one sentence for each group of passes with the same stand-ins, and one for all that left inputs out. */
 export const passNotes = (checks: readonly CheckResult[]): readonly string[] => {
   const passed = checks.filter(({ verdict }) => verdict === 'pass');
   const leftOuts = passed.flatMap(({ leftOut }) => leftOut ?? []);

@@ -1,6 +1,6 @@
 /**
- * A check `with mine`: graded among the learner's other layers. One that fails there and passes among the
- * reference's layers is blocked, and names the line of the other lab.
+ * Grades a check `with mine`, which means together with the learner's other layers. If the check fails with those
+ * layers but passes with the reference's layers, its verdict is `blocked`, and points to a line in the other lab.
  */
 import path from 'node:path';
 import type { Check, Finding } from '#checkpoint';
@@ -10,13 +10,13 @@ import type { CheckResult, SourceLine } from './result.ts';
 import type { LoadedCode } from './target.ts';
 import { whereIs } from './where.ts';
 
-/** A line of another lab, named from the graded folder: `../lab-07-gossip-sync/log.ts`. */
+/** Makes the path of a line in another lab relative to the graded folder: `../lab-07-gossip-sync/log.ts`. */
 const seenFrom = (base: string, folder: string, { file, ...where }: SourceLine): SourceLine => ({
   file: path.relative(base, path.join(folder, file)).replaceAll('\\', '/'),
   ...where,
 });
 
-/** The code as it is graded among those: a stack leads to the line of whichever lab it was. */
+/** Returns code that runs with the layers of `others`, and that maps stack traces to lines in any of these labs. */
 const among = (loaded: LoadedCode, others: readonly BundledLab[]): LoadedCode => {
   const { code, bundle, runner } = loaded;
   const { base } = code.subject;
@@ -52,7 +52,10 @@ const blocked = (
   ...(finding && { finding }),
 });
 
-/** What went wrong among the layers of that lab, and its line; its main function, if no stack names one. */
+/**
+ * Returns the result of a check that `other` blocks. It points to the failing line of that lab, or to the lab's main
+ * function if no stack trace has such a line.
+ */
 const blockedBy = async (
   loaded: LoadedCode,
   check: Check,
@@ -68,7 +71,7 @@ const blockedBy = async (
   return blocked(check, other, words, line, finding);
 };
 
-/** Grades one check among the learner's other layers. What the check itself throws is a defect. */
+/** Grades one check with the learner's other layers. An exception from the check itself is a defect of the kit. */
 export const gradeAmong = async (
   loaded: LoadedCode,
   others: readonly (BundledLab | BrokenLab)[],
@@ -91,6 +94,6 @@ export const gradeAmong = async (
     const found = await gradeCheck(among(loaded, [other]), check, terms);
     if (found.verdict !== 'pass') return blockedBy(loaded, check, other, found);
   }
-  // Only several of them together are in the way: the last one stands on the others.
+  // Only a combination of labs fails. The last lab is reported, because it builds on the others.
   return blockedBy(loaded, check, bundled.at(-1)!, together!);
 };

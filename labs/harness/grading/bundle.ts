@@ -1,6 +1,6 @@
 /**
- * The parts under test as one script: each file's exports by the file's name, and the way back from a
- * stack to the line that somebody wrote.
+ * Bundles the code under test into one script that returns each file's exports under the file's name. The bundle's
+ * source map leads from a stack trace back to a source line.
  */
 import path from 'node:path';
 import type * as esbuild from 'esbuild';
@@ -13,21 +13,21 @@ import { SCRIPT } from './wire.ts';
 
 export interface Bundle {
   readonly ok: true;
-  /** Evaluates to a function of `require` that gives the parts. */
+  /** The bundled code. It evaluates to a function that takes `require` and returns the parts. */
   readonly script: string;
-  /** The name under which it appears in stacks. */
+  /** The script's name in stack traces. */
   readonly filename: string;
-  /** The script with its source map, for a debugger. */
+  /** Returns the script with an inline source map, for a debugger. */
   readonly mapped: () => string;
-  /** Texts of the files under test, by name. */
+  /** The source texts of the files under test, by file name. */
   readonly texts: ReadonlyMap<string, string>;
-  /** SHA-256 over them. */
+  /** The SHA-256 hash of the files under test. */
   readonly code: string;
-  /** The topmost line of a stack that belongs to the code under test. */
+  /** Returns the source line of the topmost stack frame that belongs to the code under test. */
   readonly locate: (stack: string) => SourceLine | undefined;
 }
 
-/** What stands in the way, about the files as far as they could be read. */
+/** The reason why the code cannot be loaded, with the hash of the files that could be read. */
 export interface LoadFailure {
   readonly ok: false;
   readonly problem: LoadProblem;
@@ -36,26 +36,26 @@ export interface LoadFailure {
 
 export interface Bundler {
   /**
-   * Reads and bundles the files as they are now; far cheaper the second time.
+   * Reads and bundles the current files. Later calls are much faster than the first.
    *
    * @throws EditMismatch if an edit does not apply.
-   * @throws Error if the kit's own files are at fault.
+   * @throws Error if the kit's own files cannot be bundled.
    */
   readonly rebuild: () => Promise<Bundle | LoadFailure>;
   readonly dispose: () => Promise<void>;
 }
 
-/** An import by a relative path, as the bundler prints it. A computed path has its fixed beginning there. */
+/** These patterns match relative imports in the bundler's output. `COMPUTED` captures the fixed prefix of a path. */
 const IMPORTED = /\b(?:from|import)\s*(["'])(\.{1,2}\/.*?)\1/g;
 const COMPUTED = /\b(?:require|import)\((["'`])(\.{1,2}\/[^"'`$]*)(?:\1\+|\$\{)/g;
 
 export interface RelativeImport {
   readonly specifier: string;
-  /** The rest of the path is computed, and the bundler takes every file that begins like this. */
+  /** Whether the rest of the path is computed. The bundler then includes every file with this prefix. */
   readonly isPrefix: boolean;
 }
 
-/** What a module imports by relative paths, types too. The bundler's parser reads it, and opens no file. */
+/** Returns a module's relative imports, including type imports. The bundler parses the text, and opens no file. */
 export const importsIn = async (
   bundler: HostBundler,
   file: string,
@@ -72,7 +72,7 @@ export const importsIn = async (
       logLevel: 'silent',
       tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
     })
-    // Grading reports the syntax error. The helpers of such a file still belong to the work.
+    // Grading reports the syntax error. The files that this file imports still belong to the learner's work.
     .catch(() => ({ code: text }));
   return [IMPORTED, COMPUTED].flatMap((pattern) =>
     [...code.matchAll(pattern)].map(([, , specifier = '']) => ({
@@ -98,7 +98,7 @@ const kindOf = ({ detail, text }: esbuild.Message): LoadProblem['kind'] => {
   return detail === 'import' || text.startsWith('Could not resolve') ? 'import' : 'syntax';
 };
 
-/** The first message, in words, at its line. */
+/** Converts the bundler's first error to a load problem. Throws if the error is outside the code under test. */
 const problemOf = (subject: Subject, messages: readonly esbuild.Message[]): LoadProblem => {
   const message = messages[0]!;
   const kind = kindOf(message);
@@ -120,7 +120,7 @@ const firstErrorBy =
       ({ errors }: Partial<esbuild.TransformFailure>) => errors?.[0]?.location ?? undefined,
     );
 
-/** A syntax error in the answers names its repair, if that is a pair of parentheses. */
+/** Adds the fix to a syntax error in `answers.ts`, if the fix is a pair of parentheses. */
 const withRepair = async (
   bundler: HostBundler,
   problem: LoadProblem,
@@ -132,13 +132,13 @@ const withRepair = async (
   return { ...problem, reason: `${ANSWERS}:${where.line} cannot be read: ${PARENTHESES}` };
 };
 
-/** The function that a line of a stack names, if the file names it too. */
+/** Returns the function name in a stack frame, if that name also occurs in the source text. */
 const symbolIn = (line: string, text: string): { symbol?: string } => {
   const symbol = /^\s*at (?:async )?(?:new )?(?:[\w$]+\.)*(?<name>[\w$]+) /.exec(line)?.groups?.[
     'name'
   ];
   if (symbol === undefined) return {};
-  // Where two files have a function of one name, the bundler numbers the second.
+  // If two files have functions with the same name, the bundler appends a number to the second name.
   const names = [symbol, symbol.replace(/\d+$/, '')];
   const found = names.find((name) => new RegExp(`\\b${name.replaceAll('$', '\\$')}\\b`).test(text));
   return found === undefined ? {} : { symbol: found };
@@ -168,7 +168,7 @@ const createLocate = (
 };
 
 const optionsOf = ({ files }: GraderHost, subject: Subject, reading: SourcesRead) => {
-  // The answers run when they are first read, so a long search in them takes no time from the checks of the code.
+  // The answers are loaded lazily, so that a long computation in them takes no time from the checks of the code.
   const exports = Object.entries(subject.parts).map(([name, file]) =>
     file === ANSWERS
       ? `export const answers = () => require('./${ANSWERS}');`
@@ -190,7 +190,7 @@ const optionsOf = ({ files }: GraderHost, subject: Subject, reading: SourcesRead
     sourcemap: 'external',
     format: 'iife',
     globalName: 'parts',
-    // Strict throughout, and a `require` that the child gives or keeps.
+    // The wrapper turns on strict mode, and lets the child decide whether the code gets a `require`.
     banner: { js: '(function (require) { "use strict";' },
     footer: { js: `return ${parts}; })` },
     platform: 'node',
@@ -208,7 +208,7 @@ export const createBundler = async (host: GraderHost, subject: Subject): Promise
   const reading: SourcesRead = { texts: new Map(), complaints: [] };
   const context = await host.bundler.context(optionsOf(host, subject, reading), subject.trusted);
 
-  /** Edits of files that nobody imports apply nowhere. */
+  /** Returns a message for each edit that did not apply, including edits of files that nothing imports. */
   const complaints = () => {
     const unread = subject.edits.filter(({ file }) => !reading.texts.has(file));
     return [...reading.complaints, ...unread.map(({ file }) => `an edit of ${file}: no such file`)];

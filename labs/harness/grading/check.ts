@@ -1,4 +1,4 @@
-/** One check of a result: tried on its inputs, explained by the smallest that fails. */
+/** Grades one check: runs it on its inputs, and explains a failure with the smallest failing input. */
 import type { Check } from '#checkpoint';
 import { allowanceText } from './allowance.ts';
 import { type Failure, NEEDS_TERMINAL } from './judge.ts';
@@ -11,29 +11,29 @@ import type { LoadedCode, Seeds } from './target.ts';
 import { type Token, writeToken, WRITTEN_CHARACTERS_MAX } from './token.ts';
 import { printedIn } from './wire.ts';
 
-/** Seeds, and what is graded. */
+/** The seeds and options of one grading run. */
 export interface GradeOptions extends Seeds {
-  /** Ids of the checks to grade; without them, all. */
+  /** The ids of the checks to grade. The default is all checks. */
   readonly checks?: readonly string[];
-  /** Called after each check, in the order in which they end. */
+  /** Receives the result of each check, in the order in which the checks finish. */
   readonly onCheck?: (result: CheckResult) => void;
   /** A check to grade before all others. The result of the lab is the same with and without it. */
   readonly first?: FirstCheck;
-  /** Also measures the lab's figure, and which rules of a failed check hold. JSON and reports have neither. */
+  /** Whether to also measure the lab's figure and test the rules of a failed check. JSON and reports omit both. */
   readonly withProgress?: boolean;
-  /** After it, no further check is begun, and the grading throws its reason. */
+  /** A signal that cancels grading. No further check starts, and the grader throws the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
 export interface FirstCheck {
   readonly check: string;
-  /** Not called if the code cannot be loaded, or if the check is so slow that it has to wait for its turn. */
+  /** Receives the early result, unless the code cannot be loaded or the check is too slow to be graded early. */
   readonly onResult: (result: CheckResult) => void;
 }
 
 const headOf = ({ id, verb, law, points }: Check) => ({ id, verb, law, pointsMax: points });
 
-/** A check that was not passed, before anything more is known. */
+/** Returns the basic result of a check that did not pass, with no points and no inputs tried. */
 export const notPassed = (
   check: Check,
   reason: string,
@@ -49,9 +49,10 @@ export const notPassed = (
 const REMEMBERS = 'fails only after other inputs: a variable outside the function remembers them';
 
 /**
- * A failure whose input passes alone. The check saw one input, so its guess at the cause gives way to this evidence.
+ * Rewrites a failure whose input passes when it runs alone, which shows that the code keeps state between inputs. This
+ * evidence replaces the check's explanation, because the check saw only one input.
  *
- * @param earlier the one input that it takes to cause the failure, in words.
+ * @param earlier A description of one earlier input that is enough to cause the failure.
  */
 const remembered = (failure: Failure, earlier: string | undefined): Failure => {
   const after = (input: string | undefined) =>
@@ -68,13 +69,13 @@ const remembered = (failure: Failure, earlier: string | undefined): Failure => {
   return { ...failure, finding };
 };
 
-/** What a token says of the code that failed. */
+/** Returns the fields of a token that identify the failing code. */
 const originOf = ({ lab, bundle }: LoadedCode): Pick<Token, 'code' | 'isElective'> => ({
   code: bundle.code,
   isElective: lab.isElective === true,
 });
 
-/** A token that holds the whole input; undefined if the input has no numbers, or too many. */
+/** Returns a token that holds the whole input, or undefined if the input cannot be serialised or is too long. */
 export const writtenToken = (
   { id, written }: Check,
   seed: string,
@@ -87,7 +88,7 @@ export const writtenToken = (
   );
 };
 
-/** The rest of a failure's result: about the smallest input, with a token that names it. */
+/** Shrinks a failing input, and returns the details of the failure with a token that replays it. */
 const explain = async (
   inquiry: CheckContext,
   { standIns, misses, leftOutFor }: Decision,
@@ -119,7 +120,7 @@ const explain = async (
   return { reason: REMEMBERS, ...remembered(found.failure, text), ...named };
 };
 
-/** What a pass says. A goal and a figure are given only for the learner's own code, on all inputs. */
+/** Returns the details of a pass. A goal and a figure are included only if all inputs passed without stand-ins. */
 const proofOf = (
   check: Check,
   { observations, standIns, leftOutFor }: Decision,
@@ -146,7 +147,7 @@ const proofOf = (
   };
 };
 
-/** Grades one check. What the check itself throws is a defect. */
+/** Grades one check. An exception from the check itself is a defect of the kit. */
 export const gradeCheck = async (
   loaded: LoadedCode,
   check: Check,

@@ -1,4 +1,4 @@
-/** The figure of a passed check, measured on inputs that are the same for every learner. */
+/** Measures the figure of a passed check, on inputs that are the same for every learner. */
 import type { Check, Figure } from '#checkpoint';
 import { judgeReply } from './judge.ts';
 import type { LoadedCode } from './target.ts';

@@ -1,4 +1,4 @@
-/** The grader with its Node.js host: commands and tests begin here. `grader.ts` has the algorithm and its errors. */
+/** Binds the grader to its Node.js host, for commands and tests. `grader.ts` has the algorithm and its errors. */
 import type { GradeOptions } from './check.ts';
 import { createGraderOn, gradeOn, type Grader } from './grader.ts';
 import { nodeHost } from './node/host.ts';

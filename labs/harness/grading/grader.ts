@@ -1,6 +1,6 @@
 /**
- * Grades one lab: from a folder to a result. What the code did is observed in a child; every verdict
- * is made here, so nothing that the code does can make one.
+ * Grades one lab, from a folder to a result. A child only observes the code under test. The grader decides every
+ * verdict, so that code cannot forge one.
  */
 import { Fault } from '#contracts/faults.ts';
 import { gradeAll, unable } from './all-checks.ts';
@@ -26,12 +26,12 @@ export interface Grader {
    * @throws Error if a check is unknown.
    */
   readonly grade: (terms: GradeOptions) => Promise<Result>;
-  /** Gets a child ready for the next grade, and warms it up: while somebody is writing. */
+  /** Starts and warms up the children for the next call of `grade`, while the learner is still editing. */
   readonly prepare: () => void;
   readonly close: () => Promise<void>;
 }
 
-/** The reference answers no questions, so it is asked none. */
+/** Selects the checks to grade. The reference has no answers, so it gets only the `implement` checks. */
 const checksOf = (
   { reference }: Target,
   checks: readonly Check[],
@@ -43,16 +43,16 @@ const checksOf = (
   return ids ? asked.filter(({ id }) => ids.includes(id)) : asked;
 };
 
-/** More children are not faster: the grading process has little to do beside them. */
+/** The default maximum of children. More are not faster. The grader itself has little work while they run. */
 const CHILDREN_MAX = 2;
 
-/** A grader that stays: what is bundled once is cheap to bundle again. */
+/** Creates a reusable grader. It keeps its bundler, because a rebuild is much faster than the first build. */
 export const createGraderOn = (host: GraderHost, target: Target): Grader => {
   const { lab, children = Math.min(CHILDREN_MAX, host.cores) } = target;
   let bundler: Bundler | undefined;
   let spare: Promise<readonly Runner[]> | undefined;
   const open = (subject: Subject, asked = children): Promise<readonly Runner[]> => {
-    // Under a debugger one is enough, and so it is for one check.
+    // One child is enough under a debugger, or for a single check.
     const count = target.debug === true || asked < 2 ? 1 : children;
     const opened = Promise.all(
       Array.from({ length: count }, () => openRunner(host, target, subject)),
@@ -66,7 +66,7 @@ export const createGraderOn = (host: GraderHost, target: Target): Grader => {
     checkSeed(terms.seed);
     const subject = subjectOf(host.files, target);
     if (!isProblem(subject)) {
-      // First of all: children get ready while the rest is loaded here.
+      // The children are started first, so that they get ready while the grader loads everything else.
       const runners = await (spare ??= open(subject, terms.checks?.length)).catch(() => []);
       for (const runner of runners) runner.endRehearsal();
       bundler ??= await createBundler(host, subject);
@@ -109,7 +109,7 @@ export const createGraderOn = (host: GraderHost, target: Target): Grader => {
       );
 
     if (isProblem(subject)) return fail(hashOf(new Map()), subject);
-    // A computer that cannot look for the reason still gives the verdict.
+    // If the computer cannot search for a missing built-in, the verdict is still reported.
     const explain = async (result: Result, bundle: Bundle | LoadFailure): Promise<Result> =>
       bundle.ok
         ? withNodeReasons(host, result, { target, subject, bundle, checks, seeds: terms }).catch(

@@ -14,7 +14,7 @@ import type { ChildRequest, ChildExit, Limits, ChildMessage, Script } from './wi
 
 /** The host, as the grader sees it. */
 export interface GraderHost {
-  /** Its name in a sentence: `Node.js 20`. */
+  /** The host's name for messages: `Node.js 20`. */
   readonly name: string;
   /** The number of children that can run at the same time. */
   readonly cores: number;
@@ -44,7 +44,7 @@ export interface HostFiles {
   realPath(path: string): string;
   /** Decodes a source file. Every line of the result ends in `\n`. */
   readText(file: string): Promise<string>;
-  /** Reads a file at once, well enough to search it for ASCII words. The text is empty if the file cannot be read. */
+  /** Reads a file synchronously, well enough to search it for ASCII words. Returns '' if the file cannot be read. */
   readAscii(file: string): string;
   /** Returns the `file:` URL by which stack traces name a script. */
   urlOf(file: string): string;
@@ -105,7 +105,7 @@ export interface ChildHost {
   usedMs(): number;
   /** Rewrites a stack trace in the format of V8, where each bundle has its `filename`. */
   toV8Stack(stack: string): string;
-  /** Without a meter, an input that measures memory gets the verdict `environment`. */
+  /** The host's memory meter. Without one, an input that measures memory gets the verdict `environment`. */
   readonly memoryMeter: MemoryMeter | undefined;
   /** The missing built-ins whose use the child reports. */
   readonly traps: readonly BuiltIn[];

@@ -1,4 +1,4 @@
-/** Runs loaded code on one input of a check, and draws what it did with the lab's picture of that check. */
+/** Runs loaded code on one input of a check, and draws the result with the lab's picture for that check. */
 import type { Illustration } from '#reference/picture/drawing.ts';
 import type { Picture } from '#labs/pictures.ts';
 import { whereText } from '../naming.ts';
@@ -9,9 +9,9 @@ import { standInsOf } from './slips.ts';
 import type { LoadedCode } from './target.ts';
 
 /**
- * Code that throws or does not return gets a finding, and no drawings.
+ * Returns the drawings for one input. Code that throws or does not return gets a finding, and no drawings.
  *
- * @param pathOf gives a file of the code as people read it.
+ * @param pathOf Returns the path to display for a source file.
  */
 export const illustrate = async (
   loaded: LoadedCode,

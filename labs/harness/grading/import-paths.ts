@@ -1,17 +1,17 @@
 /**
- * Which file an import of a lab means. The answer follows from the text alone, so it is the same in a clone, in a
+ * Maps an import in a lab to a file. The result depends only on the import's text, so it is the same in a clone, in a
  * course folder, and in the copy that a teacher grades.
  */
 import { posix } from 'node:path';
 
-/** What a lab imports from the kit: the names, and the files behind them. */
+/** The specifiers that a lab may import from the kit, and the files that they resolve to. */
 const KIT_NAMES: readonly (readonly [name: RegExp, file: string])[] = [
   [/^#(checkpoint|given)$/, 'labs/$1.ts'],
   [/^#given\/([\w-]+)$/, 'labs/$1/given.ts'],
   [/^#contracts\/([\w-]+(?:\.\w+)?)$/, 'reference/contracts/$1'],
 ];
 
-/** The same files by the paths that editors write. Only the end counts, because the kit can be anywhere. */
+/** The kit's files by the relative paths that editors insert. Only a path's end counts, as the kit can be anywhere. */
 const KIT_PATHS: typeof KIT_NAMES = [
   [/^(?:(?:\.\.\/)+|.*\/labs\/)(checkpoint|given|lab-[\w-]+\/given)\.ts$/, 'labs/$1.ts'],
   [/^.*\/reference\/contracts\/([\w-]+\.ts)$/, 'reference/contracts/$1'],
@@ -19,7 +19,7 @@ const KIT_PATHS: typeof KIT_NAMES = [
 
 export interface ImportTarget {
   readonly home: 'lab' | 'kit';
-  /** From the lab's folder or from the kit's root, with `/` between folders. */
+  /** The path relative to the lab's folder or to the kit's root, with `/` between folders. */
   readonly file: string;
 }
 
@@ -28,14 +28,14 @@ const inKit = (table: typeof KIT_NAMES, name: string): ImportTarget | undefined 
   return row && { home: 'kit', file: name.replace(...row) };
 };
 
-/** A path that leaves the lab's folder, and enters a folder beside it. */
+/** Matches a path that leaves the lab's folder and enters a sibling folder. */
 const SIBLING = /^\.\.\/(?:.*\/mine\/)?([^/]+)\/(.*)$/;
 
 /**
- * undefined: a lab may not import that.
+ * Returns the file that an import refers to, or undefined if a lab may not import it.
  *
- * @param labName the name of the folder in which a learner writes
- * @param importer the file with the import, from that folder
+ * @param labName The name of the learner's folder for this lab.
+ * @param importer The file that contains the import, relative to that folder.
  */
 export const targetOf = (
   labName: string,
@@ -49,12 +49,12 @@ export const targetOf = (
   return folder === labName ? { home: 'lab', file: inside } : inKit(KIT_PATHS, file);
 };
 
-/** The files that a path can mean, the best first: TypeScript finds `log.ts` for `log.js`, also where both are there. */
+/** Returns the files that a path can mean, best first. TypeScript resolves `log.js` to `log.ts` even if both exist. */
 export const candidatesOf = (file: string): readonly [typed: string, asWritten: string] => [
   file.replace(/(?<=\.[cm]?)js$/, 'ts'),
   file,
 ];
 
-/** The lab's file that a path means. These few names count in any letter case. */
+/** Returns the lab file that a path refers to. The few file names that a lab defines match in any letter case. */
 export const labFileOf = (labFiles: readonly string[], file: string): string | undefined =>
   labFiles.find((each) => each.toLowerCase() === candidatesOf(file)[0].toLowerCase());

@@ -1,6 +1,7 @@
 /**
- * What a lab may import: what the kit has for it, and the files of its own folder. Anything else is refused
- * with the line that asks for it. And the one place that reads the files under test, where edits are made.
+ * Provides the bundler plugin that restricts imports. A lab may import the kit's modules for labs, and the files in its
+ * own folder. Any other import is an error at the importing line. The plugin is also the only place that loads the
+ * files under test, so it applies the edits.
  */
 import path from 'node:path';
 import type { Loader, Metafile, OnResolveArgs, PartialMessage, Plugin } from 'esbuild';
@@ -10,12 +11,12 @@ import { candidatesOf, type ImportTarget, labFileOf, targetOf } from './import-p
 import { findExact, findSpelled } from './spelling.ts';
 import { ANSWERS, type Edit, isUnderTest, type Subject } from './subject.ts';
 
-/** The name of the module that the bundler writes: it exports the parts. */
+/** The name of the generated entry module, which exports the parts. */
 export const ENTRY = '<parts>';
 
 export const RULE = 'a lab imports #checkpoint, #given, #contracts/... and files of its own folder';
 
-/** The words of an import that is refused; the place comes with the message. */
+/** Returns the error for a rejected import. The bundler adds the file and line. */
 const refuse = (text: string) => ({
   errors: [{ text, detail: 'import' } satisfies PartialMessage],
 });
@@ -28,16 +29,16 @@ const isWithin = (folder: string, file: string) => {
 const nameIn = ({ base }: Subject, file: string): string =>
   path.relative(base, file).replaceAll('\\', '/');
 
-/** The files that are read as text. */
+/** Matches the names of the files that are read as text. */
 const TEXT_FILES = /\.(?:[cm]?[jt]s|[jt]sx|json|txt)$/;
 
-/** How the bundler reads a file; undefined for a kind that it does not know. */
+/** Returns the bundler's loader for a file, or undefined for an unknown file type. */
 export const loaderOf = (file: string): Loader | undefined =>
   TEXT_FILES.exec(file)?.[0]
     .replace(/^\.[cm]?/, '')
     .replace('txt', 'text') as Loader | undefined;
 
-/** How an import is spelled whose file is not there, if another spelling leads to one. */
+/** Suggests the correct spelling for the import of a missing file, if another spelling finds a file. */
 const respell = (
   files: HostFiles,
   home: string,
@@ -59,7 +60,7 @@ const respell = (
   return `${path.posix.dirname(name)}/${part}`;
 };
 
-/** A folder of any name may also be left and entered again by that name. */
+/** Works like `targetOf`, but also accepts a path that leaves the graded folder and re-enters it by its actual name. */
 const targetIn = (subject: Subject, request: OnResolveArgs): ImportTarget | undefined => {
   const { path: name, importer, resolveDir } = request;
   const wanted = path.join(resolveDir, name);
@@ -68,7 +69,7 @@ const targetIn = (subject: Subject, request: OnResolveArgs): ImportTarget | unde
   return { home: 'lab', file: nameIn(subject, wanted) };
 };
 
-/** Where the import of a lab's file leads. */
+/** Resolves an import in a lab's file to a path, or returns an error. */
 const resolveImport = (files: HostFiles, subject: Subject, request: OnResolveArgs) => {
   const { path: name, kind, importer } = request;
   if (kind !== 'import-statement' && nameIn(subject, importer) !== ENTRY) {
@@ -90,12 +91,12 @@ const resolveImport = (files: HostFiles, subject: Subject, request: OnResolveArg
     const right = respell(files, home, inside, request);
     return refuse(`imports ${name}, which is not there${right ? ` (${right} is)` : ''}`);
   }
-  // A link could lead out of the folder.
+  // A symbolic link could point outside the folder.
   const isLinkedOut = !isWithin(files.realPath(home), files.realPath(file));
   return isLinkedOut ? refuse(`imports ${name}: ${RULE}`) : { path: file };
 };
 
-/** The text with its edits; each says where it does not apply. */
+/** Applies the edits to a text, and calls `complain` for each edit that does not match exactly once. */
 const apply = (text: string, edits: readonly Edit[], complain: (words: string) => void): string =>
   edits.reduce((edited, { file, find, replace }) => {
     const pieces = edited.split(find);
@@ -107,15 +108,15 @@ const apply = (text: string, edits: readonly Edit[], complain: (words: string) =
   }, text);
 
 export interface SourcesRead {
-  /** Texts of the files under test, edited, by their names from the base. */
+  /** The texts of the files under test after the edits, by their paths relative to the subject's `base`. */
   readonly texts: Map<string, string>;
-  /** Edits that do not apply. */
+  /** A message for each edit that did not apply. */
   readonly complaints: string[];
 }
 
 /**
- * The bundler asks no plugin about a computed path, such as `require('./lib/' + name)`: it takes every file that could
- * match. Refuses the paths of this kind that leave the folder.
+ * Returns errors for computed paths, such as `require('./lib/' + name)`, that leave the folder. The bundler calls no
+ * plugin to resolve such a path: it includes every file that could match.
  */
 const patternErrors = (
   subject: Subject,
@@ -135,7 +136,7 @@ const patternErrors = (
     return [{ text: `imports ${leaving.path}: ${RULE}`, location: { file, line: line || 1 } }];
   });
 
-/** Reads the files under test into `reading`, which the caller empties before a build. */
+/** Creates the plugin. It stores the files under test in `reading`, which the caller must empty before each build. */
 export const createImports = (
   files: HostFiles,
   subject: Subject,

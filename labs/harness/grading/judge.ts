@@ -1,4 +1,4 @@
-/** What a reply of the child means: a verdict, with the line to look at. */
+/** Turns a child's reply into a verdict, with the source line that the learner should look at. */
 import { messageOf } from '#contracts/faults.ts';
 import type { Check, Finding } from '#checkpoint';
 import type { Bundle } from './bundle.ts';
@@ -8,7 +8,7 @@ import { ANSWERS, type Subject } from './subject.ts';
 import { whereIs } from './where.ts';
 import { type Reply, SCRIPT } from './wire.ts';
 
-/** What a reply means. */
+/** The verdict on one input, with its details. */
 export type Judgement =
   | { readonly verdict: 'pass' }
   | { readonly verdict: 'fail'; readonly finding: Finding; readonly where: SourceLine }
@@ -16,7 +16,7 @@ export type Judgement =
       readonly verdict: 'fail';
       readonly reason: string;
       readonly where: SourceLine;
-      /** What it was given, in words. */
+      /** A description of the input. */
       readonly input?: string;
     }
   | {
@@ -27,23 +27,26 @@ export type Judgement =
     }
   /** The input measures memory, and the host cannot do that. */
   | { readonly verdict: 'environment'; readonly reason: string; readonly where: SourceLine }
-  /** A check that throws: the kit's own fault. */
+  /** The check itself threw, which is a bug in the kit. */
   | { readonly verdict: 'defect'; readonly reason: string };
 
 export const NEEDS_TERMINAL = 'needs the terminal, because a browser cannot measure memory';
 
 export type Failure = Extract<Judgement, { readonly verdict: 'fail' }>;
 
-/** What is graded, and where its lines are. */
+/** The graded code, with the data needed to find its source lines. */
 export interface Code {
   readonly subject: Subject;
   readonly bundle: Pick<Bundle, 'texts' | 'locate'>;
 }
 
-/** What follows `X.prototype = Object.create(Array.prototype)`, which is frozen, and so are a few others. */
+/**
+ * The error from assigning `constructor` after `X.prototype = Object.create(Array.prototype)`. That property is frozen
+ * in `Array.prototype` and a few other prototypes.
+ */
 const FROZEN = "Cannot assign to read only property 'constructor' of ";
 
-/** What was thrown, as the rest of a sentence whose subject is a line of code. */
+/** Describes an exception, as the rest of a sentence that begins with a file and line. */
 export const wordsOfThrown = (name: string, message: string): string => {
   if (name === 'Forbidden' || name === 'NotExported') return message;
   if (name === 'EvalError') return 'makes code out of text: a lab is what its files say';
@@ -53,14 +56,14 @@ export const wordsOfThrown = (name: string, message: string): string => {
   return name === '' ? message : `throws ${name}: ${message}`;
 };
 
-/** One line, without signs that steer a terminal. */
+/** Returns the text as one line, without control characters. */
 export const oneLine = (text: string): string => text.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim();
 
-/** A complaint that follows a line of code, or stands alone. */
+/** Returns a one-line message that begins with the file and line, if they are known. */
 const sentence = (at: SourceLine | undefined, words: string): string =>
   oneLine(at ? `${at.file}:${at.line} ${words}` : words);
 
-/** Whether a stack begins in a file of the kit, whatever was called on the way there. */
+/** Returns whether the topmost stack frame outside Node.js is in the kit, whichever code called that frame. */
 const beginsInKit = (stack: string): boolean => {
   const lines = stack.split('\n').filter((line) => /^\s+at .*:\d+:\d+\)?$/.test(line));
   const first = lines.find((line) => !/\bnode:/.test(line));
@@ -95,7 +98,7 @@ export const judgeReply = (code: Code, check: Check, input: unknown, reply: Repl
     }
     case 'threw': {
       const at = code.bundle.locate(reply.stack);
-      // A name that is not there or refused, and no line of the code under test names it: the kit's own slip.
+      // If the code under test did not use the undefined or forbidden name, the bug is in the kit.
       const isOurs =
         (!at && reply.name === 'ReferenceError') ||
         (reply.name === 'Forbidden' && beginsInKit(reply.stack));
@@ -103,7 +106,7 @@ export const judgeReply = (code: Code, check: Check, input: unknown, reply: Repl
         return { verdict: 'defect', reason: oneLine(`observe throws: ${reply.message}`) };
       }
       const words = wordsOfThrown(reply.name, reply.message);
-      // No line of the code under test: the observer fell over what it was given.
+      // If the stack trace has no line of the code under test, `observe` failed on a value that the code returned.
       const nonsense = !at && words.startsWith('throws ');
       const reason = nonsense
         ? `${check.place.symbol} returns a value that the check cannot use: ${words.slice('throws '.length)}`
@@ -115,7 +118,7 @@ export const judgeReply = (code: Code, check: Check, input: unknown, reply: Repl
     case 'unusable':
       return { verdict: 'fail', reason: `${check.place.symbol} ${reply.reason}`, where: place() };
     case 'died': {
-      // A check may call several functions. The outermost one of the stack is the call that did not return.
+      // A check may call several functions. The outermost one in the stack trace is the call that did not return.
       const { file, symbol } = code.bundle.locate(outermostFirst(reply.stack ?? '')) ?? {};
       const isKnown = file !== undefined && symbol !== undefined;
       const where = isKnown ? whereIs(code.subject, code.bundle.texts, { file, symbol }) : place();

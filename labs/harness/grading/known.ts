@@ -1,6 +1,6 @@
-/** The checks of a lab by their ids. The child loads this too, so it imports nothing. */
+/** Finds a lab's checks by id. The child also loads this file, so it imports only types. */
 import type { Check, Checkpoint } from '#checkpoint';
 
-/** The check of that id, that of the learner's own inputs among them. */
+/** Returns the check with this id, which may be the check for the learner's own inputs. */
 export const checkOf = ({ checks, own }: Checkpoint, id: string): Check | undefined =>
   [...checks, ...(own ? [own.check] : [])].find((check) => check.id === id);

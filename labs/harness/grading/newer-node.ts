@@ -1,8 +1,8 @@
 /**
- * Finds the failures that come from a built-in which only a later Node.js has, and gives them that reason.
+ * Finds the failures caused by a built-in that only a newer Node.js has, and reports that as their reason.
  *
- * An error's message is not enough: the code may catch it, and `map is not a function` is said of a Set as well as of an
- * iterator. So the failed checks run once more, in a child with traps. That run changes no verdict.
+ * The error message is not enough: the code may catch the error, and `map is not a function` can be about a Set or an
+ * iterator. The failed checks therefore run again, in a child with traps. That run changes no verdict.
  */
 import type { Check } from '#checkpoint';
 import type { Bundle } from './bundle.ts';
@@ -14,11 +14,11 @@ import type { Subject } from './subject.ts';
 import { openRunner, type Seeds, type Target } from './target.ts';
 import type { Reply } from './wire.ts';
 
-/** Whether these sources may depend on a built-in. Code that tests whether it is there does not. */
+/** Returns whether the sources may depend on a built-in. Code that tests whether the built-in exists does not count. */
 const mayNeed = ({ owner, member }: BuiltIn, sources: string, failures: string): boolean => {
   const has = (pattern: string): boolean => new RegExp(pattern).test(sources);
   if (failures.includes(`${member} is not a function`)) return true;
-  // Lists have methods of the same names.
+  // Arrays have methods with the same names as those of iterators.
   if (owner === ITERATORS) return has(`(keys|values|entries)\\(\\)\\s*\\.${member}\\b`);
   if (
     has(
@@ -47,7 +47,7 @@ interface GradedCode {
   readonly seeds: Seeds;
 }
 
-/** The same verdicts and points, with the reason of each failure that reaches a missing built-in. */
+/** Replaces the reason of each failure that uses a missing built-in. Verdicts and points stay the same. */
 export const withNodeReasons = async (
   host: GraderHost,
   result: Result,
@@ -72,7 +72,7 @@ export const withNodeReasons = async (
     for await (const reply of runner.observe(check.id, inputs, [], failure.standIns)) {
       const trapped = trappedIn(reply);
       if (!trapped) continue;
-      // What the check saw is only a consequence.
+      // The finding is dropped, because it is only a consequence of the missing built-in.
       const { finding: _, events: __, ...rest } = failure;
       return { ...rest, ...trapped };
     }

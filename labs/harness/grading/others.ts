@@ -1,6 +1,6 @@
 /**
- * The learner's other labs, `with mine`: bundled under the same rules as the lab that is graded, so that a
- * stack leads to the line of whichever lab it was.
+ * Bundles the learner's other labs for a run `with mine`. They follow the same rules as the graded lab, so a stack
+ * trace can be mapped to a line in any of the labs.
  */
 import type { Lab } from '#labs/catalog.ts';
 import type { Place } from '#checkpoint';
@@ -9,28 +9,28 @@ import type { GraderHost } from './host.ts';
 import type { LoadProblem, SourceLine } from './result.ts';
 import { folderSubject, type Subject, withoutAnswers } from './subject.ts';
 
-/** A lab, and the folder with the learner's files of it. */
+/** A lab, and the folder that holds the learner's files for it. */
 export interface LabFolder {
   readonly lab: Lab;
   readonly folder: string;
-  /** Its own checks fail. If the labs fail together, it is tried before the others. */
+  /** Whether this lab fails its own checks. If the labs fail together, such a lab is tested first. */
   readonly isSuspect?: boolean;
 }
 
-/** The same, bundled. */
+/** A learner's lab with its bundle. */
 export interface BundledLab extends LabFolder {
   readonly subject: Subject;
   readonly bundle: Bundle;
 }
 
-/** The same, if it cannot be bundled. */
+/** A learner's lab that cannot be bundled, with the reason. */
 export interface BrokenLab extends LabFolder {
   readonly problem: LoadProblem;
 }
 
 export const isBundled = (other: BundledLab | BrokenLab): other is BundledLab => 'bundle' in other;
 
-/** Bundles the code of a folder once. A layer needs no answers. */
+/** Bundles the code in a folder once. `answers.ts` is left out, because a layer does not need it. */
 export const bundleOf = async (
   host: GraderHost,
   written: LabFolder,
@@ -42,7 +42,7 @@ export const bundleOf = async (
   return bundle.ok ? { ...written, subject, bundle } : { ...written, problem: bundle.problem };
 };
 
-/** The topmost line of a stack that belongs to one of them, and to which. */
+/** Finds the topmost stack frame that belongs to one of `codes`, and returns that code and the source line. */
 export const blame = <Code extends { readonly bundle: Pick<Bundle, 'filename' | 'locate'> }>(
   stack: string,
   codes: readonly Code[],
@@ -55,7 +55,7 @@ export const blame = <Code extends { readonly bundle: Pick<Bundle, 'filename' | 
   return undefined;
 };
 
-/** The function in which all of a lab comes together: the place of the last check that looks at code. */
+/** Returns a lab's main function, which is the place of its last `implement` check. */
 export const placeOf = async (lab: Lab): Promise<Place> => {
   const { checks } = await lab.checkpoint();
   return checks.findLast(({ verb }) => verb === 'implement')!.place;

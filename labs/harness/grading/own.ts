@@ -1,17 +1,17 @@
-/** What learners write down beside their code: inputs of their own, such as `schedules.txt`, and their check. */
+/** Reads the test inputs that a learner writes next to the code, such as `schedules.txt`, and builds their check. */
 import type { Check, Checkpoint } from '#checkpoint';
 import type { HostFiles } from './host.ts';
 import type { CheckResult } from './result.ts';
 import { findSpelled } from './spelling.ts';
 
-/** The check with the inputs of a folder. */
+/** The check that runs the learner's own inputs. */
 export interface OwnCheck {
   readonly check: Check;
-  /** The file has a line that cannot be read: nothing is tried. */
+  /** The parse error, if the input file has an invalid line. In that case no input runs. */
   readonly unread?: Pick<CheckResult, 'reason' | 'where'>;
 }
 
-/** undefined: there are no such inputs. */
+/** Returns the check for the learner's own inputs in a folder, or undefined if there are no such inputs. */
 export const ownIn = async (
   files: HostFiles,
   { own }: Checkpoint,

@@ -1,4 +1,6 @@
-/** Remarks: what the probes of a passed check find. They cost no points, even if the code throws or never returns. */
+/**
+ * Runs the probes of a passed check and returns remarks. A remark costs no points, even if the code throws or hangs.
+ */
 import type { Probe } from '#checkpoint';
 import type { Remark } from './result.ts';
 import { runCheck } from './run.ts';
@@ -6,7 +8,7 @@ import { decide, type CheckContext } from './slips.ts';
 import { createTimeLimits } from './time-limit.ts';
 import { LIMITS } from './wire.ts';
 
-/** The remark on the first input of a probe that fails. What a failed check reports is not said again. */
+/** Returns a remark on a probe's first failing input. A mistake that a failed check reports is not repeated. */
 const tryProbe = async (inquiry: CheckContext, probe: Probe): Promise<Remark | undefined> => {
   const { loaded, check } = inquiry;
   const judging = probe.judge ? { ...check, judge: probe.judge.bind(probe) } : check;
@@ -25,15 +27,15 @@ const tryProbe = async (inquiry: CheckContext, probe: Probe): Promise<Remark | u
 };
 
 /**
- * Tries the probes of a check.
+ * Runs the probes of a check, and returns their remarks.
  *
- * @throws Error if a probe itself throws: a defect of the kit.
+ * @throws Error if a probe itself throws, which is a defect of the kit.
  */
 export const remarksOn = async (
   inquiry: CheckContext,
   replyMs = LIMITS.replyMs,
 ): Promise<readonly Remark[]> => {
-  // A limit of their own, because a loop here must not shorten the time of a check.
+  // Probes get their own time limit, because an infinite loop here must not shorten the limit of a check.
   inquiry.loaded.runner.wait(createTimeLimits(replyMs)());
   const remarks: Remark[] = [];
   for (const probe of inquiry.check.probes ?? []) {

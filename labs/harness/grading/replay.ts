@@ -1,4 +1,4 @@
-/** A failing input once more, from the token that names it: against the code that failed, or any other. */
+/** Replays the failing input that a token identifies, on the code that failed or on any other code. */
 import { Fault } from '#contracts/faults.ts';
 import type { GraderHost, HostFiles } from './host.ts';
 import type { Check, TraceLine } from '#checkpoint';
@@ -14,11 +14,11 @@ import { printedIn, type Reply } from './wire.ts';
 import { withLoaded } from './with-loaded.ts';
 
 export type ReplayRequest = Target & {
-  /** Of this learner, as when it was graded. */
+  /** The learner's seed. It must be the seed that was used for grading. */
   readonly ownSeed: string;
 };
 
-/** The input that a token names, and the answer that it holds, if the check keeps answers. */
+/** Returns the input that a token identifies, and the answer in the token if the check stores answers. */
 export const inputOf = (
   files: HostFiles,
   check: Check,
@@ -49,7 +49,7 @@ export const inputOf = (
 const HELD =
   'held this time: it was too slow before, or a variable outside the function remembered earlier inputs, or an upgrade has changed the checks';
 
-/** All that happened, with the bad line of a finding marked, or put where the finding has it. */
+/** Returns all events, with the finding's bad event marked. If that event is not among them, it is inserted. */
 const marked = (
   events: readonly TraceLine[],
   trace: readonly TraceLine[] = [],
@@ -61,21 +61,21 @@ const marked = (
     events.findIndex(({ atMs, text }) => line && text === line.text && atMs === line.atMs);
   const at = placeOf(bad);
   if (at >= 0) return events.with(at, bad);
-  // What never came stands at the end; an event without words of its own follows the line before it.
+  // An event that never happened goes at the end. An event without a `mark` follows its predecessor in the trace.
   const before = bad.mark === undefined ? placeOf(trace[place - 1]) : -1;
   return events.toSpliced(before < 0 ? events.length : before + 1, 0, bad);
 };
 
-/** One input of a check, and the answer that a token has kept for it. */
+/** One input of a check, and the answer that a token has stored for it, if any. */
 export interface ReplayInput {
   readonly check: Check;
-  /** Of the grading to which the input belongs. They decide about the stand-ins. */
+  /** The seeds of the run that produced the input. They determine the stand-ins. */
   readonly seeds: Seeds;
   readonly input: unknown;
   readonly answer?: unknown;
 }
 
-/** What the loaded code does with the input. A kept answer takes the place of the code. */
+/** Runs the loaded code on the input. If the token stored an answer, returns that answer without running the code. */
 export const replyTo = async (
   runner: Runner,
   { check, input, answer }: ReplayInput,
@@ -86,7 +86,7 @@ export const replyTo = async (
   throw new Error('a request was not answered');
 };
 
-/** Under a debugger, another child finds the stand-ins, so that only the token's input reaches a breakpoint. */
+/** Finds the stand-ins. Under a debugger another child does that, so that only the token's input hits a breakpoint. */
 const standInsIn = async (
   host: GraderHost,
   loaded: LoadedCode,
@@ -130,8 +130,10 @@ const run = async (
 };
 
 /**
+ * Runs the input that a token identifies, and judges the outcome.
+ *
  * @throws Fault `usage` if the token is damaged, or names no input of this lab.
- * @throws Error if an edit does not apply, or the kit does not start.
+ * @throws Error if an edit does not apply, or the kit script does not start.
  */
 export const replayOn = async (
   host: GraderHost,

@@ -1,17 +1,17 @@
 /**
- * The result of grading one lab: the one thing that graders write. Everything that is printed or
- * reported is a function of it. It holds no wall-clock time, so two machines write the same bytes.
+ * Defines the result of grading one lab, which is the grader's only output. Everything that is printed or reported is
+ * computed from it. A result holds no wall-clock time, so two machines write the same bytes.
  */
 import type { Figure, Finding, Goal, Place, TraceLine, Verb } from '#checkpoint';
 import type { CheckVerdict } from '../context/verdict.ts';
 
 export type { CheckVerdict };
 
-/** A line of the learner's own. */
+/** A line in the learner's code. */
 export interface SourceLine {
-  /** From the graded folder: `clock.ts`. */
+  /** The path relative to the graded folder: `clock.ts`. */
   readonly file: string;
-  /** From 1. */
+  /** Lines count from 1. */
   readonly line: number;
   readonly symbol?: string;
 }
@@ -21,9 +21,9 @@ export interface RuleResult {
   readonly holds: boolean;
 }
 
-/** An export of the learner's, in whose place the reference's has run. */
+/** An export of the learner's code that was replaced with the reference's version. */
 export interface StandIn extends Place {
-  /** The id of the check that the learner's fails. */
+  /** The id of the check that the learner's version fails. */
   readonly fails: string;
 }
 
@@ -33,7 +33,7 @@ export interface LeftOutInputs {
   readonly reportedBy: readonly string[];
 }
 
-/** What a check did not hold against the code, so that a slip is charged once. */
+/** An allowance lists the mistakes that a check excused, so that a slip costs points only once. */
 export interface Allowance {
   readonly standIns?: readonly StandIn[];
   readonly leftOut?: LeftOutInputs;
@@ -46,74 +46,76 @@ export interface CheckResult extends Allowance {
   readonly verdict: CheckVerdict;
   readonly points: number;
   readonly pointsMax: number;
-  /** Inputs tried. */
+  /** The number of inputs that were tried. */
   readonly tried: number;
-  /**
-   * A failed check: what is wrong, shown by the smallest input that fails. A blocked check: what the other lab does
-   * wrong.
-   */
+  /** The explanation of a failure, for the smallest failing input. In a blocked check, it is about the other lab. */
   readonly finding?: Finding;
-  /** What the code itself did wrong, where no law was needed to see it: one line. */
+  /** A one-line explanation of a problem other than a broken law, such as an exception or a timeout. */
   readonly reason?: string;
-  /** Beside a `reason`: what the code was given, in words. */
+  /** A description of the input that `reason` is about. */
   readonly input?: string;
   readonly where?: SourceLine;
-  /** A check that this one stands on, and that is not written yet. */
+  /** The id of an unfinished check that this check depends on. */
   readonly waitsFor?: string;
-  /** Of a blocked check: the number of the learner's other lab that is at fault. */
+  /** The number of the learner's other lab that causes the verdict `blocked`. */
   readonly blockedBy?: string;
-  /** With the verdict `environment`: no input has failed, but some measure memory, which a browser cannot do. */
+  /**
+   * Whether the verdict is `environment` because no input failed but some measure memory, which a browser cannot do.
+   */
   readonly needsTerminal?: boolean;
-  /** The task of the stub's body that was reached. */
+  /** The task whose `todo` was called. */
   readonly task?: string;
-  /** Replays the failing input: `npm run lab replay TOKEN`. */
+  /** The token that replays the failing input: `npm run lab replay TOKEN`. */
   readonly token?: string;
-  /** How many events that replay lists. */
+  /** The number of events that a replay of the token lists. */
   readonly events?: number;
-  /** What the code printed while this check ran, capped. */
+  /** The code's console output during this check, truncated at the end. */
   readonly printed?: string;
-  /** The same with the names of the trace, where nodes of a world printed it; capped in front. */
+  /** The console output of simulated nodes, with the names that the trace uses, truncated at the beginning. */
   readonly printedByNodes?: string;
-  /** It looks at `answers.ts`: `npm run lab 07 case` shows what is asked. */
+  /** Whether the check has a question for `answers.ts`. A command such as `npm run lab 07 case` shows the question. */
   readonly asks?: boolean;
-  /** What a pass says. */
+  /** The message for a pass. */
   readonly proved?: string;
-  /** Of a passed check that sets a harder goal. */
+  /** The harder goal, if the check has one and has passed. */
   readonly goal?: Goal;
-  /** Of the passed check that has the lab's figure, if the grading was `withProgress`. */
+  /** The lab's figure, if this check measures it, has passed, and was graded `withProgress`. */
   readonly figure?: Figure;
-  /** Of a failed check that has rules, if the grading was `withProgress`. At least one does not hold. */
+  /** The result of each rule, if the check failed and was graded `withProgress`. At least one rule does not hold. */
   readonly rules?: readonly RuleResult[];
 }
 
-/** Whether a check failed because `answers.ts` cannot be loaded, while the code can. Its `reason` says why. */
+/** Returns whether a check failed because `answers.ts` does not load although the code does. `reason` has the cause. */
 export const hasBrokenAnswers = ({ verdict, tried, where, reason = '' }: CheckResult): boolean =>
   verdict === 'fail' && tried === 0 && where !== undefined && reason.startsWith('answers.ts');
 
-/** The end of the reason of a failure that a later Node.js does not have. */
+/** Matches the end of the `reason` of a failure that would not occur in a newer Node.js. */
 export const NEEDS_NEWER_NODE = /, which Node\.js \d+ lacks; Node\.js \d+ has it$/;
 
 export const needsNewerNode = ({ reason = '' }: { readonly reason?: string }): boolean =>
   NEEDS_NEWER_NODE.test(reason);
 
-/** A failure that costs no points: what a probe of a passed check has found. */
+/** A remark is a failure that a probe of a passed check has found. It costs no points. */
 export interface Remark extends Pick<CheckResult, 'finding' | 'reason'> {
   /** The id of the check. */
   readonly check: string;
   /** The name of the probe. */
   readonly name: string;
-  /** One line: what goes wrong with which input. */
+  /** A one-line description of the failure and its input. */
   readonly text: string;
-  /** That input in full, in words. */
+  /** A full description of the failing input. */
   readonly input: string;
   readonly where: SourceLine;
 }
 
-/** The code could not be loaded at all. */
+/** The reason why the code could not be loaded at all. */
 export interface LoadProblem {
-  /** `syntax`, `import`: forbidden or not found; `threw`: a module threw; `export`: a name is missing. */
+  /**
+   * The kind of problem. `import` is a forbidden or missing file, `threw` is an exception while a module loads, and
+   * `export` is a missing name. The last three kinds tell how the child died.
+   */
   readonly kind: 'syntax' | 'import' | 'threw' | 'export' | 'ended' | 'time' | 'memory';
-  /** One line, in words. */
+  /** A one-line explanation. */
   readonly reason: string;
   readonly where?: SourceLine;
 }
@@ -121,28 +123,28 @@ export interface LoadProblem {
 export interface Result {
   readonly schema: 'murmuration/result/1';
   readonly lab: string;
-  /** What was graded: `mine`, `solution`, `reference` or a path. */
+  /** The name of the graded code: `mine`, `solution`, `reference` or a path. */
   readonly subject: string;
   readonly seed: string;
-  /** SHA-256 over the graded files, hexadecimal. */
+  /** The SHA-256 hash of the graded files, in hexadecimal. */
   readonly code: string;
   readonly problem?: LoadProblem;
   readonly checks: readonly CheckResult[];
-  /** In the order of the checks. A result that an earlier release has stored has no such list. */
+  /** The remarks, in the order of the checks. A result that an earlier release has stored has no such list. */
   readonly remarks?: readonly Remark[];
   readonly points: number;
   readonly pointsMax: number;
   readonly notCovered: string;
 }
 
-/** A failing input, replayed. */
+/** The result of replaying a failing input. */
 export interface Replay extends Pick<Allowance, 'standIns'> {
   readonly check: string;
   readonly law: string;
   readonly verdict: CheckVerdict;
-  /** The code is the one that failed; otherwise the same input met other code. */
+  /** Whether the replayed code is the same as the code that failed. */
   readonly sameCode: boolean;
-  /** The answer is the one that failed, from the token, whatever the code answers now. */
+  /** Whether the replay used the failing answer from the token instead of the current answer. */
   readonly isKept?: boolean;
   /** The id of another check that reports the cause of this failure. */
   readonly reportedBy?: string;
@@ -150,15 +152,15 @@ export interface Replay extends Pick<Allowance, 'standIns'> {
   readonly reason?: string;
   readonly input?: string;
   readonly where?: SourceLine;
-  /** What the code printed meanwhile, capped. */
+  /** The code's console output during the replay, truncated at the end. */
   readonly printed?: string;
-  /** The same with the names of the trace, where nodes of a world printed it; capped in front. */
+  /** The console output of simulated nodes, with the names that the trace uses, truncated at the beginning. */
   readonly printedByNodes?: string;
-  /** Every event, not only the first eight. */
+  /** All events of the run. A finding's trace has at most eight. */
   readonly events: readonly TraceLine[];
 }
 
-/** Exit codes by verdict, first the one that decides where several hold. */
+/** The exit code for each verdict. If a result has several of these verdicts, the first in this list decides. */
 const EXITS: readonly (readonly [CheckVerdict, number])[] = [
   ['defect', 5],
   ['environment', 4],
@@ -167,13 +169,13 @@ const EXITS: readonly (readonly [CheckVerdict, number])[] = [
   ['blocked', 2],
 ];
 
-/** What the exit code depends on. */
+/** The fields of a result that determine the exit code. */
 interface Verdicts {
   readonly problem?: LoadProblem;
   readonly checks: readonly { readonly verdict: CheckVerdict }[];
 }
 
-/** The exit code of a result, as every command of the kit counts. */
+/** Returns the exit code for a result. Every command of the kit uses the same codes. */
 export const exitCodeOf = ({ problem, checks }: Verdicts): number => {
   if (problem) return 1;
   const found = EXITS.find(([verdict]) => checks.some((check) => check.verdict === verdict));

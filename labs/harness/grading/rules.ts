@@ -1,4 +1,4 @@
-/** Which rules of a large check hold, although the check fails. The answer changes no points. */
+/** Finds out which rules of a large check hold although the check fails. The result changes no points. */
 import type { Rule } from '#checkpoint';
 import { judgeReply } from './judge.ts';
 import type { RuleResult, StandIn } from './result.ts';
@@ -8,8 +8,8 @@ import { createTimeLimits } from './time-limit.ts';
 import { LIMITS, type Reply } from './wire.ts';
 
 /**
- * Tries all inputs of a failed check. Returns undefined if that does not tell the rules apart: the code does not come
- * back, or it breaks none of them this time.
+ * Runs all inputs of a failed check, and returns which rules hold. Returns undefined if the run cannot distinguish the
+ * rules, because the code does not return or breaks no rule this time.
  */
 export const rulesOf = async (
   inquiry: CheckContext,

@@ -1,4 +1,4 @@
-/** One run of a check over its inputs: what passed, and what did not. `slips.ts` decides what that costs. */
+/** Runs a check on its inputs, and records which inputs pass. `slips.ts` decides whether a failure costs points. */
 import type { Cause, Check, FailedInput } from '#checkpoint';
 import { type Judgement, judgeReply } from './judge.ts';
 import type { StandIn } from './result.ts';
@@ -6,7 +6,7 @@ import type { Subject } from './subject.ts';
 import { drawFor, type LoadedCode, type Seeds } from './target.ts';
 import { type ConsoleOutput, printedIn, type Reply } from './wire.ts';
 
-/** An input, and what came of it. */
+/** An input, with the child's reply and the verdict on that reply. */
 export interface JudgedInput {
   readonly input: unknown;
   readonly reply: Reply;
@@ -21,12 +21,12 @@ export interface Miss extends JudgedInput {
 
 export interface CheckRun {
   readonly standIns: readonly StandIn[];
-  /** Of the inputs that passed. */
+  /** The observations for the inputs that passed. */
   readonly observations: readonly unknown[];
   readonly misses: readonly Miss[];
   /** The number of inputs that have neither passed nor failed, because the host cannot measure memory. */
   readonly unmeasured: number;
-  /** Of the first input at which the code printed something. */
+  /** The console output for the first input on which the code printed something. */
   readonly printed: ConsoleOutput;
 }
 
@@ -35,7 +35,7 @@ const lastDrawn = new WeakMap<
   { readonly key: string; readonly inputs: readonly unknown[] }
 >();
 
-/** The same seeds give the same inputs, so `watch` draws them once: 100 ms of every save in lab 06. */
+/** Returns a check's inputs, cached for the most recent seeds. In lab 06, `watch` gains 100 ms at every save. */
 export const inputsOf = (check: Check, seeds: Seeds, subject: Subject): readonly unknown[] => {
   const draw = drawFor(check, seeds, subject.isEarlier);
   const key = JSON.stringify([seeds.seed, seeds.ownSeed, draw.isEarlier]);
@@ -46,7 +46,7 @@ export const inputsOf = (check: Check, seeds: Seeds, subject: Subject): readonly
   return inputs;
 };
 
-/** A failure as the checks of a lab see it. */
+/** Converts a failure to the form that a lab's `causes` and `isSame` receive. */
 export const failedInputOf = ({ input, reply, judgement }: JudgedInput): FailedInput => ({
   input,
   ...(reply.kind === 'observed' && { observation: reply.observation }),
@@ -55,13 +55,13 @@ export const failedInputOf = ({ input, reply, judgement }: JudgedInput): FailedI
     'where' in judgement && { thrownAt: `${judgement.where.file}:${judgement.where.line}` }),
 });
 
-/** The mistakes that the check suspects behind a failure. Code that did not come back has left no evidence. */
+/** Returns the check's possible causes for a failure. Code that did not return leaves no evidence, and so no causes. */
 export const causesOf = (check: Check, judged: JudgedInput): readonly Cause[] =>
   judged.judgement.verdict === 'fail' && ['observed', 'threw'].includes(judged.reply.kind)
     ? (check.causes?.(failedInputOf(judged)) ?? [])
     : [];
 
-/** Tries the inputs in their order, up to the first miss that no other check can explain. */
+/** Runs the inputs in order, and stops at the first miss that no other check could explain. */
 export const runCheck = async (
   { code, runner }: LoadedCode,
   check: Check,

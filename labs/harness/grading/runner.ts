@@ -1,6 +1,6 @@
 /**
- * The parent's side of a run: hands inputs to a child and takes what it observed, one by one. A child
- * that dies takes one input with it; the next request gets a new child.
+ * Implements the runner, the grader's handle for a child. A runner sends inputs to the child, and receives one reply
+ * for each. If the child dies, the current input fails, and the next request gets a new child.
  */
 import { Fault } from '#contracts/faults.ts';
 import type { Sandbox } from '../context/sandbox.ts';
@@ -19,41 +19,41 @@ import {
 } from './wire.ts';
 
 export interface RunnerOptions {
-  /** The kit's script. */
+  /** The path or URL of the kit script, which holds the child's own code and the lab's checks. */
   readonly kit: string;
-  /** Numbers of other labs whose adapters it has. */
+  /** The numbers of the other labs whose adapters the child loads. */
   readonly others?: readonly string[];
-  /** May use packages of the project: the reference. */
+  /** Whether the code may use the project's packages. Only the reference may. */
   readonly trusted?: boolean;
   readonly limits?: Partial<Limits>;
-  /** Waits for a debugger and lifts the limits of time. */
+  /** Whether the child waits for a debugger, and has no time limit. */
   readonly debug?: boolean;
   readonly sandbox?: Sandbox;
   readonly traps?: readonly BuiltIn[] | undefined;
 }
 
-/** What is loaded: the parts under test, and other labs that may be in place beside them. */
+/** The scripts to load: the code under test, and other labs that may run together with it. */
 type Scripts = Pick<LoadRequest, 'script' | 'filename' | 'others'>;
 
 export interface Runner {
-  /** While there is nothing to do: the kit warms up until parts are loaded, so that these are observed sooner. */
+  /** Warms up the idle child until the parts are loaded, so that the checks then run faster. */
   rehearse(): void;
-  /** Frees the core for the bundler. `load` does this too. */
+  /** Stops the warm-up, to free the processor core for the bundler. `load` does this too. */
   endRehearsal(): void;
   /**
-   * Loads the parts into the child that waits, or in place of the parts that were loaded before.
+   * Loads the parts into the child. They replace any parts that were loaded before.
    *
-   * @returns undefined if they loaded.
-   * @throws Error if the kit itself does not start.
+   * @returns The reply that explains a failure to load, or undefined on success.
+   * @throws Error if the kit script does not start.
    */
   load(parts: Scripts): Promise<Reply | undefined>;
   /**
-   * What came of each input, in their order; ends early after a `died`. The parts are loaded anew for
-   * it, so what an earlier request left in a variable is not there. The caller may stop early.
+   * Yields the reply for each input in order, and ends early after a `died` reply. The parts are loaded again for each
+   * request, so they keep no state from earlier requests. The caller may stop early.
    *
-   * @param others numbers of the loaded labs whose layers are in place.
-   * @param standIns exports that the reference's replace.
-   * @throws Error if the kit itself does not start.
+   * @param others The numbers of the loaded labs whose layers are used.
+   * @param standIns The exports to replace with the reference's versions.
+   * @throws Error if the kit script does not start.
    */
   observe(
     check: string,
@@ -61,20 +61,20 @@ export interface Runner {
     others?: readonly string[],
     standIns?: readonly Place[],
   ): AsyncGenerator<Reply, void>;
-  /** How long the answers to the next requests may take. By default, only loops of this runner count. */
+  /** Sets the time limit for later requests. By default, only timeouts in this runner shorten the limit. */
   wait(timeLimit: CheckTimeLimit): void;
-  /** The requests of `use` get the full time, and their loops shorten the time of no other request. */
+  /** Gives the requests in `use` the full time limit. Their timeouts shorten the limit of no other request. */
   withOwnTimeLimit<Value>(use: () => Promise<Value>): Promise<Value>;
   close(): void;
 }
 
-/** A line about a batch. */
+/** A message about a batch, which is the list of inputs in one request. */
 type BatchMessage = Exclude<ChildMessage, { readonly kind: 'ready' }>;
 
 const SLOW_START =
   'this computer lacks time or memory to start the grading process: close other programs, then try again';
 
-/** Starts a child at once: it gets ready while the parts are bundled. */
+/** Creates a runner. It starts a child immediately, so that the child gets ready while the parts are bundled. */
 export const createRunner = (host: GraderHost, options: RunnerOptions): Runner => {
   const { kit, others = [], trusted = false, debug = false, sandbox, traps } = options;
   const limits = { ...LIMITS, ...options.limits };
@@ -91,7 +91,7 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
     const reason = ready.kind === 'died' ? ready.reason : ready.kind;
     throw new Error(`the grading process did not start: it ${reason}`);
   };
-  // The reference imports packages, and a debugger comes over the network.
+  // The sandbox would block the reference's package imports, and a debugger's network connection.
   const isSandboxed = sandbox !== undefined && !trusted && !debug;
   const launch = (): Promise<Child> =>
     whenReady(
@@ -104,11 +104,11 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
     spare.catch(() => {});
   };
   startSpare();
-  /** Something ran out of time. More of it may follow, so the next child gets ready while this one works. */
+  /** Whether an input has timed out. More timeouts may follow, so a spare child then starts in advance. */
   let hasLooped = false;
   let isRehearsing = false;
 
-  /** The spare is ready when its rehearsal is over: the kit's own work takes none of the time that the parts have. */
+  /** Stops the warm-up. The spare child is ready only afterwards, so the warm-up uses none of the code's time limit. */
   const endRehearsal = (): void => {
     if (!isRehearsing) return;
     isRehearsing = false;
@@ -124,7 +124,7 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
     child = undefined;
   };
 
-  /** The next line of a child. One that the computer took away is replaced for the next request. */
+  /** Returns a child's next message. If the system has killed the child, the next request gets a new one. */
   const lineOf = async (asked: Child, limits: TimeLimit) => {
     try {
       return await asked.next(limits);
@@ -134,7 +134,7 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
     }
   };
 
-  /** A child with the parts in it, or what became of loading them. */
+  /** Returns a child that has loaded the parts, or the reply that explains why loading failed. */
   const start = async (): Promise<Child | Reply> => {
     endRehearsal();
     const started = await (spare ?? launch()).finally(() => {
@@ -149,7 +149,7 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
     return replyOf(loaded);
   };
 
-  /** The next line about this batch; what is left of earlier ones is dropped. */
+  /** Returns the next message about this batch, and drops any remaining messages about earlier batches. */
   const nextOf = async (
     asked: Child,
     number: number,
@@ -161,7 +161,7 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
     }
   };
 
-  /** Hands the inputs over. A child that still hangs on earlier ones is replaced, once. */
+  /** Sends the inputs to the child. A child that still hangs on earlier inputs is replaced, at most once. */
   const ask = async (question: Omit<ObserveRequest, 'batch'>): Promise<Child | Reply> => {
     let died: ChildExit | undefined;
     for (let attempt = 0; attempt < 2; attempt++) {
@@ -185,13 +185,13 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
     },
     endRehearsal,
     async load(script) {
-      // A loop of the earlier parts does not shorten the time of these.
+      // A timeout of the previous parts must not shorten the time limit of the new parts.
       if (parts) timeLimit = createTimeLimits(limits.replyMs)();
       parts = script;
       if (child) {
         child.send({ ...parts, trusted, limits });
         if ((await nextOf(child, 0, always(limits.replyMs))).kind === 'observed') return undefined;
-        // The earlier parts may be the cause, so a new child decides.
+        // The previous parts may have caused the failure, so loading is retried in a new child.
         dismiss();
       }
       const started = await start();
@@ -231,7 +231,7 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
   };
 };
 
-/** A line that answers an input. */
+/** Returns a message as the reply for an input. Throws if the message is of another kind. */
 const replyOf = (line: ChildMessage | ChildExit): Reply => {
   if (line.kind === 'ready' || line.kind === 'begun') throw new Error(`unasked: ${line.kind}`);
   return line;

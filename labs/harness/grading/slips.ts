@@ -1,9 +1,11 @@
 /**
- * The one rule for slips: a mistake costs the points of the check that is about it, and hides no other mistake.
+ * Applies the rule for slips: a mistake costs only the points of the check that tests for it, and hides no other
+ * mistake. `Replaceable` in `labs/checkpoint.ts` defines a slip.
  *
- * A check that fails runs again with a stand-in, the reference's function, for each function that it `uses` and that has
- * a slip. Where nothing can be replaced, a failing input is left out if one of the check's `causes` is confirmed. Both
- * need the verdicts of other checks. These are found here, so a check gets the same verdict when it is graded alone.
+ * A failing check runs again with a stand-in (the reference's function) for each function in its `uses` that has a
+ * slip. If nothing can be replaced, a failing input is left out when one of the check's `causes` is confirmed. Both
+ * steps need the verdicts of other checks. This file computes those verdicts itself, so a check gets the same verdict
+ * when it is graded alone.
  */
 import type { Cause, Check, Replaceable } from '#checkpoint';
 import { type Code, type Judgement, judgeReply } from './judge.ts';
@@ -21,29 +23,31 @@ import {
 import type { LoadedCode, Seeds } from './target.ts';
 import { IDEA, type IdeaInput } from './wire.ts';
 
-/** The run that decides about a check. */
+/** The run that determines a check's verdict. */
 export interface Decision extends CheckRun {
-  /** The first miss that counts. Without one, the check has passed. */
+  /** The first miss that costs points. If there is none, the check has not failed. */
   readonly miss?: Miss;
-  /** For each input that is left out, its cause. */
+  /** The confirmed cause for each input that is left out. */
   readonly leftOutFor: readonly Cause[];
 }
 
-/** A question about one check of some code. */
+/** A check, with the code and the seeds on which it runs. */
 export interface CheckContext {
   readonly loaded: LoadedCode;
   readonly check: Check;
   readonly seeds: Seeds;
   /**
-   * Ids of the checks whose verdicts wait for the answer. They count as failed, so that a failure which may go back to one
-   * of them is no evidence for it: two checks cannot excuse each other.
+   * The ids of the checks whose verdicts are waiting for this check. They count as failed, so a failure that one of
+   * them may have caused cannot excuse that same check. This keeps two checks from excusing each other.
    */
   readonly waiting?: readonly string[];
 }
 
 const gathered = new WeakMap<Code, Map<unknown, Promise<unknown>>>();
 
-/** Runs the code for evidence, once for all checks and children. It takes no time from the check that asks. */
+/**
+ * Runs `gather` once per key for all checks and children. Its time limit is separate from that of the calling check.
+ */
 const evidence = <Value>(
   { code, runner }: LoadedCode,
   key: string | Replaceable,
@@ -54,13 +58,13 @@ const evidence = <Value>(
   if (!known.has(key)) {
     const value = runner.withOwnTimeLimit(gather);
     known.set(key, value);
-    // The computer may be able to run it later.
+    // An error is not cached, because the computer may be able to run the code later.
     value.catch(() => known.delete(key));
   }
   return known.get(key) as Promise<Value>;
 };
 
-/** Decides about a check whose own result is not being written. */
+/** Decides a check only as evidence, without reporting its result. The runs are cached. */
 const decideAside = (inquiry: CheckContext): Promise<Decision> => {
   const { loaded, check, seeds } = inquiry;
   return decide(inquiry, (standIns) =>
@@ -70,7 +74,7 @@ const decideAside = (inquiry: CheckContext): Promise<Decision> => {
   );
 };
 
-/** The failure that another check reports, if it has one. */
+/** Returns the failure of the other check with this id, or undefined if that check does not fail. */
 const failureOf = async (id: string, inquiry: CheckContext): Promise<Miss | undefined> => {
   const waiting = [...(inquiry.waiting ?? []), inquiry.check.id];
   if (id === inquiry.check.id) return undefined;
@@ -80,7 +84,10 @@ const failureOf = async (id: string, inquiry: CheckContext): Promise<Miss | unde
   return miss?.judgement.verdict === 'fail' ? miss : undefined;
 };
 
-/** A function that calls one with a slip may show its idea only beside that stand-in. */
+/**
+ * Runs a function's `hasTheIdea` test. If the test fails, it runs again with the `earlier` stand-ins, because the
+ * function may call another function that has a slip.
+ */
 const hasTheIdea = async (
   used: Replaceable,
   { loaded, check }: CheckContext,
@@ -97,7 +104,7 @@ const hasTheIdea = async (
   );
 };
 
-/** A function has a slip if it has the idea, and fails a check of its own. */
+/** Returns a stand-in for each used function with a slip: it passes `hasTheIdea`, but fails one of its own checks. */
 const standInsFor = async (inquiry: CheckContext): Promise<readonly StandIn[]> => {
   const standIns: StandIn[] = [];
   for (const used of inquiry.check.uses ?? []) {
@@ -112,11 +119,11 @@ const standInsFor = async (inquiry: CheckContext): Promise<readonly StandIn[]> =
 };
 
 interface ConfirmedCause extends Cause {
-  /** Its control needs a measurement of memory, so this host can neither charge the failure nor excuse it. */
+  /** Whether the control measures memory on a host that cannot. The failure is then neither counted nor excused. */
   readonly isUnmeasured?: boolean;
 }
 
-/** The first of the check's causes for this failure for which there is evidence. */
+/** Returns the first of the check's possible causes for this failure that the evidence confirms. */
 export const confirmedCause = async (
   judged: JudgedInput,
   inquiry: CheckContext,
@@ -143,7 +150,7 @@ export const confirmedCause = async (
   return undefined;
 };
 
-/** Goes through the misses of a run, up to the first one that no other check reports. */
+/** Looks for the cause of each miss in a run, and stops at the first miss that no other check reports. */
 const decisionOn = async (run: CheckRun, inquiry: CheckContext): Promise<Decision> => {
   const leftOutFor: ConfirmedCause[] = [];
   for (const miss of run.misses) {
@@ -159,7 +166,7 @@ const decisionOn = async (run: CheckRun, inquiry: CheckContext): Promise<Decisio
   return { ...run, leftOutFor, ...(!hasPassed && { miss: run.misses[0]! }) };
 };
 
-/** Applies the rule. Code that passes as it is written runs once. */
+/** Runs a check, and applies the rule for slips. Code that passes without stand-ins runs only once. */
 export const decide = async (
   inquiry: CheckContext,
   runWith: (standIns: readonly StandIn[]) => Promise<CheckRun>,
@@ -170,16 +177,17 @@ export const decide = async (
   if (standIns.length === 0) return decisionOn(asWritten, inquiry);
   const second = await decisionOn(await runWith(standIns), inquiry);
   if (second.miss?.reply.kind !== 'threw') return second;
-  // The learner's function may offer more than its contract. An error about what the stand-in lacks would mislead.
+  // The learner's code may rely on an extra feature of the replaced function. An error about the stand-in lacking that
+  // feature would be misleading.
   const first = await decisionOn(asWritten, inquiry);
   return first.miss ? first : second;
 };
 
-/** The stand-ins with which a check gets its verdict: a replay and a picture use the same. */
+/** Returns the stand-ins with which a check gets its verdict, so that a replay and a picture can use the same ones. */
 export const standInsOf = async (inquiry: CheckContext): Promise<readonly StandIn[]> =>
   (await standInsFor(inquiry)).length === 0 ? [] : (await decideAside(inquiry)).standIns;
 
-/** The same code, which runs with these stand-ins unless a request names others. */
+/** Wraps loaded code, so that it runs with these stand-ins unless a request specifies others. */
 export const withStandIns = (
   loaded: LoadedCode,
   standIns: readonly StandIn[] = [],

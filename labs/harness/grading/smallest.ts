@@ -1,11 +1,11 @@
-/** The smallest input that still fails: what a person can follow by hand. */
+/** Implements shrinking: the search for the smallest input that still fails, which a person can follow by hand. */
 import type { Check } from '#checkpoint';
 import { type Code, type Failure, type Judgement, judgeReply } from './judge.ts';
 import type { JudgedInput } from './run.ts';
 import type { Runner } from './runner.ts';
 import { type ConsoleOutput, printedIn, type Reply } from './wire.ts';
 
-/** Whether two failures are one, seen about two inputs. */
+/** Returns whether two inputs fail in the same way: with the same diagnosis, or with an error at the same line. */
 const isSame = (left: Failure, right: Judgement): boolean => {
   if (right.verdict !== 'fail') return false;
   if ('finding' in left) {
@@ -20,22 +20,22 @@ const ATTEMPTS_MAX = 150;
 export interface SmallestFailure {
   readonly failure: Failure;
   readonly input: unknown;
-  /** What it printed. */
+  /** The code's console output for this input. */
   readonly printed: ConsoleOutput;
-  /** The index of the input, then of each smaller one that was chosen. */
+  /** The index of the original input, followed by the index chosen at each shrinking step. */
   readonly choices: readonly number[];
-  /** How many events a replay of it lists. */
+  /** The number of events that a replay of this input lists. */
   readonly events: number;
 }
 
-/** A failure, and the place of its input among those of the check. */
+/** A failure, with its input and that input's index among the check's inputs. */
 export interface FailingInput {
   readonly input: unknown;
   readonly index: number;
   readonly failure: Failure;
 }
 
-/** What comes of the last of some inputs, with the code loaded anew before the first. */
+/** Runs the inputs in order on newly loaded code, and judges the last input. */
 const tryOut = async (code: Code, runner: Runner, check: Check, inputs: readonly unknown[]) => {
   let last: Reply | undefined;
   for await (const reply of runner.observe(check.id, inputs)) last = reply;
@@ -43,7 +43,7 @@ const tryOut = async (code: Code, runner: Runner, check: Check, inputs: readonly
   return { reply: last, judgement: judgeReply(code, check, inputs.at(-1), last) };
 };
 
-/** Of an input that passes alone: the index of one earlier input after which it fails, if one is enough. */
+/** For an input that passes alone, returns the index of a single earlier input that makes it fail, if there is one. */
 export const findEarlier = async (
   code: Code,
   runner: Runner,
@@ -60,11 +60,12 @@ export const findEarlier = async (
 };
 
 /**
- * Goes from a failing input to a smaller one that fails in the same way, and again, until none does.
+ * Shrinks a failing input: repeatedly moves to a smaller input that fails in the same way, until there is none or
+ * `ATTEMPTS_MAX` is reached.
  *
- * @param isShort whether a list of choices can still be named by a token.
- * @param isLeftOut whether another check reports the cause of a failure. The search does not go there.
- * @returns undefined if the input passes alone: the code remembers the inputs before it.
+ * @param isShort Tests whether a list of choices still fits in a token.
+ * @param isLeftOut Tests whether another check reports the cause of a failure. Shrinking skips such inputs.
+ * @returns The smallest failure, or undefined if the input passes alone because the code keeps state between inputs.
  */
 export const findSmallest = async (
   code: Code,
@@ -88,7 +89,7 @@ export const findSmallest = async (
       if (JSON.stringify(candidate) === text) continue;
       if (attempts++ >= ATTEMPTS_MAX || !isShort([...choices, choice])) return false;
       const tried = await tryOut(code, runner, check, [candidate]);
-      // The next one may take all of its time as well, and somebody waits.
+      // Stop shrinking, because the next candidate may time out too, and the learner is waiting.
       if (tried.reply.kind === 'died') return false;
       if (!isSame(failure, tried.judgement)) continue;
       if (await isLeftOut?.({ input: candidate, ...tried })) continue;

@@ -1,16 +1,16 @@
 /**
- * Files by their exact spelling. Some file systems find `Clock.ts` where `clock.ts` is asked for, others do
- * not; code that is graded gets the same answer on all of them.
+ * Finds files by their exact spelling. Some file systems are case-insensitive, and return `Clock.ts` for `clock.ts`.
+ * These functions give the same result on every file system.
  */
 import path from 'node:path';
 import type { HostFiles } from './host.ts';
 
-/** macOS may store an accented letter as two signs. */
+/** Compares names after Unicode normalisation, because macOS may store an accented letter as two code points. */
 const isSame = (left: string, right: string): boolean => left.normalize() === right.normalize();
 const isAlike = (left: string, right: string): boolean =>
   isSame(left.toLowerCase(), right.toLowerCase());
 
-/** A file below a folder, as the folders on the way spell it, whatever case it is asked for in. */
+/** Finds a file below a folder in any letter case, and returns its path as the file system spells it. */
 export const findSpelled = (
   files: HostFiles,
   folder: string,
@@ -27,7 +27,7 @@ export const findSpelled = (
   return files.isFile(found) ? found : undefined;
 };
 
-/** The file, if it is there and spelled like that. */
+/** Returns the path of a file, if the file exists with exactly this spelling. */
 export const findExact = (files: HostFiles, folder: string, inside: string): string | undefined => {
   const found = findSpelled(files, folder, inside);
   return found !== undefined && isSame(found, path.join(folder, inside)) ? found : undefined;

@@ -1,4 +1,7 @@
-/** What is graded: a folder of a learner, the solution, or the reference's reading of the same parts. */
+/**
+ * Defines the subject: the set of source files that is graded. A subject is a learner's folder, the solution, or the
+ * files of the reference that implement the same parts.
+ */
 import { createHash } from 'node:crypto';
 import path from 'node:path';
 import type { Lab } from '#labs/catalog.ts';
@@ -9,40 +12,42 @@ import { findExact, findSpelled } from './spelling.ts';
 
 /** A change to the text of one file, made in memory: a mutant is an edit of the solution. */
 export interface Edit {
-  /** From the subject's base: `clock.ts`. */
+  /** The path relative to the subject's `base`: `clock.ts`. */
   readonly file: string;
-  /** Occurs exactly once. */
+  /** The text to replace. It must occur exactly once. */
   readonly find: string;
   readonly replace: string;
 }
 
-/** An edit whose text does not occur exactly once. */
+/** The error for an edit whose `find` text does not occur exactly once. */
 export class EditMismatch extends Error {
   override readonly name = 'EditMismatch';
 }
 
 export interface Subject {
-  /** `lab-07-gossip-sync`. */
+  /** The name of the lab's folder: `lab-07-gossip-sync`. */
   readonly labName: string;
-  /** Where its files are named from: a folder, or the project's root for the reference. */
+  /** The folder that the subject's paths are relative to: the graded folder, or the kit's root for the reference. */
   readonly base: string;
-  /** The parts by name, `clock`, and their files from the base. */
+  /** The file of each part, relative to `base`, by the part's name, such as `clock`. */
   readonly parts: { readonly [name: string]: string };
-  /** Folders whose files are under test; what they import from elsewhere is not. */
+  /** The folders whose files are under test. Files imported from other folders are not under test. */
   readonly folders: readonly string[];
-  /** Files in them that nobody is asked to write, and the kit's file that took the place of each. */
+  /**
+   * The helper files that the learner does not write, each with the kit's file that is used if the helper is missing.
+   */
   readonly given: { readonly [file: string]: string };
-  /** Imports what it likes: the reference. */
+  /** Whether the code may import anything. Only the reference may. */
   readonly trusted: boolean;
-  /** Whether the folder began with the first release, which asked other questions. */
+  /** Whether the folder was created by the first release, which asked different questions. */
   readonly isEarlier: boolean;
   readonly edits: readonly Edit[];
-  /** Why `answers.ts` is not loaded with the code. */
+  /** The reason why `answers.ts` is not loaded with the code. */
   readonly answersProblem?: Required<LoadProblem>;
 }
 
 export const ANSWERS = 'answers.ts';
-/** Helpers that came with a lab before `#given` had them: folders of that time hold or import them still. */
+/** Maps the helper files that came with a lab before `#given` existed. Older folders still contain or import them. */
 const givenOf = ({ name }: Lab) => ({
   'given.ts': 'labs/given.ts',
   'questions.ts': `labs/${name}/given.ts`,
@@ -55,13 +60,16 @@ const linkProblem = (file: string): LoadProblem => ({
   reason: `${file} is a link out of the folder`,
 });
 
-/** Only the first release put `questions.ts` into a learner's folder, where `answers.ts` imported it. */
+/** Detects a folder from the first release. Only that release added `questions.ts`, which `answers.ts` imported. */
 export const isEarlierFolder = (files: HostFiles, folder: string | undefined): boolean =>
   folder !== undefined &&
   (files.exists(path.join(folder, 'questions.ts')) ||
     files.readAscii(path.join(folder, ANSWERS)).includes('./questions.'));
 
-/** The files of a folder. A missing one is a problem, and so is a link, unless it is the answers. */
+/**
+ * Returns the subject for a folder, or a problem if a lab file is missing or is a symbolic link out of the folder. For
+ * `answers.ts`, neither case prevents grading the code.
+ */
 export const folderSubject = (
   files: HostFiles,
   lab: Lab,
@@ -99,14 +107,14 @@ export const folderSubject = (
   };
 };
 
-/** The code alone. */
+/** Returns the subject without `answers.ts`. */
 export const withoutAnswers = (subject: Subject): Subject => ({
   ...subject,
   parts: Object.fromEntries(Object.entries(subject.parts).filter(([, file]) => file !== ANSWERS)),
   edits: subject.edits.filter(({ file }) => file !== ANSWERS),
 });
 
-/** Why a check cannot be tried, if it needs an `answers.ts` that is not loaded. */
+/** Returns the reason why a check cannot run, if the check needs `answers.ts` and that file failed to load. */
 export const answersProblemFor = (
   { answersProblem }: Subject,
   { verb, place }: Check,
@@ -131,19 +139,19 @@ export const referenceSubject = (
 });
 
 /**
- * The file of a part, as the subject names it: `clock.ts` of the reference is
+ * Returns the subject's path for a lab file. For the reference, `clock.ts` is
  * `reference/layers/gossip/vector-clock.ts`.
  */
 export const fileOf = ({ parts }: Subject, file: string): string => parts[nameOf(file)] ?? file;
 
-/** Whether a file is under test; an absolute path. */
+/** Returns whether the file at this absolute path is under test. */
 export const isUnderTest = ({ base, folders }: Subject, file: string): boolean =>
   folders.some((folder) => {
     const inside = path.relative(path.join(base, folder), file);
     return inside !== '' && !inside.startsWith('..') && !path.isAbsolute(inside);
   });
 
-/** SHA-256 over names and texts, in the order of the names. */
+/** Returns the SHA-256 hash of the file names and texts, sorted by name. */
 export const hashOf = (texts: ReadonlyMap<string, string>): string => {
   const sorted = [...texts]
     .map(([name, text]) => [name.normalize(), text] as const)

@@ -1,4 +1,4 @@
-/** What is graded, and on which terms: from a folder to code that is loaded into a child. */
+/** Defines the target of a grading run, and loads the target's code into children. */
 import { createRandom } from '#reference/sim/random.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { Check, Draw } from '#checkpoint';
@@ -21,28 +21,28 @@ import {
 } from './subject.ts';
 import type { Limits, Reply } from './wire.ts';
 
-/** A folder of parts, or the reference's reading of them. */
+/** The source of the code to grade: a folder, or the reference. */
 export type Source =
   | { readonly folder: string; readonly reference?: never }
   | { readonly reference: true; readonly folder?: never };
 
-/** What is graded. */
+/** The code to grade, with its lab and the settings for running it. */
 export type Target = Source & {
   readonly lab: Lab;
-  /** How the result calls it: `mine`, `solution`, `reference` or a path. */
+  /** The name of the code in the result: `mine`, `solution`, `reference` or a path. */
   readonly subject: string;
-  /** Changes made in memory: a mutant is the solution with one. */
+  /** Changes to the code, made in memory. A mutant is the solution with such an edit. */
   readonly edits?: readonly Edit[];
-  /** The checkpoint's module from the project's root, if it is not in the lab's own folder. */
+  /** The checkpoint's module as a path from the kit's root, if the module is not in the lab's own folder. */
   readonly checkpoint?: string;
   readonly limits?: Partial<Limits>;
-  /** The learner's other labs, whose layers are in place of the reference's. */
+  /** The learner's other labs, whose layers replace the reference's layers. */
   readonly others?: readonly LabFolder[];
-  /** Waits for a debugger and lifts the limits of time. */
+  /** Whether the child waits for a debugger, and has no time limit. */
   readonly debug?: boolean;
-  /** Processes that share the checks; as many as this computer can use, if not said. */
+  /** The number of children that share the checks. The default is one per core, up to the grader's `CHILDREN_MAX`. */
   readonly children?: number;
-  /** What keeps the code from files, the network and other programs; nothing, if not said. */
+  /** The sandbox that blocks access to files, the network and other programs. The default is no sandbox. */
   readonly sandbox?: Sandbox;
   /** Missing built-ins whose use the child reports as an error. */
   readonly traps?: readonly BuiltIn[];
@@ -50,13 +50,13 @@ export type Target = Source & {
 
 /** The seeds of a run. */
 export interface Seeds {
-  /** Of this run: up to 16 letters or digits, for it stands in tokens. */
+  /** The seed of this run. It has at most 16 letters, digits or underscores, because it is part of each token. */
   readonly seed: string;
-  /** Of this learner. */
+  /** The learner's seed, which is the same in every run. */
   readonly ownSeed: string;
 }
 
-/** Code that loaded, and a child that has it. */
+/** Code that has loaded successfully, with the runner of the child that holds it. */
 export interface LoadedCode {
   readonly lab: Lab;
   readonly code: Code;
@@ -75,7 +75,11 @@ export const subjectOf = (
     ? referenceSubject(files, lab, edits)
     : folderSubject(files, lab, folder, edits);
 
-/** @param isEarlier Whether the learner's folder began with the first release. In a class, that changes nothing. */
+/**
+ * Creates the seeded random sources for a check.
+ *
+ * @param isEarlier Whether the first release created the learner's folder. This is ignored for a learner in a class.
+ */
 export const drawFor = ({ id }: Check, { seed, ownSeed }: Seeds, isEarlier = false): Draw => ({
   random: createRandom(seed).fork(id),
   own: createRandom(ownSeed).fork(id),
@@ -98,9 +102,10 @@ const problemOfLoading = ({ locate }: Bundle, reply: Reply): LoadProblem => {
 };
 
 /**
- * A child of the lab's kit, to be loaded: it gets ready meanwhile. The caller closes it.
+ * Starts a child with the lab's kit script, and returns its runner without waiting until the child is ready. The caller
+ * loads the code, and closes the runner.
  *
- * @throws Error if the kit is at fault.
+ * @throws Error if the kit has a defect.
  */
 export const openRunner = async (
   host: GraderHost,
@@ -127,26 +132,26 @@ export const openRunner = async (
   });
 };
 
-/** The same code in each of several children. */
+/** One bundle, loaded into each of several children. */
 export interface LoadedChildren {
   readonly ok: true;
   readonly bundle: Bundle;
   readonly children: readonly LoadedCode[];
 }
 
-/** Why files did not load, and the line of `answers.ts` that was running. */
+/** A failure to load, with the line of `answers.ts` that was running. */
 interface FailedLoad extends LoadFailure {
   readonly origin?: SourceLine | undefined;
 }
 
-/** The topmost line of `answers.ts` in a stack. */
+/** Returns the topmost line of `answers.ts` in a stack trace. */
 const originOf = ({ locate }: Bundle, stack: string): SourceLine | undefined =>
   stack
     .split('\n')
     .map(locate)
     .find((where) => where?.file === ANSWERS);
 
-/** A problem that the code alone does not have. Its reason begins with `answers.ts`. */
+/** Describes a load problem that occurs only with the answers. The reason always begins with `answers.ts`. */
 const problemOfAnswers = ({ problem, origin }: FailedLoad): Required<LoadProblem> => {
   const { kind, reason } = problem;
   if (problem.where?.file === ANSWERS)
@@ -157,10 +162,10 @@ const problemOfAnswers = ({ problem, origin }: FailedLoad): Required<LoadProblem
 };
 
 /**
- * Bundles the files and loads them into every child. If only `answers.ts` stands in the way, the code is loaded without
- * it, and the subject of each child has the `answersProblem`.
+ * Bundles the files, and loads them into every child. If only `answers.ts` fails to load, the code is loaded without
+ * that file, and the subject of each child has an `answersProblem`.
  *
- * @throws Error if the kit is at fault.
+ * @throws Error if the kit has a defect.
  */
 export const load = async (
   host: GraderHost,
@@ -197,7 +202,7 @@ export const load = async (
   const bundle = await bundler.rebuild();
   const whole = await start(subject, bundle);
   if (whole.ok || subject.parts['answers'] !== ANSWERS) return whole;
-  // The answers may call the code, so only a line that the bundler refuses is surely the code's fault.
+  // The answers may call the code, so only a bundler error in the code proves that the answers are not the cause.
   if (!bundle.ok && Object.values(alone.parts).includes(bundle.problem.where?.file ?? ''))
     return whole;
   const answersProblem = problemOfAnswers(whole);

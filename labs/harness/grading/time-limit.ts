@@ -1,26 +1,29 @@
 /**
- * How long the code may work on one input. After an endless loop, later checks get less time, because they often meet
- * the same loop. "Later" means the order in which checks are begun. So neither the number of children nor other work on
- * the computer decides about a verdict.
+ * Computes how long the code may run on one input. After a timeout, later checks get less time, because they often
+ * reach the same infinite loop. "Later" refers to the order in which checks start, so a verdict depends neither on the
+ * number of children nor on other work on the computer.
  */
 
-/** The time limit of one answer. */
+/** The time limit for one reply from a child. */
 export interface TimeLimit {
-  /** The limit as far as it is known: it shrinks when an earlier check turns out to loop. */
+  /** Returns the current limit. The limit becomes shorter when an earlier check times out. */
   readonly limitMs: () => number;
-  /** Whether an answer came too late. If earlier checks decide about that, it waits until they are over. */
+  /** Returns whether a reply took too long. If that depends on earlier checks, it waits until they have finished. */
   readonly isLate: (spentMs: number) => Promise<boolean>;
 }
 
-/** The time limit that all answers of one check have. */
+/** The time limit that applies to each reply for one check. */
 export interface CheckTimeLimit extends TimeLimit {
-  /** The code has run out of time. */
+  /** Records that the code has timed out. */
   readonly looped: () => void;
-  /** The check is over. */
+  /** Records that the check has finished. */
   readonly end: () => void;
 }
 
-/** A quarter would end correct code: on a busy computer, a solution can need half a second for its first input. */
+/**
+ * The share of the time limit that remains after a timeout. A quarter would fail correct code: on a busy computer, a
+ * solution can need half a second for its first input.
+ */
 const SHARE_AFTER_LOOP = 3 / 8;
 
 /** Returns a function that gives the time limit of the next check. */
@@ -54,8 +57,8 @@ export const createTimeLimits = (limitMs: number): (() => CheckTimeLimit) => {
 };
 
 /**
- * For a check that is graded before its turn: it gets the shortest limit that its turn could give it. If it keeps that
- * limit, its result is the same as in its turn.
+ * Returns the time limit for a check that is graded early: the shortest limit that it could get in the normal order. If
+ * the check stays within this limit, its result is the same as in the normal order.
  */
 export const beforeTurn = (limitMs: number, looped: () => void): CheckTimeLimit => {
   const shortMs = limitMs * SHARE_AFTER_LOOP;
@@ -67,7 +70,7 @@ export const beforeTurn = (limitMs: number, looped: () => void): CheckTimeLimit 
   };
 };
 
-/** The same limit, whatever happens. */
+/** Returns a fixed time limit, which no timeout shortens. */
 export const always = (limitMs: number): TimeLimit => ({
   limitMs: () => limitMs,
   isLate: () => Promise.resolve(false),

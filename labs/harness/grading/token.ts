@@ -1,36 +1,41 @@
 /**
- * The word that names a failing input: `07.4-42-3a0-9f3c1b-k7`.
+ * Writes and parses tokens. A token is a short string that identifies a failing input: `07.4-42-3a0-9f3c1b-k7`.
  *
- * It holds the check, the seed, which of the check's inputs was drawn and which smaller one was chosen
- * at each step from there, the beginning of the code's hash, and two letters by which a slip of the
- * pen is noticed. So it needs neither a file nor a server, and it names the same input against any code.
+ * Its five fields are the check's id, the seed, the input's index with the choice at each shrinking step, a prefix of
+ * the code's hash, and a two-character checksum that detects typing errors. A token therefore needs neither a file nor
+ * a server, and identifies the same input for any code.
  */
 import { createHash } from 'node:crypto';
 import { Fault } from '#contracts/faults.ts';
 
 export interface Token {
-  /** `07.4`. */
+  /** The id of the check: `07.4`. */
   readonly check: string;
   readonly seed: string;
-  /** The index of the input, then the index chosen at each step towards a smaller one. */
+  /**
+   * The index of the input, followed by the index chosen at each shrinking step. A check with `kept` or `written`
+   * stores its serialised answer or input here.
+   */
   readonly choices: readonly number[];
   /** The first six digits of the hash of the code that failed. */
   readonly code: string;
-  /** A teacher's own lab may have a check with the same id, so the token of an elective ends with one more letter. */
+  /**
+   * Whether the lab is an elective. Its token has an extra last letter, as a teacher's lab may use the same check id.
+   */
   readonly isElective?: boolean;
 }
 
 const CHARACTERS_MAX = 64;
-/** Of a token that holds an input of the learner's own. */
+/** The maximum length of a token that holds an input written by the learner. */
 export const WRITTEN_CHARACTERS_MAX = 160;
 const CODE_DIGITS = 6;
 const CHECK = /^\d\d\.\d{1,2}$/;
-/** Seeds that fit: they stand in a word. */
+/** Matches the seeds that can be part of a token. */
 const SEED = /^[0-9A-Za-z_]{1,16}$/;
-/** Letters that nobody takes for another. */
+/** A base-32 alphabet without the letters that are easy to confuse. */
 const LETTERS = '0123456789abcdefghjkmnpqrstvwxyz';
 
-/** Four bits a letter; the fifth says that more follows. */
+/** Encodes a number with variable length. Each character holds four bits, and its fifth bit means that more follow. */
 const writeNumber = (value: number): string => {
   const low = LETTERS[(value % 16) + (value < 16 ? 0 : 16)]!;
   return value < 16 ? low : low + writeNumber(Math.floor(value / 16) - 1);
@@ -61,13 +66,13 @@ const sumOf = (text: string, isElective: boolean): string => {
 
 const usage = (message: string) => new Fault('usage', message);
 
-/** @throws Fault `usage` if the seed does not fit. */
+/** Throws Fault `usage` if the seed cannot be part of a token. */
 export const checkSeed = (seed: string): void => {
   if (SEED.test(seed)) return;
   throw usage(`a seed is 1 to 16 letters, digits or _: ${JSON.stringify(seed)} is not`);
 };
 
-/** @returns undefined if it would be too long. */
+/** Serialises a token. Returns undefined if the text would be longer than `charactersMax`. */
 export const writeToken = (
   { check, seed, choices, code, isElective = false }: Token,
   charactersMax = CHARACTERS_MAX,
@@ -78,7 +83,7 @@ export const writeToken = (
   return token.length > charactersMax ? undefined : token;
 };
 
-/** @throws Fault `usage`, which says what is wrong with it. */
+/** Parses a token. Throws Fault `usage`, with the reason, if the token is invalid. */
 export const readToken = (token: string): Token => {
   const refuse = (why: string) =>
     usage(`${JSON.stringify(token.slice(0, 80))} is no token: ${why}`);

@@ -1,9 +1,9 @@
-/** Where to look: the line at which a function is written. */
+/** Finds the source line that defines a function, so that a verdict can point to that line. */
 import { TOP, type Place } from '#checkpoint';
 import type { SourceLine } from './result.ts';
 import { fileOf, type Subject } from './subject.ts';
 
-/** What a line looks like that defines a function, from the surest to the vaguest. */
+/** Returns patterns for a line that defines the named function, from the most to the least reliable. */
 const shapesOf = (name: string): readonly RegExp[] => [
   new RegExp(`^(?:export\\s+)?(?:async\\s+)?(?:const|let|var|function\\*?|class)\\s+${name}\\b`),
   new RegExp(
@@ -28,14 +28,14 @@ const lineOf = (text: string, name: string): number | undefined => {
   return undefined;
 };
 
-/** What a line looks like that declares something which is filled later, at the top of a file. */
+/** Matches a top-level declaration of mutable state: a `let`, a `var`, or a constant with an empty container. */
 const VARIABLE =
   /^(?:export )?(?:(?:let|var) (?<name>\w+)|const (?<held>\w+)[^=]*= (?:new \w+(?:<.*>)?\(\)|\[\]|\{\}))/;
 
-/** A static field of a class is one for all nodes as well. */
+/** Matches a static class field, which all nodes share just like a top-level variable. */
 const STATIC = /^\s+(?:(?:public|private|protected) )?static (?:readonly )?(?<field>#?\w+)\s*[:=;]/;
 
-/** The first such variable of this file, or of another one; else the file's first line. */
+/** Finds the first shared variable in this file, or else in another file. The fallback is this file's first line. */
 const topOf = (file: string, texts: ReadonlyMap<string, string>): SourceLine => {
   for (const name of new Set([file, ...texts.keys()])) {
     for (const [index, line] of (texts.get(name) ?? '').split('\n').entries()) {
@@ -47,7 +47,7 @@ const topOf = (file: string, texts: ReadonlyMap<string, string>): SourceLine => 
   return { file, line: 1 };
 };
 
-/** The line that defines the place's symbol; the first of its file, if none does. */
+/** Returns the line that defines the place's symbol, or the first line of the file if there is no definition. */
 export const whereIs = (
   subject: Subject,
   texts: ReadonlyMap<string, string>,

@@ -1,32 +1,32 @@
 /** The protocol between the grader and a child. Each message is one JSON value, and the host carries it. */
 import type { Place } from '#checkpoint';
 
-/** The name under which the parts appear in stacks. */
+/** The file name of the bundled code under test in stack traces. */
 export const SCRIPT = 'parts-under-test.js';
 
-/** The name by which the checkpoint's comparison is asked for, as a check is by its id. */
+/** The id that a request uses instead of a check's id to run the checkpoint's comparison. */
 export const VERSUS = 'versus';
 
-/** The name by which `hasTheIdea` is asked for. */
+/** The id that a request uses instead of a check's id to run `hasTheIdea`. */
 export const IDEA = 'idea';
 
-/** One of the `uses` of a check, by its index. */
+/** The input of an `IDEA` request: a check's id, and an index into that check's `uses`. */
 export interface IdeaInput {
   readonly check: string;
   readonly use: number;
 }
 
-/** What a child may use. */
+/** The resource limits of a child. */
 export interface Limits {
-  /** Until the kit is up; a machine that needs longer cannot grade. */
+  /** The time limit for starting the kit script. A machine that needs longer cannot grade. */
   readonly startMs: number;
-  /** For one input, and for loading the parts. */
+  /** The time limit for one input, and for loading the parts. */
   readonly replyMs: number;
-  /** Of the heap. */
+  /** The heap limit. */
   readonly memoryMB: number;
-  /** Of one observation, as JSON. */
+  /** The size limit for one observation, serialised as JSON. */
   readonly observationMB: number;
-  /** Kept of what the code prints while it works on one input. */
+  /** The limit on the console output that is kept for one input. */
   readonly printedCharactersMax: number;
 }
 
@@ -39,43 +39,43 @@ export const LIMITS: Limits = {
 };
 
 /**
- * Before the first request. `true`: the child runs the kit's own code, which makes that code fast. `false`: it stops
- * after the current input, and answers `ready`.
+ * A request that controls the warm-up, before any code is loaded. With `true`, the child runs the kit's own code so
+ * that the engine optimises it. With `false`, the child stops after the current input, and replies `ready`.
  */
 export interface RehearsalRequest {
   readonly rehearse: boolean;
 }
 
-/** Code under test: a script that evaluates to a function of `require`, which gives the parts. */
+/** Bundled code under test. The script evaluates to a function that takes `require` and returns the parts. */
 export interface Script {
   readonly script: string;
-  /** The name under which it appears in stacks. */
+  /** The script's name in stack traces. */
   readonly filename: string;
 }
 
-/** The first request: the parts, as one script. */
+/** A request to load the parts from one script. It must come before any `ObserveRequest`. */
 export interface LoadRequest extends Script {
-  /** The learner's other labs by number, for checks that ask for them. */
+  /** The scripts of the learner's other labs, by lab number, for requests that use their layers. */
   readonly others?: { readonly [lab: string]: Script };
-  /** May `require`: the reference alone. */
+  /** Whether the code may call `require`. Only the reference may. */
   readonly trusted: boolean;
   readonly limits: Limits;
 }
 
-/** Every later request: the inputs of one check. It ends the work on the request before it. */
+/** A request to run the inputs of one check. It cancels the remaining inputs of the previous request. */
 export interface ObserveRequest {
   readonly batch: number;
   readonly check: string;
   readonly inputs: readonly unknown[];
-  /** Numbers of the labs whose layers are in place; the reference fills the rest. */
+  /** The numbers of the labs whose layers are used. The reference supplies the remaining layers. */
   readonly others?: readonly string[];
-  /** Exports that the reference's replace. */
+  /** The exports to replace with the reference's versions. */
   readonly standIns?: readonly Place[];
 }
 
 export type ChildRequest = RehearsalRequest | LoadRequest | ObserveRequest;
 
-/** What came of one input, or of loading. */
+/** The outcome of running one input, or of loading the parts. */
 export type ChildOutcome =
   | { readonly kind: 'observed'; readonly observation: unknown }
   | { readonly kind: 'unfinished'; readonly task: string; readonly stack: string }
@@ -87,16 +87,16 @@ export type ChildOutcome =
     }
   /** The check tried to measure memory, and the host cannot do that. */
   | { readonly kind: 'unmeasured' }
-  /** What came back is no JSON, or too much. */
+  /** The observation is an unexpected promise, or is too large. */
   | { readonly kind: 'unusable'; readonly reason: string };
 
-/** The child is no more. */
+/** A report that the child has exited or was killed. */
 export interface ChildExit {
   readonly kind: 'died';
   readonly how: 'time' | 'memory' | 'ended';
-  /** One line, in words, without a subject: `was still running after 2 s`. */
+  /** A one-line explanation, as a sentence without its subject: `was still running after 2 s`. */
   readonly reason: string;
-  /** Where the code was when its time ran out; empty if that is not known. */
+  /** The stack trace at the moment of the timeout. It is empty if it is not known. */
   readonly stack?: string;
 }
 
@@ -104,11 +104,11 @@ export interface ChildExit {
 export const timeoutText = (limitMs: number): string =>
   `was still running after ${limitMs / 1000} s`;
 
-/** What the code printed, capped. */
+/** The console output of the code under test, up to a size limit. */
 export interface ConsoleOutput {
-  /** As it was printed, from the beginning. */
+  /** The output as it was printed, truncated at the end. */
   readonly printed?: string;
-  /** What nodes of a world printed, with the names of the world, up to the end. */
+  /** The output of simulated nodes, with the names that their world uses, truncated at the beginning. */
   readonly printedByNodes?: string;
 }
 
@@ -117,18 +117,18 @@ export const printedIn = ({ printed, printedByNodes }: ConsoleOutput): ConsoleOu
   ...(printedByNodes !== undefined && { printedByNodes }),
 });
 
-/** A line from the child. */
+/** A message from the child to the grader. */
 export type ChildMessage =
   | { readonly kind: 'ready' }
   | { readonly kind: 'begun'; readonly batch: number }
   | ({
       readonly batch: number;
-      /** Processor time that the code took for it. Other work on the computer does not change it. */
+      /** The time spent on this input, from `usedMs`. If it is processor time, other work does not change it. */
       readonly spentMs: number;
     } & ChildOutcome &
       ConsoleOutput);
 
-/** What the grading process learns about one input. */
+/** Everything that the grader receives about one input. */
 export type Reply = (ChildOutcome | ChildExit) & ConsoleOutput;
 
 /** This environment variable lists, as JSON, the missing built-ins for which the child sets traps. */

@@ -1,4 +1,4 @@
-/** The code of a target in a child, for as long as it is used. */
+/** Loads a target's code into a child for the duration of one callback. */
 import { createBundler } from './bundle.ts';
 import type { GraderHost } from './host.ts';
 import type { BundledLab } from './others.ts';
@@ -6,12 +6,12 @@ import type { LoadProblem } from './result.ts';
 import { isProblem, load, type LoadedCode, openRunner, subjectOf, type Target } from './target.ts';
 
 /**
- * Bundles and loads; closes all of it when `use` is done.
+ * Bundles and loads the code, calls `use`, and then closes the runner and the bundler.
  *
- * @param others the same as in the target, bundled.
- * @param open gives the child; by default, a new one.
- * @returns what `use` gives, or why the code cannot be loaded.
- * @throws Error if an edit does not apply, or the kit is at fault.
+ * @param others The bundles of the labs in `target.others`.
+ * @param open Returns the runner. The default starts a new child.
+ * @returns The result of `use`, or the reason why the code cannot be loaded.
+ * @throws Error if an edit does not apply, or the kit has a defect.
  */
 export const withLoaded = async <Value>(
   host: GraderHost,

@@ -1,8 +1,8 @@
-/** The learner's other labs, in the child that runs them together with the one that is graded. */
+/** Loads the adapters of the learner's other labs, for a child that runs those labs together with the graded lab. */
 import { findLab } from '#labs/catalog.ts';
 import type { Adapter } from '#checkpoint';
 
-/** Adapters of labs, by the numbers of these. */
+/** Returns the adapters of the given labs, by lab number. */
 export const adaptersOf = async (
   numbers: readonly string[],
 ): Promise<{ readonly [lab: string]: Adapter }> => {

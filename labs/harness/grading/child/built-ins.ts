@@ -1,7 +1,7 @@
-/** Built-ins that only a later Node.js than 20 has, and a trap that notices when the code under test reaches for one. */
+/** Lists the built-ins added after Node.js 20, and sets traps: getters that report a read of a missing built-in. */
 import { SCRIPT } from '../wire.ts';
 
-/** By the first long-term release that has them: each owner, with its new members. */
+/** The new members of each built-in object, by the first long-term support release that has them. */
 const ADDED: { readonly [version: number]: { readonly [owner: string]: string } } = {
   22: {
     globalThis: 'Iterator',
@@ -35,27 +35,27 @@ const ADDED: { readonly [version: number]: { readonly [owner: string]: string } 
 };
 
 export interface BuiltIn {
-  /** `Set.prototype`. */
+  /** The object that has the member: `Set.prototype`. */
   readonly owner: string;
   readonly member: string;
-  /** The version of Node.js that has it. */
+  /** The first long-term support release of Node.js that has the built-in. */
   readonly since: number;
 }
 
 export const ITERATORS = 'Iterator.prototype';
 
-/** The name of what a trap reports. Its message is the built-in's index in the list of traps. */
+/** The name of the error that a trap reports. The error's message is the built-in's index in the list of traps. */
 export const TRAPPED = 'MissingBuiltIn';
 
 const objectOf = (owner: string): object | undefined => {
-  // Node.js 20 has this prototype, but no name for it.
+  // Node.js 20 has this prototype, but no global `Iterator`.
   if (owner === ITERATORS) return Reflect.getPrototypeOf(Reflect.getPrototypeOf([].values())!)!;
   const [name, prototype] = owner.split('.');
   const global = Reflect.get(globalThis, name!) as { readonly prototype: object } | undefined;
   return prototype ? global?.prototype : global;
 };
 
-/** Those that this Node.js lacks. */
+/** Returns the listed built-ins that this runtime lacks. */
 export const missingBuiltIns = (): readonly BuiltIn[] =>
   Object.entries(ADDED)
     .flatMap(([version, owners]) =>
@@ -68,7 +68,10 @@ export const missingBuiltIns = (): readonly BuiltIn[] =>
       return object !== undefined && !(member in object);
     });
 
-/** Each built-in stays `undefined`. A read by the code under test is reported, even if its error is caught. */
+/**
+ * Reports each read of these built-ins by the code under test, even if the code catches the resulting error. The
+ * built-ins stay `undefined`.
+ */
 export const setTraps = (
   builtIns: readonly BuiltIn[],
   toV8Stack: (stack: string) => string,

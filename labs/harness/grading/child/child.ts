@@ -1,7 +1,9 @@
 /**
- * The child: runs the code under test and says what happened; what that means is judged elsewhere.
+ * Implements the child: the process or Web Worker that runs the code under test and reports what happened. The grader
+ * judges those reports.
  *
- * The realm is closed before the first line of the code under test runs. From then on, only the host reaches the machine.
+ * The realm is closed (see `realm.ts`) before the first line of the code under test runs. From then on, only the host
+ * has access to the machine.
  */
 import { createRandom } from '#reference/sim/random.ts';
 import { setMemoryMeter } from '../../checks/memory.ts';
@@ -33,7 +35,7 @@ class NotExported extends Error {
   override readonly name = 'NotExported';
 }
 
-/** The parts, so that asking for what they do not export says that. */
+/** Wraps the parts, so that reading a missing export throws an error that names the export. */
 const guard = (modules: Parts): Parts => {
   const guarded = Object.keys(modules).map((file) => {
     const get = (_: object, name: PropertyKey): unknown => {
@@ -48,7 +50,7 @@ const guard = (modules: Parts): Parts => {
   return Object.fromEntries(guarded) as Parts;
 };
 
-/** Each call of the result runs the script again. */
+/** Returns a function that loads a new copy of the parts, by running the script again at each call. */
 const createLoader = (
   host: ChildHost,
   script: Script & { trusted: boolean },
@@ -70,7 +72,7 @@ const createLoaderWith = (
   return createLoader(host, { ...request, script }, standIns);
 };
 
-/** What a request names: a check, the comparison, or the test of an idea. */
+/** Returns the observer for the id in a request: a check, the comparison, or a `hasTheIdea` test. */
 const observerOf = (checkpoint: Checkpoint, id: string): Pick<Check, 'observe' | 'waits'> => {
   if (id === VERSUS) return checkpoint.versus!;
   if (id !== IDEA) return checkOf(checkpoint, id)!;
@@ -85,7 +87,9 @@ const thrownAsJson = (host: ChildHost, thrown: unknown): string => {
   return JSON.stringify({ ...outcome, stack: host.toV8Stack(outcome.stack) });
 };
 
-/** Does it, and says what came of it: an answer as text, or what was thrown. */
+/**
+ * Calls `act`, and returns the serialised outcome: the observation, the reason why it is unusable, or the exception.
+ */
 const attempt = (host: ChildHost, act: () => unknown, observationMB: number): string => {
   const unusable = (reason: string) =>
     JSON.stringify({ kind: 'unusable', reason } satisfies ChildOutcome);
@@ -103,7 +107,7 @@ const attempt = (host: ChildHost, act: () => unknown, observationMB: number): st
   }
 };
 
-/** The same for what takes several turns of the event loop. */
+/** Works like `attempt`, for an asynchronous `act`. */
 const attemptLater = async (
   host: ChildHost,
   act: () => unknown,
@@ -117,17 +121,20 @@ const attemptLater = async (
   }
 };
 
-/** Something to do for a request. */
+/** One unit of work for a request: observing one input, or loading the parts. */
 interface Job {
   readonly batch: number;
   readonly act: () => unknown;
   readonly waits?: boolean;
 }
 
-/** V8 optimises a function only after many calls: the third run of lab 07 takes half the time of the first. */
+/**
+ * The number of warm-up rounds. V8 optimises a function only after many calls: the third run of lab 07 takes half the
+ * time of the first.
+ */
 const REHEARSALS = 2;
 
-/** Runs what the checks run, on the reference, one input a step: a process that waits gets fast meanwhile. */
+/** Warms up an idle child by running the checks on the reference. Each step of the generator runs one input. */
 function* rehearsalOf({ checks, reference }: Checkpoint): Generator<void, void> {
   const random = createRandom('rehearsal');
   for (let round = 0; round < REHEARSALS; round++) {
@@ -149,9 +156,9 @@ export interface ChildServer {
 }
 
 /**
- * Closes the realm, and tells the grader that the child is ready.
+ * Closes the realm, and sends `ready` to the grader.
  *
- * @param adapters The adapters of the other labs that may run beside the one under test.
+ * @param adapters The adapters of the other labs that may run together with the lab under test.
  */
 export const serve = (
   host: ChildHost,
@@ -172,7 +179,7 @@ export const serve = (
     stray ??= thrownAsJson(host, thrown);
   };
 
-  /** One input a turn of the event loop: promises that it leaves behind run before it is answered. */
+  /** Runs one job per turn of the event loop, so that the job's pending promise callbacks run before the reply. */
   const work = () => {
     const job = queue.shift();
     working = job !== undefined;
@@ -195,7 +202,7 @@ export const serve = (
     if (!working) work();
   };
 
-  /** The layers of these labs; where two build the same one, the later lab's. */
+  /** Builds the layers of these labs. If two labs build the same layer, the later lab's layer is used. */
   const layersOf = (labs: readonly string[]): Partial<NodeLayers> => {
     let layers: Partial<NodeLayers> = {};
     for (const lab of labs) {
@@ -214,7 +221,7 @@ export const serve = (
       waits: check.waits === true,
       act() {
         copy ??= createLoaderWith(host, loaded!, standIns, checkpoint.reference);
-        // Loaded anew for each request: what one check leaves in a variable, no other finds there.
+        // The parts are loaded again for each request, so that no state leaks from one check to another.
         return check.observe((parts ??= copy()), input, (layers ??= layersOf(others)), copy);
       },
     }));
@@ -240,7 +247,7 @@ export const serve = (
       createLoader(host, { ...script, trusted: false }),
     ]);
     loadOthers = Object.fromEntries(besides) as typeof loadOthers;
-    // A look into the answers runs them, and shows whether they load.
+    // The answers are loaded lazily. This access runs them, and so shows whether they load.
     enqueue([{ batch: 0, act: () => void Reflect.has(load!()['answers'] ?? {}, '') }]);
   };
 

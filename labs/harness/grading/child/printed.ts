@@ -1,17 +1,17 @@
 /**
- * The console of the code under test: what it prints is kept, up to a limit, and shown with its check.
- * The child makes it. A world that runs in the child hears at once what is printed while it calls a node;
- * in any other process the console is the usual one, and nothing is heard.
+ * Provides the console of the code under test. The console captures output up to a limit, to be shown with the check. A
+ * simulated world that runs in the child also receives the output immediately while it calls a node. Outside a child,
+ * the normal console is used, and a world receives nothing.
  */
 import { heard, isQuiet, textOf } from '../../world/hearing.ts';
 import type { ConsoleOutput } from '../wire.ts';
 
-// Labs that teachers wrote for a release import these from here.
+// Labs that teachers wrote for an earlier release import these functions from this file.
 export { quietly, textOf, whileHearing } from '../../world/hearing.ts';
 
 export interface Printer {
   readonly console: { readonly [method: string]: (...values: unknown[]) => void };
-  /** What was printed since the last call, if anything, and how much was cut. */
+  /** Returns the output since the last call, if there is any, with a note on how much was truncated. */
   take(): ConsoleOutput;
 }
 
@@ -22,7 +22,7 @@ const SILENT = `clear count countReset dirxml group groupCollapsed groupEnd prof
 export const createPrinter = (charactersMax: () => number): Printer => {
   let kept = '';
   let cut = 0;
-  /** The last of it, whole: the line before a failure says most. */
+  /** The most recent output of nodes, in whole lines, because the line just before a failure is the most useful. */
   let byNodes: string[] = [];
   const print = (...values: unknown[]) => {
     if (isQuiet()) return;

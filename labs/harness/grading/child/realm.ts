@@ -1,10 +1,10 @@
 /**
- * Closes the realm in which the code under test runs: what is no part of the language is gone, and
- * what is part of it cannot be changed. So a core that asks the machine for the time is told so, and
- * a patched `Array.prototype.map` cannot reach the code that observes.
+ * Closes the realm of the code under test. A realm is JavaScript's global object with all its built-ins. Closing it
+ * removes the globals that give access to the machine, and freezes the rest. Code that reads the clock then gets a
+ * clear error, and no code can patch `Array.prototype.map` to influence `observe`.
  */
 
-/** A name that a core has no use for; its message follows the place where it is named. */
+/** The error for the use of a forbidden name. Its message is printed after the file and line of that use. */
 class Forbidden extends Error {
   override readonly name = 'Forbidden';
 }
@@ -33,7 +33,7 @@ const REASONS: { readonly [name: string]: string } = {
   process: 'a core asks nothing of the process that it runs in',
 };
 
-/** The globals of ECMAScript, and those of the platform that compute and do nothing else. */
+/** The globals that stay available: those of ECMAScript, and those of the platform that only compute. */
 const KEPT = new Set(
   `globalThis Infinity NaN undefined eval isFinite isNaN parseFloat parseInt decodeURI
   decodeURIComponent encodeURI encodeURIComponent escape unescape AggregateError Array ArrayBuffer
@@ -46,26 +46,23 @@ const KEPT = new Set(
   URLSearchParams DOMException atob btoa`.split(/\s+/),
 );
 
-/**
- * Names under which libraries of the kit keep what they share with themselves. They go on reading it
- * here, and nobody can change it.
- */
+/** Matches the globals in which the kit's libraries keep their internal state. These stay readable, but are frozen. */
 const OF_LIBRARIES = /^__/;
 
-/** Libraries ask `typeof navigator` to know their platform. It has to be absent, as in Node 20. */
+/** Libraries detect their platform with `typeof navigator`, so this global must be absent, as in Node.js 20. */
 const ABSENT = 'navigator';
 
 /** The debugger of VS Code sets this global to `true`, and it cannot be deleted or defined again. */
 const DEBUGGER_MARK = '$jsDebugIsRegistered';
 
-/** Refuses a name. The stack begins below `guard`: at the line that used the name. */
+/** Throws `Forbidden` for a name. The stack trace omits `guard`, so it begins at the line that used the name. */
 const refuse = (name: string, guard: (...given: never[]) => unknown): never => {
   const error = new Forbidden(`uses ${name}: ${REASONS[name] ?? ELSE}`);
   Error.captureStackTrace(error, guard);
   throw error;
 };
 
-/** A function that refuses a name when it is called. */
+/** Returns a function that throws `Forbidden` for this name. */
 const refusing = (name: string): (() => never) => {
   const guard = (): never => refuse(name, guard);
   return guard;
@@ -75,7 +72,7 @@ const place = (target: object, name: PropertyKey, value: unknown): void => {
   Object.defineProperty(target, name, { value, writable: true, configurable: true });
 };
 
-/** A Date that can be computed with, and does not know what time it is. */
+/** Returns a Date constructor that supports calculations with dates, but cannot read the current time. */
 const createTimelessDate = (): DateConstructor => {
   const construct = (target: DateConstructor, given: unknown[], as: NewableFunction): Date =>
     given.length === 0
@@ -88,10 +85,11 @@ const createTimelessDate = (): DateConstructor => {
 };
 
 /**
- * A frozen property that is inherited cannot be assigned below: `error.name = 'Mine'` would throw. The
- * properties that are commonly given anew become accessors, which define them on the receiver.
+ * Lets objects override these properties of a frozen prototype. Normally an assignment such as `error.name = 'Mine'`
+ * throws if the inherited property is frozen. Each property therefore becomes an accessor whose setter defines the
+ * property on the receiver.
  */
-const allowBelow = (prototype: object, names: readonly string[]): void => {
+const allowOverrides = (prototype: object, names: readonly string[]): void => {
   for (const name of names) {
     const found = Object.getOwnPropertyDescriptor(prototype, name);
     if (!found?.configurable || !('value' in found)) continue;
@@ -110,8 +108,9 @@ const allowBelow = (prototype: object, names: readonly string[]): void => {
 };
 
 /**
- * Node.js prints an object by the first `constructor` among its prototypes that is no accessor. This puts one directly
- * above the prototype, where `allowBelow` leaves it alone. Without it, a Map is printed as an Object, and an error as `{}`.
+ * Keeps the class name in console output. Node.js uses the first `constructor` in the prototype chain that is not an
+ * accessor. This function inserts one directly above the prototype, where `allowOverrides` does not change it.
+ * Otherwise a Map is printed as an Object, and an error as `{}`.
  */
 const keepName = (prototype: object): void => {
   const above = Object.create(Reflect.getPrototypeOf(prototype)) as object;
@@ -120,14 +119,14 @@ const keepName = (prototype: object): void => {
   Reflect.setPrototypeOf(prototype, above);
 };
 
-/** Built-ins that people inherit from, or whose methods they replace on one object. */
+/** The built-ins that programs often extend, or whose methods they override on one object. */
 const INHERITED = [Map, Set, WeakMap, WeakSet, EventTarget, Event, Array];
 
-/** An accessor in its place would make every `map` and `filter` of a list five times slower. */
+/** Returns whether an accessor for this property would make every `map` and `filter` of an array five times slower. */
 const isCostly = (prototype: object, name: string): boolean =>
   prototype === Array.prototype && (name === 'constructor' || name === 'length');
 
-/** Freezes all that can be reached from there. */
+/** Freezes every object that is reachable from the roots, except views of buffers. */
 const freezeAll = (roots: readonly unknown[]): void => {
   const seen = new Set<unknown>();
   const left = [...roots];
@@ -145,7 +144,7 @@ const freezeAll = (roots: readonly unknown[]): void => {
   }
 };
 
-/** What no global names. */
+/** Returns built-in prototypes that may not be reachable from a global, such as those of iterators and generators. */
 const hidden = (): readonly unknown[] => {
   const prototypes = [
     [][Symbol.iterator](),
@@ -175,14 +174,14 @@ const ERRORS = [
 ];
 
 /**
- * Closes the realm for good. Whoever needs more than the language must have imported it before.
+ * Closes the realm permanently. Code that needs more than the language must import it before this call.
  *
- * @param console takes the place of the global one.
+ * @param console The replacement for the global console.
  */
 export const closeRealm = (console: object): void => {
   const timeless = createTimelessDate();
   place(Math, 'random', refusing('Math.random'));
-  // It formats the present moment if it is given none.
+  // `DateTimeFormat` formats the current time if it gets no date.
   Object.defineProperty(Intl, 'DateTimeFormat', { get: refusing('Intl.DateTimeFormat') });
   Object.defineProperty(Event.prototype, 'timeStamp', { get: refusing('event.timeStamp') });
   place(globalThis, 'console', console);
@@ -192,22 +191,22 @@ export const closeRealm = (console: object): void => {
   const names = Object.getOwnPropertyNames(globalThis);
   const isKept = (name: string): boolean => KEPT.has(name) || OF_LIBRARIES.test(name);
   for (const name of names.filter((name) => !isKept(name))) {
-    // Some are loaded when they are first touched, and to define them anew is a touch.
+    // Delete first, because some globals are loaded lazily, and redefining such a global would load it.
     Reflect.deleteProperty(globalThis, name);
     if (name === ABSENT || name === DEBUGGER_MARK) continue;
     const guard = refusing(name);
     Object.defineProperty(globalThis, name, { configurable: false, get: guard, set: guard });
   }
 
-  allowBelow(
+  allowOverrides(
     Object.prototype,
     Object.getOwnPropertyNames(Object.prototype).filter((name) => !name.startsWith('__')),
   );
-  allowBelow(Function.prototype, ['constructor', 'toString']);
+  allowOverrides(Function.prototype, ['constructor', 'toString']);
   for (const { prototype } of [...ERRORS, ...INHERITED]) {
     if (!isCostly(prototype, 'constructor')) keepName(prototype);
     const own = Object.getOwnPropertyNames(prototype);
-    allowBelow(
+    allowOverrides(
       prototype,
       own.filter((name) => !isCostly(prototype, name)),
     );

@@ -1,22 +1,25 @@
-/** Puts functions of the reference in place of the learner's, also where the learner's own code calls them. */
+/** Installs stand-ins: replaces the learner's functions with the reference's, even in calls from the learner's code. */
 import type { Parts, Place } from '#checkpoint';
 
-/** A bundle ends with this, when all of its modules have run. */
+/** The beginning of the statement that ends a bundle, after all of its modules have run. */
 const END = 'return __toCommonJS(';
 
 export const partOf = ({ file }: Place): string => file.replace(/\.ts$/, '');
 
-/** The bundler exports each name as a getter, `() => variable`, whichever file declares that variable. */
+/**
+ * Returns the name of the variable behind an export. The bundler exports each name as a getter, `() => variable`,
+ * whichever file declares that variable.
+ */
 const variableOf = (modules: Parts, place: Place): string | undefined => {
   const exported = Object.getOwnPropertyDescriptor(modules[partOf(place)], place.symbol);
   return /^\(\) => ([\p{ID_Continue}$]+)$/u.exec(exported?.get?.toString() ?? '')?.[1];
 };
 
 /**
- * The script with an assignment for each place. It takes the list of the new values as its second argument. All lines
- * keep their numbers, so the source map still fits.
+ * Returns the script with an added assignment for each place. The script's function takes the list of new values as its
+ * second argument. Line numbers do not change, so the source map stays valid.
  *
- * @param modules what the unchanged script gives.
+ * @param modules The parts that the unchanged script returns.
  */
 export const withAssignments = (
   script: string,

@@ -1,6 +1,6 @@
 /**
- * What the code under test threw, in words. Whatever it is, even a revoked proxy or an error whose
- * `stack` throws, looking at it must not throw again.
+ * Describes a value that the code under test threw. Inspecting the value must not throw again, even for a revoked proxy
+ * or an error whose `stack` getter throws.
  */
 import { Unfinished } from '#checkpoint';
 import type { ChildOutcome } from '../wire.ts';
@@ -11,18 +11,18 @@ const MESSAGE_CHARACTERS_MAX = 400;
 const STACK_CHARACTERS_MAX = 20_000;
 const CAUSES_MAX = 20;
 
-/** A property of an unknown thing, if it is text. */
+/** Returns a truncated string property of an unknown object, or '' if the property is not a string. */
 const text = (thing: object, name: string, charactersMax: number): string => {
   const value: unknown = Reflect.get(thing, name);
   return typeof value === 'string' ? value.slice(0, charactersMax) : '';
 };
 
-/** The stub's own complaint, wherever in the chain of causes it is. */
+/** Finds a stub's `Unfinished` error in the chain of causes. */
 const findUnfinished = (thrown: unknown): object | undefined => {
   let error = thrown;
   for (let depth = 0; depth < CAUSES_MAX; depth++) {
     if (typeof error !== 'object' || error === null) return undefined;
-    // By name: the parts carry a copy of the class.
+    // `instanceof` would fail, because the bundle has its own copy of the class.
     if (Reflect.get(error, 'name') === Unfinished.name) return error;
     error = Reflect.get(error, 'cause');
   }

@@ -1,8 +1,9 @@
 /**
- * The host of a child in Node.js. Requests arrive on standard input and messages leave on descriptor 3, one in each line.
+ * Implements a child's host in Node.js. Requests arrive on standard input, and messages leave on file descriptor 3, one
+ * per line.
  *
- * The first line from the grader is a nonce. Every line of the child begins with it, so the code under test cannot forge
- * a message. This file imports `process` and `setImmediate`, because the closed realm has no such globals.
+ * The first line from the grader is a nonce. Every line from the child begins with the nonce, so the code under test
+ * cannot forge a message. This file imports `process` and `setImmediate`, because the closed realm has no such globals.
  */
 import { writeSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -1,4 +1,4 @@
-/** The grader's files in Node.js: the disk. */
+/** Implements the grader's file access in Node.js, by reading from the disk. */
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '#start/built.mjs';

@@ -1,16 +1,21 @@
-/** The kit as one script for plain `node`: the child and a lab's checkpoint with all that it imports. */
+/**
+ * Builds the kit script: the single script that a child runs with plain `node`. It contains the child's own code, and a
+ * lab's checkpoint with all of its imports. The code under test is sent to the child later.
+ */
 import { built } from '#start/built.mjs';
 import { programOf } from '#start/bundle.mjs';
 
-/** A program that serves one checkpoint: its name, and the module that starts it. */
+/** The name of a kit script, and the source text of its entry module. */
 export interface KitProgram {
   readonly name: string;
   readonly contents: string;
 }
 
 /**
- * @param checkpoint the checkpoint's module, from the project's root.
- * @param isAmongOthers it is started with numbers of other labs, and has their adapters too.
+ * Returns the name and the entry module of the kit script for a checkpoint.
+ *
+ * @param checkpoint The checkpoint's module, as a path from the kit's root.
+ * @param isAmongOthers Whether the script takes the numbers of other labs as arguments, and loads their adapters.
  */
 export const kitProgram = (checkpoint: string, isAmongOthers: boolean): KitProgram => {
   const name = programOf(checkpoint);
@@ -29,10 +34,10 @@ export const kitProgram = (checkpoint: string, isAmongOthers: boolean): KitProgr
 };
 
 /**
- * The script's file, built anew if anything in it has changed.
+ * Returns the path of the kit script. The script is rebuilt if any of its sources has changed.
  *
- * @param folder where it is kept.
- * @throws Error if it cannot be bundled: the kit is at fault.
+ * @param folder The folder in which the script is cached.
+ * @throws Error if the script cannot be bundled, which is a defect of the kit.
  */
 export const kitOf = (
   checkpoint: string,

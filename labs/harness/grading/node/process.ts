@@ -1,4 +1,4 @@
-/** One child process, as lines that come from it: what arrives, in time, or how it came to its end. */
+/** Starts a child process, reads its messages, enforces its time and memory limits, and reports how it ended. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import type { Readable } from 'node:stream';
@@ -11,21 +11,23 @@ import { commandIn, ENVIRONMENT } from './sandbox.ts';
 import { hasProc, LOOK_MS, usageFromProc, usageFromReports } from './usage.ts';
 
 const MB = 1024 * 1024;
-/** Answers that wait here; a child that has more to say waits until they are taken. */
+/** The number of buffered messages at which the grader stops reading. The child then waits (backpressure). */
 const LINES_MAX = 64;
 const CHECK_MEMORY_MS = 25;
-/** What node itself and buffers in flight take beside the heap. */
+/** The memory allowed on top of the heap limit, for Node.js itself and for buffers in transit. */
 const BESIDE_HEAP_MB = 128;
 
-/** Signals by which node ends when it cannot allocate; SIGKILL, if it was not ours, is the system's. */
+/** The signals that end Node.js when it is out of memory. A SIGKILL that the grader did not send is from the system. */
 const NO_MEMORY = new Set(['SIGABRT', 'SIGTRAP', 'SIGILL', 'SIGKILL', 'SIGBUS']);
-/** And the exit codes, where there are no signals or a shell stands between. */
+/** The exit codes that mean out of memory, on systems without signals or when a shell runs the child. */
 const NO_MEMORY_CODES = new Set([133, 134, 0x80000003, 0xc0000409]);
-/** The system ends processes when memory is short, also one that took less than half of what it may. */
+/** When memory is short, the system may kill even a child that used less than half of its limit. */
 const ENDED_BY_SYSTEM =
   'the system ended the process that runs the code, usually because memory is short: close other programs, then try again';
 
-/** For a child to print its stack and end, after SIGINT. Windows ends it at once, without a stack. */
+/**
+ * The time that a child gets after SIGINT to print its stack trace and exit. Windows ends it at once, with no trace.
+ */
 const INTERRUPT_MS = 1_000;
 const STACK_CHARACTERS_MAX = 20_000;
 
@@ -70,7 +72,7 @@ export const startChild = (options: ChildOptions): Child => {
   const usage = reports ? usageFromReports(reports) : usageFromProc(child.pid ?? 0);
   const lines: ChildMessage[] = [];
   let died: ChildExit['how'] | undefined;
-  /** Why the computer could not start the child, or go on with it. */
+  /** The reason why the computer could not start the child, or keep it running. */
   let trouble: Error | undefined;
   let usedMB = 0;
   let gone = false;
@@ -81,7 +83,7 @@ export const startChild = (options: ChildOptions): Child => {
     child.kill('SIGKILL');
   };
 
-  /** Where the child was when its time was over. */
+  /** The end of the child's standard error, which holds the stack trace after a timeout. */
   let stack = '';
   child.stderr?.setEncoding('utf8').on('data', (chunk: string) => {
     stack = (stack + chunk).slice(-STACK_CHARACTERS_MAX);
@@ -93,7 +95,7 @@ export const startChild = (options: ChildOptions): Child => {
     setTimeout(end, INTERRUPT_MS).unref();
   };
 
-  // A line ends in a chunk and begins in earlier ones.
+  // One line can span several chunks.
   let pieces: string[] = [];
   let received = 0;
   const answers = child.stdio[3] as Readable;
@@ -129,7 +131,7 @@ export const startChild = (options: ChildOptions): Child => {
     trouble = error;
     child.emit('close', 1, null);
   });
-  // What is written to a child that is gone is lost; that it is gone is found when it is read from.
+  // Writes to a child that has exited are lost. The next read detects the exit.
   child.stdin!.on('error', () => {});
 
   const endNow = () => end();
@@ -143,14 +145,14 @@ export const startChild = (options: ChildOptions): Child => {
   const writeLine = (text: string) => void child.stdin!.write(`${text}\n`);
   writeLine(nonce);
 
-  /** Resolves when a line is there or the child is gone. Ends the child when its time is over. */
+  /** Resolves when a message is available or the child has exited. Ends the child if it exceeds the time limit. */
   const arrival = (limitMs: () => number) =>
     new Promise<void>((resolve) => {
       const spentMs = usage.startStopwatch();
       let arrived = false;
       const look = setInterval(() => {
         if (debug || spentMs() < limitMs()) return;
-        // What came while this process was busy elsewhere is read first.
+        // Messages that arrived while this process was busy are read first.
         setImmediate(() => {
           if (!arrived) interrupt();
         });
@@ -180,7 +182,7 @@ export const startChild = (options: ChildOptions): Child => {
     },
     end() {
       endNow();
-      // `close` never comes while answers are left unread, and the timer above would run on.
+      // While messages are unread, `close` is never emitted, and the `watch` timer would keep running.
       answers.destroy();
     },
   };

@@ -1,6 +1,7 @@
 /**
- * The sandbox keeps the code under test from files, the network and other programs, as far as the system offers that.
- * Two walls stand on every system: the closed realm (`../child/realm.ts`), and verdicts that another process makes.
+ * Sets up the sandbox, which blocks access to files, the network and other programs as far as the system supports that.
+ * Two protections work on every system: the realm is closed (`../child/realm.ts`), and verdicts are decided outside the
+ * child's process.
  */
 import { execFile } from 'node:child_process';
 import { realpathSync } from 'node:fs';
@@ -10,26 +11,26 @@ import type { Sandbox } from '../../context/sandbox.ts';
 
 export type { Sandbox };
 
-/** The environment of every child. Options and the time zone of this process are left out. */
+/** The environment of every child. A child does not inherit the options or the time zone of this process. */
 export const ENVIRONMENT = {
   TZ: 'UTC',
   ...(process.platform === 'win32' && { SystemRoot: process.env['SystemRoot'] }),
 };
 
-/** Programs of Linux. Each one turns into the command that follows it. */
+/** Linux programs that wrap a command. Each one replaces itself with the command that follows it (`exec`). */
 const WRAPPERS = [
-  // A network without any interface, for which nobody has to be root.
+  // This wrapper creates a network namespace without a usable interface, and needs no root privileges.
   ['unshare', '--map-root-user', '--net'],
-  // If the grader is killed, an endless loop ends with it.
+  // This wrapper ends the child if the grader is killed, even during an infinite loop.
   ['setpriv', '--pdeathsig', 'KILL'],
 ];
 
-/** Called `--experimental-permission` in Node.js 20. */
+/** The option that turns on the permission model. Node.js 20 calls it `--experimental-permission`. */
 const PERMISSION = ['--permission', '--experimental-permission'].find((option) =>
   process.allowedNodeEnvironmentFlags.has(option),
 );
 
-/** Prints what a process cannot reach. */
+/** A script that prints the resources that its process cannot access. */
 const PROBE = `
 const { permission } = process;
 const reached = {
@@ -41,7 +42,7 @@ console.log(Object.keys(reached).filter((name) => !reached[name]).join(' '));`;
 
 const run = promisify(execFile);
 
-/** The words that a process of our own prints in that sandbox; undefined if it does not start there. */
+/** Runs Node.js with this wrapper and these options. Returns the words that it prints, or undefined if it fails. */
 const tryOut = async (wrapper: readonly string[], ...options: readonly string[]) => {
   const [program, ...rest] = [...wrapper, process.execPath, ...options];
   try {
@@ -52,7 +53,7 @@ const tryOut = async (wrapper: readonly string[], ...options: readonly string[])
   }
 };
 
-/** Tries out what there is. Once for each run is enough. */
+/** Detects which sandbox features work on this system. One call for each run is enough. */
 export const findSandbox = async (): Promise<Sandbox> => {
   let wrapper: readonly string[] = [];
   for (const next of WRAPPERS) {
@@ -69,13 +70,13 @@ export const findSandbox = async (): Promise<Sandbox> => {
   };
 };
 
-/** The folder that a script needs. In the npm package it imports other packages too. */
+/** Returns the folder that a script must read. In the npm package that is `node_modules`, for the dependencies. */
 const folderFor = (script: string): string => {
   const folder = realpathSync(path.dirname(script));
   return /^.*?[\\/]node_modules(?=[\\/])/.exec(folder)?.[0] ?? folder;
 };
 
-/** The command that starts a script in that sandbox, where it can read little more than its own folder. */
+/** Returns the command that starts a script in the sandbox, where it can read little more than its own folder. */
 export const commandIn = (
   { wrapper = [], permission }: Partial<Sandbox> = {},
   options: readonly string[],

@@ -1,8 +1,10 @@
-/** The text of a source file, in whatever encoding and with whatever line ends an editor saved it. */
+/** Decodes a source file, whichever encoding and line endings the editor used. */
 import { createReadStream } from 'node:fs';
 import { plainText } from '#reference/host/plain-text.ts';
 
-/** Every line ends in `\n`, as JavaScript reads them in its own strings. Throws if the text is too long. */
+/**
+ * Decodes text, and normalises line endings to `\n` as JavaScript does in template strings. Throws above `bytesMax`.
+ */
 export const sourceText = async (
   bytes: AsyncIterable<Buffer>,
   bytesMax = Infinity,

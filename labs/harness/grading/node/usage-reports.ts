@@ -1,13 +1,13 @@
 /**
- * Where the grader cannot look into another process, as on macOS and Windows, the child reports its own memory and
- * time. A second thread does that, because the code under test may never return.
+ * Lets a child report its own memory and processor time where the grader cannot inspect another process, as on macOS
+ * and Windows. A second thread sends the reports, because the code under test may never return.
  */
 import { once } from 'node:events';
 import { syncBuiltinESMExports } from 'node:module';
 import threads from 'node:worker_threads';
 import { USAGE_REPORTS } from '../wire.ts';
 
-/** The thread, as text, because a child is one script. */
+/** The source of the reporting thread. It is a string, because a child is a single script. */
 const REPORTER = `
 const residentMB = () => {
   try {
@@ -29,10 +29,10 @@ setInterval(() => {
 }, ${USAGE_REPORTS.intervalMs});
 require('node:worker_threads').parentPort.postMessage('started');`;
 
-/** Resolves when the thread runs. */
+/** Starts the reporting thread, and resolves when the thread is running. */
 export const startUsageReports = async (): Promise<void> => {
   const thread = new threads.Worker(REPORTER, { eval: true });
-  // The sandbox permits threads only for this one. Another could be started without the options of the sandbox.
+  // The sandbox allows threads only for the reporter. Another thread could be started without the sandbox's options.
   Reflect.deleteProperty(threads.Worker.prototype, 'constructor');
   Reflect.deleteProperty(threads, 'Worker');
   syncBuiltinESMExports();

@@ -1,9 +1,9 @@
-/** Memory and time of a process, from /proc on Linux, and from its own reports elsewhere. */
+/** Measures the memory and time that a process uses: from /proc on Linux, and from the process's reports elsewhere. */
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 
-/** Memory of a process: buffers lie outside the heap that Node.js limits. */
+/** Returns the resident memory of a process, or 0 if unknown. It includes buffers, which the heap limit ignores. */
 export const residentMB = (pid: number): number => {
   try {
     const status = readFileSync(`/proc/${pid}/status`, 'utf8');
@@ -15,7 +15,7 @@ export const residentMB = (pid: number): number => {
 
 const NS_PER_MS = 1e6;
 
-/** Milliseconds in which the main thread of a process had a core, and in which it waited for one. */
+/** Returns how many milliseconds the main thread of a process has run on a core, and has waited for one. */
 const turnsOf = (pid: number): readonly [ranMs: number, waitedMs: number] => {
   try {
     const [ran, waited] = readFileSync(`/proc/${pid}/schedstat`, 'utf8').split(' ');
@@ -25,26 +25,28 @@ const turnsOf = (pid: number): readonly [ranMs: number, waitedMs: number] => {
   }
 };
 
-/** Whether the main thread has a core or waits for one. The system counts a wait only when it is over. */
+/** Returns whether the main thread is running or waiting for a core. The system counts a wait only after it ends. */
 const isReady = (pid: number): boolean => {
   try {
-    // The name of the program is in parentheses, and may contain some itself.
+    // The program's name is in parentheses, and may itself contain parentheses.
     return /^.*\) R/s.test(readFileSync(`/proc/${pid}/stat`, 'utf8'));
   } catch {
     return false;
   }
 };
 
-/** How often a stopwatch wants to be read. */
+/** The interval at which a stopwatch should be read. */
 export const LOOK_MS = 100;
-/** Between two looks. If more time has passed, the computer slept, or somebody stopped the processes. */
+/**
+ * The most idle time that counts between two readings. More means that the computer or the processes were suspended.
+ */
 const IDLE_MS_MAX = 2 * LOOK_MS;
 
 /**
- * Measures how long a process takes for something. Time in which it waits for a core does not count, so a busy
- * computer changes nothing. On systems that do not report this time, it counts.
+ * Starts measuring the time that a process takes. Time spent waiting for a core does not count, so a busy computer does
+ * not change the result. On systems that do not report waiting time, that time does count.
  *
- * @returns reads the stopwatch, in milliseconds.
+ * @returns A function that reads the stopwatch, in milliseconds.
  */
 export const startStopwatch = (pid: number): (() => number) => {
   let spentMs = 0;
@@ -59,9 +61,9 @@ export const startStopwatch = (pid: number): (() => number) => {
   };
 };
 
-/** What one process uses. */
+/** The resource usage of one process. */
 export interface Usage {
-  /** 0 if it is unknown. */
+  /** Returns the resident memory, or 0 if it is unknown. */
   readonly residentMB: () => number;
   /** Returns a function that reads the stopwatch, in milliseconds. Call it every `LOOK_MS`. */
   readonly startStopwatch: () => () => number;
@@ -75,25 +77,25 @@ export const usageFromProc = (pid: number): Usage => ({
 });
 
 /**
- * A process that uses no processor time may wait for a core, or sleep forever. Its reports do not show which, so this
- * share of the time that passes always counts.
+ * The share of elapsed time that always counts. A process that uses no processor time may be waiting for a core or
+ * sleeping forever, and its reports do not show which.
  */
 const ELAPSED_SHARE = 1 / 10;
 
-/** Reads the lines of `usage-reports.ts`. */
+/** Reads a child's usage from the lines that `usage-reports.ts` writes. */
 export const usageFromReports = (reports: Readable): Usage => {
   let [usedMB, processorMs] = [0, 0];
   createInterface({ input: reports })
     .on('line', (line) => {
       [usedMB = 0, processorMs = 0] = line.split(' ').map(Number);
     })
-    // The end of the process is noticed elsewhere.
+    // `process.ts` detects the end of the process.
     .on('error', () => {});
   return {
     residentMB: () => usedMB,
     startStopwatch() {
       let elapsedMs = 0;
-      // Taken at the first look, because older reports may still be unread now.
+      // The start time is set at the first reading, because older reports may still be unread now.
       let startMs: number | undefined;
       return () => {
         elapsedMs += LOOK_MS;
