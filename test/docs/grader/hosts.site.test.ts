@@ -111,8 +111,8 @@ describe.skipIf(browserMissing)('in Chromium', () => {
 
     it.each([
       ['02.8', 'copies-again-and-again'],
-      ['04.7', 'remembers-everybody'],
-    ])('gives no pass in %s to code that %s', async (id, diagnosis) => {
+      ['04.7', 'friends-beyond-memory'],
+    ])('gives no pass in %s to the mistake %s', async (id, diagnosis) => {
       expect(await gradeMutant(id, diagnosis)).toMatchObject([
         { verdict: 'environment', points: 0 },
         { verdict: 'fail' },

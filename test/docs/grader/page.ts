@@ -18,12 +18,15 @@ export const openGradingPage = async (policy = POLICY) => {
     globalName: 'client',
     outfile: join(folder, 'client.js'),
   });
-  const wasm = `data:application/wasm;base64,${readFileSync(ESBUILD_WASM, 'base64')}`;
   writeFileSync(
     join(folder, 'index.html'),
     `<meta http-equiv="Content-Security-Policy" content="${policy}">
     <script src="client.js"></script>
-    <script>var grader, wasm = WebAssembly.compileStreaming(fetch('${wasm}'));</script>`,
+    <script>
+      const text = atob('${readFileSync(ESBUILD_WASM, 'base64')}');
+      const bytes = new Uint8Array(text.length).map((_, index) => text.charCodeAt(index));
+      var grader, wasm = WebAssembly.compile(bytes);
+    </script>`,
   );
   const page = await openPage(pathToFileURL(join(folder, 'index.html')).href, { offline: true });
   await until('the page to load', () => page.evaluate('window.wasm && true'));

@@ -17,7 +17,8 @@ const SENT = 'a core returns `send` effects';
 const ELSE = 'a lab has the language and its contracts, and nothing else';
 
 const REASONS: { readonly [name: string]: string } = {
-  Date: TIME,
+  'Date()': TIME,
+  'new Date()': TIME,
   'Date.now': TIME,
   performance: TIME,
   'Intl.DateTimeFormat': TIME,
