@@ -13,7 +13,7 @@ import {
   questionsOf,
 } from '../context/questions.ts';
 import { keepSeed } from '../context/seed.ts';
-import { restoreMissing } from '../commands/files.ts';
+import { restoreMissing } from '../learner/restore.ts';
 import { questionsSeed } from '../context/class-file.ts';
 import type { StudentTerms } from './grade-student.ts';
 import { takeSubmission, type Taken } from './submissions/submission.ts';

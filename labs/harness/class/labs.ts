@@ -2,7 +2,7 @@
 import { Fault } from '#contracts/faults.ts';
 import { listed } from '#reference/terminal/words.ts';
 import { allLabs, ownNumberOf, type Lab } from '#labs/catalog.ts';
-import { labOf } from '../commands/request.ts';
+import { labOf } from '../context/lab-name.ts';
 import type { ClassFile } from '../context/class-file.ts';
 
 /** Reports and platforms tell checks apart by their ids alone. */

@@ -38,9 +38,9 @@ import {
 } from '../context/layout.ts';
 import { subjectOf } from '../context/places.ts';
 import { CAPSTONE } from './next-step.ts';
-import { progressOf, statusOf } from './progress.ts';
+import { progressOf, statusOf } from '../learner/progress.ts';
 import type { LabRequest } from './request.ts';
-import { editionOfCapstone, passKeptLines } from './upgrade.ts';
+import { editionOfCapstone, passKeptLines } from '../learner/upgrade.ts';
 
 const layersOf = (labs: readonly { readonly lab: Lab }[]): string =>
   listed(labs.map(({ lab }) => lab.layer));

@@ -13,8 +13,8 @@ import { filesIn } from '../context/folder.ts';
 import { COLUMNS_MAX, hanging, nextLine, plain } from '../context/layout.ts';
 import { isTestFile } from '../context/own-tests.ts';
 import { shown, type FolderSubject } from '../context/places.ts';
-import { restoreMissing } from './files.ts';
-import { missingTools } from './verdict/tools.ts';
+import { restoreMissing } from '../learner/restore.ts';
+import { missingTools } from '../context/tools.ts';
 
 const isOpen = (lab: Lab, { state }: CommandContext): boolean => {
   const { passed = false, gaveUp = false } = state.progress(lab.name);

@@ -1,82 +1,31 @@
 /**
- * A learner's files: restored from the stub, put into the attic, brought back.
+ * The commands that change a learner's files: they add to them, put them into the attic, and bring them back.
  *
  * Nothing is ever destroyed: before a file is replaced, the whole folder is copied to a folder of the attic
  * that did not exist before. A learner's tests are never replaced or removed.
  */
-import { existsSync, mkdirSync, readdirSync, renameSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { makeStateFolder } from '#start/state-folder.mjs';
 import type { Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
-import { isWorkLeft, moveLeft, moveWork } from '../context/earlier.ts';
-import { copyFiles, filesIn, isSameFile, removeFiles } from '../context/folder.ts';
+import { isWorkLeft, moveLeft } from '../context/earlier.ts';
+import { copyFiles, filesIn, removeFiles } from '../context/folder.ts';
 import { counted, hanging, nextLine } from '../context/layout.ts';
 import { EXAMPLE_TEST, isTestFile } from '../context/own-tests.ts';
 import { shown, type Places } from '../context/places.ts';
-import { isStubIn } from '../context/released-stubs.ts';
-import { keepSeed, SEED_FILE, seedIn } from '../context/seed.ts';
+import { keepSeed, seedIn } from '../context/seed.ts';
 import type { LabProgress } from '../context/state.ts';
-import { diskFiles } from '../grading/node/files.ts';
-import { SCHEDULES_FILE } from '../world/schedules-file.ts';
-import { findExact, findSpelled } from '../grading/spelling.ts';
-import { missingTools } from './verdict/tools.ts';
-
-/** Files besides tests that a reset leaves alone: the seed of the questions, and the learner's own schedules. */
-const STAYS: readonly string[] = [SEED_FILE, SCHEDULES_FILE];
-
-/** The files that a reset replaces. */
-const replaceable = (folder: string): string[] =>
-  filesIn(folder).filter((name) => !STAYS.includes(name) && !isTestFile(name));
-
-/** Whether the learner has written nothing: each file is the stub's. `isStub` may accept earlier stubs too. */
-const isUntouched = ({ learners, stub }: Places, lab: Lab, isStub = isSameFile): boolean =>
-  replaceable(learners(lab)).every((name) => isStub(learners(lab), stub(lab), name));
-
-/** Moves work that was begun with the first release to the learner's folder. Returns a line about it, if any. */
-const takeOver = (places: Places, lab: Lab): string | undefined => {
-  if (!isWorkLeft(places, lab) || !isUntouched(places, lab, isStubIn)) return undefined;
-  const folder = places.learners(lab);
-  removeFiles(folder, replaceable(folder));
-  return moveWork(places, lab);
-};
-
-/** The example test imports vitest. In a project without that package, an editor would show it as an error. */
-const offersExample = ({ stub }: Places, lab: Lab): boolean =>
-  existsSync(join(stub(lab), EXAMPLE_TEST)) && missingTools(['vitest']) === undefined;
-
-/** Whether there is an example test to give, and the learner has no file of that name. */
-const lacksExample = (places: Places, lab: Lab): boolean =>
-  offersExample(places, lab) && !existsSync(join(places.learners(lab), EXAMPLE_TEST));
-
-/** Renames `Clock.ts` to `clock.ts`, as which a teacher grades it. Returns a line about it, if any. */
-const fixLetterCase = (places: Places, lab: Lab): string | undefined => {
-  const folder = places.learners(lab);
-  const renamed: string[] = [];
-  for (const name of lab.files) {
-    const found = findSpelled(diskFiles, folder, name);
-    if (found === undefined || findExact(diskFiles, folder, name) !== undefined) continue;
-    renameSync(found, join(folder, name));
-    renamed.push(`${basename(found)} to ${name}`);
-  }
-  return renamed.length > 0 ? `${shown(places, folder)}: renamed ${renamed.join(', ')}` : undefined;
-};
-
-/** Puts the stub's file where the learner has none; a line that says so, if there were any. */
-export const restoreMissing = (places: Places, lab: Lab): string | undefined => {
-  const folder = places.learners(lab);
-  const moved = takeOver(places, lab) ?? fixLetterCase(places, lab);
-  const missing = lab.files.filter((name) => !existsSync(join(folder, name)));
-  if (missing.length === 0) return moved;
-  const all = missing.length === lab.files.length;
-  if (all && lacksExample(places, lab)) missing.push(EXAMPLE_TEST);
-  copyFiles(places.stub(lab), folder, missing);
-  if (moved !== undefined) return moved;
-  return all
-    ? `${shown(places, folder)} begins with the stub: ${missing.join(', ')}`
-    : `${shown(places, folder)} had no ${missing.join(', ')}: restored from the stub`;
-};
+import {
+  isUntouched,
+  lacksExample,
+  offersExample,
+  replaceable,
+  restoreMissing,
+  STAYS,
+  takeOver,
+} from '../learner/restore.ts';
 
 /** Makes the files for the answers to these questions. A learner may answer and commit them before any grading. */
 export const keepQuestions = (

@@ -2,7 +2,7 @@
 import { readFlags, type Flags } from '#reference/terminal/words.ts';
 import { hasGraft } from '../graft/layer-labs.ts';
 import { optionSpec } from './grammar.ts';
-import { labOf } from './request.ts';
+import { labOf } from '../context/lab-name.ts';
 
 /** With `--help`, the words are `help`, `07 help` or `07 graft help`, whatever else was typed. */
 export const labFlags = (typed: readonly string[]): Flags => {

@@ -5,24 +5,23 @@ import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { ELECTIVES, ownNumberOf, type Lab } from '#labs/catalog.ts';
-import { exitCodeOf, type Result, type CheckVerdict } from '../grading/result.ts';
+import { exitCodeOf, type Result } from '../grading/result.ts';
 import type { CommandContext } from '../context/context.ts';
-import { editionOf } from '../context/edition.ts';
 import { checkCommand } from '../naming.ts';
-import { bestOf, keepBest } from './best.ts';
+import { bestOf, keepBest } from '../learner/best.ts';
+import { isPass, remember } from '../learner/remember.ts';
 import { feedback, firstOpen } from './verdict/feedback.ts';
-import { restoreMissing } from './files.ts';
+import { restoreMissing } from '../learner/restore.ts';
 import { field, fieldLine } from '../context/layout.ts';
 import { shown, type Places } from '../context/places.ts';
 import { changeNote } from '../context/questions.ts';
 import { SEED_FILE, keepSeed, seedIn } from '../context/seed.ts';
 import { signalsHandled } from '../context/signals.ts';
 import type { Grader, Grading, OpenGrader, Watching } from './verdict/grader.ts';
-import { lastGradingOf } from './last-grading.ts';
 import { afterPass } from './next-step.ts';
-import { fingerprintOf, hasWork } from './progress.ts';
-import { reasonOf } from './reason.ts';
-import { earlierOf, noteUpgrade, upgradeLines } from './upgrade.ts';
+import { fingerprintOf } from '../learner/progress.ts';
+import { reasonOf } from '../verdict/reason.ts';
+import { noteUpgrade, upgradeLines } from '../learner/upgrade.ts';
 import { rowsOf, screenRows } from './verdict/room.ts';
 import {
   createTypeCheck,
@@ -31,67 +30,6 @@ import {
   wantsTypes,
   type TypeCheck,
 } from './verdict/types.ts';
-
-/** Every check passed. */
-const isPass = ({ checks, problem }: Result): boolean =>
-  !problem && checks.length > 0 && checks.every(({ verdict }) => verdict === 'pass');
-
-/** Such verdicts say nothing about the code: another lab is in the way, or the computer, or the kit. */
-export const UNTRIED: readonly CheckVerdict[] = ['blocked', 'environment', 'defect'];
-
-/**
- * Keeps what the map and the hints need. Code that was not loaded or not tried leaves the verdicts as they were, and so
- * does a check that was graded `alone`.
- *
- * @param files the fingerprint from before the grading, because a learner may save meanwhile
- */
-export const remember = (
-  lab: Lab,
-  result: Result,
-  context: CommandContext,
-  alone?: string,
-  files = fingerprintOf(context.places, lab),
-): void => {
-  const { state } = context;
-  const { checks, points, pointsMax, code, problem } = result;
-  if (checks.some(({ verdict }) => UNTRIED.includes(verdict))) return;
-  const lastGrading = lastGradingOf(lab, result, context, alone);
-  if (alone !== undefined) {
-    state.update(lab.name, { lastGrading });
-    return;
-  }
-  const { labs } = state.read();
-  const before = labs[lab.name] ?? {};
-  const turns = Object.values(labs).map(({ turn = 0 }) => turn);
-  // A gate grades all labs again, and that is no work on them.
-  const worked = code !== before.code && { turn: Math.max(0, ...turns) + 1 };
-  if (worked && hasWork(context.places, lab)) state.workOn(lab.name);
-  const earlier = earlierOf(lab, before, result);
-  if (problem) {
-    state.update(lab.name, {
-      problem: problem.reason,
-      code,
-      files,
-      earlier,
-      lastGrading,
-      ...worked,
-    });
-    return;
-  }
-  state.update(lab.name, {
-    verdicts: Object.fromEntries(checks.map(({ id, verdict }) => [id, verdict])),
-    points,
-    pointsMax,
-    code,
-    files,
-    edition: editionOf(lab.name),
-    earlier,
-    lastGrading,
-    problem: '',
-    ...worked,
-    ...(isPass(result) ? { passed: true } : {}),
-  });
-};
 
 /** Whether an answer is wrong, and nobody knows which questions it answers. */
 const mayAnswerOthers = ({ subject, student }: Grading, { checks }: Result): boolean =>

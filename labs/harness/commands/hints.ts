@@ -11,8 +11,8 @@ import { firstOpen } from './verdict/feedback.ts';
 import { shown } from '../context/places.ts';
 import type { LabProgress, Outcome } from '../context/state.ts';
 import { hintsForFailure } from './failure-hints.ts';
-import { hashOfFiles } from './last-grading.ts';
-import { hasWork, progressOf } from './progress.ts';
+import { hashOfFiles } from '../learner/last-grading.ts';
+import { hasWork, progressOf } from '../learner/progress.ts';
 
 /** The check that the last grading showed in full, or else the first that is not known to pass. */
 const openCheck = (

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { allLabs, type Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
 import { knownOf } from './next-step.ts';
-import { hasWork } from './progress.ts';
+import { hasWork } from '../learner/progress.ts';
 import type { LabDefaults } from './request.ts';
 
 /** An earlier release has stored only turns, and work from another computer has none: then the latest lab counts. */

@@ -7,8 +7,8 @@ import type { CommandContext } from '../context/context.ts';
 import { COLUMNS_MAX, counted, field, hanging, nextLine, type Paint } from '../context/layout.ts';
 import { classNotes, classOf } from '../context/questions.ts';
 import { CAPSTONE, knownOf, labsIn, stepOf, type Known } from './next-step.ts';
-import { statusOf, type Progress } from './progress.ts';
-import { editionOfCapstone, isEarlierPass, keptOf } from './upgrade.ts';
+import { statusOf, type Progress } from '../learner/progress.ts';
+import { editionOfCapstone, isEarlierPass, keptOf } from '../learner/upgrade.ts';
 
 /** `1.5 hours`, to the next half. */
 const hoursText = (minutes: number): string => {

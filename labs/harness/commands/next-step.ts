@@ -6,8 +6,8 @@ import { shown, type Places } from '../context/places.ts';
 import { classOf } from '../context/questions.ts';
 import type { LabProgress } from '../context/state.ts';
 import { hasGraft } from '../graft/layer-labs.ts';
-import { progressOf, statusOf, type LabStatus, type Progress } from './progress.ts';
-import { editionOfGate, isEarlierPass } from './upgrade.ts';
+import { progressOf, statusOf, type LabStatus, type Progress } from '../learner/progress.ts';
+import { editionOfGate, isEarlierPass } from '../learner/upgrade.ts';
 
 /** Where the state keeps that a gate was passed. */
 export const gateName = ({ number }: Phase): string => `gate-${number}`;

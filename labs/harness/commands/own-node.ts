@@ -16,8 +16,8 @@ import { objectionTo } from '../graft/layer-labs.ts';
 import type { Grafted } from '../graft/trouble.ts';
 import { bundleMine } from '../own-node/bundling.ts';
 import { loadLayers } from '../own-node/loading.ts';
-import { progressOf, statusOf } from './progress.ts';
-import { labOf } from './request.ts';
+import { progressOf, statusOf } from '../learner/progress.ts';
+import { labOf } from '../context/lab-name.ts';
 
 interface Choice {
   /** In the order of the course. */

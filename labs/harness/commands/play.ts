@@ -11,7 +11,7 @@ import { beginningOf } from '../gossip-world/own.ts';
 import type { Schedule } from '../gossip-world/draw.ts';
 import { withFolder } from './asked.ts';
 import type { CommandContext } from '../context/context.ts';
-import { restoreMissing } from './files.ts';
+import { restoreMissing } from '../learner/restore.ts';
 import { checkNamed } from './hints.ts';
 import { refuseUndrawn, sceneOf, sceneOfToken, termsOf } from './scene.ts';
 import type { LabRequest } from './request.ts';

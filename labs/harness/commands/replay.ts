@@ -10,7 +10,7 @@ import { findingLines, inputLines } from './verdict/finding.ts';
 import { headlineOf, paintVerdict, WORDS } from './verdict/headline.ts';
 import { eventLines } from './verdict/trace.ts';
 import { field, hanging, nextLine, type Paint } from '../context/layout.ts';
-import { reasonOf } from './reason.ts';
+import { reasonOf } from '../verdict/reason.ts';
 
 export interface ReplayOptions {
   readonly pathOf: (file: string) => string;

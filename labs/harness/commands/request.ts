@@ -20,6 +20,7 @@ import {
   type Lab,
   type Phase,
 } from '#labs/catalog.ts';
+import { labOf } from '../context/lab-name.ts';
 import { ACTIONS, FORMS, optionSpec, type LabAction, type PictureForm } from './grammar.ts';
 
 export interface LabRequest {
@@ -80,10 +81,6 @@ const TYPED_ACTIONS = Object.keys(optionSpec).filter((word): word is LabAction =
 );
 
 const usage = (message: string): Fault => new Fault('usage', message);
-
-/** By its number, its name, or the layer that it builds. */
-export const labOf = (name: string): Lab | undefined =>
-  findLab(name) ?? allLabs().find(({ layer }) => layer === name);
 
 const labNamed = (name: string): Lab => {
   const lab = labOf(name);

@@ -6,7 +6,7 @@ import type { CommandContext } from '../context/context.ts';
 import { hanging } from '../context/layout.ts';
 import { mineOf } from '../context/places.ts';
 import { hasGraft } from '../graft/layer-labs.ts';
-import { progressOf, statusOf } from './progress.ts';
+import { progressOf, statusOf } from '../learner/progress.ts';
 
 /** Every layer of a node. */
 export const NODE = Object.keys(referenceLayers);

@@ -1,7 +1,7 @@
 /**
  * The files of a new course folder: only what a learner owns. The first `npm run lab 07` adds the files of that lab.
  */
-import { toolVersions } from '../commands/verdict/tools.ts';
+import { toolVersions } from '../context/tools.ts';
 import { KIT } from '../context/manifest.ts';
 import { COURSE_FOLDER, editorFilesOf } from './editor-files.ts';
 

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
 import { gradeStudent } from '#labs/harness/class/grade-student.ts';
 import { takeSubmission } from '#labs/harness/class/submissions/submission.ts';
-import { restoreMissing } from '#labs/harness/commands/files.ts';
+import { restoreMissing } from '#labs/harness/learner/restore.ts';
 import { placesFor } from '#labs/harness/context/places.ts';
 import { seedFor } from '#labs/harness/context/seed.ts';
 import { grade } from '#labs/harness/grading/grade.ts';

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { subjectOf, type FolderSubject } from '#labs/harness/context/places.ts';
 import { diff } from '#labs/harness/commands/diff.ts';
-import { reset, restoreMissing } from '#labs/harness/commands/files.ts';
+import { reset } from '#labs/harness/commands/files.ts';
+import { restoreMissing } from '#labs/harness/learner/restore.ts';
 import { giveUp } from '#labs/harness/commands/hints.ts';
 import { LAB, openContext, type TestContext } from './context.ts';
 

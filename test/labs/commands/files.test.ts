@@ -12,7 +12,8 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { filesIn } from '#labs/harness/context/folder.ts';
 import { seedIn } from '#labs/harness/context/seed.ts';
-import { addExample, reset, restoreMissing, undo } from '#labs/harness/commands/files.ts';
+import { addExample, reset, undo } from '#labs/harness/commands/files.ts';
+import { restoreMissing } from '#labs/harness/learner/restore.ts';
 import { itOnUnix } from '#test/support/systems.ts';
 import { LAB, openContext, type TestContext } from './context.ts';
 

@@ -3,13 +3,14 @@ import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { findLab, LABS } from '#labs/catalog.ts';
-import { reset, restoreMissing, undo } from '#labs/harness/commands/files.ts';
-import { remember } from '#labs/harness/commands/grade-lab.ts';
+import { reset, undo } from '#labs/harness/commands/files.ts';
+import { restoreMissing } from '#labs/harness/learner/restore.ts';
+import { remember } from '#labs/harness/learner/remember.ts';
 import { labDefaults } from '#labs/harness/commands/last-lab.ts';
 import { map } from '#labs/harness/commands/map.ts';
 import { knownOf, stepOf } from '#labs/harness/commands/next-step.ts';
 import { perform } from '#labs/harness/commands/perform.ts';
-import { progressOf, statusOf } from '#labs/harness/commands/progress.ts';
+import { progressOf, statusOf } from '#labs/harness/learner/progress.ts';
 import { readRequest } from '#labs/harness/commands/request.ts';
 import { keysFor, type Situation } from '#labs/harness/commands/watch/keys.ts';
 import { NODE, othersOf } from '#labs/harness/commands/with-mine.ts';

@@ -1,9 +1,9 @@
 /** What the verdict and the map say after an upgrade has changed the checks. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { reset, undo } from '#labs/harness/commands/files.ts';
-import { remember } from '#labs/harness/commands/grade-lab.ts';
+import { remember } from '#labs/harness/learner/remember.ts';
 import { map } from '#labs/harness/commands/map.ts';
-import { upgradeLines } from '#labs/harness/commands/upgrade.ts';
+import { upgradeLines } from '#labs/harness/learner/upgrade.ts';
 import type { Result } from '#labs/harness/grading/result.ts';
 import { LAB, openContext, type TestContext } from './context.ts';
 

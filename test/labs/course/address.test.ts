@@ -3,7 +3,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { shown } from '#labs/harness/context/places.ts';
-import { missingTools } from '#labs/harness/commands/verdict/tools.ts';
+import { missingTools } from '#labs/harness/context/tools.ts';
 import { addressOf } from '#labs/harness/course/address.ts';
 import { cleanUp, temporary } from '#test/support/command.ts';
 

@@ -13,9 +13,10 @@ import { mineOf, shown, subjectOf, type Places } from '../../context/places.ts';
 import { watchFolder } from '../../context/saves.ts';
 import { commandOf, type Naming } from '../../naming.ts';
 import { withFolder } from '../asked.ts';
-import { addExample, restoreMissing } from '../files.ts';
+import { addExample } from '../files.ts';
+import { restoreMissing } from '../../learner/restore.ts';
 import type { LabRequest } from '../request.ts';
-import { missingTools } from '../verdict/tools.ts';
+import { missingTools } from '../../context/tools.ts';
 import { runTests, type TestRun } from './run.ts';
 
 interface Verdict {

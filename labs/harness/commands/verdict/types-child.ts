@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 import ts from 'typescript';
 import { unmarked } from '#reference/host/plain-text.ts';
 import { ROOT } from '#start/built.mjs';
-import { packageFolders } from './tools.ts';
+import { packageFolders } from '../../context/tools.ts';
 import type { TypeProblem } from './types.ts';
 
 /**

@@ -18,7 +18,7 @@ import {
 } from '../../grading/result.ts';
 import { field, hanging, type Paint } from '#labs/harness/context/layout.ts';
 import { wideLines } from './room.ts';
-import { missingTools } from './tools.ts';
+import { missingTools } from '../../context/tools.ts';
 
 /** A type error. */
 export interface TypeProblem {

@@ -12,7 +12,7 @@ import { showCase } from '../case.ts';
 import { linesOf } from '../grade-lab.ts';
 import { hint } from '../hints.ts';
 import { labAfter, openGate, type Known } from '../next-step.ts';
-import { statusOf } from '../progress.ts';
+import { statusOf } from '../../learner/progress.ts';
 import { replayLines } from '../replay.ts';
 import { readRequest } from '../request.ts';
 import { termsOf } from '../scene.ts';

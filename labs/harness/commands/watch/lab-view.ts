@@ -2,9 +2,10 @@
 import type { CommandContext } from '../../context/context.ts';
 import { field, hanging, type Paint } from '../../context/layout.ts';
 import { errorOutputOf } from '../../context/trouble.ts';
-import { linesOf, UNTRIED } from '../grade-lab.ts';
+import { linesOf } from '../grade-lab.ts';
+import { UNTRIED } from '../../learner/remember.ts';
 import { knownOf } from '../next-step.ts';
-import { statusOf } from '../progress.ts';
+import { statusOf } from '../../learner/progress.ts';
 import { firstOpen } from '../verdict/feedback.ts';
 import { firstLines, paintVerdict } from '../verdict/headline.ts';
 import { TYPE_ROWS, typeLines, type TypeFinding } from '../verdict/types.ts';
