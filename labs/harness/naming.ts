@@ -14,14 +14,6 @@ export interface Naming {
 export const commandOf = ({ lab, subject }: Naming, action = ''): string =>
   `npm run lab ${lab.number}${action && ` ${action}`}${subject.words}`;
 
-/**
- * The command that grades one check. It names the lab too, if the check's id alone would lead to another.
- *
- * @param lab the `number` of its lab
- */
-export const checkCommand = (lab: string, check: string): string =>
-  `npm run lab ${check.startsWith(`${lab}.`) ? '' : `${lab} `}${check}`;
-
 /** Lines on standard output. */
 export const print = (...lines: readonly string[]): void => {
   process.stdout.write(`${lines.join('\n')}\n`);

@@ -11,20 +11,20 @@ import {
   wrap,
   type Paint,
 } from '../context/layout.ts';
-import type { Result } from '../grading/result.ts';
+import type { Verdict } from '../verdict/verdict.ts';
 import type { Grade, Totals } from './document.ts';
-import { isPass, isUnbegun, stateOf } from './formats/told.ts';
+import { isPass, isUnbegun, stateOf, verdictsOf } from './formats/told.ts';
 
 const sum = ({ points, pointsMax }: Totals): string => `${points} of ${pointsMax}`;
 
 const TITLE_WIDTH = Math.max(...allLabs().map(({ title }) => title.length));
 const POINTS_WIDTH = '100 of 100'.length;
 
-const rowOf = (result: Result, { good, bad, open }: Paint): readonly string[] => {
+const rowOf = (result: Verdict, { good, bad, open }: Paint): readonly string[] => {
   const { lab, checks, problem } = result;
   const { title = '' } = findLab(lab) ?? {};
   const [points, state] = [sum(result), stateOf(result)];
-  const isGood = !problem && checks.every(isPass);
+  const isGood = result.state === 'passed';
   const isBad = problem !== undefined || checks.some(({ verdict }) => verdict === 'fail');
   const dye = isGood ? good : isBad ? bad : open;
   const lead = `${lab}  ${title.padEnd(TITLE_WIDTH)}  ${points.padStart(POINTS_WIDTH)}  `;
@@ -64,7 +64,7 @@ export interface SummaryOptions {
 export const linesOf = (grade: Grade, options: SummaryOptions): readonly string[] => {
   const { of, report, replaced = [], paint } = options;
   const unbegun = grade.labs.filter(isUnbegun).map(({ lab }) => lab);
-  const begun = grade.labs.filter((result) => !isUnbegun(result));
+  const begun = verdictsOf(grade.labs).filter((result) => !isUnbegun(result));
   const whose = of === undefined ? 'your code' : `the code in ${of}`;
   return [
     ...hanging('', `${whose}: ${sum(grade)} points`).map(paint.strong),

@@ -16,9 +16,9 @@ import { gateName } from './next-step.ts';
 import { reasonOf } from '../verdict/reason.ts';
 import { editionOfGate, noteUpgrade, passKeptLines } from '../learner/upgrade.ts';
 import { whereText } from '../naming.ts';
-import { firstOpen } from './verdict/feedback.ts';
+import { firstOpen } from '../verdict/verdict.ts';
 import { findingLines } from './verdict/finding.ts';
-import { headlineOf } from './verdict/headline.ts';
+import { headlineOf } from '../verdict/check.ts';
 import { eventLines } from './verdict/trace.ts';
 
 /** One lab of the learner's, graded. */

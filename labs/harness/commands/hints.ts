@@ -7,7 +7,7 @@ import type { Lab } from '#labs/catalog.ts';
 import { checkOf } from '../grading/known.ts';
 import type { CommandContext } from '../context/context.ts';
 import { field, fieldLine, hanging, nextLine } from '../context/layout.ts';
-import { firstOpen } from './verdict/feedback.ts';
+import { firstOpen } from '../verdict/verdict.ts';
 import { shown } from '../context/places.ts';
 import type { LabProgress, Outcome } from '../context/state.ts';
 import { hintsForFailure } from './failure-hints.ts';

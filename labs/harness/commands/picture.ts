@@ -22,7 +22,7 @@ import type { CommandContext } from '../context/context.ts';
 import { field } from '../context/layout.ts';
 import { shown } from '../context/places.ts';
 import { whereText } from '../naming.ts';
-import { checkCommand } from '../naming.ts';
+import { checkCommand } from '../verdict/command.ts';
 import type { Grading } from './verdict/grader.ts';
 import { openGrader } from './verdict/open-grader.ts';
 import { gradeOnce, linesOf } from './grade-lab.ts';

@@ -10,7 +10,7 @@ import type { Result } from '../grading/result.ts';
 import { isEarlierFolder } from '../grading/subject.ts';
 import { drawFor, type Source } from '../grading/target.ts';
 import { readToken } from '../grading/token.ts';
-import { checkCommand } from '../naming.ts';
+import { checkCommand } from '../verdict/command.ts';
 import { DRAWN_LABS, type PictureForm } from './grammar.ts';
 import type { Grading } from './verdict/grader.ts';
 import { sourceOf } from './verdict/open-grader.ts';

@@ -1,5 +1,6 @@
 /** The `reason` of an envelope, for graded code. */
 import { exitCodeOf, type CheckResult, type LoadProblem } from '../grading/result.ts';
+import { causeOf } from './check.ts';
 
 interface Graded {
   readonly problem?: LoadProblem | undefined;
@@ -12,8 +13,8 @@ export const reasonOf = ({ problem, checks }: Graded): string => {
   const code = exitCodeOf({ checks });
   const check = checks.find((each) => exitCodeOf({ checks: [each] }) === code);
   if (!check || check.verdict === 'pass') return 'every check passed';
-  const { id, verdict, finding, reason, law } = check;
+  const { id, verdict, law } = check;
   return verdict === 'unfinished'
     ? `the code for check ${id} is not written yet`
-    : `check ${id}: ${finding?.headline ?? reason ?? law}`;
+    : `check ${id}: ${causeOf(check) ?? law}`;
 };

@@ -1,6 +1,7 @@
 /** Feedback: what is said about each kind of result, word for word; and what no feedback may do. */
 import { describe, expect, it } from 'vitest';
-import { feedback, firstOpen } from '#labs/harness/commands/verdict/feedback.ts';
+import { feedback } from '#labs/harness/commands/verdict/feedback.ts';
+import { firstOpen } from '#labs/harness/verdict/verdict.ts';
 import { eventLines } from '#labs/harness/commands/verdict/trace.ts';
 import { fitTerminal, paintFor, plain, wrap } from '#labs/harness/context/layout.ts';
 import { replayLines } from '#labs/harness/commands/replay.ts';

@@ -121,7 +121,7 @@ it('watch leads from a pass to the graft, the gate, the capstone and the electiv
   const adviceAfter = (number: string) => {
     pass(number);
     const grading = { lab: lab(number), subject: { name: 'mine' } };
-    const situation = { grading, result: { checks: [] }, known: knownOf(context) };
+    const situation = { grading, verdict: { state: 'passed' }, known: knownOf(context) };
     return keysFor(situation as unknown as Situation, context).flatMap(({ advice = [] }) => advice);
   };
   expect(adviceAfter('01')).toEqual(['to run your code in a real node', 'for lab 02']);

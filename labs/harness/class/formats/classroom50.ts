@@ -3,7 +3,7 @@
  */
 import { totalsOf, type Grade } from '../document.ts';
 import { plain } from './plain.ts';
-import { headlineOf, isPass, nameOf } from './told.ts';
+import { isPass, messageOf, nameOf, verdictsOf } from './told.ts';
 
 type Environment = { readonly [name: string]: string | undefined };
 
@@ -36,13 +36,13 @@ export const classroom50 = (grade: Grade, environment: Environment = {}): string
     datetime: timeIn(tag) ?? handedIn ?? EPOCH,
     score: points,
     'max-score': pointsMax,
-    tests: labs.flatMap(({ checks }) =>
+    tests: verdictsOf(labs).flatMap(({ checks }) =>
       checks.map((check) => ({
         'test-name': nameOf(check),
         passed: isPass(check),
         score: check.points,
         'max-score': check.pointsMax,
-        ...(!isPass(check) && { message: headlineOf(check) }),
+        ...(!isPass(check) && { message: messageOf(check) }),
       })),
     ),
   };

@@ -2,7 +2,7 @@
 import { MARK, sheetOf, type Cell } from '#reference/terminal/sheet.ts';
 import type { Grade } from '../document.ts';
 import { plain } from './plain.ts';
-import { headlineOf, isPass, nameOf } from './told.ts';
+import { isPass, messageOf, nameOf, verdictsOf } from './told.ts';
 
 export const HEADINGS = ['student', 'lab', 'check', 'verdict', 'points', 'points_max', 'reason', 'file', 'line']; // prettier-ignore
 
@@ -10,7 +10,7 @@ const amount = (value: number): Cell => ({ amount: String(value) });
 
 export const csv = (grade: Grade): string => {
   const { student, labs } = plain(grade);
-  const rows = labs.flatMap(({ lab, checks }) =>
+  const rows = verdictsOf(labs).flatMap(({ lab, checks }) =>
     checks.map((check): readonly Cell[] => {
       const { verdict, points, pointsMax, where } = check;
       return [
@@ -21,7 +21,7 @@ export const csv = (grade: Grade): string => {
         verdict,
         amount(points),
         amount(pointsMax),
-        isPass(check) ? '' : headlineOf(check),
+        isPass(check) ? '' : messageOf(check),
         where?.file ?? '',
         where ? amount(where.line) : '',
       ];

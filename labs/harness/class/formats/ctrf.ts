@@ -1,12 +1,12 @@
 /** Common Test Report Format (ctrf.io). It wants times: a document has none but that of the submission. */
 import { totalsOf, type Grade } from '../document.ts';
 import { plain } from './plain.ts';
-import { headlineOf, isPass, isUntried, linesOf, nameOf } from './told.ts';
+import { isPass, isUntried, linesOf, messageOf, nameOf, verdictsOf } from './told.ts';
 
 export const ctrf = (grade: Grade): string => {
   const { labs, kit, student, submission } = plain(grade);
   const atMs = submission.handedIn === undefined ? 0 : Date.parse(submission.handedIn);
-  const tests = labs.flatMap(({ lab, checks }) =>
+  const tests = verdictsOf(labs).flatMap(({ lab, checks }) =>
     checks.map((check) => {
       const failed = isUntried(check) ? 'other' : 'failed';
       const { points, pointsMax, where } = check;
@@ -17,7 +17,7 @@ export const ctrf = (grade: Grade): string => {
         suite: [`lab-${lab}`],
         rawStatus: check.verdict,
         ...(!isPass(check) && {
-          message: headlineOf(check),
+          message: messageOf(check),
           trace: linesOf(check, lab).join('\n'),
         }),
         ...(where && { filePath: where.file, line: where.line }),

@@ -2,18 +2,18 @@
  * `results.json` of a test runner of Exercism, version 3. It has no points: the tests that pass are those of the
  * document.
  */
-import type { CheckResult } from '../../grading/result.ts';
-import { checkCommand } from '../../naming.ts';
+import { checkCommand } from '../../verdict/command.ts';
 import type { Grade } from '../document.ts';
+import type { ExplainedCheck } from '../../verdict/check.ts';
 import { plain } from './plain.ts';
-import { checksOf, isPass, isUntried, linesOf, nameOf } from './told.ts';
+import { checksOf, isPass, isUntried, linesOf, nameOf, verdictsOf } from './told.ts';
 
 const MAX = { message: 65_535, output: 500 };
 
 const cut = (text: string, max: number): string =>
   text.length <= max ? text : `${text.slice(0, max - 4).replace(/[\uD800-\uDBFF]$/, '')} ...`;
 
-const testOf = (check: CheckResult, lab: string): object => {
+const testOf = (check: ExplainedCheck, lab: string): object => {
   const head = { name: nameOf(check), test_code: checkCommand(lab, check.id) };
   const { printed = '' } = check;
   const output = printed !== '' && { output: cut(printed, MAX.output) };
@@ -26,7 +26,7 @@ const testOf = (check: CheckResult, lab: string): object => {
 export const exercism = (grade: Grade): string => {
   const { labs } = plain(grade);
   const problems = labs.flatMap(({ problem }) => (problem ? [problem.reason] : []));
-  const tests = checksOf(labs);
+  const tests = checksOf(verdictsOf(labs));
   const results =
     problems.length === labs.length
       ? { version: 3, status: 'error', message: cut(problems.join('\n'), MAX.message) }

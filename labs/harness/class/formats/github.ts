@@ -4,17 +4,17 @@
  * The reporter shows the share of passed tests times the maximum, and reports the sum of the scores. Both are equal if
  * each check is a runner of its own. `MURMURATION_RUNNERS` names them all, so a workflow needs no list.
  */
-import type { CheckResult } from '../../grading/result.ts';
-import { checkCommand } from '../../naming.ts';
+import { checkCommand } from '../../verdict/command.ts';
 import type { Grade } from '../document.ts';
+import type { ExplainedCheck } from '../../verdict/check.ts';
 import { plain } from './plain.ts';
-import { adviceFor, checksOf, headlineOf, isPass, isUntried, nameOf } from './told.ts';
+import { adviceFor, checksOf, isPass, isUntried, messageOf, nameOf, verdictsOf } from './told.ts';
 
 /** The reporter accepts no hyphen and no dot: `lab0704`. */
-const runnerOf = ({ id }: CheckResult): string => `lab${id.replace(/\d+$/, (number) => number.padStart(2, '0')).replace('.', '')}`; // prettier-ignore
+const runnerOf = ({ id }: ExplainedCheck): string => `lab${id.replace(/\d+$/, (number) => number.padStart(2, '0')).replace('.', '')}`; // prettier-ignore
 
 /** The reporter prints `test_code`, and a message only of errors. */
-const reportOf = (check: CheckResult, lab: string): object => {
+const reportOf = (check: ExplainedCheck, lab: string): object => {
   const failed = isUntried(check) ? 'error' : 'fail';
   const status = isPass(check) ? 'pass' : failed;
   const { points, pointsMax, where } = check;
@@ -22,7 +22,7 @@ const reportOf = (check: CheckResult, lab: string): object => {
     name: nameOf(check),
     status,
     score: points,
-    message: isPass(check) ? null : headlineOf(check),
+    message: isPass(check) ? null : messageOf(check),
     test_code: adviceFor(check, lab)[0]?.command ?? checkCommand(lab, check.id),
     filename: where?.file ?? '',
     line_no: where?.line ?? 0,
@@ -32,7 +32,7 @@ const reportOf = (check: CheckResult, lab: string): object => {
 };
 
 export const github = (grade: Grade): string => {
-  const checks = checksOf(plain(grade).labs);
+  const checks = checksOf(verdictsOf(plain(grade).labs));
   const lines = checks.map((check) => {
     const report = Buffer.from(JSON.stringify(reportOf(check, check.lab))).toString('base64');
     return `${runnerOf(check).toUpperCase()}_RESULTS=${report}`;

@@ -2,13 +2,13 @@
  * `results.json` of Gradescope. Every test is visible, because a hidden one would hide the total from the student.
  */
 import { listed } from '../../context/layout.ts';
-import type { Result } from '../../grading/result.ts';
 import { totalsOf, type Grade } from '../document.ts';
+import type { Verdict } from '../../verdict/verdict.ts';
 import { plain } from './plain.ts';
-import { isPass, isUnbegun, linesOf, stateOf } from './told.ts';
+import { isPass, isUnbegun, linesOf, stateOf, verdictsOf } from './told.ts';
 
 /** What a student reads first: how each lab stands. */
-const stateLines = (labs: readonly Result[]): readonly string[] => {
+const stateLines = (labs: readonly Verdict[]): readonly string[] => {
   const unbegun = labs.filter(isUnbegun).map(({ lab }) => lab);
   return [
     ...labs
@@ -23,7 +23,8 @@ const stateLines = (labs: readonly Result[]): readonly string[] => {
 
 export const gradescope = (grade: Grade): string => {
   const { labs, student, submission } = plain(grade);
-  const output = [student, ...submission.notes, ...stateLines(labs)].join('\n');
+  const verdicts = verdictsOf(labs);
+  const output = [student, ...submission.notes, ...stateLines(verdicts)].join('\n');
   const results = {
     score: totalsOf(labs).points,
     output,
@@ -31,7 +32,7 @@ export const gradescope = (grade: Grade): string => {
     test_output_format: 'text',
     test_name_format: 'text',
     visibility: 'visible',
-    tests: labs.flatMap(({ lab, checks }) =>
+    tests: verdicts.flatMap(({ lab, checks }) =>
       checks.map((check) => ({
         number: check.id,
         name: check.law,

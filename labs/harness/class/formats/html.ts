@@ -1,20 +1,22 @@
 /** The page of one student: each lab, each check, what was seen and expected, where, and what to type next. */
 import { isDeepStrictEqual } from 'node:util';
 import { findLab } from '#labs/catalog.ts';
-import { passNotes } from '../../grading/allowance.ts';
-import type { CheckResult, Result, CheckVerdict } from '../../grading/result.ts';
+import type { CheckVerdict } from '../../grading/result.ts';
 import type { Grade, Totals } from '../document.ts';
 import { escaped, pageOf } from '../page.ts';
+import type { ExplainedCheck } from '../../verdict/check.ts';
+import type { Verdict } from '../../verdict/verdict.ts';
 import { plain } from './plain.ts';
 import {
   adviceFor,
-  factsOf,
-  headlineOf,
+  fieldsOf,
   isPass,
+  labelOf,
   lateText,
+  messageOf,
   reasonOfAll,
   remarkText,
-  WORDS,
+  verdictsOf,
 } from './told.ts';
 
 const STYLE = `
@@ -43,8 +45,8 @@ const sum = ({ points, pointsMax }: Totals): string => `${points} of ${pointsMax
 
 const titleOf = (lab: string): string => escaped(`${lab} ${findLab(lab)?.title ?? ''}`.trim());
 
-const wrongOf = (check: CheckResult, lab: string): string => {
-  const facts = factsOf(check).map(
+const wrongOf = (check: ExplainedCheck, lab: string): string => {
+  const facts = fieldsOf(check).map(
     ({ name, text }) => `<dt>${name}</dt><dd><pre>${escaped(text)}</pre></dd>`,
   );
   const advice = adviceFor(check, lab).map(
@@ -53,22 +55,22 @@ const wrongOf = (check: CheckResult, lab: string): string => {
   const rows = [...facts, ...advice];
   const list = rows.length === 0 ? '' : `<dl>\n${rows.join('\n')}\n</dl>\n`;
   return `<div class="wrong ${LOOKS[check.verdict][0]}">
-<p><strong>${escaped(headlineOf(check))}</strong></p>
+<p><strong>${escaped(messageOf(check))}</strong></p>
 ${list}</div>
 `;
 };
 
 /** The first of these checks that went wrong for the same cause, in the same place. */
-const firstLike = (check: CheckResult, checks: readonly CheckResult[]): CheckResult =>
+const firstLike = (check: ExplainedCheck, checks: readonly ExplainedCheck[]): ExplainedCheck =>
   checks.find(
     (other) =>
       !isPass(other) &&
       check.where !== undefined &&
       isDeepStrictEqual(other.where, check.where) &&
-      headlineOf(other) === headlineOf(check),
+      messageOf(other) === messageOf(check),
   ) ?? check;
 
-const checkOf = (check: CheckResult, { lab, checks }: Result): string => {
+const checkOf = (check: ExplainedCheck, { lab, checks }: Verdict): string => {
   const { id, law, verdict } = check;
   const [style, sign] = LOOKS[verdict];
   const first = firstLike(check, checks).id;
@@ -77,20 +79,20 @@ const checkOf = (check: CheckResult, { lab, checks }: Result): string => {
       ? wrongOf(check, lab)
       : `<p class="faint">The same as <a href="#check-${escaped(first)}">${escaped(first)}</a></p>\n`;
   return `<div class="check" id="check-${escaped(id)}">
-<p class="law"><span class="${style}" role="img" aria-label="${WORDS[verdict]}">${sign}</span><span>${escaped(id)}</span><span>${escaped(law)}</span><span class="number">${sum(check)}</span></p>
+<p class="law"><span class="${style}" role="img" aria-label="${labelOf(check)}">${sign}</span><span>${escaped(id)}</span><span>${escaped(law)}</span><span class="number">${sum(check)}</span></p>
 ${isPass(check) ? '' : wrong}</div>`;
 };
 
 /** Whether there is something to read about a lab. For the others, the table has the reason. */
-const hasSection = (result: Result): boolean =>
+const hasSection = (result: Verdict): boolean =>
   result.problem !== undefined || reasonOfAll(result) === undefined;
 
-const labOf = (result: Result): string => {
+const labOf = (result: Verdict): string => {
   const { lab, checks, problem, remarks = [] } = result;
   const body = problem
     ? `<p class="bad">${escaped(problem.reason)}</p>`
     : checks.map((check) => checkOf(check, result)).join('\n');
-  const notes = [...passNotes(checks), ...remarks.map(remarkText)].map(
+  const notes = [...result.notes, ...remarks.map(remarkText)].map(
     (note) => `<p class="faint">${escaped(note)}</p>\n`,
   );
   return `<section id="lab-${escaped(lab)}">
@@ -99,7 +101,7 @@ ${notes.join('')}${body}
 </section>`;
 };
 
-const rowOf = (result: Result): string => {
+const rowOf = (result: Verdict): string => {
   const { lab, checks } = result;
   const passed = `${checks.filter(isPass).length} of ${checks.length}`;
   const [title, state] = hasSection(result)
@@ -109,11 +111,11 @@ const rowOf = (result: Result): string => {
 };
 
 /** A link to the first check that failed: where a student begins. */
-const beginning = (labs: readonly Result[]): string => {
+const beginning = (labs: readonly Verdict[]): string => {
   const checks = labs.filter(({ problem }) => !problem).flatMap((result) => result.checks);
   const first = checks.find(({ verdict }) => verdict === 'fail');
   if (!first) return '';
-  return `<p>Begin with <a href="#check-${escaped(first.id)}">${escaped(first.id)}</a>: ${escaped(headlineOf(first))}</p>\n`;
+  return `<p>Begin with <a href="#check-${escaped(first.id)}">${escaped(first.id)}</a>: ${escaped(messageOf(first))}</p>\n`;
 };
 
 export interface PageOptions {
@@ -125,6 +127,7 @@ export interface PageOptions {
 
 export const html = (grade: Grade, { mark = grade.points, note }: PageOptions = {}): string => {
   const { student, labs, submission, complete, ...rest } = plain(grade);
+  const verdicts = verdictsOf(labs);
   const { lateMinutes = 0 } = submission;
   const notes = [
     ...(note === undefined ? [] : [note]),
@@ -139,12 +142,12 @@ export const html = (grade: Grade, { mark = grade.points, note }: PageOptions = 
   const body = `<h1>${mark === null ? 'No mark' : total}</h1>
 <p class="faint">${about.join(', ')}</p>
 ${notes.map((note) => `<p class="open">${escaped(note)}</p>`).join('\n')}
-${beginning(labs)}<div class="table"><table>
+${beginning(verdicts)}<div class="table"><table>
 <thead><tr><th>Lab</th><th>Checks passed</th><th class="number">Points</th></tr></thead>
 <tbody>
-${labs.map(rowOf).join('\n')}
+${verdicts.map(rowOf).join('\n')}
 </tbody>
 </table></div>
-${labs.filter(hasSection).map(labOf).join('\n')}`;
+${verdicts.filter(hasSection).map(labOf).join('\n')}`;
   return pageOf({ title: `${student}: ${total}`, body, style: STYLE });
 };

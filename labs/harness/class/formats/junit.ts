@@ -5,9 +5,10 @@
  */
 import { escaped } from '../page.ts';
 import type { Grade } from '../document.ts';
-import type { CheckResult, Result } from '../../grading/result.ts';
+import type { ExplainedCheck } from '../../verdict/check.ts';
+import type { Verdict } from '../../verdict/verdict.ts';
 import { plain } from './plain.ts';
-import { headlineOf, isPass, isUntried, linesOf, nameOf } from './told.ts';
+import { isPass, isUntried, linesOf, messageOf, nameOf, verdictsOf } from './told.ts';
 
 /** Both require a time, and a document has none but that of the submission. */
 const NO_TIME = '1970-01-01T00:00:00';
@@ -23,18 +24,18 @@ const tag = (
   return `<${name}${words.join('')}>${inside}</${name}>\n`;
 };
 
-const testcase = (lab: string, check: CheckResult): string => {
+const testcase = (lab: string, check: ExplainedCheck): string => {
   const attributes = { name: nameOf(check), classname: `lab-${lab}`, time: 0 };
   if (isPass(check)) return tag('testcase', attributes);
   const { finding, verdict } = check;
-  const what = { message: headlineOf(check), type: finding?.diagnosis ?? verdict };
+  const what = { message: messageOf(check), type: finding?.diagnosis ?? verdict };
   const kind = isUntried(check) ? 'error' : 'failure';
   return tag('testcase', attributes, tag(kind, what, escaped(linesOf(check, lab).join('\n'))));
 };
 
 const testsuite = (
   { kit, student, submission }: Grade,
-  { lab, checks, points, pointsMax, seed }: Result,
+  { lab, checks, points, pointsMax, seed }: Verdict,
   id: number,
 ): string => {
   const name = `lab-${lab}`;
@@ -71,6 +72,6 @@ const testsuite = (
 
 export const junit = (grade: Grade): string => {
   const known = plain(grade);
-  const suites = known.labs.map((result, id) => testsuite(known, result, id));
+  const suites = verdictsOf(known.labs).map((result, id) => testsuite(known, result, id));
   return `<?xml version="1.0" encoding="UTF-8"?>\n${tag('testsuites', {}, suites.join(''))}`;
 };

@@ -3,22 +3,23 @@
  * meaning.
  */
 import { findLab } from '#labs/catalog.ts';
-import { passNotes } from '../../grading/allowance.ts';
 import { listed } from '../../context/layout.ts';
-import type { CheckResult, Result } from '../../grading/result.ts';
 import type { Grade } from '../document.ts';
+import type { ExplainedCheck } from '../../verdict/check.ts';
+import type { Verdict } from '../../verdict/verdict.ts';
 import { plain } from './plain.ts';
 import {
   adviceFor,
-  factsOf,
-  headlineOf,
+  fieldsOf,
   isPass,
   isUnbegun,
   isUntried,
+  labelOf,
+  messageOf,
   nameOf,
   reasonOfAll,
   remarkText,
-  WORDS,
+  verdictsOf,
 } from './told.ts';
 
 /** A text of the kit, in which no sign has a meaning. */
@@ -43,47 +44,48 @@ const table = (rows: readonly (readonly string[])[]): readonly string[] => {
 
 const titleOf = (lab: string): string => words(`${lab} ${findLab(lab)?.title ?? ''}`.trim());
 
-const detailsOf = (check: CheckResult, lab: string): readonly string[] => [
+const detailsOf = (check: ExplainedCheck, lab: string): readonly string[] => [
   `**${words(nameOf(check))}**`,
   '',
-  `- ${code(headlineOf(check))}`,
-  ...factsOf(check).map(({ name, text }) => `- ${name}: ${code(text)}`),
+  `- ${code(messageOf(check))}`,
+  ...fieldsOf(check).map(({ name, text }) => `- ${name}: ${code(text)}`),
   ...adviceFor(check, lab).map(({ what, command }) => `- ${what}: ${code(command)}`),
   '',
 ];
 
 /** Nothing more can be said about labs that nobody has begun. */
-const unbegunLines = (labs: readonly Result[]): readonly string[] =>
+const unbegunLines = (labs: readonly Verdict[]): readonly string[] =>
   labs.length === 0 ? [] : [`Not begun: lab ${listed(labs.map(({ lab }) => lab))}`];
 
-const labLines = (result: Result): readonly string[] => {
+const labLines = (result: Verdict): readonly string[] => {
   const { lab, checks, points, pointsMax, remarks = [] } = result;
   const shared = reasonOfAll(result);
   const head = [`## ${titleOf(lab)}: ${points} of ${pointsMax} points`, ''];
   if (shared !== undefined) return [...head, code(shared), ''];
   const rows = checks.map((check) => [
     words(nameOf(check)),
-    WORDS[check.verdict],
+    labelOf(check),
     `${check.points} of ${check.pointsMax}`,
   ]);
   const wrong = checks.filter((check) => !isPass(check) && !isUntried(check));
   return [
     ...head,
     ...table([['Check', 'Result', 'Points'], ...rows]),
-    ...[...passNotes(checks), ...remarks.map(remarkText)].flatMap((note) => [words(note), '']),
+    ...[...result.notes, ...remarks.map(remarkText)].flatMap((note) => [words(note), '']),
     ...wrong.flatMap((check) => detailsOf(check, lab)),
   ];
 };
 
 export const markdown = (grade: Grade): string => {
   const { points, pointsMax, submission, labs } = plain(grade);
+  const verdicts = verdictsOf(labs);
   const lines = [
     `# ${points} of ${pointsMax} points`,
     '',
     ...submission.notes.map((note) => `- ${code(note)}`),
     ...(submission.notes.length > 0 ? [''] : []),
-    ...labs.filter((result) => !isUnbegun(result)).flatMap(labLines),
-    ...unbegunLines(labs.filter(isUnbegun)),
+    ...verdicts.filter((result) => !isUnbegun(result)).flatMap(labLines),
+    ...unbegunLines(verdicts.filter(isUnbegun)),
   ];
   return `${lines.join('\n').trimEnd()}\n`;
 };

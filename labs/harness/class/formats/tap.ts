@@ -4,7 +4,7 @@
  */
 import { totalsOf, type Grade } from '../document.ts';
 import { plain } from './plain.ts';
-import { checksOf, isPass, linesOf, nameOf } from './told.ts';
+import { checksOf, isPass, linesOf, nameOf, verdictsOf } from './told.ts';
 
 /** A description is one line, in which `#` would begin a directive. */
 const description = (text: string): string =>
@@ -12,7 +12,7 @@ const description = (text: string): string =>
 
 export const tap = (grade: Grade): string => {
   const { labs } = plain(grade);
-  const checks = checksOf(labs);
+  const checks = checksOf(verdictsOf(labs));
   const tests = checks.flatMap((check, index) => {
     const { lab, verdict, points, pointsMax } = check;
     // JSON is YAML.

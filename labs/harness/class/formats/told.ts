@@ -1,23 +1,26 @@
-/** What a check has to say, for every format alike. */
+/** Renders the data of a verdict as the texts that all formats share. */
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { TraceLine } from '#checkpoint';
 import { allowanceText } from '../../grading/allowance.ts';
 import { counted } from '../../context/layout.ts';
-import { firstOpen } from '../../commands/verdict/feedback.ts';
-import {
-  type CheckResult,
-  type CheckVerdict,
-  hasBrokenAnswers,
-  type Remark,
-  type Result,
-  type SourceLine,
-} from '../../grading/result.ts';
+import type { CheckResult, CheckVerdict, Remark, Result } from '../../grading/result.ts';
+import { whereText } from '../../naming.ts';
+import { causeOf, type ExplainedCheck } from '../../verdict/check.ts';
+import { commandFor } from '../../verdict/command.ts';
+import type { HelpStep } from '../../verdict/next.ts';
+import { verdictOf, type Verdict } from '../../verdict/verdict.ts';
+
+/** No report names a step of a lab's page, so the lab's number is enough. */
+export const verdictsOf = (labs: readonly Result[]): readonly Verdict[] =>
+  labs.map((result) => verdictOf(result, { number: result.lab }));
 
 /** `07.4 merge takes the larger counter of each node`. */
 export const nameOf = ({ id, law }: CheckResult): string => `${id} ${law}`;
 
 /** The checks of all these labs, each with the number of its lab. */
-export const checksOf = (labs: readonly Result[]): readonly (CheckResult & Pick<Result, 'lab'>)[] =>
+export const checksOf = (
+  labs: readonly Verdict[],
+): readonly (ExplainedCheck & Pick<Result, 'lab'>)[] =>
   labs.flatMap(({ lab, checks }) => checks.map((check) => ({ ...check, lab })));
 
 export const isPass = ({ verdict }: CheckResult): boolean => verdict === 'pass';
@@ -26,20 +29,23 @@ export const isPass = ({ verdict }: CheckResult): boolean => verdict === 'pass';
 export const isUntried = ({ verdict }: CheckResult): boolean =>
   verdict === 'environment' || verdict === 'defect';
 
-/** A verdict in words for people. */
-export const WORDS: { readonly [Name in CheckVerdict]: string } = {
+/** Reports have their own words for these verdicts. */
+const LABELS: { readonly [Name in CheckVerdict]?: string } = {
   pass: 'passed',
   fail: 'failed',
-  unfinished: 'not written yet',
-  blocked: 'blocked',
   environment: 'not graded',
   defect: 'a defect of the kit',
 };
 
-/** What is wrong, in one sentence; the law itself if nothing else is known. */
-export const headlineOf = ({ verdict, finding, reason, law }: CheckResult): string => {
-  if (verdict === 'defect') return `${WORDS.defect}: ${reason ?? law}`;
-  return finding?.headline ?? reason ?? (verdict === 'unfinished' ? WORDS.unfinished : law);
+/** A verdict in words for people. */
+export const labelOf = ({ verdict, label, needsTerminal }: ExplainedCheck): string =>
+  needsTerminal ? label : (LABELS[verdict] ?? label);
+
+/** Says what is wrong in one sentence. A report has the law in the check's name, so it prefers the cause. */
+export const messageOf = (check: ExplainedCheck): string => {
+  const { verdict, label, headline, reason } = check;
+  if (verdict === 'defect') return `${LABELS.defect}: ${reason ?? headline}`;
+  return causeOf(check) ?? (verdict === 'unfinished' ? label : headline);
 };
 
 /** The one reason why no check of a lab was tried, if there is one: the code does not load, or nothing is written. */
@@ -56,16 +62,12 @@ export const isUnbegun = (result: Result): boolean =>
   result.checks.every(({ verdict }) => verdict === 'unfinished');
 
 /** The first thing that a lab lacks. */
-export const stateOf = ({ problem, checks }: Result): string => {
+export const stateOf = ({ problem, checks, shown: open }: Verdict): string => {
   if (problem) return `does not load: ${problem.reason}`;
-  const open = firstOpen(checks);
   if (!open) return counted(checks.length, 'check');
   const { id, verdict } = open;
-  return verdict === 'unfinished' ? `${id} is not written yet` : `${id}: ${headlineOf(open)}`;
+  return verdict === 'unfinished' ? `${id} is not written yet` : `${id}: ${messageOf(open)}`;
 };
-
-const placeOf = ({ file, line, symbol }: SourceLine): string =>
-  `${file}:${line}${symbol === undefined ? '' : `  ${symbol}`}`;
 
 /** `2 days 3 hours late`, `25 minutes late`. */
 export const lateText = (minutes: number): string => {
@@ -88,58 +90,47 @@ export interface Advice {
   readonly command: string;
 }
 
-/** Commands that help a student with a check that did not pass. */
-export const adviceFor = (check: CheckResult, lab: string): readonly Advice[] => {
-  const { id, verb, token, pointsMax, tried, where } = check;
-  if (isPass(check) || isUntried(check)) return [];
-  const again = `npm run lab ${lab}`;
-  // A file does not load, or nothing is written: a hint about one check is for later.
-  const isForLater = (tried === 0 && where === undefined) || hasBrokenAnswers(check);
-  if (isForLater) return [{ what: 'go on', command: commandsHere(again) }];
-  const advice = [
-    { what: 'see the question', command: verb === 'implement' ? '' : `${again} case ${id}` },
-    { what: 'see it again', command: token === undefined ? '' : `npm run lab replay ${token}` },
-    // A learner's own schedules have neither points nor hints.
-    { what: 'get a hint', command: pointsMax === 0 ? '' : `${again} hint ${id}` },
-  ];
-  return advice
-    .filter(({ command }) => command !== '')
-    .map(({ what, command }) => ({ what, command: commandsHere(command) }));
+const PURPOSES: { readonly [Kind in HelpStep['kind']]: string } = {
+  grade: 'go on',
+  question: 'see the question',
+  replay: 'see it again',
+  hint: 'get a hint',
+  terminal: 'check it in the terminal',
 };
+
+/** Commands that help a student with a check that did not pass. */
+export const adviceFor = ({ help }: ExplainedCheck, lab: string): readonly Advice[] =>
+  help.map((step) => ({ what: PURPOSES[step.kind], command: commandsHere(commandFor(step, lab)) }));
 
 const eventOf = ({ atMs, inMs, text, bad, mark = 'first bad event' }: TraceLine): string => {
   const time = inMs ? `${atMs} ms` : `${(atMs ?? 0) / 1_000} s`;
   return `${atMs === undefined ? '' : `${time}  `}${text}${bad ? `  <- ${mark}` : ''}`;
 };
 
-export interface Fact {
-  readonly name: 'input' | 'saw' | 'expected' | 'because' | 'events' | 'ran' | 'where' | 'printed';
+export interface Field {
+  readonly name: string;
   readonly text: string;
 }
 
-/** What was seen and what was wanted, in the order of the terminal. */
-export const factsOf = (check: CheckResult): readonly Fact[] => {
-  const { finding, where, printedByNodes, printed = '' } = check;
-  const facts: readonly (readonly [Fact['name'], string | undefined])[] = [
-    ['input', finding?.input ?? check.input],
-    ['saw', finding?.saw],
-    ['expected', finding?.expected],
-    ['because', finding?.because],
-    ['events', finding?.trace?.map(eventOf).join('\n')],
-    ['ran', allowanceText(check)],
-    ['where', where && placeOf(where)],
-    ['printed', (printedByNodes ?? printed).trimEnd()],
-  ];
-  return facts.flatMap(([name, text]) => (text ? [{ name, text }] : []));
+/** Lists the facts and the other evidence in the order of the terminal. The message stands for the reason. */
+export const fieldsOf = (check: ExplainedCheck): readonly Field[] => {
+  const { facts, finding, where, printedByNodes, printed = '' } = check;
+  return [
+    ...facts.filter(({ name }) => name !== 'reason'),
+    { name: 'events', text: (finding?.trace ?? []).map(eventOf).join('\n') },
+    { name: 'ran', text: allowanceText(check) },
+    { name: 'where', text: where ? whereText(where, (file) => file) : '' },
+    { name: 'printed', text: (printedByNodes ?? printed).trimEnd() },
+  ].filter(({ text }) => text !== '');
 };
 
 /** All of it in lines: for formats that hold one text for each check. */
-export const linesOf = (check: CheckResult, lab: string): readonly string[] =>
+export const linesOf = (check: ExplainedCheck, lab: string): readonly string[] =>
   isPass(check)
     ? [check.proved ?? allowanceText(check)]
     : [
-        headlineOf(check),
-        ...factsOf(check).map(
+        messageOf(check),
+        ...fieldsOf(check).map(
           ({ name, text }) => `${name}: ${text.includes('\n') ? `\n${text}` : text}`,
         ),
         ...adviceFor(check, lab).map(({ what, command }) => `${what}: ${command}`),

@@ -10,7 +10,8 @@ import {
   type Paint,
 } from '#labs/harness/context/layout.ts';
 import type { CheckResult, CheckVerdict } from '../../grading/result.ts';
-import { paintLead, paintVerdict, WORDS } from './headline.ts';
+import type { ExplainedCheck } from '../../verdict/check.ts';
+import { paintLead, paintVerdict } from './headline.ts';
 import { rowsOf, wideLines } from './room.ts';
 
 const printedText = ({ printedByNodes, printed = '' }: CheckResult): string =>
@@ -31,13 +32,13 @@ const printedBelow = (lead: string, text: string): string[] => {
 
 /** A line a check: id, verdict, law. Below it what it printed, if it is not the one shown in full. */
 export const checkLines = (
-  checks: readonly CheckResult[],
+  checks: readonly ExplainedCheck[],
   shown: CheckResult | undefined,
   paint: Paint,
 ): string[] => {
   const ids = Math.max(0, ...checks.map(({ id }) => id.length));
-  const wordsOf = ({ verdict, waitsFor }: CheckResult): string =>
-    waitsFor === undefined ? WORDS[verdict] : `waits for ${waitsFor}`;
+  const wordsOf = ({ label, waitsFor }: ExplainedCheck): string =>
+    waitsFor === undefined ? label : `waits for ${waitsFor}`;
   const words = Math.max(0, ...checks.map((check) => wordsOf(check).length));
   return checks.flatMap((check) => {
     const { id, verdict, law, printed = '' } = check;
@@ -50,12 +51,12 @@ export const checkLines = (
   });
 };
 
-/** The checks with that verdict, neighbours as a range: `07.1 to 07.4`, `07.6`. */
-const rangesOf = (checks: readonly CheckResult[], verdict: CheckVerdict): string[] => {
+/** The checks with that label, neighbours as a range: `07.1 to 07.4`, `07.6`. */
+const rangesOf = (checks: readonly ExplainedCheck[], label: string): string[] => {
   const runs: string[][] = [];
   for (const [index, check] of checks.entries()) {
-    if (check.verdict !== verdict) continue;
-    if (checks[index - 1]?.verdict !== verdict) runs.push([]);
+    if (check.label !== label) continue;
+    if (checks[index - 1]?.label !== label) runs.push([]);
     runs.at(-1)!.push(check.id);
   }
   return runs.flatMap((ids) => (ids.length > 2 ? `${ids[0]} to ${ids.at(-1)}` : ids));
@@ -71,14 +72,16 @@ const ORDER: readonly CheckVerdict[] = [
 ];
 
 /** `07.1 to 07.7 pass; 07.8 FAIL; 07.9 FAIL; 07.10 to 07.14 not written yet`. A search finds each failure. */
-export const foldedLines = (checks: readonly CheckResult[], paint: Paint): string[] => {
+export const foldedLines = (checks: readonly ExplainedCheck[], paint: Paint): string[] => {
   const parts = ORDER.flatMap((verdict) => {
+    const matching = checks.filter((check) => check.verdict === verdict);
+    const labels = [...new Set(matching.map(({ label }) => label))];
     const groups =
       verdict === 'fail'
-        ? checks.filter((check) => check.verdict === verdict).map(({ id }) => id)
-        : [rangesOf(checks, verdict).join(', ')].filter((ids) => ids !== '');
+        ? matching.map(({ id, label }) => `${id} ${label}`)
+        : labels.map((label) => `${rangesOf(checks, label).join(', ')} ${label}`);
     return groups
-      .flatMap((ids) => wrap(`${ids} ${WORDS[verdict]}`, COLUMNS_MAX))
+      .flatMap((text) => wrap(text, COLUMNS_MAX))
       .map((text) => paintVerdict(verdict, text, paint));
   });
   const lines = parts.slice(0, 1);
@@ -91,7 +94,7 @@ export const foldedLines = (checks: readonly CheckResult[], paint: Paint): strin
 };
 
 /** A row for each of the first `checksMax` checks in which the code printed something. */
-export const printedRows = (checks: readonly CheckResult[], checksMax: number): string[] =>
+export const printedRows = (checks: readonly ExplainedCheck[], checksMax: number): string[] =>
   checks
     .filter(({ printed = '' }) => printed !== '')
     .slice(0, checksMax)

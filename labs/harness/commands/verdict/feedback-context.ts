@@ -1,9 +1,9 @@
 /** What the feedback depends on, besides the result. */
 import type { Lab } from '#labs/catalog.ts';
 import type { Paint } from '#labs/harness/context/layout.ts';
-import type { Best } from '#labs/harness/context/state.ts';
+import type { Situation } from '../../verdict/verdict.ts';
 
-export interface FeedbackContext {
+export interface FeedbackContext extends Omit<Situation, 'isForeign'> {
   readonly lab: Lab;
   /** The words that name whose code it is in a command: ` of ../x`; '' for the learner's own. */
   readonly ofWords: string;
@@ -11,10 +11,6 @@ export interface FeedbackContext {
   readonly pathOf: (file: string) => string;
   /** What to do after a pass. */
   readonly afterPass: string;
-  /** It is graded again at the next save. */
-  readonly watching: boolean;
-  /** The files were copied out of a submission, so they cannot be watched. */
-  readonly isCopy?: boolean;
   /** The long verdict, which need not fit a screen. */
   readonly all?: boolean;
   /** The command for the long verdict of the same grading, if that takes more words than `ofWords`. */
@@ -25,6 +21,5 @@ export interface FeedbackContext {
   readonly page?: string;
   /** Lines that are never folded, such as the note about an upgrade. */
   readonly notes?: readonly string[];
-  readonly best?: Best | undefined;
   readonly paint: Paint;
 }

@@ -1,5 +1,5 @@
 /**
- * Feedback: what a learner reads. Lines out of a result, nothing else; no clock, no disk, no terminal.
+ * Feedback: what a learner reads. It renders the data of `verdictOf` as lines, with no clock, disk or terminal.
  *
  * In this order: what was graded; the verdicts of all checks; the first check that does not pass, in full; one next
  * command. Without the word `all`, it is folded to fit one screen.
@@ -14,9 +14,10 @@ import {
   wrap,
   type Paint,
 } from '#labs/harness/context/layout.ts';
-import { passNotes } from '../../grading/allowance.ts';
-import type { CheckResult, CheckVerdict, LoadProblem, Result } from '../../grading/result.ts';
+import type { Result } from '../../grading/result.ts';
 import { whereText } from '../../naming.ts';
+import { commandFor } from '../../verdict/command.ts';
+import { verdictOf, type Verdict, type VerdictIn } from '../../verdict/verdict.ts';
 import { checkLines, foldedLines, printedRows } from './check-list.ts';
 import type { FeedbackContext } from './feedback-context.ts';
 import { paintLead } from './headline.ts';
@@ -41,54 +42,35 @@ const header = (result: Result, { lab, paint }: FeedbackContext): string[] => {
   return paintLead(hanging(lead, text), lead.length, paint.strong);
 };
 
-/** The check that is shown in full: ours to fix first, then what is written and wrong, then what is not written. */
-export const firstOpen = <Check extends { readonly verdict: CheckVerdict }>(
-  checks: readonly Check[],
-): Check | undefined =>
-  checks.find(({ verdict }) => verdict === 'defect') ??
-  checks.find(({ verdict }) => verdict === 'fail') ??
-  checks.find(({ verdict }) => verdict === 'unfinished') ??
-  checks.find(({ verdict }) => verdict !== 'pass');
-
 const EXPECTED_RED = 'EXPECTED RED  ';
 
-/** Nothing is wrong, and not everything is written. */
-const expectedRed = ({ checks }: Result, paint: Paint): string[] => {
-  const waiting = checks.filter(({ verdict }) => verdict === 'unfinished').length;
-  const of = `${waiting} of ${counted(checks.length, 'check')} ${waiting === 1 ? 'waits' : 'wait'}`;
-  const text = `${of} for code that is not written yet, ${checks.length - waiting} pass: as it should be`;
-  return paintLead(hanging(EXPECTED_RED, text), EXPECTED_RED.length, paint.open);
-};
+const expectedRedLines = (text: string, paint: Paint): string[] =>
+  paintLead(hanging(EXPECTED_RED, text), EXPECTED_RED.length, paint.open);
 
 /** The code could not be loaded: nothing else is known. */
-const loadLines = (problem: LoadProblem, context: FeedbackContext): string[] => {
-  const { lab, ofWords, watching, paint } = context;
-  const { where, reason } = problem;
+const loadLines = (
+  { problem, next }: VerdictIn<'not-loaded'>,
+  context: FeedbackContext,
+): string[] => {
+  const { lab, ofWords, paint } = context;
+  const { where, headline, toDo } = problem;
   const place = where ? `${whereText(where, context.pathOf)}  ` : '';
-  // The reason begins with the place as the grader names it; here it stands with its folder.
-  const named = where ? `${where.file}:${where.line} ` : '';
-  const words = named !== '' && reason.startsWith(named) ? reason.slice(named.length) : reason;
   const lead = 'FAIL  ';
-  const again = `npm run lab ${lab.number}${ofWords}`;
   return [
-    ...wrap(`${place}${words}`, COLUMNS_MAX - lead.length, 4).map((line, index) =>
+    ...wrap(`${place}${headline}`, COLUMNS_MAX - lead.length, 4).map((line, index) =>
       index === 0 ? paint.bad(lead) + line : ' '.repeat(lead.length) + line,
     ),
-    ...(where ? field('do this', 'fix that line, then save') : []),
+    ...(toDo === undefined ? [] : field('do this', toDo)),
     ...(context.notes ?? []),
-    nextLine(watching || context.isCopy ? again : `${again} watch`),
+    nextLine(commandFor(next, lab.number, { ofWords })),
   ];
 };
 
 /** What is said of all checks, above the one that is shown in full. */
-const listLines = (
-  { checks }: Result,
-  open: CheckResult | undefined,
-  { all, paint }: FeedbackContext,
-  room: Room,
-): string[] => {
+const listLines = (verdict: Verdict, { all, paint }: FeedbackContext, room: Room): string[] => {
+  const { checks, shown: open } = verdict;
   // The long verdict of a pass has these notes under `proved`.
-  const notes = open || !all ? passNotes(checks).flatMap((text) => field('note', text)) : [];
+  const notes = open || !all ? verdict.notes.flatMap((text) => field('note', text)) : [];
   if (all) return [...checkLines(checks, open, paint), ...notes];
   return [
     ...(open && checks.length > 1 ? foldedLines(checks, paint) : []),
@@ -97,37 +79,39 @@ const listLines = (
   ];
 };
 
-const linesIn = (result: Result, context: FeedbackContext, room: Room): string[] => {
-  const { checks } = result;
-  const open = firstOpen(checks);
-  const head = header(result, context);
-  const list = listLines(result, open, context, room);
-  const remarks = remarkLines(result, context, room);
+const linesIn = (
+  verdict: VerdictIn<'passed' | 'open'>,
+  context: FeedbackContext,
+  room: Room,
+): string[] => {
+  const head = header(verdict, context);
+  const list = listLines(verdict, context, room);
+  const remarks = remarkLines(verdict, context, room);
   const gap = room.hasGap ? [''] : [];
-  if (!open) return [...head, ...list, ...gap, ...passLines(result, remarks, context)];
-  const onlyUnfinished = checks.every(
-    ({ verdict }) => verdict === 'pass' || verdict === 'unfinished',
-  );
+  if (verdict.state === 'passed') {
+    return [...head, ...list, ...gap, ...passLines(verdict, remarks, context)];
+  }
   return [
     ...head,
     ...(room.hasLists ? [...list, ...remarks] : []),
     ...gap,
-    ...(onlyUnfinished ? expectedRed(result, context.paint) : []),
-    ...openCheckLines(open, context, room),
+    ...(verdict.expectedRed ? expectedRedLines(verdict.expectedRed, context.paint) : []),
+    ...openCheckLines(verdict, context, room),
   ];
 };
 
 /** Everything that is said about a result. */
 export const feedback = (result: Result, context: FeedbackContext): string[] => {
-  const { checks, problem, remarks = [] } = result;
-  if (problem) return [...header(result, context), ...loadLines(problem, context)];
+  const verdict = verdictOf(result, context.lab, { ...context, isForeign: context.ofWords !== '' });
+  const { state, checks, remarks = [] } = verdict;
+  if (state === 'not-loaded') return [...header(verdict, context), ...loadLines(verdict, context)];
   // A passed check is graded alone to see its remarks, or else its measurements.
-  if (context.all || (checks.length === 1 && !firstOpen(checks) && remarks.length === 0)) {
-    return linesIn(result, { ...context, all: true }, FULL_ROOM);
+  if (context.all || (checks.length === 1 && state === 'passed' && remarks.length === 0)) {
+    return linesIn(verdict, { ...context, all: true }, FULL_ROOM);
   }
   const room = roomThatFits(
-    (each) => linesIn(result, { ...context, paint: plain }, each),
+    (each) => linesIn(verdict, { ...context, paint: plain }, each),
     screenRows() - (context.takenRows ?? 0),
   );
-  return linesIn(result, context, room);
+  return linesIn(verdict, context, room);
 };

@@ -2,16 +2,8 @@
 import { hanging, type Paint } from '#labs/harness/context/layout.ts';
 import { allowanceText } from '../../grading/allowance.ts';
 import type { CheckResult, CheckVerdict } from '../../grading/result.ts';
+import { headlineOf } from '../../verdict/check.ts';
 import { wideLines } from './room.ts';
-
-export const WORDS: { readonly [Name in CheckVerdict]: string } = {
-  pass: 'pass',
-  fail: 'FAIL',
-  unfinished: 'not written yet',
-  blocked: 'blocked',
-  environment: 'environment',
-  defect: 'kit defect',
-};
 
 export const paintVerdict = (verdict: CheckVerdict, text: string, paint: Paint): string => {
   if (verdict === 'pass') return paint.good(text);
@@ -27,15 +19,6 @@ export const paintLead = (
   lines.map((line, index) =>
     index === 0 ? dye(line.slice(0, length)) + line.slice(length) : line,
   );
-
-/** What is wrong. Code that gave the check nothing to judge has not broken its law: the reason stands for it. */
-export const headlineOf = ({
-  verdict,
-  finding,
-  reason,
-  law,
-}: Pick<CheckResult, 'verdict' | 'finding' | 'reason' | 'law'>): string =>
-  verdict === 'fail' ? (finding?.headline ?? reason ?? law) : law;
 
 /** The verdict of the check that was red before a save. It stands above the report. */
 export const firstLines = (check: CheckResult, paint: Paint): string[] => {

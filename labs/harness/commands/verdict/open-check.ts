@@ -1,7 +1,6 @@
 /** The one check that a verdict shows in full, and the next command. */
 import { asWritten } from '#reference/terminal/commands-here.ts';
 import {
-  counted,
   field,
   fieldLine,
   hanging,
@@ -10,34 +9,15 @@ import {
   type Paint,
 } from '#labs/harness/context/layout.ts';
 import { allowanceText } from '../../grading/allowance.ts';
-import { PARENTHESES } from '../../checks/parentheses.ts';
-import { type CheckResult, hasBrokenAnswers } from '../../grading/result.ts';
+import type { CheckResult } from '../../grading/result.ts';
+import type { ExplainedCheck } from '../../verdict/check.ts';
+import { commandFor } from '../../verdict/command.ts';
+import type { VerdictIn } from '../../verdict/verdict.ts';
 import type { FeedbackContext } from './feedback-context.ts';
 import { findingLines, inputLines, whereLine } from './finding.ts';
-import { headlineOf, paintLead, paintVerdict, WORDS } from './headline.ts';
+import { paintLead, paintVerdict } from './headline.ts';
 import { FULL_ROOM, wideLines, type Room } from './room.ts';
-import { stepOfCheck } from './step.ts';
 import { eventLines, traceIn, withMark } from './trace.ts';
-
-/** What to do, where nothing is wrong and something is to be written. */
-const toDo = ({ task, where, asks, reason }: CheckResult): string[] => {
-  if (asks) {
-    const advice = reason?.endsWith(PARENTHESES) ? `; ${PARENTHESES}` : '';
-    return field(
-      'do this',
-      `see what you are asked, and write the answer there in place of todo(...)${advice}`,
-    );
-  }
-  const what = where?.symbol ?? 'what is missing';
-  const which = task === undefined ? '' : `task ${task}: `;
-  return field('do this', `${which}write ${what} there in place of todo(...), then save`);
-};
-
-/** A reason that the headline or the next lines repeat is left out. */
-const reasonOf = (check: CheckResult): string | undefined => {
-  const { verdict, reason, where } = check;
-  return (verdict === 'unfinished' && where) || reason === headlineOf(check) ? undefined : reason;
-};
 
 const PRINTS_COLUMN = fieldLine('', '').length;
 
@@ -61,33 +41,30 @@ const printedLines = (
 };
 
 /** What the check saw: its fields, its trace, and what the code printed. */
-const evidenceLines = (check: CheckResult, room: Room, paint: Paint): string[] => {
-  const { finding, input } = check;
-  const reason = reasonOf(check);
-  return [
-    ...(finding ? findingLines(finding, room.fieldLines) : []),
-    ...(input === undefined || finding ? [] : inputLines(input, room.fieldLines)),
-    ...(reason === undefined ? [] : field('reason', reason, room.fieldLines)),
-    ...eventLines(traceIn(finding?.trace ?? [], room), paint, room.prints > 2 ? 2 : wideLines(2)),
-    ...printedLines(check, room),
-  ];
-};
+const evidenceLines = (check: ExplainedCheck, room: Room, paint: Paint): string[] => [
+  ...check.facts.flatMap(({ name, text }) =>
+    name === 'input' ? inputLines(text, room.fieldLines) : field(name, text, room.fieldLines),
+  ),
+  ...eventLines(
+    traceIn(check.finding?.trace ?? [], room),
+    paint,
+    room.prints > 2 ? 2 : wideLines(2),
+  ),
+  ...printedLines(check, room),
+];
 
-const ruleLines = ({ rules }: CheckResult, { hasLists }: Room): string[] => {
-  if (!rules) return [];
-  const holding = rules.filter(({ holds }) => holds).map(({ name }) => name);
-  const broken = rules.filter(({ holds }) => !holds).map(({ name }) => name);
-  const count = `${holding.length} of ${counted(rules.length, 'rule')} ${holding.length === 1 ? 'holds' : 'hold'}`;
-  if (!hasLists) return field('progress', count);
+const ruleLines = ({ progress }: ExplainedCheck, { hasLists }: Room): string[] => {
+  if (!progress) return [];
+  const { summary, holding, broken } = progress;
+  if (!hasLists) return field('progress', summary);
   return [
-    ...field('progress', holding.length === 0 ? count : `${count}: ${holding.join('; ')}`),
+    ...field('progress', holding.length === 0 ? summary : `${summary}: ${holding.join('; ')}`),
     ...field('broken', broken.join('; ')),
   ];
 };
 
 /** Where the lab's page explains the step of this check. */
-const stepLines = ({ id }: CheckResult, { lab, page }: FeedbackContext): string[] => {
-  const step = stepOfCheck(lab, id);
+const stepLines = ({ step }: ExplainedCheck, { lab, page }: FeedbackContext): string[] => {
   if (!step || page === undefined) return [];
   return [fieldLine(`step ${step.number}/${lab.steps!.length}`, page + step.anchor)];
 };
@@ -107,68 +84,42 @@ const isReplayLonger = ({ finding, reason, printed = '', events = 0 }: CheckResu
 
 /** The command that shows what this room leaves out, if it leaves anything out. */
 const commandForMore = (
-  check: CheckResult,
+  check: ExplainedCheck,
   context: FeedbackContext,
   room: Room,
 ): string | undefined => {
   const { lab, ofWords, allCommand = `npm run lab ${lab.number} all${ofWords}` } = context;
   if (!room.hasLists) return allCommand;
   if (check.verdict === 'fail' && check.token !== undefined && isReplayLonger(check)) {
-    return `npm run lab replay ${check.token}${ofWords}`;
+    return commandFor({ kind: 'replay', token: check.token }, lab.number, { ofWords });
   }
   const textIn = (each: Room): string => evidenceLines(check, each, plain).join('\n');
   return textIn(room) === textIn(FULL_ROOM) ? undefined : allCommand;
 };
 
-/** The next command for a check that does not pass. */
-const nextFor = (
-  check: CheckResult,
-  { lab, ofWords, watching, isCopy }: FeedbackContext,
-): string => {
-  const again = `npm run lab ${lab.number}`;
-  if (check.asks && check.verdict === 'unfinished') return `${again} case ${check.id}${ofWords}`;
-  switch (check.verdict) {
-    case 'unfinished':
-      if (isCopy) return `${again}${ofWords}`;
-      if (ofWords !== '') return `${again}${ofWords} watch`;
-      return watching ? `${again} hint` : `${again} watch`;
-    case 'environment':
-      return 'npm run lab';
-    case 'defect':
-      return `${again} of reference`;
-    case 'blocked':
-      return `npm run lab ${check.blockedBy ?? lab.number}`;
-    case 'fail':
-    case 'pass':
-      // A line of the learner's own schedules or answers that cannot be read.
-      if (check.pointsMax === 0 || hasBrokenAnswers(check)) return `${again}${ofWords}`;
-      return ofWords === '' ? `${again} hint` : `${again}${ofWords}`;
-  }
-};
-
 /** A check that does not pass. The last lines say where to look and what to type. */
 export const openCheckLines = (
-  check: CheckResult,
+  { shown: check, next }: VerdictIn<'open'>,
   context: FeedbackContext,
   room: Room,
 ): string[] => {
-  const { paint, pathOf, notes = [] } = context;
-  const { id, verdict, finding, where } = check;
-  const lead = `${id} ${WORDS[verdict]}  `;
+  const { lab, ofWords, paint, pathOf, notes = [] } = context;
+  const { id, verdict, label, headline, finding, where, toDo } = check;
+  const lead = `${id} ${label}  `;
   return [
-    ...paintLead(hanging(lead, headlineOf(check), finding ? 2 : 4), lead.length, (text) =>
+    ...paintLead(hanging(lead, headline, finding ? 2 : 4), lead.length, (text) =>
       paintVerdict(verdict, text, paint),
     ),
     ...evidenceLines(check, room, paint),
     ...(check.standIns ? field('note', `this ran ${allowanceText(check)}`) : []),
     ...ruleLines(check, room),
     ...(where ? [whereLine(where, pathOf)] : []),
-    ...(verdict === 'unfinished' ? toDo(check) : []),
-    ...(hasBrokenAnswers(check)
-      ? field('do this', 'fix that, then save; your code keeps its points')
-      : []),
+    ...(toDo === undefined ? [] : field('do this', toDo)),
     ...(room.hasLists ? stepLines(check, context) : []),
     ...notes,
-    nextLine(commandForMore(check, context, room) ?? nextFor(check, context)),
+    nextLine(
+      commandForMore(check, context, room) ??
+        commandFor(next, lab.number, { ofWords, current: id }),
+    ),
   ];
 };

@@ -1,7 +1,7 @@
 /** The remarks of a result as lines. */
 import { counted, field } from '#labs/harness/context/layout.ts';
 import type { Remark, Result } from '../../grading/result.ts';
-import { checkCommand } from '../../naming.ts';
+import { checkCommand } from '../../verdict/command.ts';
 import type { FeedbackContext } from './feedback-context.ts';
 import { findingLines, inputLines, whereLine } from './finding.ts';
 import type { Room } from './room.ts';

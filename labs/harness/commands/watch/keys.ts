@@ -6,7 +6,6 @@ import { readText } from '../../book/contents.ts';
 import type { CommandContext } from '../../context/context.ts';
 import { hanging } from '../../context/layout.ts';
 import { replay } from '../../grading/grade.ts';
-import type { Result } from '../../grading/result.ts';
 import { hasGraft } from '../../graft/layer-labs.ts';
 import { showCase } from '../case.ts';
 import { linesOf } from '../grade-lab.ts';
@@ -16,15 +15,14 @@ import { statusOf } from '../../learner/progress.ts';
 import { replayLines } from '../replay.ts';
 import { readRequest } from '../request.ts';
 import { termsOf } from '../scene.ts';
-import { firstOpen } from '../verdict/feedback.ts';
-import { stepOfCheck } from '../verdict/step.ts';
+import type { Verdict } from '../../verdict/verdict.ts';
 import type { Command } from './command.ts';
 import type { Watched } from './regrading.ts';
 
 /** A verdict on the screen. */
 export interface Situation {
   readonly grading: Watched;
-  readonly result: Result;
+  readonly verdict: Verdict;
   readonly known: Known;
   readonly hasPicture: boolean;
 }
@@ -51,13 +49,12 @@ export interface Key {
 /** Gives its key if that can do something now. */
 type Offer = (situation: Situation, context: CommandContext) => Key | false | undefined;
 
-const openCheck = ({ problem, checks }: Result) => (problem ? undefined : firstOpen(checks));
 const isMine = ({ subject }: Watched): boolean => subject.name === 'mine';
-const hasPassed = ({ grading, result }: Situation): boolean =>
-  isMine(grading) && grading.check === undefined && !result.problem && !firstOpen(result.checks);
+const hasPassed = ({ grading, verdict }: Situation): boolean =>
+  isMine(grading) && grading.check === undefined && verdict.state === 'passed';
 
-const questionKey: Offer = ({ grading, result }) => {
-  const open = openCheck(result);
+const questionKey: Offer = ({ grading, verdict }) => {
+  const open = verdict.shown;
   return (
     open?.asks && {
       key: 'c',
@@ -71,8 +68,8 @@ const questionKey: Offer = ({ grading, result }) => {
   );
 };
 
-const hintKey: Offer = ({ grading, result }) => {
-  const open = openCheck(result);
+const hintKey: Offer = ({ grading, verdict }) => {
+  const open = verdict.shown;
   return (
     isMine(grading) &&
     open && {
@@ -85,8 +82,8 @@ const hintKey: Offer = ({ grading, result }) => {
   );
 };
 
-const traceKey: Offer = ({ grading, result }) => {
-  const { token, events = 0 } = openCheck(result) ?? {};
+const traceKey: Offer = ({ grading, verdict }) => {
+  const { token, events = 0 } = verdict.shown ?? {};
   return (
     token !== undefined && {
       key: 't',
@@ -100,21 +97,21 @@ const traceKey: Offer = ({ grading, result }) => {
   );
 };
 
-const pictureKey: Offer = ({ grading, result, hasPicture }) =>
+const pictureKey: Offer = ({ grading, verdict, hasPicture }) =>
   hasPicture &&
-  !result.problem && {
+  !verdict.problem && {
     key: 'p',
     label: 'picture',
     place: 'below',
     async show(context) {
       const { drawResult } = await import('../picture.ts');
-      await drawResult(result, grading, { form: 'html', to: undefined }, context);
+      await drawResult(verdict, grading, { form: 'html', to: undefined }, context);
     },
   };
 
-const pageKey: Offer = ({ grading: { lab }, result, known }, { places }) => {
+const pageKey: Offer = ({ grading: { lab }, verdict, known }, { places }) => {
   const page = `labs/${lab.name}/README.md`;
-  const step = stepOfCheck(lab, openCheck(result)?.id ?? '');
+  const step = verdict.shown?.step;
   return (
     existsSync(join(places.root, page)) && {
       key: 'r',
@@ -131,11 +128,11 @@ const pageKey: Offer = ({ grading: { lab }, result, known }, { places }) => {
   );
 };
 
-const allKey: Offer = ({ grading, result }) =>
-  !result.problem && {
+const allKey: Offer = ({ grading, verdict }) =>
+  !verdict.problem && {
     key: 'a',
     label: 'all',
-    show: (context) => context.say(...linesOf({ ...grading, all: true }, result, context, true)),
+    show: (context) => context.say(...linesOf({ ...grading, all: true }, verdict, context, true)),
   };
 
 const diffKey: Offer = (situation, { places }) => {

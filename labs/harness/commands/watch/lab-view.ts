@@ -6,7 +6,7 @@ import { linesOf } from '../grade-lab.ts';
 import { UNTRIED } from '../../learner/remember.ts';
 import { knownOf } from '../next-step.ts';
 import { statusOf } from '../../learner/progress.ts';
-import { firstOpen } from '../verdict/feedback.ts';
+import { firstOpen, verdictOf } from '../../verdict/verdict.ts';
 import { firstLines, paintVerdict } from '../verdict/headline.ts';
 import { TYPE_ROWS, typeLines, type TypeFinding } from '../verdict/types.ts';
 import { commandPrompt } from './command.ts';
@@ -16,7 +16,7 @@ import type { Screen, View } from './screen.ts';
 import { asTypedHere, needsShell, outputLines, withKeys } from './wording.ts';
 
 /** `[###x.....] 3/9 checks`, `1/13 labs passed`. */
-const progressItems = ({ result: { checks }, known }: Situation, paint: Paint): string[] => {
+const progressItems = ({ verdict: { checks }, known }: Situation, paint: Paint): string[] => {
   const cells = checks.map(({ verdict }) =>
     paintVerdict(verdict, verdict === 'pass' ? '#' : verdict === 'fail' ? 'x' : '.', paint),
   );
@@ -29,8 +29,8 @@ const progressItems = ({ result: { checks }, known }: Situation, paint: Paint): 
 };
 
 /** The keys to press. Where no key helps, it is the `command` with which the verdict ends. */
-const nextLines = ({ result }: Situation, keys: readonly Key[], command: string): string[] => {
-  const open = firstOpen(result.checks);
+const nextLines = ({ verdict }: Situation, keys: readonly Key[], command: string): string[] => {
+  const open = firstOpen(verdict.checks);
   const advice = keys.flatMap(({ key, advice }) =>
     advice === undefined ? [] : `${key} ${advice}`,
   );
@@ -68,7 +68,7 @@ const verdictLines = (grading: Watched, graded: Graded, context: CommandContext)
   const { above, situation, keys, types } = graded;
   if (!situation) return above;
   // The footer takes one row more than the prompt of a shell.
-  const lines = linesOf(grading, situation.result, { ...context, noted: [...above, ''] }, true);
+  const lines = linesOf(grading, situation.verdict, { ...context, noted: [...above, ''] }, true);
   return [
     ...withKeys([...above, ...lines]),
     ...(types ? typeLines(types, grading.subject.pathOf, context.paint, TYPE_ROWS) : []),
@@ -164,7 +164,8 @@ export const showLab = (terms: LabViewTerms): ((isFirst: boolean) => Report) => 
       },
       verdict(result, notes) {
         own.above.push(...[...takeNotes(), ...notes].flatMap((note) => hanging('', note)));
-        own.situation = { grading, result, hasPicture, known: knownOf(context) };
+        const verdict = verdictOf(result, grading.lab);
+        own.situation = { grading, verdict, hasPicture, known: knownOf(context) };
         own.keys = keysFor(own.situation, context);
         graded = own;
         isGrading = false;

@@ -10,7 +10,7 @@ import type { CheckResult, Result } from '../../grading/result.ts';
 import { restoreMissing } from '../../learner/restore.ts';
 import { gradeOnce, typeCheckOf } from '../grade-lab.ts';
 import { UNTRIED } from '../../learner/remember.ts';
-import { firstOpen } from '../verdict/feedback.ts';
+import { firstOpen } from '../../verdict/verdict.ts';
 import type { Grading } from '../verdict/grader.ts';
 import { openGrader } from '../verdict/open-grader.ts';
 import { wantsTypes, type TypeCheck, type TypeFinding } from '../verdict/types.ts';

@@ -9,7 +9,7 @@ export interface Step {
 }
 
 /** undefined: the page has no step for this check. */
-export const stepOfCheck = ({ steps = [] }: Lab, id: string): Step | undefined => {
+export const stepOfCheck = ({ steps = [] }: Pick<Lab, 'steps'>, id: string): Step | undefined => {
   const number = steps.findIndex(({ checks }) => checks.includes(id)) + 1;
   if (number === 0) return undefined;
   const title = steps[number - 1]!.title.toLowerCase();

@@ -1,0 +1,37 @@
+/** Puts the figure of a passed lab into sentences, beside the learner's best figure. */
+import type { Figure } from '#checkpoint';
+import type { Best } from '../context/state.ts';
+import type { Result } from '../grading/result.ts';
+
+export interface ExplainedFigure extends Pick<Figure, 'price'> {
+  readonly text: string;
+  readonly best?: string;
+  /** The best figure had this price. It is left out if both figures are equal. */
+  readonly bestPrice?: string;
+}
+
+/** Writes a number like `7 271` or `13.7`. */
+const numberText = (value: number): string => value.toLocaleString('en-US').replaceAll(',', ' ');
+
+const figureText = ({ value, unit, reference, better, verb }: Figure): string =>
+  `${numberText(value)} ${unit}; the reference ${verb ?? (better === 'less' ? 'needs' : 'reaches')} ${numberText(reference)}`;
+
+const bestText = ({ value, code, before }: Best, result: Result): string =>
+  code === result.code && before !== undefined
+    ? `${numberText(value)} is your new best; it was ${numberText(before)}`
+    : `${numberText(value)} is your best so far`;
+
+/** Returns undefined if no check has a figure. */
+export const explainFigure = (
+  result: Result,
+  best: Best | undefined,
+): ExplainedFigure | undefined => {
+  const figure = result.checks.find((check) => check.figure)?.figure;
+  if (!figure) return undefined;
+  return {
+    text: figureText(figure),
+    ...(figure.price !== undefined && { price: figure.price }),
+    ...(best && { best: `${bestText(best, result)} (${figure.better} is better)` }),
+    ...(best?.price && best.value !== figure.value ? { bestPrice: best.price } : {}),
+  };
+};
