@@ -4,6 +4,7 @@
  *   diagrams.ts   the diagrams, drawn by mermaid-cli
  *   api.ts        the pages of the API, written by typedoc
  *   playground/   the pages in which the kit's code runs
+ *   grader/       the grader's host for a browser
  *   site.ts       puts them together, and checks the links
  *
  * The heavy packages are installed in this folder, so that `npm ci` at the root does not install them. The build fails

@@ -1,11 +1,12 @@
 /** The page's side of the grader: starts the worker of one lab, and sends it the learner's files. */
-import type { CheckResult, Result } from '../../labs/harness/grading/result.ts';
+import type { ExplainedCheck } from '../../labs/harness/verdict/check.ts';
+import type { Verdict } from '../../labs/harness/verdict/verdict.ts';
 import type { GradeJob, JobReport, LabAssets, Setup } from './protocol.ts';
 import { scriptUrl } from './script-url.ts';
 
 export interface PageGrader {
   /** Rejects if the job is wrong, if the worker fails, or if the grader is closed. */
-  grade(job: GradeJob, onCheck?: (check: CheckResult) => void): Promise<Result>;
+  grade(job: GradeJob, onCheck?: (check: ExplainedCheck) => void): Promise<Verdict>;
   /** Ends the worker and its children, even in an endless loop. */
   close(): void;
 }
@@ -38,7 +39,7 @@ export const openGrader = (
           if ('check' in data) return onCheck?.(data.check);
           ended.signal.removeEventListener('abort', fail);
           port1.close();
-          if ('result' in data) resolve(data.result);
+          if ('verdict' in data) resolve(data.verdict);
           else reject(new Error(data.error));
         });
         port1.start();

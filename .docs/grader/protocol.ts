@@ -1,7 +1,8 @@
 /** What a page and the grader's worker send to each other. */
 import type { Lab } from '../../labs/catalog.ts';
 import type { GradeOptions } from '../../labs/harness/grading/check.ts';
-import type { CheckResult, Result } from '../../labs/harness/grading/result.ts';
+import type { ExplainedCheck } from '../../labs/harness/verdict/check.ts';
+import type { Verdict } from '../../labs/harness/verdict/verdict.ts';
 
 /** Texts by their relative paths. */
 export type Texts = { readonly [path: string]: string };
@@ -37,6 +38,6 @@ export interface GradeJob extends Pick<
   readonly files: Texts;
 }
 
-/** The worker reports each check when it ends, and at last the result or an error. */
+/** The worker reports each check when it ends, and at last the verdict or an error. */
 export type JobReport =
-  { readonly check: CheckResult } | { readonly result: Result } | { readonly error: string };
+  { readonly check: ExplainedCheck } | { readonly verdict: Verdict } | { readonly error: string };

@@ -1,5 +1,5 @@
 /** The house: maps and pictures agree with the folders and contracts that they are about. */
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import type { DurableStore, Host } from '#contracts/host.ts';
@@ -8,6 +8,7 @@ import type { NodeLayers } from '#contracts/layers.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { nodeOf, run, startCluster } from '#test/support/clusters.ts';
 import { textOf } from '#test/support/text.ts';
+import { CLONE_FILES } from './files.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
@@ -65,7 +66,7 @@ describe('the house', () => {
 
   it('has every room of the node on the map', () => {
     const [, map = ''] = textOf('reference/README.md').split(/^## The map$/m);
-    const [, rooms = ''] = /^ {4}reference\/(.*?)^ {4}labs\//ms.exec(map) ?? [];
+    const [, rooms = ''] = /^ {4}reference\/(.*?)\n\n/ms.exec(map) ?? [];
     const named = rooms
       .split('\n')
       .slice(1)
@@ -75,6 +76,22 @@ describe('the house', () => {
       .filter(({ name }) => !name.startsWith('.'))
       .map((entry) => (entry.isDirectory() ? `${entry.name}/` : entry.name));
     expect(['README.md', ...named].sort()).toEqual(there.sort());
+  });
+
+  it('has every folder of the harness on its map, and no path that is not there', () => {
+    const map = textOf('labs/harness/README.md');
+    const folders = CLONE_FILES.flatMap((file) => file.match(/(?<=^labs\/harness\/)[^/]+\//) ?? []);
+    expect(new Set(map.match(/(?<=^\| `)[^`]+/gm))).toEqual(new Set(folders));
+    const paths = map
+      .match(/(?<=`)[\w.-]+\/[\w./-]*(?=`)/g)!
+      .filter((path) => !path.startsWith('.'));
+    expect(paths.filter((path) => !existsSync(`${ROOT}labs/harness/${path}`))).toEqual([]);
+  });
+
+  it('has every folder of the repository in the diagram of the architecture', () => {
+    const [diagram] = /```mermaid.*?```/s.exec(textOf('modules/manual/development.md'))!;
+    const folders = new Set(CLONE_FILES.flatMap((file) => file.match(/^[^/]+\//) ?? []));
+    expect([...folders].filter((folder) => !diagram.includes(folder))).toEqual([]);
   });
 
   it('has a room, a contract and a factory for every layer', () => {

@@ -14,6 +14,7 @@ export const PAGES = [
   'README.md',
   'manual.md',
   ...pagesIn('labs'),
+  'labs/harness/README.md',
   'reference/README.md',
   'reference/library/README.md',
   ...pagesIn('modules'),

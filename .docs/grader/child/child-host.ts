@@ -2,7 +2,7 @@
 import type { BuiltIn } from '../../../labs/harness/grading/child/built-ins.ts';
 import type { ChildHost } from '../../../labs/harness/grading/host.ts';
 import { scriptUrl } from '../script-url.ts';
-import { toV8Stack } from './stack.ts';
+import { keepStubFrames, toV8Stack } from './stack.ts';
 
 type BundleFunction = (require: undefined, standIns?: readonly unknown[]) => unknown;
 
@@ -30,7 +30,7 @@ export const createChildHost = (port: MessagePort, traps: readonly BuiltIn[]): C
   Reflect.set(globalThis, DELIVER, (value: BundleFunction) => (delivered = value));
 
   const evaluate = (script: string, filename: string): BundleFunction => {
-    const url = scriptUrl(`${DELIVER}(${script}\n)`);
+    const url = scriptUrl(`${DELIVER}(${keepStubFrames(script)}\n)`);
     filenames.set(url, filename);
     try {
       runScript(url);

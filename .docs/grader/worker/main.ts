@@ -4,6 +4,8 @@ import type { Lab } from '../../../labs/catalog.ts';
 import { gradeOn } from '../../../labs/harness/grading/grader.ts';
 import type { GraderHost } from '../../../labs/harness/grading/host.ts';
 import type { CheckResult } from '../../../labs/harness/grading/result.ts';
+import { explainCheck } from '../../../labs/harness/verdict/check.ts';
+import { verdictOf } from '../../../labs/harness/verdict/verdict.ts';
 import { messageOf } from '../../../reference/contracts/faults.ts';
 import type { GradeJob, JobReport, Setup } from '../protocol.ts';
 import { scriptUrl } from '../script-url.ts';
@@ -19,7 +21,7 @@ const serve = ({ row, childScript, kitFiles, esbuildWasm }: Setup): void => {
 
   const grade = async ({ files, ...options }: GradeJob, port: MessagePort): Promise<void> => {
     const report = (message: JobReport): void => port.postMessage(message, []);
-    const onCheck = (check: CheckResult): void => report({ check });
+    const onCheck = (check: CheckResult): void => report({ check: explainCheck(check, lab) });
     try {
       const host: GraderHost = {
         name: 'this browser',
@@ -30,9 +32,9 @@ const serve = ({ row, childScript, kitFiles, esbuildWasm }: Setup): void => {
         startChild,
         explain: explainBundlerError,
       };
-      report({
-        result: await gradeOn(host, { ...options, lab, folder, subject: 'mine', onCheck }),
-      });
+      const result = await gradeOn(host, { ...options, lab, folder, subject: 'mine', onCheck });
+      // A page has no command `watch` to offer as the next step.
+      report({ verdict: verdictOf(result, lab, { watching: true }) });
     } catch (error) {
       report({ error: messageOf(error) });
     }

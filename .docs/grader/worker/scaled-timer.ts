@@ -14,7 +14,7 @@ const SLOWDOWN_MAX = 30;
 
 const SAMPLE_MS = 100;
 /** Chromium finishes about this many rounds in one sample on the machine of `modules/manual/benchmarks.md`. */
-const NOMINAL_ROUNDS = 1_000;
+const NOMINAL_ROUNDS = 500;
 
 /** One round does what most checks do: it fills a Map, serialises it, and hashes the text. */
 const runRound = (): void => {

@@ -1,12 +1,13 @@
-/** The one grader gives the same results on its two hosts: Web Workers in Chromium, and Node.js. */
+/** The one grader gives the same verdicts on its two hosts: Web Workers in Chromium, and Node.js. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { allLabs, findLab, type Lab } from '#labs/catalog.ts';
 import { type Edit, grade, stop } from '#labs/harness/grading/grade.ts';
-import { exitCodeOf, type Result } from '#labs/harness/grading/result.ts';
+import { exitCodeOf } from '#labs/harness/grading/result.ts';
 import { NO_RESULT } from '#labs/harness/matrix/mutant.ts';
 import { mutantsOf, solutionOf, stubOf } from '#labs/harness/matrix/subjects.ts';
+import { type Verdict, verdictOf } from '#labs/harness/verdict/verdict.ts';
 import { write } from '#test/labs/class/clone.ts';
 import { checkOf } from '#test/labs/grading/fixture/lab.ts';
 import { browserMissing } from '#test/support/browser.ts';
@@ -27,15 +28,15 @@ const filesOf = (lab: Lab, folder: string, edits: readonly Edit[] = []): Texts =
   return files;
 };
 
-const withoutMemory = ({ points: _, checks, remarks, ...rest }: Result) => ({
-  ...rest,
-  remarks: remarks!.filter(({ check }) => !OF_MEMORY.includes(check)),
-  checks: checks
+/** Leaves out what depends on memory. Of all other labs, every field is compared. */
+const withoutMemory = (verdict: Verdict) => {
+  if (!['02', '04', '05'].includes(verdict.lab)) return verdict;
+  return verdict.checks
     .filter(({ id }) => !OF_MEMORY.includes(id))
     .map((check) =>
       check.id === '05.8' ? { ...check, proved: '', goal: '', figure: check.figure?.value } : check,
-    ),
-});
+    );
+};
 
 it('has the same esbuild on both hosts', () => {
   const versionOf = (folder: string) => JSON.parse(textOf(`${folder}/package.json`)).version;
@@ -54,10 +55,10 @@ describe.skipIf(browserMissing)('in Chromium', () => {
       page.grade(lab, { ...OPTIONS, files, checks }),
       grade({ ...OPTIONS, lab, folder, subject: 'mine', checks }),
     ]);
-    return { browser, node };
+    return { browser, node: verdictOf(node, lab, { watching: true }) };
   };
 
-  describe.each(allLabs())('lab $number has the result of Node.js', (lab) => {
+  describe.each(allLabs())('lab $number has the verdict of Node.js', (lab) => {
     it('for the stub', async () => {
       const { browser, node } = await gradeOnBoth(lab, filesOf(lab, stubOf(lab)));
       expect(withoutMemory(browser)).toEqual(withoutMemory(node));
@@ -123,7 +124,20 @@ describe.skipIf(browserMissing)('in Chromium', () => {
       const [browser, node] = await gradeMutant('04.7', 'closed-for-good');
       const [ofMemory, ...rules] = node.rules!;
       expect(ofMemory).toEqual({ name: 'memory is bounded', holds: true });
-      expect(browser).toEqual({ ...node, rules });
+      expect(browser).toEqual({ ...node, rules, progress: expect.anything() });
+    });
+
+    it('holds up no later step, and at last leads to the terminal', async () => {
+      const lab = findLab('04')!;
+      const files = filesOf(lab, solutionOf(lab));
+      const unanswered = { ...files, 'answers.ts': filesOf(lab, stubOf(lab))['answers.ts']! };
+      expect(await page.grade(lab, { ...OPTIONS, files: unanswered })).toMatchObject({
+        next: { kind: 'question' },
+      });
+      expect(await page.grade(lab, { ...OPTIONS, files })).toMatchObject({
+        state: 'open',
+        next: { kind: 'terminal', check: '04.7' },
+      });
     });
 
     it('leaves a goal open that it cannot measure', async () => {

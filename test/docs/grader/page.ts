@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { buildSync } from 'esbuild';
 import type { Lab } from '#labs/catalog.ts';
-import type { Result } from '#labs/harness/grading/result.ts';
+import type { Verdict } from '#labs/harness/verdict/verdict.ts';
 import { openPage } from '#test/support/browser.ts';
 import { ROOT, temporary, until } from '#test/support/command.ts';
 import { buildAssets, ESBUILD_WASM, POLICY } from '../../../.docs/grader/build.ts';
@@ -35,7 +35,7 @@ export const openGradingPage = async (policy = POLICY) => {
   return {
     ...page,
     /** The page keeps the ids of the checks that were reported early in `reported`. */
-    async grade(lab: Lab, job: GradeJob): Promise<Result> {
+    async grade(lab: Lab, job: GradeJob): Promise<Verdict> {
       if (opened !== lab) {
         opened = lab;
         await page.evaluate(`wasm.then((module) => {
@@ -43,7 +43,7 @@ export const openGradingPage = async (policy = POLICY) => {
           grader = client.openGrader(${JSON.stringify(await buildAssets(lab))}, module);
         })`);
       }
-      const answer = await page.evaluate<Result | string>(
+      const answer = await page.evaluate<Verdict | string>(
         `reported = []; grader.grade(${JSON.stringify(job)}, ({ id }) => reported.push(id)).catch(String)`,
       );
       if (typeof answer === 'string') throw new Error(answer);

@@ -40,6 +40,7 @@ describe('a limit of 2 s', () => {
 it.each([
   ['Chromium', '    at merge (blob:null/1:5:7)\n    at blob:null/2:1:9'],
   ['Firefox', 'merge@blob:null/1:5:7\nobserve/<@blob:null/2:1:9'],
+  ['Safari', 'Forbidden@\nrefuse@blob:null/2:1:3\nmerge@blob:null/1:5:7\n@blob:null/2:1:9'],
 ])('reads a stack trace of %s', (_, stack) => {
   expect(toV8Stack(stack, new Map([['blob:null/1', 'parts.js']]))).toBe(
     '    at merge (parts.js:5:7)\n    at blob:null/2:1:9',

@@ -53,7 +53,7 @@ describe('while it loads', () => {
       'const t = Date.now();',
       /^sum\.ts:1 uses Date\.now: your code has no clock; where time matters, it comes in as an argument$/,
     ],
-    ['const t = new Date();', /^sum\.ts:1 uses new Date\(\)/],
+    ['const t = new Date();', /^sum\.ts:1 uses new Date\(\): your code has no clock/],
     ['const t = Math.random();', /^sum\.ts:1 uses Math\.random: your code draws no random numbers/],
     ['setTimeout(() => {}, 0);', /^sum\.ts:1 uses setTimeout: a core returns a `schedule` effect$/],
     ['void fetch("http://127.0.0.1/");', /^sum\.ts:1 uses fetch/],

@@ -38,6 +38,7 @@ const WITHOUT = [
   '.docs/pictures/',
   '.package/try-install.mjs',
   'labs/README.md',
+  'labs/harness/README.md',
   'labs/harness/class/cohort/',
   'labs/harness/class/handout/',
   'labs/harness/class/report/',
