@@ -5,7 +5,7 @@ import { serve } from '../../../labs/harness/grading/child/child.ts';
 import { createChildHost } from './child-host.ts';
 import { imitateNodeGlobals, isEvalAllowed } from './globals.ts';
 
-const listen = addEventListener.bind(globalThis) as typeof addEventListener;
+const listen = addEventListener.bind(globalThis);
 
 const start = ({ data: traps, ports }: MessageEvent<readonly BuiltIn[]>): void => {
   // The terminal refuses code that is made from text, so such code must not pass here.
