@@ -127,6 +127,27 @@ describe.skipIf(browserMissing)('in Chromium', () => {
       expect(browser).toEqual({ ...node, rules, progress: expect.anything() });
     });
 
+    it('neither charges nor excuses a slip whose control input measures memory', async () => {
+      const lab = findLab('02')!;
+      const files = {
+        'right.ts': filesOf(lab, solutionOf(lab))['frames.ts']!,
+        'frames.ts': `import * as right from './right.ts';
+          export * from './right.ts';
+          export const createDecoder = (bytesMax) => {
+            const decoder = right.createDecoder(bytesMax);
+            const push = (chunk) => {
+              const found = decoder.push(chunk);
+              if (found.some((body) => body.length > 255)) throw new RangeError('too long');
+              return found;
+            };
+            return { ...decoder, push };
+          };`,
+      };
+      const { browser, node } = await gradeOnBoth(lab, files, ['02.8']);
+      expect(node.checks).toMatchObject([{ verdict: 'pass', leftOut: { reportedBy: ['02.4'] } }]);
+      expect(browser.checks).toMatchObject([{ verdict: 'environment', points: 0, tried: 0 }]);
+    });
+
     it('holds up no later step, and at last leads to the terminal', async () => {
       const lab = findLab('04')!;
       const files = filesOf(lab, solutionOf(lab));

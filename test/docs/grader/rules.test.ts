@@ -1,6 +1,6 @@
 /** The rules of the browser's host that need no browser. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { toV8Stack } from '../../../.docs/grader/child/stack.ts';
+import { keepStubFrames, toV8Stack } from '../../../.docs/grader/child/stack.ts';
 import { startScaledTimer } from '../../../.docs/grader/worker/scaled-timer.ts';
 
 describe('a limit of 2 s', () => {
@@ -45,4 +45,12 @@ it.each([
   expect(toV8Stack(stack, new Map([['blob:null/1', 'parts.js']]))).toBe(
     '    at merge (parts.js:5:7)\n    at blob:null/2:1:9',
   );
+});
+
+it.each([
+  ['return todo("07.1");', 'return [todo("07.1")][0];'],
+  ['() => todo2("15.10")', '() => [todo2("15.10")][0]'],
+  ['return todo(list);', 'return todo(list);'],
+])('takes only the call of a stub out of the tail position: %s', (bundle, rewritten) => {
+  expect(keepStubFrames(bundle)).toBe(rewritten);
 });
