@@ -1,25 +1,25 @@
 /** The page of lab 15 is four steps. Each can be passed without the next, and its two runs are real. */
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
-import { grade, replay, stop } from '#labs/harness/grading/grade.ts';
-import { writeToken } from '#labs/harness/grading/token.ts';
+import { grade } from '#labs/harness/grading/grade.ts';
 import { inFile } from '#labs/harness/matrix/mutant.ts';
-import { sectionOf } from '#test/docs/manual/page.ts';
+import { describeSteps, termsFor } from '../steps.ts';
 import { afterStep, editsOf } from './unwritten.ts';
 
 const lab = findLab('lab-15-replicated-log');
-const seed = 'steps';
-const terms = { lab, subject: 'mine', folder: `solutions/${lab.name}`, seed, ownSeed: seed };
+const terms = termsFor(lab);
 
-/** The input that each step shows, and the mutant of its first run. */
-const SHOWN = [
-  ['15.2', 1, 'votes-for-all'],
-  ['15.5', 3, 'heartbeat-without-check'],
-  ['15.9', 0, 'figure-8'],
-  ['15.10', 1, 'no-sessions'],
-];
-
-afterAll(stop);
+describeSteps(terms, [
+  { shown: ['15.2', 1], failing: editsOf('votes-for-all'), done: afterStep(0) },
+  {
+    shown: ['15.5', 3],
+    failing: editsOf('heartbeat-without-check'),
+    done: afterStep(1),
+    failsLater: lab.steps[2].checks,
+  },
+  { shown: ['15.9', 0], failing: editsOf('figure-8'), done: afterStep(2) },
+  { shown: ['15.10', 1], failing: editsOf('no-sessions'), done: afterStep(3) },
+]);
 
 it('charges two mistakes once each, and the first does not hide the second', async () => {
   const { checks } = await grade({
@@ -48,33 +48,3 @@ describe('a slip that no scene of its check shows', () => {
     expect(checks.find(({ id }) => id === '15.9').leftOut.reportedBy).toContain(failing.at(-1));
   });
 });
-
-describe.each(lab.steps.map((step, index) => ({ ...step, index })))(
-  '$title',
-  ({ title, index }) => {
-    const section = sectionOf(`labs/${lab.name}/README.md`, `Step ${index + 1}: ${title}`);
-    const [check, input, mutant] = SHOWN[index];
-
-    it('passes with its own rules alone, and earns no points of a later step', async () => {
-      const { checks } = await grade({ ...terms, edits: afterStep(index) });
-      const idsOf = (wanted) =>
-        checks
-          .filter(({ verb, verdict }) => verb === 'implement' && verdict === wanted)
-          .map(({ id }) => id);
-      expect(idsOf('pass')).toEqual(lab.steps.slice(0, index + 1).flatMap((step) => step.checks));
-      expect(idsOf('fail')).toEqual(title === 'Replication' ? lab.steps[2].checks : []);
-    });
-
-    it.each([
-      ['fail', 0, editsOf(mutant)],
-      ['pass', 1, afterStep(index)],
-    ])('quotes a run with the verdict %s', async (verdict, block, edits) => {
-      const quoted = [...section.matchAll(/```text\n(.*?)\n```/gs)][block][1].split('\n');
-      const token = writeToken({ check, seed, choices: [input], code: '000000' });
-      const run = await replay(token, { ...terms, edits });
-      expect(run.verdict).toBe(verdict);
-      for (const { text } of run.events) if (text === quoted[0]) quoted.shift();
-      expect(quoted).toEqual([]);
-    });
-  },
-);
