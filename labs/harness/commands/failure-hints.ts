@@ -20,7 +20,7 @@ const BY_REASON: readonly (FailureHints & { readonly pattern: RegExp })[] = [
   },
   {
     key: 'unread-answers',
-    pattern: /^answers\.ts\S* (?:cannot be|imports|does not export)/,
+    pattern: /^answers\.ts\S* (?:cannot be|has a syntax|imports|does not export)/,
     hints: [
       'No question can be graded until answers.ts loads. Compare it with the examples in its comments: the brackets, the commas, the quotes around each string, and the exported names.',
     ],
@@ -41,7 +41,7 @@ const BY_REASON: readonly (FailureHints & { readonly pattern: RegExp })[] = [
   },
   {
     key: 'throws',
-    pattern: /\bthrows \w+:|was thrown/,
+    pattern: /\bthrows \w+:|was thrown|mixes a bigint/,
     hints: [
       'What does the line that throws assume about its values? Print them with console.log on the line before it, and grade again: the verdict shows what you print. Then handle that case, or correct the place where the value comes from.',
     ],
@@ -55,7 +55,7 @@ const BY_REASON: readonly (FailureHints & { readonly pattern: RegExp })[] = [
   },
   {
     key: 'wrong-type',
-    pattern: /returns a value that the check cannot use|gave a promise/,
+    pattern: /returns a value that the check cannot use| must return |(?:gave|returns) a promise/,
     hints: [
       'Compare what the function returns with its type in the stub. Look for a path without a return, and for an async that the stub does not have.',
     ],

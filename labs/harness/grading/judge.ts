@@ -5,6 +5,7 @@ import type { Bundle } from './bundle.ts';
 import { hasBareTodo, PARENTHESES } from '../checks/parentheses.ts';
 import type { SourceLine } from './result.ts';
 import { ANSWERS, type Subject } from './subject.ts';
+import { wordsOfThrown, wordsOfUnusable } from './thrown-words.ts';
 import { whereIs } from './where.ts';
 import { type Reply, SCRIPT } from './wire.ts';
 
@@ -39,22 +40,6 @@ export interface Code {
   readonly subject: Subject;
   readonly bundle: Pick<Bundle, 'texts' | 'locate'>;
 }
-
-/**
- * The error from assigning `constructor` after `X.prototype = Object.create(Array.prototype)`. That property is frozen
- * in `Array.prototype` and a few other prototypes.
- */
-const FROZEN = "Cannot assign to read only property 'constructor' of ";
-
-/** Describes an exception, as the rest of a sentence that begins with a file and line. */
-export const wordsOfThrown = (name: string, message: string): string => {
-  if (name === 'Forbidden' || name === 'NotExported') return message;
-  if (name === 'EvalError') return 'makes code out of text: a lab is what its files say';
-  if (message.startsWith(FROZEN)) {
-    return 'assigns `constructor` below a built-in, which is frozen here: write `class ... extends`';
-  }
-  return name === '' ? message : `throws ${name}: ${message}`;
-};
 
 /** Returns the text as one line, without control characters. */
 export const oneLine = (text: string): string => text.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim();
@@ -109,7 +94,7 @@ export const judgeReply = (code: Code, check: Check, input: unknown, reply: Repl
       // If the stack trace has no line of the code under test, `observe` failed on a value that the code returned.
       const nonsense = !at && words.startsWith('throws ');
       const reason = nonsense
-        ? `${check.place.symbol} returns a value that the check cannot use: ${words.slice('throws '.length)}`
+        ? wordsOfUnusable(check.place.symbol, reply.name, reply.message)
         : sentence(at, words);
       return { verdict: 'fail', reason: oneLine(reason), where: at ?? place(), ...given() };
     }

@@ -7,7 +7,7 @@ import type { Sandbox } from '../context/sandbox.ts';
 import { type Bundle, bundleOnce, type Bundler, type LoadFailure } from './bundle.ts';
 import type { BuiltIn } from './child/built-ins.ts';
 import type { GraderHost, HostFiles } from './host.ts';
-import { type Code, oneLine, wordsOfThrown } from './judge.ts';
+import { type Code, oneLine } from './judge.ts';
 import type { BundledLab, LabFolder } from './others.ts';
 import type { LoadProblem, SourceLine } from './result.ts';
 import { createRunner, type Runner } from './runner.ts';
@@ -19,6 +19,7 @@ import {
   type Subject,
   withoutAnswers,
 } from './subject.ts';
+import { wordsOfThrown } from './thrown-words.ts';
 import type { Limits, Reply } from './wire.ts';
 
 /** The source of the code to grade: a folder, or the reference. */

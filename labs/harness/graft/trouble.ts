@@ -3,8 +3,9 @@
  * there and read here, so that it arrives even if that process can do nothing else any more.
  */
 import { writeSync } from 'node:fs';
-import { oneLine, wordsOfThrown } from '../grading/judge.ts';
+import { oneLine } from '../grading/judge.ts';
 import { blame, type BundledLab } from '../grading/others.ts';
+import { wordsOfThrown } from '../grading/thrown-words.ts';
 import type { describeThrown } from '../grading/child/thrown.ts';
 import { whereIs } from '../grading/where.ts';
 import { unfinishedWords } from '../naming.ts';

@@ -39,3 +39,16 @@ it('is none that only the encoding of the file makes', async () => {
     text: "Type '2' is not assignable to type '1'.",
   });
 });
+
+it('is a missing return in another file, if the shown file has no error', async () => {
+  writeFileSync(
+    join(folder, 'clock.ts'),
+    'export const count = (): number => {\n  Math.abs(3);\n};\n',
+  );
+  writeFileSync(join(folder, 'log.ts'), 'export const size = 3;\n');
+  expect(await problemAfter('log.ts')).toEqual({
+    file: 'clock.ts',
+    line: 2,
+    text: 'missing return: count ends here without one',
+  });
+});

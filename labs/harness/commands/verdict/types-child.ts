@@ -1,6 +1,6 @@
 /**
- * The compiler beside the run, started with a learner's folder. Each line of its input names some files as JSON. It
- * answers with one line of JSON: the type error that says most about them, or null. See types.ts.
+ * The compiler beside the run, started with a learner's folder and its files of code. Each line of its input names some
+ * files as JSON. It answers with one line of JSON: the type error that says most about them, or null. See types.ts.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,6 +9,7 @@ import ts from 'typescript';
 import { unmarked } from '#reference/host/plain-text.ts';
 import { ROOT } from '#start/built.mjs';
 import { packageFolders } from '../../context/tools.ts';
+import { mistakeIn } from './mistakes/mistakes.ts';
 import type { TypeProblem } from './types.ts';
 
 /**
@@ -51,7 +52,7 @@ const linesOf = ({ messageText }: ts.Diagnostic): readonly string[] =>
 const reasonOf = (diagnostic: ts.Diagnostic): string =>
   (linesOf(diagnostic).findLast((line) => !line.includes('[brand]')) ?? '').trim();
 
-const [folder = ''] = process.argv.slice(2);
+const [folder = '', ...codeFiles] = process.argv.slice(2);
 const options = readOptions();
 
 /** Parses each file once, also if a second question needs it. */
@@ -71,10 +72,12 @@ const createHost = (): ts.CompilerHost => {
 };
 const host = createHost();
 
+/** The other files are searched for common mistakes alone, because these often make a different file fail. */
 const firstProblem = (
-  files: readonly string[],
+  shown: readonly string[],
   changes: ts.CompilerOptions = {},
 ): TypeProblem | undefined => {
+  const files = [...new Set([...shown, ...codeFiles])];
   const roots = files.map((file) => join(folder, file));
   const program = ts.createProgram(roots, { ...options, ...changes }, host);
   for (const [index, file] of files.entries()) {
@@ -85,10 +88,13 @@ const firstProblem = (
       ...program.getSemanticDiagnostics(source),
     ];
     // The shortest message stands closest to the cause: a long one is about a whole function around it.
-    const [first] = found.sort((left, right) => linesOf(left).length - linesOf(right).length);
+    const [error] = found.sort((left, right) => linesOf(left).length - linesOf(right).length);
+    const general = error &&
+      shown.includes(file) && { position: error.start ?? 0, text: reasonOf(error) };
+    const first = mistakeIn(source, program.getTypeChecker(), error) ?? general;
     if (!first) continue;
-    const { line } = source.getLineAndCharacterOfPosition(first.start ?? 0);
-    return { file, line: line + 1, text: reasonOf(first) };
+    const { line } = source.getLineAndCharacterOfPosition(first.position);
+    return { file, line: line + 1, text: first.text };
   }
   return undefined;
 };

@@ -16,6 +16,7 @@ import {
   type CheckResult,
   type Result,
 } from '../../grading/result.ts';
+import { ANSWERS } from '../../grading/subject.ts';
 import { field, hanging, type Paint } from '#labs/harness/context/layout.ts';
 import { wideLines } from './room.ts';
 import { missingTools } from '../../context/tools.ts';
@@ -81,12 +82,14 @@ interface Compiler {
 
 const startCompiler = async (
   folder: string,
+  files: readonly string[],
   signal: AbortSignal,
   isInBackground: boolean,
 ): Promise<Compiler> => {
   // Nobody reads its stacks.
   const program = (await wordsToRun(CHILD)).filter((word) => word !== '--enable-source-maps');
-  const child = spawn(process.execPath, [...program, folder], {
+  const codeFiles = files.filter((file) => file !== ANSWERS);
+  const child = spawn(process.execPath, [...program, folder, ...codeFiles], {
     stdio: ['pipe', 'pipe', 'ignore'],
     signal,
     killSignal: 'SIGKILL',
@@ -122,7 +125,12 @@ export const createTypeCheck = (
     return (shown.length > 0 ? shown : files).filter((file) => existsSync(join(folder, file)));
   };
   const ask = async (names: readonly string[]): Promise<Compiler> => {
-    const started = await (compiler ??= startCompiler(folder, stopped.signal, isInBackground));
+    const started = await (compiler ??= startCompiler(
+      folder,
+      files,
+      stopped.signal,
+      isInBackground,
+    ));
     const line = `${JSON.stringify(names)}\n`;
     if (line !== asked) started.input.write(line);
     asked = line;
