@@ -201,7 +201,7 @@ describe('the plan of the course', () => {
 
   it('links to the labs that are there, and to no others, with their tiers', () => {
     const linked = rows.flatMap(([, lab = '', , tier]) => {
-      const name = /^\[(.+)\]\(\.\.\/labs\/\1\/README\.md\)$/.exec(lab)?.[1];
+      const name = /^\[.+\]\(\.\.\/labs\/(.+)\/README\.md\)$/.exec(lab)?.[1];
       return name === undefined ? [] : [{ name, tier }];
     });
     // The row of a teacher's lab may stand above or below the electives.

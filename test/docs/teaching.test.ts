@@ -1,12 +1,13 @@
-/** All pages give the times of the catalogue, and the page for teachers has the sittings of the lab pages. */
+/** All pages give the titles, times and steps of the catalogue. */
+import { existsSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { allLabs, ELECTIVES, LABS, ownNumberOf } from '#labs/catalog.ts';
+import { allLabs, CORE_PATH, ELECTIVES, LABS, ownNumberOf } from '#labs/catalog.ts';
 import { textOf } from '#test/support/text.ts';
 
 const page = textOf('modules/teaching.md');
 const NUMBERS = ['One', 'Two', 'Three', 'Four', 'Five'];
 
-it('has the time and the sittings of each lab', () => {
+it('has the time and the steps of each lab', () => {
   const rows = [
     ...page.matchAll(/^\| \[.+?\]\((.+?)\) +\| (\d\d) +\| (\S+) hours +\| (\d) +\|$/gm),
   ];
@@ -17,6 +18,7 @@ it('has the time and the sittings of each lab', () => {
     sittings: Number(sittings),
   }));
   const known = allLabs().map(({ name, chapter, number, minutes, steps }) => {
+    // A teacher's lab may have sittings in place of steps.
     const heading = /^## (\w+) sittings$/m.exec(textOf(`labs/${name}/README.md`));
     return {
       chapter,
@@ -45,11 +47,38 @@ it.each([...OF_KIT, ...ELECTIVES])(
   'the plan and the page of $name have its time',
   ({ name, minutes }) => {
     const [, planned] =
-      new RegExp(`\\[${name}\\].*\\| (\\S+) +\\|`).exec(textOf('modules/README.md')) ?? [];
+      new RegExp(`/${name}/.*\\| (\\S+) +\\|`).exec(textOf('modules/README.md')) ?? [];
     const [, from, to = from] =
       /\*\*Time:\*\* \D*([\d.]+)(?: to ([\d.]+))? hours/.exec(textOf(`labs/${name}/README.md`)) ??
       [];
     expect(60 * Number(planned)).toBe(minutes);
     expect(30 * (Number(from) + Number(to))).toBe(minutes);
+  },
+);
+
+it.each([...OF_KIT, ...ELECTIVES])('$name has one title, and tested steps', (lab) => {
+  const { name, title, steps } = lab;
+  const number = ownNumberOf(lab);
+  const text = textOf(`labs/${name}/README.md`);
+  expect(text.split('\n')[0]).toBe(`# Lab ${number}: ${title}`);
+  for (const path of ['README.md', 'modules/README.md']) {
+    expect(textOf(path)).toContain(`[${number} ${title}](`);
+  }
+  const sections = text.split(/^## /m).slice(1, steps.length + 1);
+  expect(sections.map((section) => section.split('\n')[0])).toEqual(
+    steps.map((step, index) => `Step ${index + 1}: ${step.title}`),
+  );
+  const prose = sections.map((section) => section.replaceAll(/```.*?```/gs, ''));
+  expect(prose.filter((section) => section.split(/\s+/).length >= 450)).toEqual([]);
+  expect(existsSync(`test/labs/lab-${number}/steps.system.test.ts`)).toBe(true);
+});
+
+it.each(['README.md', 'modules/README.md'])(
+  '%s has the labs and hours of the core path',
+  (path) => {
+    const core = LABS.filter(({ name }) => CORE_PATH.includes(name));
+    const numbers = new Intl.ListFormat('en-GB').format(core.map(({ number }) => number));
+    const hours = core.reduce((sum, { minutes }) => sum + minutes, 0) / 60;
+    expect(textOf(path)).toMatch(new RegExp(`labs ${numbers}\\b.* ${hours} hours`));
   },
 );

@@ -1,10 +1,18 @@
 /** The map: what this machine has, the course by phases, which layers are the learner's, and one next command. */
 import { basename } from 'node:path';
 import { printJson } from '#reference/terminal/envelope.ts';
-import { allLabs, PHASES, type Lab } from '#labs/catalog.ts';
+import { allLabs, CORE_PATH, PHASES, type Lab } from '#labs/catalog.ts';
 import type { ClassFile } from '../context/class-file.ts';
 import type { CommandContext } from '../context/context.ts';
-import { COLUMNS_MAX, counted, field, hanging, nextLine, type Paint } from '../context/layout.ts';
+import {
+  COLUMNS_MAX,
+  counted,
+  field,
+  hanging,
+  listed,
+  nextLine,
+  type Paint,
+} from '../context/layout.ts';
 import { classNotes, classOf } from '../context/questions.ts';
 import { CAPSTONE, knownOf, labsIn, stepOf, type Known } from './next-step.ts';
 import { statusOf, type Progress } from '../learner/progress.ts';
@@ -21,7 +29,7 @@ const describe = (progress: Progress, minutes: number): string => {
   if (progress.isUngraded) return 'not graded here';
   const status = statusOf(progress);
   const { points = 0, pointsMax = 0 } = progress;
-  if (status === 'yours') return `${status}, ${counted(points, 'point')}`;
+  if (status === 'yours') return `passed, ${counted(points, 'point')}`;
   if (status === 'stub') return `not begun, ${hoursText(minutes)}`;
   if (status === 'gave up') return status;
   return progress.problem ? 'does not load' : `${points} of ${pointsMax} points`;
@@ -83,7 +91,7 @@ const rowsOf = (known: Known, { good, strong }: Paint): string[] => {
           : hanging(lead, `${title}: ${status}`).map((line) => dye(line)),
       ),
       ...(phase.gate
-        ? hanging(gate, isPassed ? passed : 'all of your layers so far in one node').map((line) =>
+        ? hanging(gate, isPassed ? passed : 'integration test of your labs so far').map((line) =>
             isPassed ? good(line) : line,
           )
         : []),
@@ -98,6 +106,20 @@ const electiveLines = ({ electives, progressOf }: Known, { good }: Paint): strin
     const lines = hanging('elective  ', `${lab.number} ${lab.title}, ${chapterOf(lab)}: ${status}`);
     return statusOf(kept) === 'yours' && !kept.isUngraded ? lines.map(good) : lines;
   });
+
+/** Offers the short way through the course, until its labs have passed. */
+const corePathLines = ({ labs, progressOf }: Known): string[] => {
+  const core = labs.filter(({ name }) => CORE_PATH.includes(name));
+  const statuses = core.map((lab) => statusOf(keptOf(lab, progressOf(lab))));
+  if (core.length < CORE_PATH.length || statuses.every((status) => status === 'yours')) return [];
+  const hours = hoursText(core.reduce((sum, { minutes }) => sum + minutes, 0));
+  const path = `Short of time? The core path is labs ${listed(core.map(({ number }) => number))}: ${hours}.`;
+  return [
+    '',
+    ...hanging('', path),
+    ...hanging('', 'No lab needs another, so you can also begin with lab 07.'),
+  ];
+};
 
 const TIME: Intl.DateTimeFormatOptions = {
   weekday: 'short',
@@ -122,7 +144,7 @@ const classLines = (context: CommandContext, { class: name, due }: ClassFile): s
   return field('class', facts.join('; '));
 };
 
-/** Prints doctor, map and next command; as JSON if asked. */
+/** Prints what this computer has, the map and the next command; as JSON if asked. */
 export const map = async (
   context: CommandContext,
   json: boolean,
@@ -176,26 +198,27 @@ export const map = async (
     return 0;
   }
   const fine = findings.filter(({ problem }) => problem === undefined);
-  say(
-    paint.strong('doctor'),
-    ...hanging('     here      ', fine.map(({ name }) => name).join(', ')),
-  );
+  say(...hanging('', `This computer has ${fine.map(({ name }) => name).join(', ')}.`));
   for (const { name, problem } of findings) {
     if (problem === undefined) continue;
-    const lead = `     missing   ${name}: `;
+    const lead = `It lacks ${name}: `;
     say(...hanging(lead, problem).map((line) => paint.open(line)));
   }
   if (classFile) say(...classLines(context, classFile));
   for (const note of classNotes(context)) say(...hanging('     ', note).map(paint.open));
   const capstone = hanging(
     'capstone  ',
-    hasCapstone ? starred('passed', hasEarlierCapstone) : 'all of your layers in one real node',
+    hasCapstone
+      ? starred('passed', hasEarlierCapstone)
+      : 'final test: all your labs in one real node',
   );
   say(
     '',
     ...rowsOf(known, paint),
     ...(hasCapstone ? capstone.map(paint.good) : capstone),
     ...electiveLines(known, paint),
+    // In a class, the teacher has chosen the labs.
+    ...(classFile ? [] : corePathLines(known)),
   );
   const hasStar =
     hasEarlierCapstone ||

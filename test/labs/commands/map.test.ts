@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Fault } from '#contracts/faults.ts';
-import { allLabs, findLab, LABS, PHASES } from '#labs/catalog.ts';
+import { allLabs, CORE_PATH, findLab, LABS, PHASES } from '#labs/catalog.ts';
 import { examine, nodeFinding } from '#labs/harness/commands/doctor.ts';
 import { giveUp, hint } from '#labs/harness/commands/hints.ts';
 import { map } from '#labs/harness/commands/map.ts';
@@ -53,10 +53,20 @@ describe('the map', () => {
     expect(statusOf(progress)).toBe(standing);
   });
 
+  it('offers the core path until its labs have passed', async () => {
+    await map(context, false);
+    expect(context.said()).toMatch(
+      /core path is labs 01, 05, 06, 07 and 09: 15.5 hours[^]*begin with lab 07/,
+    );
+    for (const name of CORE_PATH) graded(name, { verdicts: { a: 'pass' }, points: 100 });
+    await map(context, false);
+    expect(context.said()).not.toContain('core path');
+  });
+
   it('shows points, and one next command: the lab, the gate, the real node, the capstone', async () => {
     await map(context, false, [LAB]);
     expect(context.said()).toMatch(
-      /phase 3 {2}Systems\n {5}07 {2}Gossip sync {2}chapter 08 {2}gossip {2}not begun, 7 hours\n {5}gate 3: [^\n]*\ncapstone {2}all of your layers in one real node\n\n {5}read {6}\S*modules\/08-network-and-gossip.md\n {5}book {6}npm run lab 07 read\n {5}next {6}npm run lab 07$/,
+      /phase 3 {2}Systems\n {5}07 {2}Gossip sync {2}chapter 08 {2}gossip {2}not begun, 7 hours\n {5}gate 3: [^\n]*\ncapstone {2}final test: all your labs in one real node\n\n {5}read {6}\S*modules\/08-network-and-gossip.md\n {5}book {6}npm run lab 07 read\n {5}next {6}npm run lab 07$/,
     );
     graded(LAB.name, {
       verdicts: { a: 'pass', b: 'fail' },
@@ -72,28 +82,28 @@ describe('the map', () => {
     expect(context.said()).toMatch(/gossip {2}gave up\n[^]*lab 07 diff$/);
     graded(LAB.name, { verdicts: { a: 'pass', b: 'pass' } });
     await map(context, false, [LAB]);
-    expect(context.said()).toMatch(/gossip {2}yours, 4 points\n[^]*lab gate 3$/);
+    expect(context.said()).toMatch(/gossip {2}passed, 4 points\n[^]*lab gate 3$/);
     graded('gate-3', { passed: true });
     await map(context, false, [LAB]);
-    expect(context.said()).toMatch(/gossip {2}yours, 4 points\n[^]*lab 07 graft$/);
+    expect(context.said()).toMatch(/gossip {2}passed, 4 points\n[^]*lab 07 graft$/);
     graded(LAB.name, { grafted: true });
     await map(context, false, [LAB]);
     expect(context.said()).toMatch(/\n {5}next {6}npm run lab capstone$/);
     graded('capstone', { passed: true, edition: editionOfCapstone() });
     await map(context, false, [LAB]);
     expect(context.said()).toMatch(
-      /\ncapstone {2}passed\n[^]*\n {5}done {6}every layer here is yours[^]*lab 07 diff$/,
+      /\ncapstone {2}passed\n[^]*\n {5}done {6}you have passed every lab[^]*lab 07 diff$/,
     );
   });
 
   it.each([
     [
       80,
-      / {5}01 {2}Lab 1 {15}chapter 08 {2}layer 1 {9}yours, 100 points\n[^]* {5}13 {2}Hierarchical swarm {2}chapter 08 {2}reconciliation {2}not begun, 7 hours\n/,
+      / {5}01 {2}Lab 1 {15}chapter 08 {2}layer 1 {9}passed, 100 points\n[^]* {5}13 {2}Hierarchical swarm {2}chapter 08 {2}reconciliation {2}not begun, 7 hours\n/,
     ],
     [
       40,
-      / {5}01 {2}Lab 1, chapter 08: yours, 100\n {9}points\n[^]* {5}13 {2}Hierarchical swarm, chapter 08:\n {9}not begun, 7 hours\n/,
+      / {5}01 {2}Lab 1, chapter 08: passed, 100\n {9}points\n[^]* {5}13 {2}Hierarchical swarm, chapter 08:\n {9}not begun, 7 hours\n/,
     ],
   ])('has room for thirteen labs in %i columns', async (columns, expected) => {
     const labs = Array.from({ length: 13 }, (_, index) => ({
@@ -121,9 +131,7 @@ describe('the map', () => {
     ];
     graded('lab-1', { verdicts: { a: 'pass' }, points: 100, pointsMax: 100 });
     await map(context, false, labs);
-    expect(context.said()).toMatch(
-      /\n {5}gate 1: all of your layers[^]*next {6}npm run lab gate 1$/,
-    );
+    expect(context.said()).toMatch(/\n {5}gate 1: integration test[^]*next {6}npm run lab gate 1$/);
     graded('gate-1', { passed: true, edition: editionOfGate(PHASES[0]!) });
     await map(context, false, labs);
     expect(context.said()).toMatch(/\n {5}gate 1: passed\n[^]*next {6}npm run lab 07$/);
