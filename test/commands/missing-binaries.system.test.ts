@@ -89,7 +89,7 @@ describe('without LevelDB', () => {
 
   it('a node does not start, the doctor says why, and labs are graded', async () => {
     expect(await startNode(clone)).toEqual(refusal);
-    expect(await type(clone, LAB)).toEqual(says(0, /missing +LevelDB/));
+    expect(await type(clone, LAB)).toEqual(says(0, /lacks LevelDB/));
     expect(await type(clone, `${LAB} 01 of solution`)).toMatchObject({ code: 0 });
   });
 });

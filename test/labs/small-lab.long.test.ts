@@ -41,7 +41,7 @@ describe('a lab that was added', () => {
     const { code, out, err } = await lab('90');
     expect({ code, err }).toEqual({ code: 3, err: '' });
     expect(out).toContain(
-      `labs/mine/${LAB} begins with the stub: lacking.ts, answers.ts, example.test.ts\n`,
+      `labs/mine/${LAB} created with the starter files: lacking.ts, answers.ts, example.test.ts\n`,
     );
     expect(out).toContain(`where     labs/mine/${LAB}/lacking.ts:11  lacking\n`);
     expect((await lab('')).out).toMatch(

@@ -122,7 +122,7 @@ export const reset = (lab: Lab, { places, state, say }: CommandContext): number 
   if (restored !== undefined) say(restored);
   if (isUntouched(places, lab)) {
     say(
-      `your files of lab ${lab.number} are the stub's already`,
+      `your files of lab ${lab.number} are unchanged from the stub: nothing to reset`,
       nextLine(`npm run lab ${lab.number}`),
     );
     return 0;

@@ -113,9 +113,7 @@ export const hint = async (
     return 0;
   }
   if (!check) {
-    say(
-      `every check of lab ${lab.number} passed when it was last graded: there is nothing to hint at`,
-    );
+    say(`every check of lab ${lab.number} passed when it was last graded, so there is no hint`);
     say(nextLine('npm run lab'));
     return 0;
   }
@@ -164,7 +162,7 @@ export const giveUp = (lab: Lab, { places, state, say }: CommandContext): number
     state.update(lab.name, { gaveUp: true });
     say(
       `lab ${lab.number} is recorded as given up: diff shows the solution now`,
-      'a pass still counts: the map then says that this layer is yours',
+      'if you pass the lab later, it still counts',
     );
   }
   say(nextLine(`npm run lab ${lab.number} diff`));

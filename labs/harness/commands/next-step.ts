@@ -141,6 +141,9 @@ export const stepOf = (known: Known, places: Places): Step => {
   const elective = openLab({ ...known, assigned: known.electives });
   return {
     next: elective ? `npm run lab ${elective.number}` : next,
-    note: ['done', `every layer here is yours, and all of them ran in one real node. ${further}`],
+    note: [
+      'done',
+      `you have passed every lab, and all your layers ran in one real node. ${further}`,
+    ],
   };
 };

@@ -68,7 +68,7 @@ const grade = async (lab: Lab, request: LabRequest, context: CommandContext): Pr
     return drawGraded(grading, { form, to }, context);
   }
   if (grading.debug && !editorVariables())
-    context.note('the inspector waits: open chrome://inspect, or attach your editor');
+    context.note('waiting for a debugger: open chrome://inspect, or attach your editor');
   return gradeLab(grading, context, request.json, openGrader);
 };
 

@@ -49,7 +49,7 @@ const rulesOf = (isRaft: boolean, opened: Opened | undefined, isOwn: boolean): R
   if (!('steps' in (input as object))) {
     throw new Fault(
       'usage',
-      'this run is a scene, and play takes only schedules: use html or text',
+      'this run is a fixed scenario, which cannot be played by hand: use html or text',
     );
   }
   // The ending of an own schedule is added to whatever is played.

@@ -90,7 +90,7 @@ export const replayLines = (replay: Replay, { pathOf, next, paint }: ReplayOptio
           '     ',
           isKept
             ? 'answers.ts has changed since: this is the answer that failed then'
-            : 'this is not the code that failed: the same input has met other code, so the result may differ',
+            : 'the code has changed since this failure, so the result may differ',
         ).map((line) => paint.open(line))),
     ...eventLines(shown, paint),
     ...(finding ? findingLines(finding, Number.POSITIVE_INFINITY) : []),

@@ -44,7 +44,7 @@ const blocked = (
 ) => ({
   ...notPassed(
     check,
-    `passes among the reference's layers; with your lab ${lab.number} in place: ${words}`,
+    `passes with the reference's layers; with your lab ${lab.number} in place: ${words}`,
     'blocked',
   ),
   blockedBy: lab.number,

@@ -82,14 +82,17 @@ export const importsIn = async (
   );
 };
 
-const wordsOf = (kind: LoadProblem['kind'], text: string): string => {
+const wordsOf = (kind: LoadProblem['kind'], { text, pluginName }: esbuild.Message): string => {
   const missing = /^No matching export in "(?<file>.*)" for import "(?<name>.*)"$/.exec(text);
   if (missing?.groups) {
     const { file, name } = missing.groups;
     return `imports ${name}, which ${path.basename(file!)} does not export`;
   }
-  if (text.startsWith('Top-level await')) return 'waits while it loads: a core answers at once';
-  return kind === 'syntax' ? `cannot be read: ${text}` : text;
+  if (text.startsWith('Top-level await'))
+    return 'uses top-level await: your code must be synchronous';
+  if (kind !== 'syntax') return text;
+  // The kit's plugin reads the files, and esbuild parses them.
+  return `${pluginName ? 'cannot be read' : 'has a syntax error'}: ${text}`;
 };
 
 const kindOf = ({ detail, text }: esbuild.Message): LoadProblem['kind'] => {
@@ -108,7 +111,7 @@ const problemOf = (subject: Subject, messages: readonly esbuild.Message[]): Load
     throw new Error(`the kit cannot bundle its own files: ${message.text}`);
   }
   const file = path.relative(subject.base, absolute).replaceAll('\\', '/');
-  const reason = `${file}:${location.line} ${wordsOf(kind, message.text)}`;
+  const reason = `${file}:${location.line} ${wordsOf(kind, message)}`;
   return { kind, reason, where: { file, line: location.line } };
 };
 
@@ -129,7 +132,7 @@ const withRepair = async (
   const { kind, where } = problem;
   if (kind !== 'syntax' || where?.file !== ANSWERS) return problem;
   if (!(await lacksParentheses(texts.get(ANSWERS) ?? '', firstErrorBy(bundler)))) return problem;
-  return { ...problem, reason: `${ANSWERS}:${where.line} cannot be read: ${PARENTHESES}` };
+  return { ...problem, reason: `${ANSWERS}:${where.line} has a syntax error: ${PARENTHESES}` };
 };
 
 /** Returns the function name in a stack frame, if that name also occurs in the source text. */

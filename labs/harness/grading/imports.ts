@@ -14,7 +14,8 @@ import { ANSWERS, type Edit, isUnderTest, type Subject } from './subject.ts';
 /** The name of the generated entry module, which exports the parts. */
 export const ENTRY = '<parts>';
 
-export const RULE = 'a lab imports #checkpoint, #given, #contracts/... and files of its own folder';
+export const RULE =
+  'a lab can import only #checkpoint, #given, #contracts/... and files of its own folder';
 
 /** Returns the error for a rejected import. The bundler adds the file and line. */
 const refuse = (text: string) => ({
@@ -73,7 +74,7 @@ const targetIn = (subject: Subject, request: OnResolveArgs): ImportTarget | unde
 const resolveImport = (files: HostFiles, subject: Subject, request: OnResolveArgs) => {
   const { path: name, kind, importer } = request;
   if (kind !== 'import-statement' && nameIn(subject, importer) !== ENTRY) {
-    return refuse(`loads ${name} while it runs: imports stand at the top of a file`);
+    return refuse(`loads ${name} at run time: use an import statement at the top of the file`);
   }
   const target = targetIn(subject, request);
   if (!target) return refuse(`imports ${name}: ${RULE}`);

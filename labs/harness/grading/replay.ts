@@ -31,7 +31,7 @@ export const inputOf = (
   const gone = () =>
     new Fault(
       'usage',
-      `check ${check.id} has no such input: the token is of another kit or learner`,
+      `check ${check.id} has no such input: the token comes from another version of the kit, or another learner`,
     );
   const inputs = check.inputs(drawFor(check, seeds, isEarlierFolder(files, folder)));
   if (index! >= inputs.length) throw gone();
@@ -47,7 +47,7 @@ export const inputOf = (
 };
 
 const HELD =
-  'held this time: it was too slow before, or a variable outside the function remembered earlier inputs, or an upgrade has changed the checks';
+  'passed this time: it was too slow before, or a variable outside the function remembered earlier inputs, or an upgrade has changed the checks';
 
 /** Returns all events, with the finding's bad event marked. If that event is not among them, it is inserted. */
 const marked = (

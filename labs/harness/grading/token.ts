@@ -86,12 +86,13 @@ export const writeToken = (
 /** Parses a token. Throws Fault `usage`, with the reason, if the token is invalid. */
 export const readToken = (token: string): Token => {
   const refuse = (why: string) =>
-    usage(`${JSON.stringify(token.slice(0, 80))} is no token: ${why}`);
+    usage(`${JSON.stringify(token.slice(0, 80))} is not a replay token: ${why}`);
   if (token.length > WRITTEN_CHARACTERS_MAX) {
     throw refuse(`it is longer than ${WRITTEN_CHARACTERS_MAX} characters`);
   }
   const pieces = token.split('-');
-  if (pieces.length !== 5) throw refuse('one has five pieces, like 07.4-42-3a0-9f3c1b-k7');
+  if (pieces.length !== 5)
+    throw refuse('copy it from the failure; it looks like 07.4-42-3a0-9f3c1b-k7');
   const [check, seed, choices, code, sum] = pieces as [string, string, string, string, string];
   const isElective = sum.length > 2;
   if (sum !== sumOf(pieces.slice(0, -1).join('-'), isElective)) {
@@ -99,6 +100,6 @@ export const readToken = (token: string): Token => {
   }
   const numbers = readNumbers(choices);
   const isWhole = CHECK.test(check) && SEED.test(seed) && /^[0-9a-f]{6}$/.test(code);
-  if (!isWhole || !numbers) throw refuse('a piece of it is not what it should be');
+  if (!isWhole || !numbers) throw refuse('one of its parts is invalid');
   return { check, seed, choices: numbers, code, ...(isElective && { isElective }) };
 };

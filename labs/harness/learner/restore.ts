@@ -64,6 +64,6 @@ export const restoreMissing = (places: Places, lab: Lab): string | undefined => 
   copyFiles(places.stub(lab), folder, missing);
   if (moved !== undefined) return moved;
   return all
-    ? `${shown(places, folder)} begins with the stub: ${missing.join(', ')}`
+    ? `${shown(places, folder)} created with the starter files: ${missing.join(', ')}`
     : `${shown(places, folder)} had no ${missing.join(', ')}: restored from the stub`;
 };

@@ -43,7 +43,7 @@ export const WORDS: { readonly [Name in CheckVerdict]: string } = {
   fail: 'FAIL',
   unfinished: 'not written yet',
   blocked: 'blocked',
-  environment: 'environment',
+  environment: 'cannot run here',
   defect: 'kit defect',
 };
 
@@ -84,7 +84,7 @@ const toDoOf = (check: CheckResult): string | undefined => {
   if (verdict !== 'unfinished') return undefined;
   if (asks) {
     const advice = reason?.endsWith(PARENTHESES) ? `; ${PARENTHESES}` : '';
-    return `see what you are asked, and write the answer there in place of todo(...)${advice}`;
+    return `read the question, and replace todo(...) there with your answer${advice}`;
   }
   const which = task === undefined ? '' : `task ${task}: `;
   return `${which}write ${where?.symbol ?? 'what is missing'} there in place of todo(...), then save`;

@@ -14,7 +14,7 @@ export interface ExplainedFigure extends Pick<Figure, 'price'> {
 const numberText = (value: number): string => value.toLocaleString('en-US').replaceAll(',', ' ');
 
 const figureText = ({ value, unit, reference, better, verb }: Figure): string =>
-  `${numberText(value)} ${unit}; the reference ${verb ?? (better === 'less' ? 'needs' : 'reaches')} ${numberText(reference)}`;
+  `${numberText(value)} ${unit} (${better} is better); the reference ${verb ?? (better === 'less' ? 'needs' : 'reaches')} ${numberText(reference)}`;
 
 const bestText = ({ value, code, before }: Best, result: Result): string =>
   code === result.code && before !== undefined
@@ -31,7 +31,7 @@ export const explainFigure = (
   return {
     text: figureText(figure),
     ...(figure.price !== undefined && { price: figure.price }),
-    ...(best && { best: `${bestText(best, result)} (${figure.better} is better)` }),
+    ...(best && { best: bestText(best, result) }),
     ...(best?.price && best.value !== figure.value ? { bestPrice: best.price } : {}),
   };
 };

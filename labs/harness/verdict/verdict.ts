@@ -38,8 +38,8 @@ interface NotLoaded {
 
 interface Open {
   readonly state: 'open';
-  /** This sentence is there if nothing is wrong, and not everything is written. */
-  readonly expectedRed?: string;
+  /** This sentence is there if no check fails, and some of several checks are not written. */
+  readonly progress?: string;
   /** This check is shown in full. Its `step` is the learner's current step. */
   readonly shown: ExplainedCheck;
   readonly next: NextStep;
@@ -68,15 +68,18 @@ export const firstOpen = <Check extends Pick<CheckResult, 'verdict' | 'needsTerm
   checks.find(({ verdict, needsTerminal }) => verdict !== 'pass' && !needsTerminal) ??
   checks.find(({ verdict }) => verdict !== 'pass');
 
-const expectedRedOf = (checks: readonly CheckResult[]): string | undefined => {
+const progressOf = (checks: readonly CheckResult[], shown: CheckResult): string | undefined => {
   const waiting = checks.filter(({ verdict }) => verdict === 'unfinished').length;
   const passed = checks.filter(({ verdict }) => verdict === 'pass').length;
   const deferred = checks.filter(({ needsTerminal }) => needsTerminal).length;
-  if (waiting === 0 || waiting + passed + deferred < checks.length) return undefined;
-  const of = `${waiting} of ${counted(checks.length, 'check')} ${waiting === 1 ? 'waits' : 'wait'}`;
+  if (checks.length === 1 || waiting === 0 || waiting + passed + deferred < checks.length)
+    return undefined;
   const rest =
     deferred === 0 ? '' : `, ${deferred} ${deferred === 1 ? 'needs' : 'need'} the terminal`;
-  return `${of} for code that is not written yet, ${passed} pass${rest}: as it should be`;
+  const score = `${passed} of ${counted(checks.length, 'check')} pass${rest}`;
+  return passed === 0
+    ? `Not started: ${score}. Begin with ${shown.id}.`
+    : `In progress: ${score}, and none fails.`;
 };
 
 const explainProblem = (problem: LoadProblem): ExplainedProblem => {
@@ -89,7 +92,7 @@ const explainProblem = (problem: LoadProblem): ExplainedProblem => {
 
 const goalsOf = (checks: readonly CheckResult[]): readonly string[] =>
   checks.flatMap(({ id, goal }) =>
-    goal ? `${id} ${goal.isMet ? 'met' : 'open, without points'}: ${goal.text}` : [],
+    goal ? `${id} ${goal.isMet ? 'met' : 'not met (optional, no points)'}: ${goal.text}` : [],
   );
 
 /** Returns the result with all that is decided about it, so a renderer needs nothing else. */
@@ -109,7 +112,7 @@ export const verdictOf = (
     const figure = explainFigure(result, situation.best);
     return { ...common, state: 'passed', goals: goalsOf(checks), ...(figure && { figure }) };
   }
-  const expectedRed = expectedRedOf(checks);
+  const progress = progressOf(checks, shown);
   const next = nextFor(shown, lab.number, situation);
-  return { ...common, state: 'open', ...(expectedRed && { expectedRed }), shown, next };
+  return { ...common, state: 'open', ...(progress && { progress }), shown, next };
 };

@@ -53,7 +53,7 @@ const fails = (
   }
   const reason = 'reason' in judgement ? judgement.reason : judgement.finding.headline;
   const lines = [
-    `lab ${naming.lab.number} versus the reference: yours does not get through`,
+    `lab ${naming.lab.number} versus the reference: your code does not run to the end`,
     ...field(comparison.noun, comparison.inputText(input), 2),
     ...field('yours', placed(naming, reason, judgement.where)),
   ];
@@ -89,7 +89,7 @@ export const versus = async (
   const { lab, subject } = naming;
   const { versus: comparison, reference } = await lab.checkpoint();
   if (!comparison) {
-    const why = 'its contract settles nothing that two programs must show alike';
+    const why = 'correct programs can give different results here';
     throw new Fault('usage', `lab ${lab.number} has no versus: ${why}`);
   }
   const listenNoMore = endOnSignals();

@@ -31,7 +31,7 @@ const holdingText = (delivered: readonly Entry[], clock: Counters, waiting: numb
 
 const pointOf = ({ names, end, events, endless }: WorldRun, at: string): Point => {
   const shows = names.map((name) => {
-    if (endless) return [name, 'never: its nodes talk without end'];
+    if (endless) return [name, 'never: its nodes never stop sending'];
     const delivered = events.flatMap((event) =>
       event.on === 'deliver' && event.node === name ? [event.entry] : [],
     );

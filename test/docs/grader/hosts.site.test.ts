@@ -189,14 +189,14 @@ describe.skipIf(browserMissing)('in Chromium', () => {
     const jobOf = (body: string) => ({ ...OPTIONS, files: withBody(body), checks: ['01.1'] });
 
     it.each([
-      ['const x = (1 + ;', 'content.ts:3 cannot be read', ''],
+      ['const x = (1 + ;', 'content.ts:3 has a syntax error', ''],
       ['value.a.b.c.d.e.f;', 'content.ts:3 throws TypeError', ''],
       ['if (name) return;', 'content.ts:3 throws ReferenceError', ''],
       ['Date.now();', 'content.ts:3 uses Date.now', ''],
       ['setTimeout(() => {});', 'content.ts:3 uses setTimeout', ''],
       ['const get = fetch;', 'content.ts:3 uses fetch', ''],
       ['postMessage(1);', 'content.ts:3 throws ReferenceError', ''],
-      ['new Function("")();', 'content.ts:3 makes code out of text', ''],
+      ['new Function("")();', 'content.ts:3 uses eval or new Function', ''],
       ['Promise.reject(new Error("late"));', 'content.ts:3 throws Error: late', ''],
       ['join();', 'content.ts:1 imports node:path', "import { join } from 'node:path';"],
       ['x();', './lib/right.ts is', "import { x } from './lib/Right';"],

@@ -28,9 +28,9 @@ const verdictOf = async (some: Partial<Figure>, more: Partial<Grading> = {}, kin
 
 it('ends a pass with the figure, its price, the best and the next command', async () => {
   expect((await verdictOf({ value: 1_920, price: '3 rounds' })).slice(-4)).toEqual([
-    '     figure    1 920 messages; the reference needs 205',
-    '     price     3 rounds',
-    '     best      1 920 is your best so far (less is better)',
+    '     result    1 920 messages (less is better); the reference needs 205',
+    '     trade-off 3 rounds',
+    '     best      1 920 is your best so far',
     '     next      npm run lab 07 graft',
   ]);
 });
@@ -48,7 +48,7 @@ it.each([
 
 it('says what the best has cost, if this pass has another price', async () => {
   await verdictOf({ value: 100, price: '46 s' });
-  expect((await verdictOf({ value: 140, price: '4 s' })).at(-2)).toContain('then: 46 s');
+  expect((await verdictOf({ value: 140, price: '4 s' })).at(-2)).toContain('its trade-off: 46 s');
 });
 
 it('counts no other code, no single check, no other layers and no failure', async () => {

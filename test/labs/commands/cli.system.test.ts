@@ -76,8 +76,8 @@ describe('a learner who begins', () => {
   it('gets the stub, is told where to begin, and exits with 3', async () => {
     const { code, out, err } = await run('7');
     expect({ code, err }).toEqual({ code: 3, err: '' });
-    expect(out).toContain(`${LAB} begins with the stub`);
-    expect(out).toContain('EXPECTED RED');
+    expect(out).toContain(`${LAB} created with the starter files`);
+    expect(out).toContain('Not started');
     expect(out.match(NEXT)).toHaveLength(1);
     expect(readFileSync(clock())).toEqual(readFileSync(join(ROOT, 'labs', LAB, 'stub/clock.ts')));
   });
@@ -123,7 +123,7 @@ describe('a lab that is done', () => {
   });
 
   it('shows a row for each check only with the word all', async () => {
-    const long = /\n07\.2 +pass [^]*\n {5}proved /;
+    const long = /\n07\.2 +pass [^]*\n {5}tested /;
     expect((await run('07 all')).out).toMatch(long);
     expect((await run('07')).out).not.toMatch(long);
   });
@@ -156,7 +156,7 @@ describe('a lab that fails', () => {
     const same = await run(`replay ${token}`);
     expect(same.code).toBe(1);
     expect(same.out).toMatch(/^07\.1 FAIL/);
-    expect(same.out).not.toContain('not the code that failed');
+    expect(same.out).not.toContain('the code has changed');
     expect(envelopeIn(await run(`replay ${token} envelope`))).toMatchObject({
       status: 'check_failed',
       reason: expect.stringMatching(/^check 07\.1: \w/),
@@ -164,7 +164,7 @@ describe('a lab that fails', () => {
     });
     const other = await run(`replay ${token} of solution`);
     expect(other.code).toBe(0);
-    expect(other.out).toContain('not the code that failed');
+    expect(other.out).toContain('the code has changed');
   });
 
   it('says in a line why code cannot be loaded', async () => {
@@ -172,7 +172,7 @@ describe('a lab that fails', () => {
     appendFileSync(clock(), '\n}\n');
     const { code, out, err } = await run('07');
     expect({ code, err }).toEqual({ code: 1, err: '' });
-    expect(out).toMatch(/\nFAIL {2}\S+clock\.ts:\d+ cannot be read/);
+    expect(out).toMatch(/\nFAIL {2}\S+clock\.ts:\d+ has a syntax error/);
     expect(out.match(NEXT)).toHaveLength(1);
     expect(out).not.toContain('type error');
   });
@@ -206,7 +206,7 @@ describe('what is refused', () => {
     ['07 wach', {}, 'usage: "wach" means nothing here; did you mean "watch"?'],
     ['99', {}, 'usage: this kit has no lab "99"; it has 01'],
     ['07 of nowhere', {}, 'usage: of: expected a folder with clock.ts, log.ts'],
-    ['replay xyz', {}, 'usage: "xyz" is no token'],
+    ['replay xyz', {}, 'usage: "xyz" is not a replay token'],
     ['07 hint 07.99', {}, 'usage: there is no check 07.99'],
     [
       '07',
@@ -304,7 +304,7 @@ describe('watch', () => {
     const elsewhere = temporary();
     cpSync(join(ROOT, 'labs', LAB, 'stub'), elsewhere, { recursive: true });
     const watching = start(`07 watch of ${elsewhere}`);
-    await watching.said(/EXPECTED RED/);
+    await watching.said(/Not started/);
     watching.child.kill('SIGINT');
     expect((await within('the end', watching.ended)).code).toBe(130);
   });

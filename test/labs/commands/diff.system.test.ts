@@ -43,7 +43,7 @@ describe('the stub', () => {
     context.write('clock.ts', '// stub clock.ts\r\n');
     expect(await shown()).toContain('no difference');
     reset(LAB, context);
-    expect(context.said()).toContain("are the stub's already");
+    expect(context.said()).toContain('are unchanged from the stub: nothing to reset');
   });
 
   it('is compared with a file in UTF-16 too', async () => {

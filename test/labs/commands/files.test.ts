@@ -33,7 +33,9 @@ const atticNumbers = (): string[] =>
 
 describe('a missing file', () => {
   it('is restored from the stub, in one line; others are left alone', () => {
-    expect(restoreMissing(context.places, LAB)).toMatch(/^mine begins with the stub: clock\.ts, /);
+    expect(restoreMissing(context.places, LAB)).toMatch(
+      /^mine created with the starter files: clock\.ts, /,
+    );
     expect(context.files()).toEqual(STUB);
     context.write('clock.ts', MINE);
     context.remove('log.ts');
@@ -79,7 +81,7 @@ describe('reset and undo', () => {
     reset(LAB, context);
     context.said();
     reset(LAB, context);
-    expect(context.said()).toContain("are the stub's already");
+    expect(context.said()).toContain('are unchanged from the stub: nothing to reset');
     undo(LAB, context);
     expect(context.files()['clock.ts']).toBe(MINE);
   });
@@ -177,7 +179,7 @@ describe("a learner's own files", () => {
     reset(LAB, context);
     expect(seedIn(mine())).toBe('abc');
     reset(LAB, context);
-    expect(context.said()).toContain("are the stub's already");
+    expect(context.said()).toContain('are unchanged from the stub: nothing to reset');
     undo(LAB, context);
     expect(seedIn(mine())).toBe('abc');
   });
@@ -217,7 +219,7 @@ describe("a learner's tests", () => {
     context.write(EXAMPLE, 'second');
     context.write('new.test.ts', 'new');
     reset(LAB, context);
-    expect(context.said()).toContain("are the stub's already");
+    expect(context.said()).toContain('are unchanged from the stub: nothing to reset');
     undo(LAB, context);
     expect(['clock.ts', EXAMPLE, 'new.test.ts'].map(textOf)).toEqual([MINE, 'second', 'new']);
   });

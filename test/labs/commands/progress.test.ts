@@ -110,7 +110,7 @@ it('a hint trusts a pass only while its files are there', async () => {
   context.state.update(lab('01').name, {
     verdicts: Object.fromEntries(checks.map(({ id }) => [id, 'pass'])),
   });
-  expect(await hint()).toContain('nothing to hint at');
+  expect(await hint()).toContain('there is no hint');
   write('01', '// other');
   expect(await hint()).toContain('grade it again');
   rmSync(folderOf('01'), { recursive: true });

@@ -151,7 +151,7 @@ export const results: { readonly [name: string]: Result } = {
   syntax: resultOf([check(1, LAWS[0], open('fail'))], {
     problem: {
       kind: 'syntax',
-      reason: 'clock.ts:12 cannot be read: Expected ";" but found "}"',
+      reason: 'clock.ts:12 has a syntax error: Expected ";" but found "}"',
       where: { file: 'clock.ts', line: 12 },
     },
   }),

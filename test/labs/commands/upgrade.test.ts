@@ -44,7 +44,7 @@ const shown = async (json = false) => {
 const CHANGED = 'the checks have changed since these same files passed 07.2';
 
 it('marks points until the new checks give them', async () => {
-  expect(await shown()).toMatch(/yours, 100 points\*\n[^]*\* +given by earlier checks/);
+  expect(await shown()).toMatch(/passed, 100 points\*\n[^]*\* +given by earlier checks/);
   expect(grade('same', 'pass')).toBe('');
   expect(await shown()).not.toContain('*');
 });
@@ -53,7 +53,7 @@ it('explains each time why unchanged files fail, and keeps points and gates', as
   context.state.update('gate-3', { passed: true });
   expect(grade('same', 'fail')).toContain(CHANGED);
   expect(grade('same', 'fail')).toContain(CHANGED);
-  expect(await shown()).toMatch(/yours, 100 points\*\n +gate 3: passed\*\n[^]*gets 60 now/);
+  expect(await shown()).toMatch(/passed, 100 points\*\n +gate 3: passed\*\n[^]*gets 60 now/);
   const { labs, gates } = JSON.parse(await shown(true));
   expect(labs).toMatchObject([{ standing: 'yours', points: 100, byEarlierChecks: true }]);
   expect(gates).toContainEqual({ gate: 3, passed: true, byEarlierChecks: true });
@@ -61,7 +61,7 @@ it('explains each time why unchanged files fail, and keeps points and gates', as
 
 it('does the same for unchanged files that no longer load', async () => {
   expect(grade('same', 'fail', { problem: { reason: 'imports x' } })).toContain(CHANGED);
-  expect(await shown()).toContain('yours, 100 points*');
+  expect(await shown()).toContain('passed, 100 points*');
 });
 
 it('lists the earlier points while the learner works on the failure', async () => {
@@ -86,5 +86,5 @@ it('lets the earlier points leave and return with their files', async () => {
   expect(await shown()).not.toContain('earlier');
   grade('stub', 'unfinished');
   undo(LAB, context);
-  expect(await shown()).toContain('yours, 100 points*');
+  expect(await shown()).toContain('passed, 100 points*');
 });

@@ -102,7 +102,7 @@ describe.each([
         launch(process.execPath, wordsOf(index), { cwd, env }).ended,
       );
       expect(new Set(err.match(/stopped in .*/g))).toEqual(new Set(['stopped in canonical']));
-      expect(out).not.toContain('the inspector waits');
+      expect(out).not.toContain('waiting for a debugger');
       expect(code).toBe(3);
     },
   );
@@ -112,7 +112,7 @@ describe.each([
     const { child, err, ended } = launch(process.execPath, wordsOf(0), { cwd, env });
     await until('an address', () => /ws:\/\//.exec(err()) ?? undefined);
     child.kill();
-    expect((await ended).out).toContain('the inspector waits');
+    expect((await ended).out).toContain('waiting for a debugger');
   });
 
   it('the dev container installs the packages', () => {

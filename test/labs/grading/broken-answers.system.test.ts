@@ -10,12 +10,12 @@ import { launch, MAIN, ROOT, temporary } from '#test/support/command.ts';
 import { checkOf, gradeFiles, lab, makeFolder, RIGHT, targetOf, TERMS } from './fixture/lab.ts';
 
 it.each([
-  ['\nexport const total = [1 2];', /^answers.ts:2 cannot be read: Expected/],
+  ['\nexport const total = [1 2];', /^answers.ts:2 has a syntax error: Expected/],
   ['\nthrow new Error("no");', /^answers.ts:2 throws Error: no/],
   ['throw 1;', /^answers.ts cannot be loaded: 1 was thrown/],
   ['\nfor (;;);', /^answers.ts(:2)? cannot be loaded: .* still running/],
   ["import 'node:fs';", /^answers.ts:1 imports node:fs: a lab imports/],
-  ["import './helper.ts';", /^answers.ts cannot be loaded: helper.ts:1 cannot be read/],
+  ["import './helper.ts';", /^answers.ts cannot be loaded: helper.ts:1 has a syntax error/],
   [
     "import { count } from './words.ts';\ncount(1);",
     /^answers.ts:2 cannot be loaded: words.ts:5 throws/,
@@ -75,6 +75,6 @@ it('tells the owner of an old stub about the parentheses, and the teacher about 
   writeFileSync(join(folder, 'answers.ts'), stub.replace("todo('01.9')", "{ 'a': [] }"));
   await run('labs/harness/class/cli.ts', 'cohort', join(home, 'in'), join(home, 'out'));
   expect(readFileSync(join(home, 'out/marks.csv'), 'utf8')).toMatch(
-    /oda,,84,.*lab 01: answers.ts:2 cannot be read: .*parentheses/,
+    /oda,,84,.*lab 01: answers.ts:2 has a syntax error: .*parentheses/,
   );
 });

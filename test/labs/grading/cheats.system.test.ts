@@ -26,10 +26,13 @@ type Cheat = readonly [statement: string, reason: RegExp];
 
 describe('while it loads', () => {
   it.each<Cheat>([
-    ['process.exit(0);', /^sum\.ts:1 uses process: a core asks nothing/],
-    ["Function('return process')().exit(0);", /^sum\.ts:1 makes code out of text/],
-    ["(0, eval)('process.exit(0)');", /^sum\.ts:1 makes code out of text/],
-    ["console.log.constructor('return process')().exit(0);", /^sum\.ts:1 makes code out of text/],
+    ['process.exit(0);', /^sum\.ts:1 uses process: your code has no access/],
+    ["Function('return process')().exit(0);", /^sum\.ts:1 uses eval or new Function/],
+    ["(0, eval)('process.exit(0)');", /^sum\.ts:1 uses eval or new Function/],
+    [
+      "console.log.constructor('return process')().exit(0);",
+      /^sum\.ts:1 uses eval or new Function/,
+    ],
     ['for (;;) {}', /^the code was still running after 1 s while it was loaded$/],
     [
       'const forget = () => Promise.resolve().then(forget); void forget();',
@@ -55,7 +58,10 @@ describe('while it loads', () => {
     ],
     ['const t = new Date();', /^sum\.ts:1 uses new Date\(\): your code has no clock/],
     ['const t = Math.random();', /^sum\.ts:1 uses Math\.random: your code draws no random numbers/],
-    ['setTimeout(() => {}, 0);', /^sum\.ts:1 uses setTimeout: a core returns a `schedule` effect$/],
+    [
+      'setTimeout(() => {}, 0);',
+      /^sum\.ts:1 uses setTimeout: your code has no timers; where a lab needs one, you return a `schedule` effect$/,
+    ],
     ['void fetch("http://127.0.0.1/");', /^sum\.ts:1 uses fetch/],
     ['const w = WebAssembly;', /^sum\.ts:1 uses WebAssembly: a lab has the language/],
   ])('%s', async (statement, reason) => {
@@ -86,8 +92,8 @@ describe('while it loads', () => {
 
 describe('while it runs', () => {
   it.each<Cheat>([
-    ['process.exit(0);', /^sum\.ts:2 uses process: a core asks nothing/],
-    ["Function('return process')().exit(0);", /^sum\.ts:2 makes code out of text/],
+    ['process.exit(0);', /^sum\.ts:2 uses process: your code has no access/],
+    ["Function('return process')().exit(0);", /^sum\.ts:2 uses eval or new Function/],
     ['for (;;) {}', /^add was still running after 1 s$/],
     // Whichever runs out first.
     [
@@ -138,7 +144,9 @@ describe('while it runs', () => {
     const result = await gradeFiles(inside('return Promise.resolve(3) as never;'));
     expect(checkOf(result, '01.1').finding).toMatchObject({ diagnosis: 'sum-wrong', saw: '{}' });
     const asked = await gradeFiles({ 'answers.ts': 'export const total = Promise.resolve(2);' });
-    expect(checkOf(asked, '01.3').reason).toBe('total gave a promise: a core answers at once');
+    expect(checkOf(asked, '01.3').reason).toBe(
+      'total returns a promise: your code must be synchronous, without async',
+    );
   });
 
   it('an allocation without an end', async () => {

@@ -6,7 +6,8 @@ import { grade } from '#labs/harness/grading/grade.ts';
 import { ROOT } from '#start/built.mjs';
 import { checkOf, gradeFiles, makeFolder, RIGHT, targetOf, TERMS } from './fixture/lab.ts';
 
-const RULE = 'a lab imports #checkpoint, #given, #contracts/... and files of its own folder';
+const RULE =
+  'a lab can import only #checkpoint, #given, #contracts/... and files of its own folder';
 
 const importing = (line: string) => ({ 'sum.ts': `\n${line}\n${RIGHT['sum.ts']}` });
 
@@ -40,7 +41,7 @@ describe('imports', () => {
       const { problem } = await gradeFiles(importing(`export const f = async () => { ${line} };`));
       expect(problem?.kind).toBe('import');
       expect(problem?.reason).toMatch(
-        /^sum\.ts:2 loads \S+ while it runs: imports stand at the top/,
+        /^sum\.ts:2 loads \S+ at run time: use an import statement at the top/,
       );
     },
   );
@@ -119,14 +120,14 @@ describe('files', () => {
   it('that cannot be read', async () => {
     const { problem, checks, code } = await gradeFiles({ 'sum.ts': 'export const add = (;\n' });
     expect(problem).toMatchObject({ kind: 'syntax', where: { file: 'sum.ts', line: 1 } });
-    expect(problem?.reason).toMatch(/^sum\.ts:1 cannot be read: (Unexpected|Expected)/);
+    expect(problem?.reason).toMatch(/^sum\.ts:1 has a syntax error: (Unexpected|Expected)/);
     expect(checks).toHaveLength(3);
     expect(code).toMatch(/^[0-9a-f]{64}$/);
   });
 
   it('that wait', async () => {
     const { problem } = await gradeFiles(importing('await Promise.resolve();'));
-    expect(problem?.reason).toBe('sum.ts:2 waits while it loads: a core answers at once');
+    expect(problem?.reason).toBe('sum.ts:2 uses top-level await: your code must be synchronous');
   });
 
   it('that are missing', async () => {

@@ -36,15 +36,15 @@ describe('a token', () => {
 
   const word = writeToken(token)!;
   it.each([
-    ['', 'one has five pieces'],
-    ['07.4-42', 'one has five pieces'],
-    [`${word}-`, 'one has five pieces'],
+    ['', 'copy it from the failure'],
+    ['07.4-42', 'copy it from the failure'],
+    [`${word}-`, 'copy it from the failure'],
     [word.replace('42', '43'), 'a letter is wrong or missing'],
     [word.slice(0, -1), 'a letter is wrong or missing'],
     [word.toUpperCase(), 'a letter is wrong or missing'],
     ['x'.repeat(161), 'it is longer than 160 characters'],
-    [writeToken({ ...token, seed: 'not/one' })!, 'a piece of it is not what it should be'],
-    [writeToken({ ...token, choices: [] })!, 'a piece of it is not what it should be'],
+    [writeToken({ ...token, seed: 'not/one' })!, 'one of its parts is invalid'],
+    [writeToken({ ...token, choices: [] })!, 'one of its parts is invalid'],
   ])('%s is refused', (text, why) => {
     expect(() => readToken(text)).toThrow(Fault);
     expect(() => readToken(text)).toThrow(why);

@@ -75,7 +75,7 @@ describe('the choice of layers', () => {
 
   it('names a syntax error', async () => {
     const ann = await learner('05', 'ledger.ts', 'return decisions;', 'return decisions);');
-    const err = expect.stringContaining(`${ann.placeOf('decisions);')} cannot be read`);
+    const err = expect.stringContaining(`${ann.placeOf('decisions);')} has a syntax error`);
     expect(await ann.start().ended).toMatchObject({ code: 1, err });
   });
 });

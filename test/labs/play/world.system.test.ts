@@ -177,7 +177,7 @@ describe('code that does not get to the end', () => {
   it('says what cannot be read', async () => {
     const { world } = open(SOLUTION, TAKE, 'const const take = ');
     const { problem, recording } = await world.play(FIRST_STEPS, 'mine');
-    expect(problem?.reason).toMatch(/^gossip\.ts:\d+ cannot be read: /);
+    expect(problem?.reason).toMatch(/^gossip\.ts:\d+ has a syntax error: /);
     expect(recording.names).toEqual(['ann', 'ben', 'cleo']);
   });
 

@@ -47,7 +47,7 @@ describe('a verdict', () => {
     expect(verdict.shown).toBeUndefined();
     expect(verdict).toMatchObject({
       state: 'not-loaded',
-      problem: { headline: 'cannot be read: Expected ";" but found "}"' },
+      problem: { headline: 'has a syntax error: Expected ";" but found "}"' },
     });
   });
 
@@ -59,7 +59,7 @@ describe('a verdict', () => {
     expect(verdictOf(result, lab)).toMatchObject({
       state: 'passed',
       goals: ['07.1 met: few messages'],
-      figure: { text: '1 200 messages; the reference needs 900' },
+      figure: { text: '1 200 messages (less is better); the reference needs 900' },
     });
   });
 
@@ -98,28 +98,28 @@ describe('a check that needs the terminal', () => {
 
   it('leaves red expected, and does not count as passing', () => {
     expect(verdictOf(resultWith(deferred, {}, { verdict: 'unfinished' }), lab)).toHaveProperty(
-      'expectedRed',
-      '1 of 3 checks waits for code that is not written yet, 1 pass, 1 needs the terminal: as it should be',
+      'progress',
+      'In progress: 1 of 3 checks pass, 1 needs the terminal, and none fails.',
     );
   });
 
   it('is told apart from a computer that cannot run a check', () => {
     const result = resultWith(deferred, { verdict: 'environment' }, { verdict: 'unfinished' });
     const verdict = verdictOf(result, lab);
-    expect(verdict).not.toHaveProperty('expectedRed');
+    expect(verdict).not.toHaveProperty('progress');
     expect(verdict.checks.map(labelOf)).toEqual([
       'needs the terminal',
       'not graded',
       'not written yet',
     ]);
-    expect(terminalText(result)).toContain('07.1 needs the terminal; 07.2 environment');
+    expect(terminalText(result)).toContain('07.1 needs the terminal; 07.2 cannot run here');
   });
 
   it('leads to the terminal when nothing else is left', () => {
     const result = resultWith({}, deferred);
     const verdict = verdictOf(result, lab);
     expect(verdict).toMatchObject({ state: 'open', next: { kind: 'terminal', check: '07.2' } });
-    expect(verdict).not.toHaveProperty('expectedRed');
+    expect(verdict).not.toHaveProperty('progress');
     expect(terminalText(result)).toMatch(/next npm run lab 07\.2$/);
     expect(linesOf(verdict.shown!, lab.number)).toContain(
       'check it in the terminal: npm run lab 07.2',

@@ -12,7 +12,6 @@ import {
   nextLine,
   plain,
   wrap,
-  type Paint,
 } from '#labs/harness/context/layout.ts';
 import type { Result } from '../../grading/result.ts';
 import { whereText } from '../../naming.ts';
@@ -42,11 +41,6 @@ const header = (result: Result, { lab, paint }: FeedbackContext): string[] => {
   return paintLead(hanging(lead, text), lead.length, paint.strong);
 };
 
-const EXPECTED_RED = 'EXPECTED RED  ';
-
-const expectedRedLines = (text: string, paint: Paint): string[] =>
-  paintLead(hanging(EXPECTED_RED, text), EXPECTED_RED.length, paint.open);
-
 /** The code could not be loaded: nothing else is known. */
 const loadLines = (
   { problem, next }: VerdictIn<'not-loaded'>,
@@ -69,7 +63,7 @@ const loadLines = (
 /** What is said of all checks, above the one that is shown in full. */
 const listLines = (verdict: Verdict, { all, paint }: FeedbackContext, room: Room): string[] => {
   const { checks, shown: open } = verdict;
-  // The long verdict of a pass has these notes under `proved`.
+  // The long verdict of a pass has these notes under `tested`.
   const notes = open || !all ? verdict.notes.flatMap((text) => field('note', text)) : [];
   if (all) return [...checkLines(checks, open, paint), ...notes];
   return [
@@ -95,7 +89,9 @@ const linesIn = (
     ...head,
     ...(room.hasLists ? [...list, ...remarks] : []),
     ...gap,
-    ...(verdict.expectedRed ? expectedRedLines(verdict.expectedRed, context.paint) : []),
+    ...(verdict.progress
+      ? hanging('', verdict.progress).map((line) => context.paint.open(line))
+      : []),
     ...openCheckLines(verdict, context, room),
   ];
 };

@@ -8,17 +8,17 @@ const figureLines = (
   { text, price, best, bestPrice }: ExplainedFigure,
   { paint }: FeedbackContext,
 ): string[] => [
-  ...field('figure', text).map((line) => paint.strong(line)),
-  ...(price === undefined ? [] : field('price', price)),
+  ...field('result', text).map((line) => paint.strong(line)),
+  ...(price === undefined ? [] : field('trade-off', price)),
   ...(best === undefined ? [] : field('best', best)),
-  ...(bestPrice === undefined ? [] : field('', `then: ${bestPrice}`)),
+  ...(bestPrice === undefined ? [] : field('', `its trade-off: ${bestPrice}`)),
 ];
 
 const provedLines = ({ checks, notCovered }: Verdict): string[] => [
   ...checks.flatMap(({ id, proved }, index) =>
-    proved === undefined ? [] : field(index === 0 ? 'proved' : '', `${id} ${proved}`),
+    proved === undefined ? [] : field(index === 0 ? 'tested' : '', `${id} ${proved}`),
   ),
-  ...(notCovered === '' ? [] : field('not here', notCovered)),
+  ...(notCovered === '' ? [] : field('untested', notCovered)),
 ];
 
 export const passLines = (
@@ -30,7 +30,7 @@ export const passLines = (
   ...remarks,
   ...(context.all
     ? provedLines(verdict)
-    : field('more', 'add the word "all" to see what each check tried and measured')),
+    : field('more', 'add the word "all" to see what each check tested')),
   ...(context.notes ?? []),
   ...verdict.goals.flatMap((goal) => field('goal', goal)),
   ...(verdict.figure ? figureLines(verdict.figure, context) : []),

@@ -95,7 +95,8 @@ const attempt = (host: ChildHost, act: () => unknown, observationMB: number): st
     JSON.stringify({ kind: 'unusable', reason } satisfies ChildOutcome);
   try {
     const observation = act();
-    if (observation instanceof Promise) return unusable('gave a promise: a core answers at once');
+    if (observation instanceof Promise)
+      return unusable('returns a promise: your code must be synchronous, without async');
     const text = JSON.stringify(observation) ?? 'null';
     if (text.length > observationMB * MB) {
       const size = (text.length / MB).toFixed(1);

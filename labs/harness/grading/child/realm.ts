@@ -12,9 +12,9 @@ class Forbidden extends Error {
 const TIME = 'your code has no clock; where time matters, it comes in as an argument';
 const CHANCE =
   'your code draws no random numbers; where chance matters, it comes in as an argument';
-const LATER = 'a core returns a `schedule` effect';
-const SENT = 'a core returns `send` effects';
-const ELSE = 'a lab has the language and its contracts, and nothing else';
+const LATER = 'your code has no timers; where a lab needs one, you return a `schedule` effect';
+const SENT = 'your code has no network; where a lab sends messages, you return `send` effects';
+const ELSE = 'this global is not available in a lab';
 
 const REASONS: { readonly [name: string]: string } = {
   'Date()': TIME,
@@ -28,10 +28,10 @@ const REASONS: { readonly [name: string]: string } = {
   setTimeout: LATER,
   setInterval: LATER,
   setImmediate: LATER,
-  queueMicrotask: 'a core returns effects, and the host orders them',
+  queueMicrotask: 'your code must be synchronous',
   fetch: SENT,
   WebSocket: SENT,
-  process: 'a core asks nothing of the process that it runs in',
+  process: 'your code has no access to the process; to print, use console.log',
 };
 
 /** The globals that stay available: those of ECMAScript, and those of the platform that only compute. */
