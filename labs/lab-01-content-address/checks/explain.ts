@@ -102,7 +102,7 @@ export const explainCheck: Check = comparing<Keys>({
   form: { '*': ['any'] },
   draw: ({ own }) => [own.shuffle(KEYS).slice(0, 2).sort() as unknown as Keys],
   argumentsOf: (keys) => [keys],
-  inputText: () => 'your values, written by canonical with the fault',
+  inputText: () => 'your values, serialized by the faulty canonical',
   partsOf: (keys, answer) => Object.keys(FAULTS).map((name) => partOf(name, keys, answer[name])),
   question: (keys) => ({
     lines: [
@@ -112,5 +112,5 @@ export const explainCheck: Check = comparing<Keys>({
       `One of the two values must be an object with exactly the keys ${keys.join(' and ')}.`,
     ],
   }),
-  proves: 'two pairs of values, each written by a canonical with the fault',
+  proves: 'two pairs of values, each serialized by a faulty canonical',
 });

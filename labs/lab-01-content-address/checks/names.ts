@@ -1,6 +1,6 @@
 /** 01.6: what the hash of a record covers. */
 import { inspect } from 'node:util';
-import { check, type Check, type Finding } from '#checkpoint';
+import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { EMPTY_VALUES, INHERITED_NAMES } from '#labs/harness/checks/awkward.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
 import { create } from '#reference/layers/content/content.ts';
@@ -207,6 +207,13 @@ const judgeHash = (
   };
 };
 
+/** For a replay: the string that was hashed, beside that of other nodes. */
+const describeHash = (source: Source, { hashed }: Hashed): readonly TraceLine[] => [
+  { text: `nameOf gets ${sourceText(source)}` },
+  { text: `  hashes ${shown(hashed.text ?? 'no string')}` },
+  { text: `  other nodes hash ${shown(reference.canonical(coveredBy(source)) ?? 'no string')}` },
+];
+
 export const nameCheck: Check = check<Source | Edits, Hashed | Calls>({
   id: '01.6',
   law: "A record's hash covers everything except its own id and signature",
@@ -259,5 +266,6 @@ export const nameCheck: Check = check<Source | Edits, Hashed | Calls>({
       ? smallerThan(input).filter((each) => each.startsWith('{'))
       : [],
   inputText: (input) => (isEdits(input) ? EDITS_TEXT : sourceText(input)),
+  describe: (input, seen) => (isEdits(input) ? [] : describeHash(input, seen as Hashed)),
   proves: (tried) => `${tried} records, with id and signature at the top and deeper`,
 });

@@ -4,9 +4,9 @@
 export const HALF_EMOJI = '"\\u{1f600}".slice(0, 1)';
 const OTHER_HALF = '"a" + "\\u{1f600}".slice(1) + "b"';
 
-const EMPTY = 'JSON makes {} of it: what it holds is lost';
+const EMPTY = 'JSON.stringify turns it into {}, so its content is lost';
 const ROUNDED =
-  'integers end at 2 ** 53 - 1, in both directions: beyond that, several are rounded to one number';
+  'safe integers end at 2 ** 53 - 1, in both directions: beyond that, several are rounded to one number';
 const HALF = 'a lone surrogate has no encoding in UTF-8: parsers refuse it or replace it';
 const HALVES = 'each key and each string stands alone, so both surrogates are lone ones';
 
@@ -27,7 +27,7 @@ const ODD = {
   '-Infinity': [() => Number.NEGATIVE_INFINITY, 'JSON has no Infinity: it becomes null'],
   '2 ** 53': [
     () => 2 ** 53,
-    'integers end at 2 ** 53 - 1, because 2 ** 53 + 1 is rounded to 2 ** 53 too',
+    'the largest safe integer is 2 ** 53 - 1, since 2 ** 53 + 1 is rounded to 2 ** 53 too',
   ],
   '-(2 ** 60)': [() => -(2 ** 60), ROUNDED],
   [HALF_EMOJI]: [() => '\u{1f600}'.slice(0, 1), HALF],

@@ -1,5 +1,5 @@
 /** 01.7: which inputs are accepted, and what it costs to refuse the others. */
-import { check, type Check, type Finding, type Parts } from '#checkpoint';
+import { check, type Check, type Finding, type Parts, type TraceLine } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { passesQuietly, quietly } from '#labs/harness/checks/quietly.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
@@ -146,6 +146,16 @@ const judge = (input: Input, { isRefused, value = 'undefined' }: Read): Finding 
       ? 'the caller may change a result, so each call needs objects of its own'
       : 'all other parsers get that value',
   };
+};
+
+/** For a replay: the result of `read`, and that of a parser which differs from JavaScript's. */
+const describeRead = (input: Input, { value }: Read): readonly TraceLine[] => {
+  const other = input.reading?.other;
+  return [
+    { text: `read gets ${inputText(input)}` },
+    { text: `  gives ${shown(value ?? 'undefined: refused')}` },
+    ...(other ? [{ text: `  a parser that ${other.does} gets ${shown(other.value)}` }] : []),
+  ];
 };
 
 /** The same value without white space, then smaller ones in a similar layout. */
@@ -299,6 +309,7 @@ export const readingCheck: Check = check<Tried, Read | Slip | null>({
   ],
   smaller: (tried) => (isText(tried) ? smaller(tried) : []),
   inputText: (tried) => (isText(tried) ? inputText(tried) : `one of many ${tried}`),
+  describe: (tried, seen) => (isText(tried) ? describeRead(tried, seen as Read) : []),
   goal(observations, tried) {
     const example = refusedIn(observations as Read[], tried.filter(isText)).find(isReadInFiles);
     const yours = example ? `; you refuse ${inputText(example)}` : '';
@@ -318,8 +329,8 @@ export const readingCheck: Check = check<Tried, Read | Slip | null>({
       (accepts) => clear.filter((input) => !accepts(input)).length,
     );
     return (
-      `${ambiguous.length} inputs with two meanings, all refused. ` +
-      `Of ${clear.length} inputs with one meaning you refuse ${refused.length}. ` +
+      `${ambiguous.length} ambiguous inputs, all refused. ` +
+      `Of ${clear.length} harmless inputs you refuse ${refused.length}. ` +
       `The reference refuses ${inFiles} in files, which people write, and ${inMessages} in messages`
     );
   },

@@ -78,7 +78,7 @@ export const traceCheck: Check = comparing<readonly Pair[]>({
         isRight: isSame === isChosen,
         diagnosis: isSame ? 'two-names-for-one-record' : 'one-name-for-two-records',
         // As the question has them: their letters are visible.
-        headline: `Pair ${letter} is judged wrongly: ${left} and ${right}`,
+        headline: `Pair ${letter} has a wrong answer: ${left} and ${right}`,
         saw: `${printed(Object.values(answer))}: ${says(isChosen)}`,
         expected: says(isSame),
         because,
@@ -90,5 +90,5 @@ export const traceCheck: Check = comparing<readonly Pair[]>({
       ...pairs.map(({ left, right }, index) => `  ${LETTERS[index]}  ${left}  and  ${right}`),
     ],
   }),
-  proves: 'six pairs of records, drawn for you',
+  proves: 'six pairs of records, chosen at random for you',
 });
