@@ -59,6 +59,15 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   'length-in-body': [
     'The body begins 4 bytes after its frame. Return only the bytes from there on.',
   ],
+  'reads-little-endian': [
+    'The first byte of a length is the most significant. getUint32 of a DataView reads it so, unless its second argument is true. A Uint32Array and readUInt32LE do not work here.',
+  ],
+  'body-too-short': [
+    'Print the length that you read, and both ends of the body. The second argument of subarray and slice is an offset, not a count, and the byte at that offset is left out.',
+  ],
+  'frame-lost in 02.1': [
+    'Print the length that you read, and the number of bytes that you wait for. A frame is complete with exactly 4 + length bytes. Does its body then reach the list that you return?',
+  ],
   'no-list': [
     'Return an array on every path of push, also for one body or none. Each body in it is a Uint8Array.',
   ],
@@ -87,7 +96,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'Take the end of a body from its length prefix, and not from the end of the chunk. The next length begins exactly there.',
   ],
   'length-in-one-byte': [
-    'Check how you read the length: getUint32 of a DataView reads all 4 bytes as one number.',
+    'Check how you read the length: getUint32 of a DataView reads all 4 bytes as one number. If the length is right, check that your buffer has room for the body.',
   ],
   'length-in-pieces': [
     'Only 2 bytes of a length have come. What can push know about this frame, and where are these bytes at the next call?',

@@ -12,7 +12,7 @@ import {
   type Observed,
   type Wrong,
 } from './judging.ts';
-import { linesOf } from './feeding.ts';
+import { EMPTY_BODY, linesOf } from './feeding.ts';
 import { FRAMES_TRIED_MAX } from './long-streams.ts';
 import {
   bodyOf,
@@ -65,6 +65,23 @@ const ANOTHER_BODY: Mistake = {
   headline: 'push does not give exactly the bodies that this chunk contains',
   because:
     'a body is given as soon as its last byte has come, with all of its bytes in their order',
+};
+
+const oneFrame = ({ found: [body], completed: [sent = ''] }: Wrong): Mistake => {
+  if (body === undefined || isStatus(body)) {
+    return {
+      diagnosis: 'frame-lost',
+      headline: 'push gives no body for a complete frame',
+      because: 'the chunk has the 4 bytes of a length, and exactly that many bytes after them',
+    };
+  }
+  if (body !== EMPTY_BODY && !sent.startsWith(`${body} `)) return ANOTHER_BODY;
+  return {
+    diagnosis: 'body-too-short',
+    headline: 'push gives a body that is too short',
+    because:
+      'the body begins after the 4 bytes of the length, and has as many bytes as the length says',
+  };
 };
 
 /** The second body has the length of the first, and should have another. */
@@ -139,6 +156,7 @@ const anyCuts = ({ stream }: Wrong): Mistake => {
       because: 'all 4 bytes of the length count: 00 00 01 00 means 256',
     };
   }
+  if (stream.cuts.length === 0) return ANOTHER_BODY;
   const [place, ...others] = placesOf(stream);
   if (place === 'length' && others.length === 0) {
     return {
@@ -208,7 +226,7 @@ const judgeChanged = (
     diagnosis: 'gives-what-changes',
     headline: 'A body has changed after push returned it',
     because: /\bee\b/.test(after!)
-      ? `the caller has written ee into its chunk, and ${viewsOf(stream.form)} shares that memory`
+      ? `the caller has overwritten its chunk with bytes ee, and ${viewsOf(stream.form)} shares that memory`
       : 'a later push has written into the memory of this body; each body needs memory of its own',
   };
 };
@@ -238,7 +256,7 @@ export const decodingChecks = {
     law: 'A frame that arrives in one chunk gives its body',
     points: 5,
     streams: (random) => [3, 2, 2 + random.integer(11)].map((length) => streamOf([length])),
-    mistakeOf: () => ANOTHER_BODY,
+    mistakeOf: oneFrame,
     proves: (count) => `${count} frames, each in one chunk`,
   }),
   severalFrames: decoding({

@@ -99,5 +99,5 @@ export const endingCheck: Check = check<Ending, unknown>({
   judge: judgeEnd,
   causes: causesOfOverwriting,
   inputText: endText,
-  proves: (count) => `${count} ends, one after every byte`,
+  proves: (count) => `${count} streams that end between frames, in a length or in a body`,
 });

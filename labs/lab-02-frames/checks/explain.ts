@@ -29,7 +29,7 @@ const readCuts = (
   const last = bytesOf(stream).length - 1;
   return {
     diagnosis: 'witness-no-cuts',
-    headline: 'This is no list of cuts',
+    headline: 'The answer is not a list of valid cuts',
     input: fault,
     saw: printed(answer),
     expected: `a list of numbers from 1 to ${last}, such as [4, 9]; [] means one chunk`,

@@ -20,10 +20,12 @@ export interface Fed {
   readonly printed?: readonly string[];
 }
 
+export const EMPTY_BODY = 'an empty body';
+
 /** Any bytes for people, also very many. */
 export const hexOf = (bytes: Uint8Array): string => {
   const first = Array.from(bytes.subarray(0, 99), (byte) => byte.toString(16).padStart(2, '0'));
-  return shownBytes(first, bytes.length) || 'an empty body';
+  return shownBytes(first, bytes.length) || EMPTY_BODY;
 };
 
 const isKnown = (item: unknown): boolean => item === 'frame_empty' || item === 'frame_too_large';

@@ -69,7 +69,7 @@ const judge = (body: Body, framed: Framed): Finding | undefined => {
       ...common,
       diagnosis: 'no-frame',
       headline: 'frame must return a Uint8Array',
-      saw: 'something else',
+      saw: 'a value of another type',
       because: 'a stream consists of bytes',
     };
   }

@@ -10,6 +10,7 @@ import {
   frameOf,
   isReused,
   isStatus,
+  LENGTH_BYTES,
   listText,
   streamText,
   type Stream,
@@ -23,6 +24,8 @@ export interface Observed {
   readonly isRightAlone?: boolean;
   /** After a failure: the wrong body is right if the stream ends with it. */
   readonly isOverwritten?: boolean;
+  /** After a failure: the result is right if the 4 bytes of each length are reversed. */
+  readonly isLittleEndian?: boolean;
   /** With a neighbour: nothing was fed, because the code is wrong without the neighbour too. */
   readonly isWrongAlone?: boolean;
   /** With a neighbour: what `end` gives, if it gives something else without the neighbour. */
@@ -69,6 +72,27 @@ const isRightAsLast = (parts: Parts, stream: Stream, fed: readonly Fed[]): boole
   });
 };
 
+/**
+ * Whether the code is right for this chunk with little-endian lengths. Other code reads such a length as many megabytes,
+ * so this is tried only if the first length already seems to be read as too large.
+ */
+const isRightReversed = (load: () => Parts, stream: Stream, fed: readonly Fed[]): boolean => {
+  const { bodies, cuts, wrongLength } = stream;
+  if (cuts.length > 0 || wrongLength !== undefined) return false;
+  const first = fed[0]?.found[0];
+  const isTooLarge =
+    first === undefined || first === 'frame_too_large' || first.startsWith(`${bodies[0]} `);
+  if (!isTooLarge) return false;
+  const chunk = bodies
+    .map(frameOf)
+    .flatMap((frame) =>
+      frame.slice(0, LENGTH_BYTES).toReversed().concat(frame.slice(LENGTH_BYTES)),
+    );
+  return passesQuietly(
+    () => firstWrong(stream, feed(decoderFor(load(), stream), stream, [chunk])) === -1,
+  );
+};
+
 /** Feeds a stream that has a neighbour, unless the code is wrong without it: that belongs to another check. */
 const observeBeside = (load: () => Parts, stream: Stream): Observed => {
   const { neighbour: _, ...lonely } = stream;
@@ -94,6 +118,7 @@ export const observeStream = (load: () => Parts, stream: Stream): Observed => {
     fed,
     isRightAlone: decodes(load(), { ...stream, form: 'plain' }),
     isOverwritten: isRightAsLast(load(), stream, fed),
+    isLittleEndian: isRightReversed(load, stream, fed),
   };
 };
 
@@ -101,7 +126,7 @@ export const SHARED_STATE: Mistake = {
   diagnosis: 'one-memory-for-all',
   headline: 'A second decoder changes what this decoder does',
   because:
-    'alone, it is right; all decoders share what lies outside createDecoder, but each needs its own state',
+    'one decoder alone works; variables outside createDecoder are shared, but each decoder needs its own state',
   place: { file: 'frames.ts', symbol: 'createDecoder' },
 };
 
@@ -112,7 +137,7 @@ const circumstantialMistake = ({ form, neighbour }: Stream): Mistake => {
     return {
       diagnosis: 'keeps-the-callers-bytes',
       headline: 'Buffered bytes have changed after push returned',
-      because: `the caller has written ee into its chunk, and ${viewsOf(form)} shares that memory`,
+      because: `the caller has overwritten its chunk with bytes ee, and ${viewsOf(form)} shares that memory`,
     };
   }
   return {
@@ -130,7 +155,7 @@ export const OVERWRITTEN: Mistake = {
   diagnosis: 'body-overwritten',
   headline: 'The bytes that follow a body overwrite it',
   because:
-    'it is right if the stream ends with it; each body needs memory of its own, which push never uses again',
+    'the body is correct if no bytes follow it; each body needs its own memory, which push never reuses',
 };
 
 /** What becomes of a body that was right is the subject of 02.5. */
@@ -141,6 +166,13 @@ const LENGTH_IN_BODY: Mistake = {
   diagnosis: 'length-in-body',
   headline: 'The body begins with its own length',
   because: 'the length prefix belongs to the frame, and not to the body',
+};
+
+const LITTLE_ENDIAN: Mistake = {
+  diagnosis: 'reads-little-endian',
+  headline: 'push reads the bytes of the length in the wrong order',
+  because:
+    'push is right if these 4 bytes are reversed (little-endian), but a length is big-endian: 00 00 00 01 means 1',
 };
 
 const NO_LIST: Mistake = {
@@ -166,7 +198,10 @@ export const traceUntil = (
 
 export const judgeWith =
   (mistakeOf: (wrong: Wrong) => Mistake) =>
-  (stream: Stream, { fed, isRightAlone, isOverwritten }: Observed): Finding | undefined => {
+  (
+    stream: Stream,
+    { fed, isRightAlone, isOverwritten, isLittleEndian }: Observed,
+  ): Finding | undefined => {
     const at = firstWrong(stream, fed);
     const saw = fed[at];
     if (saw === undefined) return undefined;
@@ -176,6 +211,7 @@ export const judgeWith =
       if (isRightAlone) return circumstantialMistake(stream);
       if (saw.strange !== undefined) return NO_LIST;
       if (isOverwritten) return OVERWRITTEN;
+      if (isLittleEndian) return LITTLE_ENDIAN;
       const hasLength = wrong.completed.some(
         (body, index) => saw.found[index] === frameOf(body).join(' '),
       );

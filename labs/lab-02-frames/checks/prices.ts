@@ -294,10 +294,10 @@ export const priceCheck: Check = check<Slow, Price | null>({
     return {
       value: STEPS_MIB.find((step) => bytesOf('copying') <= step * MIB) ?? MOST.copying,
       reference: REFERENCE_MIB,
-      unit: 'MiB at most allocated for 1 MiB',
+      unit: 'MiB at most allocated for a 1 MiB frame',
       better: 'less',
       ...(1_000 * bytesOf('announced') > GOAL_BYTES && {
-        price: 'it reserves memory for bytes that may never come',
+        price: 'your decoder reserves memory for bytes that may never come',
       }),
     };
   },

@@ -188,7 +188,7 @@ export const refusingCheck: Check = check<Stream, Attempt>({
       input: streamText(stream),
       saw: `Error: ${threw}`.slice(0, 100),
       expected: completedIn(stream).map(listText).join(', then '),
-      because: 'a wrong length is no bug of the caller: it comes from the network, and is a result',
+      because: 'a wrong length is bad input from the network, so push returns a status for it',
     };
   },
   causes: causesOfOverwriting,

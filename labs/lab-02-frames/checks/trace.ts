@@ -91,7 +91,7 @@ const placeText = (stream: Stream, frame: number): string => {
   const begin = end - frameOf(stream.bodies[frame]!).length + 1;
   const piece = stream.cuts.filter((cut) => cut < end).length + 1;
   const length = bytesIn(stream.bodies[frame]!).length;
-  return `frame ${frame + 1} begins at byte ${numberText(begin)} and says ${length}, so its last byte is ${numberText(end)}, in chunk ${piece}`;
+  return `frame ${frame + 1} begins at byte ${numberText(begin)} and has the length ${length}, so its last byte is ${numberText(end)}, in chunk ${piece}`;
 };
 
 /** One chunk of an answer, held against what the chunk completes. */
@@ -110,8 +110,8 @@ const partOf = (stream: Stream, answer: unknown, index: number): Part => {
     isRight,
     diagnosis: withLength ? 'trace-with-length' : 'trace-piece-wrong',
     headline: withLength
-      ? `Chunk ${index + 1}: a body does not contain its length`
-      : `Chunk ${index + 1} completes something else`,
+      ? `Chunk ${index + 1}: write each body without its length prefix`
+      : `The answer for chunk ${index + 1} is wrong`,
     saw: `chunk ${index + 1}: ${answer === undefined ? 'nothing' : printed(answer)}`,
     expected: `${countText(completed.length)} for chunk ${index + 1}`,
     because: placeText(stream, frame),
@@ -141,5 +141,5 @@ export const traceCheck: Check = comparing({
       'Which bodies does each chunk complete?',
     ],
   }),
-  proves: '20 bytes in three chunks, drawn for you',
+  proves: '20 bytes in three chunks, chosen at random for you',
 });

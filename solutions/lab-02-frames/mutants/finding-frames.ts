@@ -23,7 +23,35 @@ export const findingMutants: readonly Mutant[] = [
     misconception: 'subarray includes its end.',
     edits: inFrames('found.push(whole);', 'found.push(whole.subarray(0, wanted - 1));'),
     killedBy: '02.1',
+    diagnosis: 'body-too-short',
+  },
+  {
+    name: 'length-as-the-end',
+    misconception: 'The second argument of subarray is a number of bytes.',
+    edits: inFrames('found.push(whole);', 'found.push(frame(whole).subarray(4, wanted));'),
+    killedBy: '02.1',
+    diagnosis: 'body-too-short',
+  },
+  {
+    name: 'begins-in-the-length',
+    misconception: 'The body is another part of the frame than the bytes from offset 4 on.',
+    edits: inFrames('found.push(whole);', 'found.push(frame(whole).subarray(3));'),
+    killedBy: '02.1',
     diagnosis: 'another-body',
+  },
+  {
+    name: 'waits-for-one-more-byte',
+    misconception: 'A frame with exactly 4 + length bytes is not complete.',
+    edits: inFrames('if (used < wanted) break;', 'if (rest.length === 0) break;'),
+    killedBy: '02.1',
+    diagnosis: 'frame-lost',
+  },
+  {
+    name: 'reads-little-endian',
+    misconception: 'The first byte of a length is the least significant.',
+    edits: inFrames('getUint32(0);', 'getUint32(0, true);'),
+    killedBy: '02.1',
+    diagnosis: 'reads-little-endian',
   },
   {
     name: 'loops-without-bytes',
@@ -134,6 +162,17 @@ export const findingMutants: readonly Mutant[] = [
     ),
     killedBy: '02.3',
     diagnosis: 'next-frame-in-body',
+  },
+  {
+    // It waits for no body, so a single frame hides the mistake.
+    name: 'reads-little-endian-within-the-chunk',
+    misconception: 'The first byte of a length is the least significant.',
+    edits: inFrames(
+      'new DataView(whole.buffer).getUint32(0);',
+      'Math.min(rest.length, new DataView(whole.buffer).getUint32(0, true));',
+    ),
+    killedBy: '02.3',
+    diagnosis: 'reads-little-endian',
   },
   {
     name: 'recursion-for-each-frame',
