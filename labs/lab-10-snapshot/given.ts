@@ -35,7 +35,7 @@ type Answer<Question, Value> = Value | ((question: Question) => Value);
 /** What a program does to the disk, such as `write new`, `sync new`, `rename new state` or `sync folder`. */
 export type Step = string;
 
-/** What is in the file `state`. The lab page explains the words. */
+/** What is in the file `state`. Question 10.7 explains the words. */
 export type Content = 'old' | 'new' | 'part' | 'zeros' | 'empty';
 
 /** 10.7 What `state` can contain after a power cut, for each program by its letter. */

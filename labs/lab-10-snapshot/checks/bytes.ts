@@ -102,7 +102,7 @@ const causeOf = (
   }
   const what =
     differsAt === undefined
-      ? 'seal has made these bytes'
+      ? 'unseal got exactly the bytes that seal returned'
       : `the strings differ from character ${differsAt + 1} on`;
   const text = textOf(state);
   const bytes = Buffer.byteLength(text);

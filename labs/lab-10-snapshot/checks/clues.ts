@@ -66,7 +66,7 @@ export const clueOn = (
 export const tailCause = (clue?: Clue): Partial<Finding> =>
   clue?.kind === 'tail'
     ? {
-        because: `the file ${clue.name} was longer before, so old bytes follow the state: unseal can ignore them, or save can avoid them`,
+        because: `the file "${clue.name}" was longer before, so old bytes follow the state: unseal can ignore them, or save can avoid them`,
         place: { file: 'bytes.ts', symbol: 'unseal' },
       }
     : {};
@@ -75,12 +75,12 @@ export const tailCause = (clue?: Clue): Partial<Finding> =>
 export const causeOf = (clue?: Clue): Partial<Finding> => {
   if (clue?.kind === 'overlooked') {
     return {
-      because: `the file ${clue.name} has a right state, which your unseal accepts, and load does not return it`,
+      because: `the file "${clue.name}" holds a correct state, which your unseal accepts, and load does not return it`,
       place: { file: 'store.ts', symbol: 'load' },
     };
   }
   if (clue?.kind !== 'unknown') return tailCause(clue);
   return {
-    because: `the file ${clue.name} has a right state, but load does not read it: a state must always be where load looks`,
+    because: `the file "${clue.name}" holds a correct state, but load does not read it: a state must always be where load looks`,
   };
 };

@@ -166,11 +166,13 @@ interface Cuts {
   readonly allowed: readonly (string | undefined)[];
   /** Files that an earlier save has left damaged. */
   readonly damaged?: ReadonlySet<number> | undefined;
+  /** Gets an example for each moment at which `load` is right: if possible, a disk with a damaged file. */
+  readonly onRight?: (recovery: Recovery) => void;
 }
 
 /** The earliest power cut after which `load` is wrong. If it can, it shows a disk on which every file is intact. */
 export const findWrongRecovery = (cuts: Cuts): Recovery | undefined => {
-  const { reader, disk, from = 0, when, allowed, damaged = new Set() } = cuts;
+  const { reader, disk, from = 0, when, allowed, damaged = new Set(), onRight } = cuts;
   const isWrong = (image: DiskImage): boolean =>
     !isAmong(allowed, recoverFrom(reader, image), reader);
   const end = disk.steps.length;
@@ -182,15 +184,20 @@ export const findWrongRecovery = (cuts: Cuts): Recovery | undefined => {
     const images = all.filter(isWrong);
     if (images.length === 0) {
       report({ disk, cut: { moment, image: all[0]! }, allowed, isWrong: false });
-      continue;
+      if (!onRight) continue;
     }
     const lengthOf = (file: number) => disk.lengthOf(file, moment);
     const past: Past = { before: disk.image(from), written: disk.image(moment), lengthOf, damaged };
+    const steps = disk.steps.slice(from, moment);
+    if (images.length === 0) {
+      const example = all.find((each) => filesOf(each, past).isDamaged) ?? all[0]!;
+      onRight?.({ ...recoverFrom(reader, example), ...filesOf(example, past), steps });
+      continue;
+    }
     const image = images.find((each) => !filesOf(each, past).isDamaged) ?? images[0]!;
     report({ disk, cut: { moment, image }, allowed, isWrong: true });
     const isFirstSave = past.before.names.size === 0;
     const clue = quietly(() => clueOn(reader, image, allowed, lengthOf, isFirstSave));
-    const steps = disk.steps.slice(from, moment);
     return {
       ...loadFrom(reader, image, true),
       ...filesOf(image, past),

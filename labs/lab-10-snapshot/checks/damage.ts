@@ -80,12 +80,21 @@ interface Texts {
   readonly isUnusual?: true;
 }
 
-/** What came of the first damage that was not noticed. */
-interface Unnoticed {
+/** What `unseal` did with one file. */
+interface Unsealed {
   readonly kind: keyof typeof BECAUSE;
   readonly words: string;
   readonly came: string;
+  readonly isString?: boolean;
   readonly threw?: boolean;
+}
+
+interface Seen {
+  readonly tried: number;
+  /** The first correct result for each kind of damage. */
+  readonly examples?: readonly Unsealed[];
+  /** The first wrong result. */
+  readonly unnoticed?: Unsealed;
 }
 
 const sealText = ({ text, isNested }: Texts): string => {
@@ -93,7 +102,7 @@ const sealText = ({ text, isNested }: Texts): string => {
   return isNested ? `seal(inner + "b"), where inner is ${call} as a string` : call;
 };
 
-export const damageCheck: Check = check({
+export const damageCheck: Check = check<Texts, Seen>({
   id: '10.2',
   law: 'Damaged bytes never become another string',
   points: 14,
@@ -128,10 +137,7 @@ export const damageCheck: Check = check({
           : `unseal fails for damaged ${isNested ? 'seal(seal("a") + "b")' : `seal(${brief(text)})`}`,
     },
   ],
-  observe(
-    parts,
-    { text: state, older, only, isEveryBit, isNested, isOneArray, isUnusual },
-  ): { readonly tried: number; readonly unnoticed?: Unnoticed } {
+  observe(parts, { text: state, older, only, isEveryBit, isNested, isOneArray, isUnusual }): Seen {
     const { seal, unseal } = functionsOf(parts);
     const inner = isNested && quietly(() => seal(textOf(state)));
     const text = inner ? `${Buffer.from(inner).toString()}b` : textOf(state);
@@ -140,6 +146,7 @@ export const damageCheck: Check = check({
     const [sealed, before] = quietly(
       () => [new Uint8Array(seal(text)), new Uint8Array(seal(older))] as const,
     );
+    const examples: Unsealed[] = [];
     const reused = new Uint8Array(sealed.length);
     for (const { kind, words, bytes } of damagesOf(sealed, before, isEveryBit)) {
       if (only && kind !== only && kind !== 'none') continue;
@@ -151,23 +158,23 @@ export const damageCheck: Check = check({
         came = named(`unseal ${tried}`, () => unseal(isReused ? reused : bytes));
       } catch (error) {
         if (isOurs(error)) throw error;
-        return { tried, unnoticed: { kind, words, came: String(error), threw: true } };
+        return { tried, examples, unnoticed: { kind, words, came: String(error), threw: true } };
       }
       const isRight =
         came === text ||
         (came === older && kind === 'torn') ||
         (came === undefined && kind !== 'none');
+      if (isRight && examples.some((each) => each.kind === kind)) continue;
+      const result = { kind, words, came: typeof came === 'string' ? shown(came) : wordsOf(came) };
       if (!isRight)
-        return {
-          tried,
-          unnoticed: { kind, words, came: typeof came === 'string' ? shown(came) : wordsOf(came) },
-        };
+        return { tried, examples, unnoticed: { ...result, isString: typeof came === 'string' } };
+      examples.push(result);
     }
-    return { tried };
+    return { tried, examples };
   },
   judge(texts, { tried, unnoticed }): Finding | undefined {
     if (!unnoticed) return undefined;
-    const { kind, words, came, threw } = unnoticed;
+    const { kind, words, came, isString, threw } = unnoticed;
     const common = {
       input: `${sealText(texts)}; ${words}`,
       saw: came,
@@ -195,7 +202,7 @@ export const damageCheck: Check = check({
               : 'believes-bit',
       headline: threw
         ? 'unseal throws if bytes are damaged'
-        : 'unseal returns a string for damaged bytes',
+        : `unseal ${isString ? 'returns a string' : 'does not return undefined'} for damaged bytes`,
       expected: 'undefined',
     };
   },
@@ -205,6 +212,12 @@ export const damageCheck: Check = check({
       ? [{ check: '10.1', control: { ...input, text: 'ann' } }]
       : [],
   inputText: (texts) => `damaged bytes of ${sealText(texts)}`,
+  describe: (texts, { examples = [], unnoticed }) => [
+    { text: sealText(texts) },
+    ...examples.concat(unnoticed ?? []).map(({ words, came, threw }) => ({
+      text: `${words}: unseal ${threw ? 'throws' : 'gives'} ${came}`,
+    })),
+  ],
   proves: (_, seen) =>
     `${seen.reduce((sum, { tried }) => sum + tried, 0)} files: cut anywhere, with zeros, with a flipped bit`,
 });

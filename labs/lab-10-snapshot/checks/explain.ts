@@ -38,7 +38,7 @@ const partOf = (loss: Loss, { first, last }: Ends, answer: unknown): Part => {
     return {
       ...wrong,
       diagnosis: 'explain-no-program',
-      headline: `${loss}: the answer is no program of 1 to ${STEPS_MAX} steps`,
+      headline: `${loss}: the answer is not a program of 1 to ${STEPS_MAX} steps`,
       ...(strange !== undefined && { saw: printed(strange) }),
       expected: "steps such as 'write new', 'sync new', 'rename new state' or 'sync folder'",
       because:

@@ -69,7 +69,7 @@ export const INTERRUPTED_MAX = 2;
 /** The finding about a next save that throws. */
 export const NEXT_SAVE_THROWS: Omit<Finding, 'saw'> = {
   diagnosis: 'next-save-throws',
-  headline: 'A save did not come to its end, and the next save throws',
+  headline: 'After an interrupted save, the next save throws',
   expected: 'the next save works',
   because:
     'the disk works, and save must cope with whatever an incomplete save has left, such as a missing name',

@@ -232,7 +232,7 @@ export const refusalCheck: Check = check({
             because:
               call.startsWith('sync ') && call !== 'sync folder'
                 ? 'after a failed fsync the file can contain anything, even if a later fsync succeeds'
-                : 'a node goes on in the belief that its state is durable',
+                : 'when save returns, the node relies on its state being durable',
           }
         : {
             ...common,

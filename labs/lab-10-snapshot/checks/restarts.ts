@@ -158,7 +158,7 @@ export const restartCheck: Check = check({
     if (bad.threw !== undefined) return { ...common, ...NEXT_SAVE_THROWS };
     const because = bad.isKilled
       ? 'the killed program has left changes in the page cache: load finds them, and a power cut can still lose them'
-      : 'the power cut has left files, and the next save meets them';
+      : 'the next save must work with whatever files the interrupted save has left';
     return bad.hasReturned
       ? {
           ...common,
@@ -171,7 +171,7 @@ export const restartCheck: Check = check({
       : {
           ...common,
           diagnosis: 'next-save-loses-both',
-          headline: `After ${event}, the next save is cut too, and the newest state is lost`,
+          headline: `After ${event}, a power cut during the next save loses the newest state`,
           expected: bad.isKilled
             ? 'load gives a state that is at least as new as the old one'
             : 'load gives what it gave before, or the next state',

@@ -1,5 +1,5 @@
 /** 10.3 and 10.4: one save, and a power cut during it or after it. */
-import { check, type Check, type Finding, type Parts } from '#checkpoint';
+import { check, type Check, type Finding, type Parts, type TraceLine } from '#checkpoint';
 import { BEYOND, CONFUSABLE } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { createDisk } from '../disk.ts';
@@ -252,6 +252,8 @@ export const durableCheck: Check = check({
 
 interface DuringSave extends Explained {
   readonly wrong?: Recovery | undefined;
+  /** One harmless power cut for each moment of the save. */
+  readonly examples?: readonly Recovery[];
   readonly moments: number;
   /** Counted once, with the first input. */
   readonly price?: Price;
@@ -305,6 +307,14 @@ const mistakeOf = ({
       };
 };
 
+/** For a replay: the last save up to its harmful power cut, or else once for each example. */
+const describeCuts = (saves: Saves, { wrong, examples = [] }: DuringSave): readonly TraceLine[] =>
+  (wrong ? [wrong] : examples).flatMap((recovery) => [
+    { text: `save(${brief(saves.states.at(-1) ?? '')}) begins` },
+    ...traceOf(recovery, '', recovery.steps.length).map(({ text }) => ({ text })),
+    { text: foundWords(recovery, namesOf(saves)) },
+  ]);
+
 export const betweenCheck: Check = check({
   id: '10.4',
   law: 'During a save, a power cut leaves the old state or the new one',
@@ -315,17 +325,20 @@ export const betweenCheck: Check = check({
   observe(parts, saves, _others, start = () => parts): DuringSave {
     const reader = readerOf(parts, start);
     const { disk, from } = play(start, saves);
+    const examples: Recovery[] = [];
     const wrong = findWrongRecovery({
       reader,
       disk,
       from,
       when: 'during',
       allowed: lastTwo(saves),
+      onRight: (recovery) => examples.push(recovery),
     });
     const isFirst = saves.states.length === 1 && !wrong;
     return {
       wrong,
       causedBy: wrong && causesOf(start, saves),
+      examples,
       moments: disk.steps.length - from,
       ...(isFirst && { price: priceOf(start) }),
     };
@@ -341,9 +354,10 @@ export const betweenCheck: Check = check({
   },
   smaller: fewer,
   inputText: savesText,
+  describe: describeCuts,
   proves(_, seen) {
     const moments = seen.reduce((sum, each) => sum + each.moments, 0);
-    return `${moments} moments of ${seen.length} saves. Yours: ${pricesText(seen[0]!.price!)}; the reference: ${pricesText(referencePrice())}`;
+    return `${moments} power cuts in ${seen.length} saves. Yours: ${pricesText(seen[0]!.price!)}; the reference: ${pricesText(referencePrice())}`;
   },
   goal: ([first]) => ({
     isMet: first!.price!.generations > 1,

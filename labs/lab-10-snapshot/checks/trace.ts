@@ -51,16 +51,16 @@ const partOf = (letter: string, steps: readonly Step[], answer: unknown): Part =
     return {
       ...common,
       diagnosis: 'trace-no-content',
-      headline: `Program ${letter}: the answer is no list of contents`,
+      headline: `Program ${letter}: the answer is not a list of the allowed words`,
       expected: `a list of some of these words: ${CONTENTS.join(', ')}`,
-      because: 'these are all contents that a file has after a power cut',
+      because: 'these words cover all that a file can contain after a power cut',
     };
   }
   return {
     ...common,
     diagnosis: invented ? 'trace-invents' : 'trace-forgets',
-    headline: `Program ${letter}: ${invented ? 'the answer has a content that is impossible' : 'the answer forgets a content'}`,
-    expected: `every content that is possible after "${steps.join(', ')}", and no other`,
+    headline: `Program ${letter}: ${invented ? 'the answer lists an impossible outcome' : 'the answer lacks a possible outcome'}`,
+    expected: `every outcome that is possible after "${steps.join(', ')}", and no other`,
     because: becauseOf(steps),
   };
 };
@@ -89,5 +89,5 @@ export const traceCheck: Check = comparing<Asked>({
       '  empty: no bytes at all',
     ],
   }),
-  proves: 'four programs, drawn for you',
+  proves: 'four programs, chosen at random for you',
 });
