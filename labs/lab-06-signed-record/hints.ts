@@ -33,8 +33,8 @@ export const hints: Hints = {
     'Call isSignedBy with the tools, the author of the record, the message icn/v1/record: with the id behind it, and the signature. Return accepted or signature_invalid.',
   ],
   '06.7': [
-    'Compare the two lines of the meetings. What is different in them? Is any of it in your message?',
-    'ben knows which facts are new for this meeting and belong to him. An old signature is invalid only if the message covers these. And a man in the middle has two connections.',
+    'Compare the lines "ann signs" and "ben checks". What is different in them? Is any of it in your message?',
+    'ben knows which facts are new for this handshake and belong to him. An old signature is invalid only if the message covers these. And a man in the middle has two connections.',
     'The nonce of the peer is its challenge for this meeting: cover it. The binding tells connections to two nodes apart: cover it too. Any other fact is your choice.',
   ],
   '06.8': [
@@ -94,14 +94,14 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'A forger can copy any id and any author, so a verdict says nothing about the next record that has them. Remove what open stores between calls.',
   ],
   'convinces-another-peer': [
-    'Print your message for both meetings. Which fact does ben choose anew each time, and which one differs if cleo sits between two connections?',
+    'Print your message for both handshakes. Which fact does ben choose anew each time, and which one differs if cleo sits between two connections?',
     'The message needs all of peer.nonce against a replay, and all of binding against a man in the middle. Put them into a list or an object: in a template string, an object becomes [object Object].',
   ],
   'asks-for-more': [
     'The nonce of the peer makes the message fresh, and both ends know it. Use it in place of a time or a random number.',
   ],
   'two-texts-for-one-meeting': [
-    'Remove each counter or other variable that outlives the call. The nonces make each meeting different.',
+    'Remove each counter or other variable that outlives the call. The nonces make each handshake different.',
   ],
   'no-text': [
     'Print your result, and look for undefined in it. A field that the type Facts does not have gives that value.',

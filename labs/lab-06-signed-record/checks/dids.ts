@@ -46,7 +46,7 @@ const wordsFor = (text: string): Words => {
   if (!text.startsWith(START)) {
     return {
       diagnosis: 'no-did-key',
-      headline: 'This is no string that begins with did:key:z',
+      headline: 'The result is not a string that begins with did:key:z',
       because: 'the prefix says how to read the rest: a key, written in base58',
     };
   }
@@ -290,7 +290,7 @@ const keyCheck: Check = check({
       ...OTHERS,
       ...variantsOf(keys[0]!, random),
       { text: '', fault: 'there is nothing in it' },
-      { text: 'ann', fault: 'a name is no key' },
+      { text: 'ann', fault: 'a name is not a DID' },
       { text: START, fault: 'there is no key in it' },
       ...[...AWKWARD_KEYS, ...VECTORS].map((hex) => ({ text: reference.didOf(fromHex(hex)) })),
       ...awkwardOf(reference.didOf(keys[0]!)),

@@ -78,7 +78,7 @@ const PARTS: { readonly [Fault in keyof Asked]: (asked: Asked[Fault], answer: un
         headline: 'no-binding: ann closes the connection, because somebody repeats her own Hello',
         saw: printed(fields(answer)['toAnn']),
         expected: 'a Hello with another did and another nonce than those of ann',
-        because: 'no node greets itself',
+        because: 'a node refuses a Hello with its own DID or nonce',
       };
     }
     const signed = withoutLink({ did: 'ann', nonce: ann }, toAnn);
@@ -115,7 +115,7 @@ export const explainCheck: Check = comparing<Asked>({
   question: ({ 'no-binding': now, 'no-peer-nonce': old }) => ({
     lines: [
       'You are cleo, and you want ben to believe that you are ann. You do not have her key.',
-      'In a Hello a node says its did and its nonce. You can say anything. Then a message is signed, and the other node verifies it.',
+      'In a Hello a node sends its did and its nonce. You can send any values. Then a message is signed, and the other node verifies it.',
       '',
       'no-binding: the message has the did and the nonce of both nodes. It does not have the binding.',
       '  You have a connection to ann and a connection to ben. Both have sent you their Hello:',
@@ -127,7 +127,7 @@ export const explainCheck: Check = comparing<Asked>({
       '  You have found a signature of yesterday in a log. ann made it for ben, after these two Hellos:',
       `    ann: { did: 'ann', nonce: '${old.ann}' }`,
       `    ben: { did: 'ben', nonce: '${old.ben}' }`,
-      `  Today you have a connection to ben with the same binding. He says: { did: 'ben', nonce: '${old.benToday}' }.`,
+      `  Today you have a connection to ben with the same binding. He sends: { did: 'ben', nonce: '${old.benToday}' }.`,
       '  Which Hello do you send to ben, before you show him the signature?',
     ],
   }),

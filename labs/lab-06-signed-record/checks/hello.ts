@@ -72,6 +72,15 @@ const CHECKS = 'ben checks';
 const isThrough = ({ signed, checked }: Seen): boolean =>
   signed.text !== undefined && signed.text === checked.text;
 
+const outcomeOf = (seen: Seen): string => {
+  if (seen.signed.text === undefined || seen.checked.text === undefined) {
+    return 'helloText does not return a message';
+  }
+  return isThrough(seen)
+    ? 'the messages are equal: ben believes that cleo is ann'
+    : 'the messages differ: ben refuses the signature';
+};
+
 /** The arguments in which the two meetings of an attack differ. */
 const differencesIn = ({ signed, checked, difference }: Attack): string => {
   const differences = [
@@ -134,7 +143,7 @@ export const helloCheck: Check = check({
       return {
         diagnosis: 'asks-for-more',
         headline: 'helloText can use only its arguments',
-        input: 'a meeting of ann with somebody',
+        input: 'a handshake of ann with a peer',
         saw: `it ${signed.asked}`,
         expected: 'a message made of signer, peer and binding',
         because:
@@ -145,7 +154,7 @@ export const helloCheck: Check = check({
       return {
         diagnosis: 'no-text',
         headline: 'helloText must return JSON: a string, a list or an object',
-        input: 'a meeting of ann with somebody',
+        input: 'a handshake of ann with a peer',
         saw: signed.other!,
         expected: 'a value that can be written as JSON',
         because: 'the canonical form of the value is signed',
@@ -156,7 +165,7 @@ export const helloCheck: Check = check({
       return {
         diagnosis: 'two-texts-for-one-meeting',
         headline: 'The two ends of one connection build different messages',
-        input: `two calls of helloText with the same arguments${other === again ? '' : '; before the second, this node had another meeting'}`,
+        input: `two calls of helloText with the same arguments${other === again ? '' : '; before the second, this node had another handshake'}`,
         saw: readable(`${signed.text} and ${other.text ?? other.other}`, attack),
         expected: 'the same message for the same arguments',
         because:
@@ -168,9 +177,9 @@ export const helloCheck: Check = check({
       diagnosis: 'convinces-another-peer',
       headline: 'ben believes that cleo is ann',
       input: attack.story,
-      saw: `ann signs, and ben checks: ${readable(signed.text, attack)}`,
+      saw: `the same message for ann and ben: ${readable(signed.text, attack)}`,
       expected: 'two different messages',
-      because: `the meetings differ in ${differencesIn(attack)}, and the message does not, so the signature is valid for both`,
+      because: `the two handshakes differ in ${differencesIn(attack)}, and the message does not, so the signature is valid for both`,
       call: CHECKS,
       trace: [
         lineOf('ann signs:', attack.signed, attack),
@@ -196,7 +205,7 @@ export const helloCheck: Check = check({
           ? {
               diagnosis: 'changes-an-argument',
               headline: 'helloText changes a Hello that it was given',
-              input: 'a meeting of ann with somebody',
+              input: 'a handshake of ann with a peer',
               saw: 'other fields in signer or peer after the call',
               expected: 'the same Hellos as before the call',
               because: 'the node uses both Hellos again, for the signature of the other direction',
@@ -205,6 +214,11 @@ export const helloCheck: Check = check({
     },
   ],
   inputText: ({ story }) => story,
+  describe: (attack, seen) => [
+    lineOf('ann signs:', attack.signed, attack),
+    lineOf('ben checks:', attack.checked, attack),
+    { text: outcomeOf(seen) },
+  ],
   proves(_, seen, attacks) {
     const required = new Set(
       attacks.filter(({ isRequired }) => isRequired).map(({ story }) => story),
@@ -212,14 +226,14 @@ export const helloCheck: Check = check({
     const [yours, reference] = [seen[0]!.signed.text!, REFERENCE(attacks[0]!.signed)].map((text) =>
       Buffer.byteLength(text),
     );
-    return `${required.size} attacks by replay or from the middle fail. Each Hello hashes your message of ${yours} bytes; that of the reference has ${reference}`;
+    return `${required.size} replay and man-in-the-middle attacks are stopped. Your signed message has ${yours} bytes; the reference's has ${reference}`;
   },
   figure(seen, attacks) {
     const { all, open } = secondFaultsOf(seen, attacks);
     return {
       value: all.length - open.length,
       reference: all.length,
-      unit: `of ${all.length} harder attacks stopped`,
+      unit: `of ${all.length} optional attacks stopped`,
       better: 'more',
     };
   },
@@ -228,7 +242,7 @@ export const helloCheck: Check = check({
     const example = open.length === 0 ? '' : `. One that is left: ${open[0]}`;
     return {
       isMet: open.length === 0,
-      text: `also stop the ${all.length} attacks that work only if the binding or the nonce fails; your message stops ${all.length - open.length}${example}`,
+      text: `also stop the ${all.length} attacks that work only without a binding or with a repeated nonce; your message stops ${all.length - open.length}${example}`,
     };
   },
 });

@@ -116,22 +116,22 @@ export const drawAttacks = (random: Random, place: number): readonly Attack[] =>
   const elsewhere = { network: otherNetwork };
   return [
     attack(
-      'yesterday ann greeted cleo; today cleo shows this signature to ben',
+      'yesterday ann connected to cleo; today cleo shows this signature to ben',
       meeting(cleo, nonce, link),
       meeting(ben, otherNonce, otherLink),
     ),
     attack(
-      'yesterday ann greeted ben, and cleo found the signature in a log; today cleo shows it to ben',
+      'yesterday ann connected to ben, and cleo found the signature in a log; today cleo shows it to ben',
       meeting(ben, nonce, link),
       meeting(ben, otherNonce, link),
     ),
     attack(
-      'ann greets cleo; at the same moment cleo greets ben, and passes on to each what the other one says',
+      'ann connects to cleo; at the same moment cleo connects to ben, and forwards to each what the other one sends',
       meeting(cleo, nonce, link),
       meeting(ben, nonce, otherLink),
     ),
     attack(
-      'ann wants to greet ben, but cleo is in the middle and passes everything on, also the DID of ben',
+      'ann wants to connect to ben, but cleo is in the middle and passes everything on, also the DID of ben',
       meeting(ben, nonce, link),
       meeting(ben, nonce, otherLink),
     ),

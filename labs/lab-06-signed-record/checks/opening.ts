@@ -28,7 +28,7 @@ export interface Claim {
 const WORDS: {
   readonly [expected in Verdict]: { readonly diagnosis: string; readonly record: string };
 } = {
-  accepted: { diagnosis: 'refuses-an-honest-record', record: 'that is as its author wrote it' },
+  accepted: { diagnosis: 'refuses-an-honest-record', record: 'that is genuine and unchanged' },
   id_mismatch: { diagnosis: 'believes-the-id', record: 'whose id is not the hash of its content' },
   signature_invalid: { diagnosis: 'believes-the-author', record: 'that its author did not sign' },
 };
@@ -100,7 +100,7 @@ export const observeOpen = (
 export const wrongVerdict = (claim: Claim, { first: verdict, calls }: Opened): Finding => {
   const { story, expected } = claim;
   const { diagnosis, record } = WORDS[expected];
-  const other = verdict === 'accepted' ? 'accepts' : `says ${verdict} about`;
+  const other = verdict === 'accepted' ? 'accepts' : `returns ${verdict} for`;
   const does = expected === 'accepted' ? 'refuses' : other;
   return {
     diagnosis,
@@ -122,7 +122,8 @@ export const OPENING: Pick<
   place: { file: 'record.ts', symbol: 'open' },
   uses: [DID_OF, KEY_OF, IS_SIGNED_BY],
   inputText: ({ story }) => story,
-  describe: ({ record }, seen) => [
+  describe: ({ record, story }, seen) => [
+    { text: story },
     { text: `the record has the id ${cut(record.id) || '""'}` },
     ...linesOf(seen.calls, record),
     { text: `open returns ${seen.first}` },

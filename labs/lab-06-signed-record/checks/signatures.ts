@@ -59,7 +59,7 @@ const signedBy = (ann: Signer, text: string) => {
 const ONE_MESSAGE =
   'a signature is valid for the signed message, character by character, and for no other';
 const ONE_SIGNATURE = 'this is not the signature that ann has made';
-const NO_DID = 'this author is no DID, so there is no key';
+const NO_DID = 'this author is not a DID, so there is no key';
 
 /** A genuine signature, and forgeries that a peer can send. */
 const drawCases = (random: Random, text: string): readonly Case[] => {

@@ -85,7 +85,7 @@ export const traceCheck: Check = comparing<Asked>({
         isRight: answer[letter] === right,
         diagnosis:
           right === 'signature_invalid' ? 'trace-signature_invalid' : 'trace-verdict-wrong',
-        headline: `Record ${letter} gets another verdict: ${textOf(deeds)}`,
+        headline: `Wrong verdict for record ${letter}: ${textOf(deeds)}`,
         saw: answer[letter] === undefined ? 'nothing' : printed(answer[letter]),
         expected: 'another verdict',
         because: WHY[[right, answer[letter]].includes('id_mismatch') ? 'id' : 'author'],

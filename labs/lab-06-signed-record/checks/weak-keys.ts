@@ -9,7 +9,7 @@ import { functionsOf, wordsOf } from '../parts.ts';
 import { didOf, keyOf } from '../reference/did.ts';
 import { drawHex, recordText, signed } from '../people.ts';
 import { DID_OF, KEY_OF } from './earlier.ts';
-import { linesOf, quoted, refusal, watch, type Call } from './watched.ts';
+import { cut, linesOf, quoted, refusal, watch, type Call } from './watched.ts';
 
 const fromHex = (hex: string): Uint8Array => new Uint8Array(Buffer.from(hex, 'hex'));
 
@@ -224,6 +224,13 @@ export const weakKeyCheck: Check = check({
     };
   },
   inputText: trialText,
+  describe: ({ author, seed }, answers) => [
+    ...(seed === undefined ? [{ text: smallKeyText(keyOf(author)!) }] : []),
+    ...answers.flatMap(({ text, signature, result, calls }) => [
+      ...linesOf(calls.slice(-4), { author, signature }),
+      { text: `${cut(callOf(text))} returns ${result}` },
+    ]),
+  ],
   proves: () =>
     `${SMALL_ORDER.length} small-order keys, with which one signature is valid for every message`,
 });

@@ -1,7 +1,7 @@
 /**
- * The Hello: two nodes meet on a new connection, and each proves that it owns its DID.
+ * The handshake: two nodes meet on a new connection, and each proves that it owns its DID.
  *
- * Both send the facts about themselves. Then each signs the message that `helloText` builds, and the other one builds
+ * Both send a Hello, of the type `Facts`. Then each signs the message that `helloText` builds, and the other one builds
  * the same message and verifies the signature.
  */
 import { todo } from '#checkpoint';

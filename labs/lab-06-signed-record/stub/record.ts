@@ -1,8 +1,8 @@
 /**
  * Signed records: who wrote this, and is it what they wrote?
  *
- * The lab page shows a record, and lists the two tools. The comments say what must be true, not how to get there.
- * No result depends on earlier calls.
+ * `tools.fits` tests the verification equation, and `tools.idOf` computes a hash. Step 2 of the lab page shows a record.
+ * The comments say what must be true, not how to get there. No result depends on earlier calls.
  */
 import { todo } from '#checkpoint';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -25,7 +25,7 @@ export const isSignedBy = (
 };
 
 /**
- * 06.5 and 06.6 The verdict about a record that a peer has sent.
+ * 06.5 and 06.6 Verifies a record that a peer has sent. Returns `accepted`, or the reason for refusing it.
  *
  * `id_mismatch`: the id does not belong to this content. It was computed before the record had an `id` and a
  * `signature`.
