@@ -34,7 +34,7 @@ export const hints: Hints = {
   ],
   '08.7': [
     'Add up the bytes from the front. Where must the answer end? What if the first entry is already too large?',
-    'The answer is a beginning of the list. Nothing in the middle may be left out.',
+    'The answer is a prefix of the list. Nothing in the middle may be left out.',
     'Take entries from the front as long as the sum is not above the budget. The first entry always belongs to the answer.',
   ],
   '08.8': [
@@ -63,7 +63,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'Leave out an author if `from` would be above `to`. That happens for equal counters, and also if you are ahead.',
   ],
   'leaves-a-run-out': [
-    'Go through the authors of `claimed`, and take 0 where `held` has none. The range has everything after your counter, up to and including that of the peer.',
+    'Go through the authors in the vector of the peer, and take 0 where yours has none. The range has everything after your counter, up to and including that of the peer.',
   ],
   'several-runs': [
     'What you lack of one author has no gaps. The two counters give both ends, so you need no loop over entries.',

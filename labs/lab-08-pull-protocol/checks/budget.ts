@@ -68,7 +68,7 @@ const whyWrong = ({ sizes, bytesMax }: Chain, sent: readonly number[], right: nu
   if (sent.some((place, index) => place !== index)) {
     return {
       diagnosis: 'leaves-a-gap',
-      headline: 'The answer is not a beginning of the list',
+      headline: 'The answer is not a prefix of the list',
       because:
         'an answer has the entries in the order of the list, and ends before the first one that does not fit',
     };

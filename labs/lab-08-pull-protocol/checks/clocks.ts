@@ -38,7 +38,7 @@ export const clockText = (clock: Clock): string =>
   listText(Object.entries(clock).map(([author, count]) => `${author} ${count}`));
 
 export const pairText = ({ held, claimed, earlier, isShared }: Pair): string =>
-  `you have ${clockText(held)}; the peer has ${clockText(claimed)}${earlier ? `; in the call before${isShared ? ', with the same two objects' : ''}, the counters of ${earlier} were 1` : ''}`;
+  `you have ${clockText(held)}; the peer has ${clockText(claimed)}${earlier ? `; in the call before${isShared ? ', with the same two objects' : ''}, ${earlier === 'held' ? 'your' : "the peer's"} counters were 1` : ''}`;
 
 export const runsText = (runs: readonly Run[]): string =>
   listText(runs.map(({ author, from, to }) => `${author} ${from}..${to}`));
@@ -57,21 +57,21 @@ const mistakeIn = ({ held, claimed }: Pair, runs: readonly Run[]): Mistake | und
     if (from < 1) {
       return {
         diagnosis: 'asks-for-no-entry',
-        headline: `You ask for ${author} ${from}, and there is no such entry`,
+        headline: `You ask for ${author}#${from}, but there is no such entry`,
         because: 'the entries of an author have the numbers 1, 2, 3 and so on',
       };
     }
     if (from <= mine) {
       return {
         diagnosis: 'asks-for-what-it-has',
-        headline: `You ask for ${author} ${from}, and you have it`,
+        headline: `You ask for ${author}#${from}, but you have it already`,
         because: `a counter is the number of the last entry: ${author} ${mine} means that you have 1 to ${mine}`,
       };
     }
     if (to > theirs) {
       return {
         diagnosis: 'asks-beyond-the-claim',
-        headline: `You ask for ${author} ${to}, and the peer does not have it`,
+        headline: `You ask for ${author}#${to}, but the peer does not have it`,
         because: `the peer has ${theirs === 0 ? 'no entries' : `only 1 to ${theirs}`} of ${author}`,
       };
     }
@@ -93,7 +93,7 @@ const mistakeIn = ({ held, claimed }: Pair, runs: readonly Run[]): Mistake | und
     if (number === undefined) continue;
     return {
       diagnosis: 'leaves-a-run-out',
-      headline: `You do not ask for ${author} ${number}, and you lack it`,
+      headline: `You do not ask for ${author}#${number}, although you lack it`,
       because: `the peer has ${to} entries of ${author}, and you have ${from - 1}`,
     };
   }

@@ -104,7 +104,7 @@ export const wrongLookup = (positions: readonly number[], zero: number | undefin
   ...(zero === undefined
     ? {
         diagnosis: 'denies-an-id',
-        headline: 'has gives a false negative: it denies an id that was put in',
+        headline: 'has gives a false negative: it returns false for an id that was added',
         saw: 'false',
         expected: `true: the bits at its positions ${positions.join(' ')} are all 1`,
       }

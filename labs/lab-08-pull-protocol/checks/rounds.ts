@@ -176,11 +176,12 @@ const priceText = ({ rounds, bytes }: Seen): string =>
 
 const TRACE_MAX = 6;
 
+const roundLine = ({ bytes, stored, missing }: Round, index: number): TraceLine => ({
+  text: `round ${index + 1}: a filter of ${sizeText(bytes)}, ${thousands(stored)} entries stored, ${thousands(missing)} still missing`,
+});
+
 const traceOf = (rounds: readonly Round[]): readonly TraceLine[] => {
-  const lines = rounds.map(({ bytes, stored, missing }, index): TraceLine => {
-    const text = `round ${index + 1}: a filter of ${sizeText(bytes)}, ${thousands(stored)} entries stored, ${thousands(missing)} still missing`;
-    return { text };
-  });
+  const lines = rounds.map(roundLine);
   return lines.length <= TRACE_MAX ? lines : [...lines.slice(0, TRACE_MAX - 1), lines.at(-1)!];
 };
 
@@ -219,7 +220,7 @@ export const PRICES_OF_OTHERS: readonly string[] = [
 
 const pricesText = (yours: Seen): string =>
   [
-    `a node has ${thousands(heldIn(PRICED))} entries and lacks ${thousands(missingIn(PRICED))}. In each round it sends one filter and gets one answer. Until nothing is missing, it needs so many rounds, and so many kB for all its filters together (means of ${PRICED.runs} runs):`,
+    `a node has ${thousands(heldIn(PRICED))} entries and lacks ${thousands(missingIn(PRICED))}. In each round it sends one filter and gets one answer. The table shows the rounds until nothing is missing, and the kB of all filters together (averages of ${PRICED.runs} runs):`,
     rowOf('filter size', 'rounds', 'kB'),
     lineOf('yours', yours),
     ...PRICES_OF_OTHERS,
@@ -250,7 +251,7 @@ export const roundsCheck: Check = check({
         ...common,
         expected: `at most ${ROUNDS_MAX} rounds`,
         because:
-          'a false positive does not come; few bits for each id give many, and the same salt gives the same ones',
+          'the peer does not send false positives; too few bits for each id give many of them, and the same salt gives the same ones',
         ...(decided.salt !== undefined && { place: { file: 'filter.ts', symbol: 'fill' } }),
       };
     }
@@ -263,18 +264,22 @@ export const roundsCheck: Check = check({
     };
   },
   inputText: sceneText,
+  describe: (scene, decided) => [
+    { text: sceneText(scene) },
+    ...priceOf(decided).longest.map(roundLine),
+  ],
   proves: (_, decided) =>
     (decided.some(({ shapes }) => shapes.some(refusalOf))
-      ? 'with the next shapes that peers accept, because they refuse yours (08.2): '
+      ? 'measured with the nearest filter sizes that peers accept, because they refuse yours (08.2): '
       : '') + pricesText(priceOf(decided.at(-1)!)),
   figure(decided) {
     const { rounds, bytes } = priceOf(decided.at(-1)!);
     return {
       value: Number((bytes / 1_000).toFixed(1)),
       reference: REFERENCE.bytes / 1_000,
-      unit: 'kB of filters',
+      unit: 'kB of filters sent',
       better: 'less',
-      price: `${rounds.toFixed(1)} rounds; the reference ${REFERENCE.rounds}`,
+      price: `${rounds.toFixed(1)} rounds to get all entries; the reference needs ${REFERENCE.rounds}`,
     };
   },
 });

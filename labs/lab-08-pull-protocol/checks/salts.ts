@@ -27,12 +27,16 @@ interface Seen {
   /** For each call: the salt that `fill` got, and the one in its filter. */
   readonly salts: readonly (readonly [given: string, used: string])[];
   readonly followed: number;
+  /** For each call: how many of the followed ids were false positives of all filters so far. */
+  readonly hidden: readonly number[];
   /** An id that is a false positive of every filter. */
   readonly always?: string;
 }
 
 const inputText = ({ count }: Ids): string =>
   `filters of the same ${idsText(count)}, each with its own salt`;
+
+const saltText = (salt: string): string => JSON.stringify(salt.slice(0, 40));
 
 export const saltCheck: Check = check({
   id: '08.4',
@@ -54,16 +58,23 @@ export const saltCheck: Check = check({
       return filter;
     };
     const first = fillWith(FIRST_SALT);
-    if (count === 0) return { salts, followed: 0 };
+    if (count === 0) return { salts, followed: 0, hidden: [0] };
     const all = countedIds(random, count === MANY ? CANDIDATES : 0).filter((id) => has(first, id));
     // Such a filter is too small, and no salt can help: that is the subject of 08.8.
     const followed = all.length > TOO_MANY ? [] : all.slice(0, FOLLOWED_MAX);
     let left = followed;
+    const hidden = [left.length];
     do {
       const filter = fillWith(drawSalt(random));
       left = left.filter((id) => has(filter, id));
+      hidden.push(left.length);
     } while (salts.length < SALTS && left.length > 0);
-    return { salts, followed: followed.length, ...(left[0] !== undefined && { always: left[0] }) };
+    return {
+      salts,
+      followed: followed.length,
+      hidden,
+      ...(left[0] !== undefined && { always: left[0] }),
+    };
   },
   judge(ids, { salts, always }): Finding | undefined {
     const wrong = salts.findIndex(([given, used]) => given !== used);
@@ -71,7 +82,7 @@ export const saltCheck: Check = check({
     const [given, used] = salts[wrong]!;
     const common = {
       input: inputText(ids),
-      saw: `filter ${wrong + 1} has the salt ${JSON.stringify(used.slice(0, 40))}`,
+      saw: `filter ${wrong + 1} has the salt ${saltText(used)}`,
       expected: `the salt that fill got: "${given}"`,
       call: `fill ${wrong + 1}`,
     };
@@ -79,7 +90,7 @@ export const saltCheck: Check = check({
       return {
         ...common,
         diagnosis: 'another-salt',
-        headline: 'The filter has another salt than the one that fill gets',
+        headline: 'The filter does not have the salt that was passed to fill',
         because:
           'the node draws a random salt for each filter, so that false positives do not repeat',
       };
@@ -95,6 +106,16 @@ export const saltCheck: Check = check({
   causes: ({ input, finding }) =>
     input.count === 0 && !finding ? [{ check: '08.3' }, { check: '08.2' }] : [],
   inputText,
+  describe(_, { salts, followed, hidden }) {
+    if (followed === 0) return [];
+    return [
+      `you lack ${followed} entries that are false positives of filter 1`,
+      ...salts.map(
+        ([, used], index) =>
+          `after filter ${index + 1}, with the salt ${saltText(used)}: ${hidden[index]} still missing`,
+      ),
+    ].map((text) => ({ text }));
+  },
   proves: (_, [seen]) =>
     `${seen!.followed} false positives of one filter; none of them lasted with other salts`,
 });

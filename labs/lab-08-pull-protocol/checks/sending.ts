@@ -185,21 +185,15 @@ const wrongEntry = (asked: Asked, sent: readonly string[]): Mistake | undefined 
   };
 };
 
-/** Lines around an entry: its parents, itself, and its children. */
-const LINES_MAX = 7;
-
-const traceOf = (asked: Asked, sent: readonly string[], about: Item): readonly TraceLine[] => {
+/** Says for each shown entry whether the peer has it, and whether it was sent. */
+const linesOf = (
+  asked: Asked,
+  sent: readonly string[],
+  shown: readonly Item[],
+): readonly TraceLine[] => {
   const { items } = asked;
   const hidden = hiddenIn(asked);
-  const near = items.filter(
-    ({ id, links }) =>
-      items.length <= LINES_MAX ||
-      id === about.id ||
-      about.links.includes(id) ||
-      links.includes(about.id),
-  );
-  const first = Math.max(0, near.indexOf(about) + 1 - LINES_MAX);
-  return near.slice(first, first + LINES_MAX).map(({ name, id, links, isHeld }): TraceLine => {
+  return shown.map(({ name, id, links, isHeld }) => {
     const index = sent.indexOf(id);
     const parents = links.map((link) => items.find((item) => item.id === link)!.name);
     const after = parents.length > 3 ? `${parents.length} parents` : parents.join(' ');
@@ -209,8 +203,27 @@ const traceOf = (asked: Asked, sent: readonly string[], about: Item): readonly T
         ? 'missing, a false positive'
         : 'missing';
     const text = `${name}${after && ` (after ${after})`}: ${state}; ${index < 0 ? 'not sent' : `sent as number ${index + 1}`}`;
-    return { text, ...(id === about.id && { bad: true, mark: 'here' }) };
+    return { text };
   });
+};
+
+/** Lines around an entry: its parents, itself, and its children. */
+const LINES_MAX = 7;
+
+const traceOf = (asked: Asked, sent: readonly string[], about: Item): readonly TraceLine[] => {
+  const { items } = asked;
+  const near = items.filter(
+    ({ id, links }) =>
+      items.length <= LINES_MAX ||
+      id === about.id ||
+      about.links.includes(id) ||
+      links.includes(about.id),
+  );
+  const first = Math.max(0, near.indexOf(about) + 1 - LINES_MAX);
+  const shown = near.slice(first, first + LINES_MAX);
+  return linesOf(asked, sent, shown).map((line, index) =>
+    shown[index] === about ? { ...line, bad: true, mark: 'here' } : line,
+  );
 };
 
 export const wrongAnswer = (asked: Asked, answer: readonly Sent[]): Located | undefined => {
@@ -279,10 +292,19 @@ const observeHoles = (parts: Parts, asked: Request, _?: unknown, load = () => pa
   return { ...seen, isWrongAnyway };
 };
 
+/** Shows all of a short log, and of a long one only the lines around the mistake. */
+const describe = (asked: Request, seen: Seen): readonly TraceLine[] => {
+  if (seen === 'endless') return [];
+  if (asked.items.length > COUNTED_MAX) return wrongAnswer(asked, seen.result)?.trace ?? [];
+  const sent = seen.result.map(([id]) => id);
+  return linesOf(asked, sent, asked.items);
+};
+
 const common = {
   place: { file: 'pull.ts', symbol: 'unseen' },
   uses: [HAS],
   judge,
+  describe,
   smaller: (asked: Request) => (asked.earlier ? [] : smallerLogs(asked)),
   inputText: askedText,
 } as const;

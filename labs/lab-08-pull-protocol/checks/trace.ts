@@ -70,7 +70,7 @@ export const traceCheck: Check = comparing<Asked>({
         isRight: given === right,
         diagnosis:
           right === 'nothing' ? 'trace-nothing' : right === 'filter' ? 'trace-filter' : 'trace-run',
-        headline: `After digest ${letter}, the node asks for something else`,
+        headline: `Your answer for digest ${letter} is not what the node asks for`,
         saw: given === undefined ? 'no answer' : printed(given),
         expected: 'another answer',
         because: whyOf(right),

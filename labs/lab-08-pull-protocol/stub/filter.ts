@@ -2,7 +2,9 @@
  * Bloom filters: all your ids in a few bits each.
  *
  * If two version vectors are equal and the logs still differ, you send a filter of your ids. The peer sends what is not
- * in it. A false positive is an id that the filter seems to have although it was never put in. That entry does not come.
+ * in it. A false positive is an id that the filter seems to have although it was never put in. That entry is not sent.
+ *
+ * `places(filter, id)` returns the bit positions of an id. The id must be a hash: in your own tests, write `idOf('ann#1')`.
  */
 import { todo } from '#checkpoint';
 import { places, type Filter, type Shape } from '#given/lab-08-pull-protocol';
@@ -11,7 +13,7 @@ import { places, type Filter, type Shape } from '#given/lab-08-pull-protocol';
  * 08.2 and 08.8 The size m (`bits`) and the number of hashes k of a filter for n ids. `count` is n: 0 to 1 000 000.
  *
  * Peers accept only a power of two from 64 to 65 536 as m, and a whole number from 1 to 16 as k. Within that, m is your
- * decision: a larger filter costs bytes, and a smaller one costs rounds. The lab page has the budget for both.
+ * decision: a larger filter costs bytes, and a smaller one costs rounds. Step 3 has the limits for both.
  *
  * For your m, k gives the lowest false-positive rate. The chapter has the formula for the best k under "Bloom Filters",
  * and you may round it up or down.
@@ -21,7 +23,7 @@ export const shape = (count: number): Shape => {
 };
 
 /**
- * 08.3 and 08.4 The filter of these ids, in a shape that peers accept: `shape` gives one.
+ * 08.3 and 08.4 Builds the filter of these ids, in a shape that peers accept: `shape` gives one.
  *
  * A bit is 1 if it is at a position of one of the ids, and 0 if it is not. The filter has the salt that it is given, so
  * that a false positive does not last for ever.

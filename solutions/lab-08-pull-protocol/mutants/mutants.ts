@@ -19,7 +19,7 @@ export const mutants: readonly Mutant[] = [
     name: 'begins-at-the-counter',
     listedAs: ['A counter of 4'],
     misconception: 'The counter 4 means that entry 4 is the next one.',
-    edits: inClocks('(held[author] ?? 0) + 1', 'held[author] ?? 1'),
+    edits: inClocks('(mine[author] ?? 0) + 1', 'mine[author] ?? 1'),
     killedBy: '08.1',
     diagnosis: 'asks-for-what-it-has',
   },
@@ -43,7 +43,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'newest-only',
     misconception: 'The counter names the entry that is new.',
-    edits: inClocks('from: (held[author] ?? 0) + 1', 'from: Math.max(to, (held[author] ?? 0) + 1)'),
+    edits: inClocks('from: (mine[author] ?? 0) + 1', 'from: Math.max(to, (mine[author] ?? 0) + 1)'),
     killedBy: '08.1',
     diagnosis: 'leaves-a-run-out',
   },
@@ -68,7 +68,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'fills-in-zeros',
     misconception: 'A missing counter can be written into the vector.',
-    edits: inClocks('held[author] ?? 0', '(held as Record<string, number>)[author] ??= 0'),
+    edits: inClocks('mine[author] ?? 0', '(mine as Record<string, number>)[author] ??= 0'),
     killedBy: '08.1',
     remark: 'memory-of-lacking',
     diagnosis: 'changes-an-argument',
@@ -77,8 +77,8 @@ export const mutants: readonly Mutant[] = [
     name: 'author-by-prefix',
     misconception: 'The beginning of a name is enough to find it.',
     edits: inClocks(
-      'held[author] ?? 0',
-      'held[author] ?? Object.entries(held).find(([name]) => name.startsWith(author))?.[1] ?? 0',
+      'mine[author] ?? 0',
+      'mine[author] ?? Object.entries(mine).find(([name]) => name.startsWith(author))?.[1] ?? 0',
     ),
     killedBy: '08.1',
     remark: 'similar-authors',
@@ -87,7 +87,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'counters-of-32-bits',
     misconception: '`| 0` turns a missing counter into 0, and does nothing else.',
-    edits: inClocks('(held[author] ?? 0)', '(held[author]! | 0)'),
+    edits: inClocks('(mine[author] ?? 0)', '(mine[author]! | 0)'),
     killedBy: '08.1',
     remark: 'odd-counter',
     diagnosis: 'asks-for-no-entry',
