@@ -2,8 +2,8 @@
 import { unsafeChance, type StateId, type Vote } from '#given/lab-12-swarm-consensus';
 
 export const votesMin = (members: number): number => {
-  const liarsMax = Math.floor((members - 1) / 3);
-  return Math.floor((members + liarsMax) / 2) + 1;
+  const faultyMax = Math.floor((members - 1) / 3);
+  return Math.floor((members + faultyMax) / 2) + 1;
 };
 
 export const convinces = (state: StateId, votes: readonly Vote[], members: number): boolean => {
@@ -12,8 +12,8 @@ export const convinces = (state: StateId, votes: readonly Vote[], members: numbe
 };
 
 /** The smallest number that is safe enough. */
-export const committee = (agents: number, liarsMax: number): number => {
+export const committee = (agents: number, faultyMax: number): number => {
   let voters = 1;
-  while (unsafeChance(agents, liarsMax, voters) > 1e-4) voters++;
+  while (unsafeChance(agents, faultyMax, voters) > 1e-4) voters++;
   return voters;
 };

@@ -13,19 +13,19 @@ import { dense, drawStates, frozen, series, short, STATES, votesIn, withoutOne }
 export const INVALID = {
   repeated: {
     diagnosis: 'counts-repeated',
-    headline: 'A vote that is in the list twice counts twice',
+    headline: 'convinces counts a duplicate vote twice',
     words: 'a duplicate',
     because: 'a member has one vote, however often somebody copies it',
   },
   stranger: {
     diagnosis: 'counts-stranger',
-    headline: 'The vote of somebody who is no member counts',
+    headline: 'convinces counts the vote of a non-member',
     words: 'not by a member',
     because: 'anybody can make keys and sign with them, so only the votes of members count',
   },
   'other-state': {
     diagnosis: 'counts-other-state',
-    headline: 'A vote for another state counts',
+    headline: 'convinces counts a vote for another state',
     words: 'for another state',
     because: 'a vote supports only the state whose whole hash it contains',
   },
@@ -256,7 +256,7 @@ const findingOf = (
     ? {
         ...found,
         diagnosis: 'one-vote-spoils-it',
-        headline: 'A vote that does not count spoils a certificate',
+        headline: 'convinces refuses a certificate because of an extra vote',
         because: `${voted}, and anybody can add votes to a list; without the added ones, your function returns true`,
       }
     : {

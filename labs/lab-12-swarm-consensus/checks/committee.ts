@@ -1,6 +1,7 @@
 /** 12.7: the size of a committee, which is the learner's decision. */
 import { check, type Check, type Finding, type Goal } from '#checkpoint';
 import { combinations } from '#labs/harness/checks/awkward.ts';
+import { counted } from '#labs/harness/context/layout.ts';
 import { smallestCommittee } from '#reference/swarm/sizing/committee.ts';
 import { certificateBytes } from '#reference/swarm/certificate.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
@@ -120,6 +121,14 @@ export const committeeCheck: Check = check({
     };
   },
   inputText: textOf,
+  describe(swarm, voters) {
+    if (voters < 1 || voters > VOTERS_MAX) return [];
+    return [
+      textOf(swarm),
+      `a committee of ${voters} tolerates ${counted(quorumOf(voters).faultsMax, 'Byzantine member')}`,
+      `the chance that it has more is ${chanceText(unsafeChance(swarm.agents, swarm.liars, voters))}`,
+    ].map((text) => ({ text }));
+  },
   proves(count, observations) {
     const { agents, liars } = PRICED;
     return [
@@ -148,7 +157,7 @@ export const committeeCheck: Check = check({
       unit: `committee members for ${spaced(agents)} agents`,
       verb: 'has',
       better: 'less',
-      price: `a chance of ${riskOf(value)} to be unsafe;\nthe reference ${riskOf(reference)}`,
+      price: `risk of an unsafe committee: ${riskOf(value)};\nthe reference has ${riskOf(reference)}`,
     };
   },
 });

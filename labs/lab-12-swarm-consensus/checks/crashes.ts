@@ -1,5 +1,5 @@
 /** 12.5: whole swarms, in which f agents crash. */
-import { check, type Check, type Finding } from '#checkpoint';
+import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import { remembering } from '#labs/harness/checks/remembering.ts';
@@ -26,19 +26,29 @@ const FIXED_CRASHES: readonly Setting[] = [4, 10, 49].map((agents) =>
   settingOf('silent', agents, 1),
 );
 
+interface Undecided {
+  readonly agent: number;
+  readonly voters: readonly number[];
+  readonly omitted: readonly number[];
+}
+
 export interface Silence {
   readonly cost: Cost;
   /** The correct agents that have not decided. */
   readonly undecided: readonly number[];
   /** The one of them with the most votes, and the voters whose votes it does not relay. */
-  readonly best?: {
-    readonly agent: number;
-    readonly voters: readonly number[];
-    readonly omitted: readonly number[];
-  };
+  readonly best?: Undecided;
 }
 
 const callOf = (number: number): string => `tells of agent ${number}`;
+
+const relayText = ({ agent: number, voters, omitted }: Undecided): string =>
+  `agent ${number} has ${counted(voters.length, 'vote')}, and relays ${voters.length - omitted.length} of them`;
+
+const omissionsOf = ({ agent: number, omitted }: Undecided): readonly TraceLine[] => {
+  const voters = `${omitted.slice(0, 5).join(', ')}${omitted.length > 5 ? ', ...' : ''}`;
+  return omitted.length > 0 ? [{ text: `voters that agent ${number} leaves out: ${voters}` }] : [];
+};
 
 const costOfReference = remembering((setting: Setting) =>
   costOf(playSwarm(setting), setting.agents),
@@ -80,27 +90,31 @@ export const silenceCheck: Check = check({
   },
   judge(setting, { undecided, best }): Finding | undefined {
     if (!best) return undefined;
-    const { agent: number, omitted } = best;
-    const votes = best.voters.length;
     const correct = setting.agents - setting.liars;
-    const voters = `${omitted.slice(0, 5).join(', ')}${omitted.length > 5 ? ', ...' : ''}`;
     return {
       diagnosis: 'votes-do-not-travel',
       headline: `After ${ROUNDS_MAX} rounds, ${undecided.length} of ${correct} correct agents have not decided`,
       input: settingText(setting),
-      saw: `agent ${number} has ${counted(votes, 'vote')}, and relays ${votes - omitted.length} of them`,
+      saw: relayText(best),
       expected: `${quorumOf(setting.agents).votesMin} votes at each correct agent`,
       because:
         'every correct vote is needed, and an agent contacts only a few others in a round, so votes must be relayed again and again',
-      trace:
-        omitted.length > 0 ? [{ text: `voters that agent ${number} leaves out: ${voters}` }] : [],
-      call: callOf(number),
+      trace: omissionsOf(best),
+      call: callOf(best.agent),
     };
   },
   inputText: settingText,
+  describe: (setting, { cost, undecided, best }) => [
+    { text: settingText(setting) },
+    { text: `an agent needs ${quorumOf(setting.agents).votesMin} votes to decide` },
+    ...(best ? [{ text: relayText(best) }, ...omissionsOf(best)] : []),
+    {
+      text: `after ${counted(cost.rounds, 'round')}, ${undecided.length} of ${setting.agents - setting.liars} correct agents are undecided`,
+    },
+  ],
   proves(count, observations, inputs) {
     const setting = inputs.at(-1)!;
     const reference = costOfReference(setting);
-    return `${count} swarms; of ${settingText(setting)}: ${costText(observations.at(-1)!.cost)}; the reference needs ${costText(reference)}`;
+    return `${count} swarms; with ${settingText(setting)}, yours needs ${costText(observations.at(-1)!.cost)}; the reference needs ${costText(reference)}`;
   },
 });

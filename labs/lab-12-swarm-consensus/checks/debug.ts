@@ -79,7 +79,7 @@ export const debugCheck: Check = comparing<readonly Heard[]>({
       {
         isRight: right.length === said.length && right.every((line) => said.includes(line)),
         diagnosis: 'debug-lines-wrong',
-        headline: 'The agent is right, and these lines do not prove it',
+        headline: 'The agent is right, but these lines do not prove it',
         saw: printed(lines),
         expected: `the two lines with the votes of ${voter}`,
         because: 'two votes of one agent for different states convince everybody who knows its key',

@@ -1,5 +1,5 @@
 /** 12.1: the size of a quorum. Every size passes that is safe and that the correct members can reach. */
-import { check, type Check, type Finding } from '#checkpoint';
+import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { around } from '#labs/harness/checks/awkward.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
@@ -23,6 +23,38 @@ const rangeText = (from: number, to: number): string => {
 const voteText = (from: number, to: number, state: string): string =>
   `${rangeText(from, to)} ${from === to ? 'votes' : 'vote'} for ${state}`;
 
+const membersText = (members: number): string =>
+  `${counted(members, 'member')}, of which ${quorumOf(members).faultsMax} may be faulty`;
+
+/** Two quorums of this size share at least so many members. */
+const sharedBy = (members: number, votes: number): number => 2 * votes - members;
+
+/** Shows how two states get a quorum that is too small. */
+const splitOf = (members: number, votes: number): readonly TraceLine[] => {
+  const state = votes < 1 ? 'nobody has to vote' : voteText(0, votes - 1, 'a');
+  const both =
+    sharedBy(members, votes) > 0
+      ? `only ${rangeText(members - votes, votes - 1)} voted for both, and they may be Byzantine`
+      : 'nobody has voted for both';
+  return [
+    { text: state },
+    ...(votes < 1 ? [] : [{ text: voteText(members - votes, members - 1, 'b') }]),
+    { text: both, bad: true, mark: 'a and b are decided' },
+  ];
+};
+
+/** Shows the worst that the faulty members can do to a quorum of this size. */
+const worstCaseOf = (members: number, votes: number): readonly TraceLine[] => {
+  const { faultsMax } = quorumOf(members);
+  const [correct, shared] = [members - faultsMax, sharedBy(members, votes)];
+  if (votes > correct) return [{ text: `only ${voteText(0, correct - 1, 'a')}: nobody decides` }];
+  if (shared <= faultsMax) return splitOf(members, votes);
+  return [
+    { text: voteText(0, votes - 1, 'a') },
+    { text: `b needs ${shared} of these voters too, but at most ${faultsMax} can vote twice` },
+  ];
+};
+
 export const quorumCheck: Check = check({
   id: '12.1',
   law: 'Two quorums share an honest member, and the correct members alone are a quorum',
@@ -37,37 +69,26 @@ export const quorumCheck: Check = check({
     const { faultsMax } = quorumOf(members);
     const correct = members - faultsMax;
     const found = {
-      input: `${counted(members, 'member')}, of which ${faultsMax} may be faulty`,
+      input: membersText(members),
       saw: `a quorum of ${votes}`,
     };
     if (votes > correct) {
       return {
         ...found,
         diagnosis: 'liars-can-stop-it',
-        headline: `With ${counted(members, 'member')}, the correct ones alone are no quorum`,
+        headline: `With ${counted(members, 'member')}, the correct ones alone are not a quorum`,
         expected: `a quorum of at most ${correct}`,
         because: 'faulty members may never vote, and nobody can tell them from slow ones',
       };
     }
-    // Two sets that overlap as little as possible.
-    const shared = 2 * votes - members;
-    if (shared > faultsMax) return undefined;
-    const state = votes < 1 ? 'nobody has to vote' : voteText(0, votes - 1, 'a');
-    const both =
-      shared > 0
-        ? `only ${rangeText(members - votes, votes - 1)} voted for both, and they may be Byzantine`
-        : 'nobody has voted for both';
+    if (sharedBy(members, votes) > faultsMax) return undefined;
     return {
       ...found,
       diagnosis: 'two-decisions',
       headline: `With ${counted(members, 'member')}, two states can get a quorum`,
       expected: 'any two quorums share an honest member',
       because: 'a Byzantine member can vote for both states, and only an honest one never does',
-      trace: [
-        { text: state },
-        ...(votes < 1 ? [] : [{ text: voteText(members - votes, members - 1, 'b') }]),
-        { text: both, bad: true, mark: 'a and b are decided' },
-      ],
+      trace: splitOf(members, votes),
     };
   },
   probes: [
@@ -80,5 +101,9 @@ export const quorumCheck: Check = check({
   ],
   smaller: (members) => (members > 10 ? FIXED_SIZES.filter((size) => size < members) : []),
   inputText: (members) => counted(members, 'member'),
+  describe: (members, votes) => [
+    { text: `${membersText(members)}: votesMin returns ${votes}` },
+    ...worstCaseOf(members, votes),
+  ],
   proves: (count) => `${count} sizes of up to 2 000 members, each with f faulty ones`,
 });

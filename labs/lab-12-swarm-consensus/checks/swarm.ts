@@ -74,4 +74,4 @@ export const costOf = ({ rounds }: Pick<SwarmRun, 'rounds'>, agents: number) => 
 export type Cost = ReturnType<typeof costOf>;
 
 export const costText = ({ rounds, bytes }: Cost): string =>
-  `${rounds} rounds and ${bytes.toLocaleString('en').replaceAll(',', ' ')} bytes an agent`;
+  `${rounds} rounds and ${bytes.toLocaleString('en').replaceAll(',', ' ')} bytes per agent`;

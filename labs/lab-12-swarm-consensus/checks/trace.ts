@@ -30,7 +30,7 @@ const drawSwarm = (random: Random, name: string, outcome: Outcome): Swarm => {
 };
 
 const textOf = ({ name, members, votesMin, liars, a, b }: Swarm): string =>
-  `${name}: ${members} members, quorum ${votesMin}; Byzantine: ${liars}; honest with a first: ${a}, with b first: ${b}`;
+  `${name}: ${members} members, quorum ${votesMin}; Byzantine: ${liars}; honest: ${a} got a first, ${b} got b first`;
 
 const swarmsCheck: Check = comparing<readonly Swarm[]>({
   id: '12.8',
@@ -51,7 +51,7 @@ const swarmsCheck: Check = comparing<readonly Swarm[]>({
       return {
         isRight: said === outcomeOf(swarm),
         diagnosis: 'trace-outcome',
-        headline: `In swarm ${swarm.name}, another number of states gets a quorum`,
+        headline: `Your answer for swarm ${swarm.name} is wrong`,
         saw: said === undefined ? 'nothing' : printed(said),
         expected: `another of the answers ${OUTCOMES.map((each) => `"${each}"`).join(', ')}`,
         because:

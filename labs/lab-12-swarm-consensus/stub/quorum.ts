@@ -25,13 +25,13 @@ export const convinces = (state: StateId, votes: readonly Vote[], members: numbe
 };
 
 /**
- * 12.7 The size of the committee. It is a random sample of the agents, of which up to `liarsMax` are Byzantine.
+ * 12.7 The size of the committee. It is a random sample of the agents, of which up to `faultyMax` are Byzantine.
  *
  * The committee has 1 to 500 members, and is unsafe in at most one draw of 10 000. There are 500 to a million agents,
  * and at most a fifth of them are Byzantine.
  *
  * The size is your decision. Every vote is a signature, which all agents must store and check.
  */
-export const committee = (agents: number, liarsMax: number): number => {
+export const committee = (agents: number, faultyMax: number): number => {
   return todo('12.7');
 };

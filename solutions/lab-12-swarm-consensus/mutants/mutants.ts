@@ -5,9 +5,9 @@ import { agentMutants } from './agent.ts';
 const inQuorum = inFile('quorum.ts');
 const inAnswers = inFile('answers.ts');
 
-const VOTES_MIN = 'Math.floor((members + liarsMax) / 2) + 1';
+const VOTES_MIN = 'Math.floor((members + faultyMax) / 2) + 1';
 const COMMITTEE = `  let voters = 1;
-  while (unsafeChance(agents, liarsMax, voters) > 1e-4) voters++;
+  while (unsafeChance(agents, faultyMax, voters) > 1e-4) voters++;
   return voters;`;
 
 export const covers = ['labs/lab-12-swarm-consensus'];
@@ -42,7 +42,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'half-a-vote',
     misconception: 'A quorum need not be rounded.',
-    edits: inQuorum(VOTES_MIN, '(members + liarsMax) / 2 + 1'),
+    edits: inQuorum(VOTES_MIN, '(members + faultyMax) / 2 + 1'),
     killedBy: '12.1',
     isSlip: true,
     diagnosis: NO_RESULT,
@@ -168,7 +168,7 @@ export const mutants: readonly Mutant[] = [
     edits: inQuorum(
       COMMITTEE,
       `  let voters = 4;
-  while ((voters * liarsMax) / agents > (voters - 1) / 3) voters += 3;
+  while ((voters * faultyMax) / agents > (voters - 1) / 3) voters += 3;
   return voters;`,
     ),
     killedBy: '12.7',
@@ -177,7 +177,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'no-liars-no-committee',
     misconception: 'Without Byzantine agents, nobody has to vote.',
-    edits: inQuorum(COMMITTEE, `  if (liarsMax === 0) return 0;\n${COMMITTEE}`),
+    edits: inQuorum(COMMITTEE, `  if (faultyMax === 0) return 0;\n${COMMITTEE}`),
     killedBy: '12.7',
     isSlip: true,
     diagnosis: 'no-such-committee',
