@@ -43,14 +43,14 @@ const faultOf = ({ id: _id, signature: _signature, ...content }: SignedRecord, f
   const differsAt = right.value.split('').findIndex((character, index) => character !== form[index]);
   const from = Math.max(0, differsAt - TEXT_CHARACTERS / 4);
   return new LayerFault(
-    `one record has two ids: yours writes ${excerpt(form, from)}`,
+    `one record has two ids: your node writes ${excerpt(form, from)}`,
     excerpt(right.value, from),
     CANONICAL,
   );
 };
 
 const naming = async ({ yours, ann, say }: Cast, record: SignedRecord): Promise<void> => {
-  say(chalk.bold(`${pad('dora')} pays ben 5 h; two nodes get the record, written in two ways`));
+  say(chalk.bold(`${pad('dora')} pays ben 5 h; two nodes get the record, with different key order`));
   for (const [actor, value] of [
     [ann, record],
     [yours, reordered(record)],
@@ -65,7 +65,7 @@ const naming = async ({ yours, ann, say }: Cast, record: SignedRecord): Promise<
   say(`${pad('yours')} computes the id ${short(id)}`);
   if (id !== ofAnn) throw faultOf(record, form);
   if (!isRead) {
-    throw new LayerFault('yours refuses the string that it has hashed', 'a canonical form is always accepted', READ);
+    throw new LayerFault('your node refuses the string that it has hashed', 'a canonical form is always accepted', READ);
   }
 };
 
@@ -92,7 +92,7 @@ export const story: Story = {
     await naming(cast, sign({ accounts: payment(dora, ben, 5), memo: 'roof of the "Café"' }));
     // A new record, because a node does not open one whose id it already has.
     await tampering(cast, sign({ accounts: payment(dora, ben, 1) }));
-    say(chalk.bold('one id is one payment: dora must owe 5 h, not 10 h'));
+    say(chalk.bold('the same id means the same payment: dora must owe 5 h, not 10 h'));
     await connecting(cast);
     await pay(cast, yours, ben, '1');
     await agree(cast, { yours: '-1.00', ben: '+6.00', dora: '-5.00', sum: '0.00' });

@@ -29,7 +29,7 @@ const sendChunk = async ({ yours, say }: Cast, { link }: Connection, chunk: Uint
   const pushes = await waitForTap(yours, 'the chunk to reach your decoder', hasArrived);
   for (const { bytes, bodies } of pushes.slice(before)) {
     say(
-      `${pad('yours')} push gets ${counted(bytes, 'byte', 'bytes')}, and returns ${counted(bodies, 'body', 'bodies')}`,
+      `${pad('yours')} push() gets ${counted(bytes, 'byte', 'bytes')}, and returns ${counted(bodies, 'body', 'bodies')}`,
     );
   }
 };
@@ -45,15 +45,15 @@ const cutting = async (cast: Cast, connection: Connection): Promise<void> => {
   say(chalk.bold(`${pad('dora')} sends ${PINGS} frames in one chunk`));
   await sendChunk(cast, connection, Buffer.concat(Array.from({ length: PINGS }, newPing)));
 
-  say(chalk.bold(`${pad('dora')} cuts a frame inside its length prefix`));
+  say(chalk.bold(`${pad('dora')} splits a frame inside its length prefix`));
   await sendCut(newPing(), LENGTH_BYTES / 2);
 
-  say(chalk.bold(`${pad('dora')} pays 2 h for "café", and cuts between the two bytes of é`));
+  say(chalk.bold(`${pad('dora')} pays 2 h for "café", split between the two bytes of é`));
   const sign = await createChain(cast, dora);
   const record = sign({ accounts: payment(dora, yours, 2), memo: 'café' }) as unknown as Json;
   const frame = frameOf({ type: 'announce', topic: LEDGER_TOPIC, records: [record], ids: [] });
   await sendCut(frame, Buffer.from(frame).indexOf('é') + 1);
-  const { memo } = await within("yours to store dora's payment", EVENT_MS_MAX, async () =>
+  const { memo } = await within("your node to store dora's payment", EVENT_MS_MAX, async () =>
     (await yours.ask('ledger.history', { account: 'dora' })).entries.at(0),
   );
   say(`${pad('yours')} stores a payment for "${memo}"`);

@@ -1,5 +1,5 @@
 /**
- * The story of the graft: the handler of yours stalls, and more callers come than the learner's mailbox has slots.
+ * The story of the graft: your node's handler stalls, and more callers come than the learner's mailbox has slots.
  *
  * Which load it sheds is the learner's decision. So the story demands only a bounded queue, an answer for each caller,
  * and one payment in the ledger for each caller who was told that it is done.
@@ -30,7 +30,7 @@ const answered = async <Value>({ yours }: Cast, requests: Promise<Value>): Promi
     // The shell calls `next` at once after each event, so an idle handler will get nothing more.
     if (open > 0 && running === 0) {
       const saw = `the handler is idle, and ${counted(open, 'accepted message has', 'accepted messages have')} no answer`;
-      throw new LayerFault(saw, 'what post has accepted, next begins and ends', NEXT);
+      throw new LayerFault(saw, 'next() begins and ends every message that post() has accepted', NEXT);
     }
     return isSettled;
   });
@@ -45,7 +45,7 @@ const overloading = async (cast: Cast): Promise<number> => {
       () => true,
       () => false,
     );
-  say(chalk.bold(`the handler of yours stalls; ${CALLERS} callers each ask it to pay ann 1 h`));
+  say(chalk.bold(`your node's handler stalls; ${CALLERS} callers each ask it to pay ann 1 h`));
   await askTap(yours, 'stall');
   const calls = Promise.all(Array.from({ length: CALLERS }, call));
   const { posts, open, waiting } = await waitForTap<Report>(
@@ -57,7 +57,7 @@ const overloading = async (cast: Cast): Promise<number> => {
   const begun = open - waiting;
   if (begun > 1) throw new LayerFault(`your mailbox has begun ${begun} messages at once`, 'one at a time', NEXT);
   say(`${pad('yours')} accepts ${accepted}: ${begun} in the handler, ${waiting} in ${CHANGES_WAITING_MAX} slots`);
-  say(`${pad('yours')} answers full to ${full} callers, at once`);
+  say(`${pad('yours')} answers 'full' to ${full} callers, at once`);
   if (waiting > CHANGES_WAITING_MAX || (waiting === CHANGES_WAITING_MAX && full === 0)) {
     const saw = `your mailbox has ${CHANGES_WAITING_MAX} slots, and accepts ${accepted} messages while the handler stalls`;
     throw new LayerFault(saw, "'full' for each caller who finds no free slot", POST);
@@ -81,7 +81,7 @@ const recovering = async (cast: Cast): Promise<void> => {
   const before = await askTap<Report>(yours);
   await answered(cast, pay(cast, yours, ann, '1')).catch(async (error: unknown) => {
     if ((await askTap<Report>(yours)).posts['full'] === before.posts['full']) throw error;
-    throw new LayerFault('your mailbox is empty, and still answers full', 'an idle mailbox always accepts', POST);
+    throw new LayerFault("your mailbox is empty, and still answers 'full'", 'an idle mailbox always accepts', POST);
   });
 };
 

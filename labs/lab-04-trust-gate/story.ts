@@ -26,7 +26,7 @@ const decided = async ({ yours, say }: Cast, name: string, did: string, messages
   const isComplete = ({ [did]: count }: Report): boolean =>
     count !== undefined && count.admitted + count.dropped >= messages;
   const count = (await waitForTap(yours, `the messages of ${name} to reach your gate`, isComplete))[did]!;
-  say(`${pad('yours')} admits ${count.admitted} and drops ${count.dropped}: ${name} is ${count.trust}`);
+  say(`${pad('yours')} admits ${count.admitted} and drops ${count.dropped}: ${name}'s trust class is ${count.trust}`);
   return count;
 };
 
@@ -54,10 +54,10 @@ const flooding = async (cast: Cast, zoe: Visitor): Promise<void> => {
     checkWave(await decided(cast, 'Zoe', zoe.did, WAVE_MESSAGES), pauseMs);
   };
 
-  say('the kit holds the clock of your gate: a wave arrives at one moment');
+  say('your rate limiter gets a fake clock, which stands still in each flood');
   await wave(LONG_PAUSE_MS, `connects with a new key, and sends ${WAVE_MESSAGES} messages`);
   await wave(SHORT_PAUSE_MS, `sends ${WAVE_MESSAGES} more, ${SHORT_PAUSE_MS} ms later by that clock`);
-  await wave(LONG_PAUSE_MS, `saves up for ${LONG_PAUSE_MS / 1_000} s, and sends ${WAVE_MESSAGES} more`);
+  await wave(LONG_PAUSE_MS, `waits for ${LONG_PAUSE_MS / 1_000} s, and sends ${WAVE_MESSAGES} more`);
   await pay({ ...cast, say: (line) => say(chalk.bold(`${line}, at the same moment`)) }, ben, yours, '4');
   const { trust, admitted, dropped } = await decided(cast, 'ben', ben.did, 1);
   if (admitted === 0) {

@@ -40,16 +40,16 @@ const scenesOf = async (cast: Cast): Promise<readonly Scene[]> => {
     },
     {
       record: byDora({ accounts: payment(dora, cleo, 101) }),
-      deed: 'pays cleo 101 h, without parents; the credit limit is 100 h',
+      deed: 'pays cleo 101 h, and has no parents; dora may owe only 100 h',
       expected: 'dora#1 over_limit',
       because: 'dora would owe 101 h: cleo#1 is not in the causal history, so balance in past.ts must give 0',
       symbol: 'verdictOf',
     },
     {
       record: byDora({ accounts: payment(cleo, dora, 9) }),
-      deed: 'takes 9 h from cleo',
+      deed: 'takes 9 h from cleo, who has not signed it',
       expected: 'dora#2 unauthorised',
-      because: 'only the author can lose by an entry',
+      because: 'an entry may lower only the balance of its author',
       symbol: 'objection',
     },
     {
@@ -92,6 +92,7 @@ export const story: Story = {
   async tell(cast) {
     const { yours, actors, absent, say } = cast;
     await starting(cast);
+    say("your ledger gets six entries; cleo#1 means cleo's first entry");
     const names = new Map<string, string>();
     for (const { record, deed, expected, because, symbol } of await scenesOf(cast)) {
       const name = `${absent.find(({ did }) => did === record.author)!.name}#${record.sequence}`;
@@ -105,7 +106,7 @@ export const story: Story = {
           .map(({ id, verdict }) => `${names.get(id) ?? id} ${verdict}`)
           .sort()
           .join(', ') || 'nothing';
-      say(`${pad('yours')} decides ${saw}`);
+      say(`${pad('yours')} ${decisions.length > 0 ? `decides: ${saw}` : 'decides nothing yet'}`);
       if (saw !== expected) {
         const place = { file: 'ledger.ts', symbol: decisions.length === expected.split(', ').length ? symbol : 'add' };
         throw new LayerFault(

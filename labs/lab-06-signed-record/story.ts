@@ -34,7 +34,7 @@ const forging = async (cast: Cast): Promise<void> => {
   const { id, signature, ...content } = genuine;
   const forged = { ...content, body: { accounts: payment(dora, cleo, 50) } } as Draft;
   const { signer } = await readIdentity(cleo.home);
-  const saw = 'yours accepts a forgery: dora pays 50 h, and has signed for 1 h';
+  const saw = 'your node accepts a forgery: dora pays 50 h, and has signed for 1 h';
   if (await isAccepted("changes dora's payment from 1 h to 50 h", { ...forged, id, signature })) {
     throw new LayerFault(saw, 'id_mismatch, because the id is not the hash of this content', OPEN);
   }
@@ -42,7 +42,7 @@ const forging = async (cast: Cast): Promise<void> => {
     throw new LayerFault(saw, 'signature_invalid, because the author has not signed this id', OPEN);
   }
   if (!(await isAccepted('passes on the record as dora signed it', genuine))) {
-    throw new LayerFault('yours refuses a genuine record of dora', 'accepted, whatever records came before', OPEN);
+    throw new LayerFault('your node refuses a genuine record of dora', 'accepted, whatever records came before', OPEN);
   }
 };
 
@@ -73,19 +73,19 @@ const posing = async ({ yours, ann, say }: Cast, cleo: Visitor): Promise<void> =
     const { hello, signature } = await answer(nonce);
     send(hello);
     send({ type: 'hello-proof', nonce, signature });
-    const verdicts = await waitForTap<Report>(yours, 'yours to verify the Hello', (report) => link.binding in report);
+    const verdicts = await waitForTap<Report>(yours, 'your node to verify the Hello', (report) => link.binding in report);
     const isConvinced = verdicts[link.binding]!;
     say(`${pad('yours')} ${isConvinced ? 'believes that cleo is ann' : 'refuses the Hello'}`);
     return isConvinced;
   };
 
   const old = await recordAnn(newNonce());
-  if (await isBelieved('has recorded a signed Hello of ann, and replays it to yours', () => old)) {
-    const saw = 'a replay attack succeeds: an old signature of ann convinces yours';
-    throw new LayerFault(saw, 'a refusal, because ann signed before yours chose its challenge', HELLO_TEXT);
+  if (await isBelieved('has recorded a signed Hello of ann, and replays it to your node', () => old)) {
+    const saw = 'a replay attack succeeds: an old signature of ann convinces your node';
+    throw new LayerFault(saw, 'a refusal, because ann signed before your node chose its challenge', HELLO_TEXT);
   }
-  if (await isBelieved("passes the nonce of yours to ann, and ann's signature back", recordAnn)) {
-    const saw = 'a man in the middle succeeds: a relayed signature of ann convinces yours';
+  if (await isBelieved("passes the nonce of your node to ann, and ann's signature back", recordAnn)) {
+    const saw = 'a man in the middle succeeds: a relayed signature of ann convinces your node';
     throw new LayerFault(saw, 'a refusal, because ann signed on another connection', HELLO_TEXT);
   }
 };
@@ -97,7 +97,7 @@ const authenticating = async (cast: Cast): Promise<void> => {
   const before = await countRefusals();
   await connecting(cast).catch(async (error: unknown) => {
     if ((await countRefusals()) === before) throw error;
-    throw new LayerFault('yours refuses the Hello of an honest peer', 'both ends build the same message', HELLO_TEXT);
+    throw new LayerFault('your node refuses the Hello of an honest peer', 'both ends build the same message', HELLO_TEXT);
   });
 };
 

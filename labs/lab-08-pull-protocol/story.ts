@@ -8,6 +8,7 @@ import chalk from 'chalk';
 import type { SignedRecord } from '#contracts/records.ts';
 import { within, type Actor } from '#reference/commands/node-process.ts';
 import { pad } from '#reference/commands/local-cluster.ts';
+import { nodeName } from '#reference/commands/node-name.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import { readIdentity } from '#reference/operations/home/key-and-genesis.ts';
 import { readControl, readMetrics } from '#reference/operations/serving/client.ts';
@@ -39,7 +40,7 @@ const heldBy = async (actor: Actor): Promise<Held> => {
 
 /** Waits until all have the same entries; gives their number. */
 const sameOn = async (actors: readonly Actor[]): Promise<number> => {
-  const names = actors.map(({ name }) => name).join(', ');
+  const names = actors.map(({ name }) => nodeName(name)).join(', ');
   return within(`${names} to have the same entries`, AGREE_MS, async () => {
     const [first, ...others] = await Promise.all(actors.map(heldBy));
     const isSame = others.every(({ fingerprint }) => fingerprint === first!.fingerprint);
@@ -59,14 +60,14 @@ const filtersAt = async ({ home }: Actor): Promise<number> => {
 };
 
 const away = async ({ yours, ann, ben, actors, say }: Cast): Promise<void> => {
-  say(chalk.bold(`yours is away; ann and ben sign ${PAYMENTS} entries`));
+  say(chalk.bold(`your node is offline; ann and ben sign ${PAYMENTS} entries`));
   await yours.ask('network.fault', { cut: ['ann', 'ben'] });
   await Promise.all([payOften(ann, ben, PAYMENTS / 2), payOften(ben, ann, PAYMENTS / 2)]);
   const before = await pullsOf(yours);
   await yours.ask('network.fault', { heal: true });
   const records = await sameOn(actors);
   const pulls = (await pullsOf(yours)) - before;
-  say(`${pad('yours')} is back, and has all ${records} entries after ${counted(pulls, 'request')}`);
+  say(`${pad('yours')} is back, and has all ${records} entries after ${counted(pulls, 'pull')}`);
 };
 
 /**
@@ -99,16 +100,16 @@ const forked = async (cast: Cast): Promise<void> => {
   await ann.ask('network.fault', { cut: ['yours', 'ben'] });
   await yours.ask('ledger.import', { lines: first! });
   await ben.ask('ledger.import', { lines: second! });
-  say('yours has the entries of the first computer, and ben has those of the second one');
+  say('your node has the entries of the first computer, and ben has those of the second one');
   const before = await filtersAt(ben);
   await yours.ask('network.fault', { heal: true });
-  say('yours meets ben: their version vectors are equal, and their entries are not');
+  say('your node connects to ben: their version vectors are equal, and their entries are not');
   await sameOn([yours, ben]);
   const filters = (await filtersAt(ben)) - before;
   // A gossip of lab 07 asks for what version vectors show, and for single entries by id.
   const isOtherGossip = labs.includes('07');
   if (filters === 0 && !isOtherGossip) throw new Error('the story of lab 08 ended without a filter');
-  const how = filters === 0 ? 'no filter, because your gossip asks by id' : counted(filters, 'filter');
+  const how = filters === 0 ? 'no Bloom filter, because your gossip asks by id' : counted(filters, 'Bloom filter');
   await ann.ask('network.fault', { heal: true });
   const records = await sameOn(actors);
   say(`${pad('yours')} sent ${how}; now all have ${records} entries`);

@@ -8,6 +8,7 @@ import { Fault } from '#contracts/faults.ts';
 import type { EntryBody, SignedRecord } from '#contracts/records.ts';
 import { within, type Actor } from '#reference/commands/node-process.ts';
 import { agree, balancesOf, introduce, pad, type Sums } from '#reference/commands/local-cluster.ts';
+import { nodeName } from '#reference/commands/node-name.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import { readIdentity } from '#reference/operations/home/key-and-genesis.ts';
 import { create as createRecords } from '#reference/layers/records/records.ts';
@@ -62,7 +63,7 @@ const countingIn = (rivals: readonly Rival[], before: Sums, sums: Sums): readonl
   const counting = rivals.filter(({ payee }) => gainOf(payee.name) === HOURS);
   const isKept = rivals.every(({ payee }) => [0, HOURS].includes(gainOf(payee.name)));
   if (isKept) return counting;
-  throw new Fault('usage', 'by your rule, an entry from before the fork does not count any more');
+  throw new Fault('usage', 'by your rule for forks, an entry from before the fork does not count any more');
 };
 
 /** What is in the inbox, the newest first. */
@@ -70,7 +71,7 @@ const inboxOf = async (actor: Actor, rivals: readonly Rival[]): Promise<string> 
   const { items } = await actor.ask('ledger.quarantine.list');
   const words = items.map(({ id }) => {
     const rival = rivals.find(({ record }) => record.id === id);
-    return rival ? `the payment to ${rival.payee.name}` : `entry ${id}`;
+    return rival ? `the payment to ${nodeName(rival.payee.name)}` : `entry ${id}`;
   });
   return [counted(items.length, 'item'), words.join(', ')].filter((each) => each).join(': ');
 };
@@ -78,7 +79,7 @@ const inboxOf = async (actor: Actor, rivals: readonly Rival[]): Promise<string> 
 /** In words, by the number of rivals that count. */
 const COUNTING: readonly ((payee: string) => string)[] = [
   () => 'neither payment counts',
-  (payee) => `only the payment to ${payee} counts`,
+  (payee) => `only the payment to ${nodeName(payee)} counts`,
   () => 'both payments count',
 ];
 
@@ -88,31 +89,31 @@ export const story: Story = {
     const { yours, ann, ben, actors, say } = cast;
     await finding(cast);
     await yours.ask('network.fault', { cut: ['ann', 'ben'] });
-    say(chalk.bold('yours is cut off; somebody signs two entries with the key of ann'));
+    say(chalk.bold('your node is cut off; ann signs two different entries as #2 (a fork)'));
     const before = await balancesOf(ben);
     const payees = [yours, ben];
     const rivals = await signTwice(cast, payees);
     for (const { payee, record } of rivals) {
       await payee.ask('ledger.import', { lines: [JSON.stringify(record)] });
       const { [payee.name]: balance } = await balancesOf(payee);
-      say(`${pad(payee.name)} gets the one that pays ${payee.name} ${HOURS} h, and now has ${balance}`);
+      say(`${pad(payee.name)} gets ${HOURS} hours from one of them: its balance is now ${balance}`);
     }
     await yours.ask('network.fault', { heal: true });
-    say('the cut heals');
+    say('the partition ends: the nodes can reach each other again');
     const sums = await balancesWithFork(cast);
     await agree(cast, sums, AGREE_MS);
     const counting = countingIn(rivals, before, sums);
-    say(`by your rule, ${COUNTING[counting.length]!(counting[0]?.payee.name ?? '')}`);
+    say(`by your rule for forks, ${COUNTING[counting.length]!(counting[0]?.payee.name ?? '')}`);
     const inbox = await inboxOf(yours, rivals);
-    say(`the inbox of yours has ${inbox}`);
+    say(`your quarantine inbox has ${inbox}`);
     await yours.kill();
     await yours.start();
     await introduce(actors);
     const after = await inboxOf(yours, rivals);
-    say(`${pad('yours')} was killed and is back: its inbox has ${after}`);
+    say(`${pad('yours')} is killed and restarts: its inbox has ${after}`);
     if (after !== inbox) throw new Fault('usage', 'your inbox has other items after a restart');
     await agree(cast, sums, AGREE_MS);
     for (const actor of [yours, ann, ben]) await actor.ask('ledger.verify');
-    say('every record on every node verified again');
+    say('each node has verified its stored records again: no errors');
   },
 };

@@ -32,7 +32,7 @@ export const story: Story = {
   async tell(cast) {
     const { yours, actors, say } = cast;
     await finding(cast);
-    say(chalk.bold('yours saves its topics again and again, and is killed in the middle of a save'));
+    say(chalk.bold('your node saves its topics again and again, and is killed in the middle of a save'));
     const saved: string[] = [];
     let kills = 0;
     while (kills < KILLS_MAX) {
@@ -50,16 +50,16 @@ export const story: Story = {
       if (lost !== undefined) {
         throw new Fault(
           'usage',
-          `yours was killed at "${call}", and after the next start the topic ${lost} is gone. It was saved before`,
+          `your node was killed at "${call}", and after the next start the topic ${lost} is gone. It was saved before`,
         );
       }
       const count = saved.length === 1 ? 'its topic is' : `its ${saved.length} topics are`;
       say(`${pad('yours')} killed at "${call}"; after the next start, ${count} there`);
     }
     const which = kills === KILLS_MAX ? `the first ${kills} calls` : 'each call';
-    say(`yours was killed at ${which} with which a save changes the disk`);
+    say(`your node was killed at ${which} with which a save changes the disk`);
     say('the page cache keeps what a killed process has written');
-    say('only the simulated disk of 10.3 to 10.6 finds a missing fsync');
+    say('only the simulated disk of checks 10.3 to 10.6 finds a missing fsync');
     await introduce(actors);
     await agree(cast, { yours: '+7.00', ann: '-5.00', ben: '-2.00', sum: '0.00' }, AGREE_MS);
   },

@@ -21,7 +21,7 @@ const dialsNobody = async ({ yours, say }: Cast): Promise<void> => {
     await yours.start();
     say(`${pad('yours')} listens at ${await addressOf(yours)}; nobody has told it an address`);
     say(`a packet on the local network says that dora is at ${dora.address}`);
-    await within('yours to dial dora, who was announced', DIAL_MS, async () =>
+    await within('your node to dial dora, who was announced', DIAL_MS, async () =>
       dora.dialled > 0 ? true : undefined,
     );
     say(`${pad('yours')} dials dora. There is no dora: an announcement proves nothing`);

@@ -11,6 +11,7 @@ import { Fault } from '#contracts/faults.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { within, type Actor } from '#reference/commands/node-process.ts';
 import { pad } from '#reference/commands/local-cluster.ts';
+import { nodeName } from '#reference/commands/node-name.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import { create as createRecords } from '#reference/layers/records/records.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
@@ -24,14 +25,14 @@ const VOTE_MS = 15_000;
 
 /** Waits until a node has accepted so many certificates. */
 const certified = (actor: Actor, count: number, what: string): Promise<true> =>
-  within(`${actor.name} to accept that ${what}`, VOTE_MS, async () => {
+  within(`${nodeName(actor.name)} to accept that ${what}`, VOTE_MS, async () => {
     const { accepted } = await actor.ask('council.status');
     return accepted >= count ? true : undefined;
   });
 
 /** Waits until so many stewards have voted for the open proposal; gives their names. */
 const votersOn = (actor: Actor, count: number): Promise<readonly string[]> =>
-  within(`${count} votes on ${actor.name}`, VOTE_MS, async () => {
+  within(`${count} votes on ${nodeName(actor.name)}`, VOTE_MS, async () => {
     const { open } = await actor.ask('council.status');
     return open.map(({ votes }) => votes).find(({ length }) => length >= count);
   });
@@ -65,7 +66,7 @@ export const story: Story = {
     for (const actor of actors) {
       await certified(actor, 1, `${QUORUM} of ${STEWARDS} stewards decide`);
     }
-    say(`ann, ben, yours, dan and eve are stewards now; ${QUORUM} of ${STEWARDS} votes decide`);
+    say(`you, ann, ben, dan and eve are stewards now; ${QUORUM} of ${STEWARDS} votes decide`);
 
     const asked = yours.ask('council.propose', { kind: 'stewards', stewards, quorum: MAJORITY });
     const refusal = await asked.then(
@@ -78,23 +79,23 @@ export const story: Story = {
     if (refusal === undefined) {
       throw new Fault('usage', `by your quorum, ${MAJORITY} of ${STEWARDS} stewards could decide`);
     }
-    say(`yours is asked to let ${MAJORITY} votes decide, and refuses by your quorum:`);
+    say(`your node is asked to let ${MAJORITY} votes decide, and your code refuses:`);
     say(`  ${refusal.replace(/^.*?council\.propose: /, '')}`);
 
     await yours.ask('council.propose', { kind: 'checkpoint' });
     say(`${pad('yours')} proposes a certificate that settles all payments so far`);
     const voters = await votersOn(yours, MAJORITY);
     if (await isSettled(yours)) throw new Fault('usage', 'a majority has settled a payment');
-    say(`${voters.toSorted().join(', ')} have voted: a majority, and nothing is settled`);
+    say(`${voters.toSorted().map(nodeName).join(', ')} have voted: a majority, but not a quorum, so nothing is settled`);
 
     await ben.ask('ledger.import', { lines: [await voteBy(ben, dan)] });
-    say(chalk.bold('dan has no node. He signs his vote at home, and ben brings it'));
+    say(chalk.bold('dan has no node. He signs his vote offline, and ben imports it'));
     for (const actor of actors) {
       await certified(actor, 2, 'the payments are settled');
-      if (!(await isSettled(actor))) throw new Fault('usage', `${actor.name} has settled nothing`);
+      if (!(await isSettled(actor))) throw new Fault('usage', `${nodeName(actor.name)} has settled nothing`);
     }
     say('all three nodes have the certificate: the payments are settled, and no later fork undoes them');
     for (const actor of actors) await actor.ask('ledger.verify');
-    say('every record on every node verified again');
+    say('each node has verified its stored records again: no errors');
   },
 };

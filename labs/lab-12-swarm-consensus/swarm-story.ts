@@ -19,7 +19,7 @@ const SEED = 1;
 /** Of the swarm in which a committee votes. */
 const SILENT = 100;
 
-const UNDECIDED = `after ${ROUNDS_MAX} rounds, some of your agents have decided nothing; 12.3, 12.5 or 12.6 shows why`;
+const UNDECIDED = `after ${ROUNDS_MAX} rounds, some of your agents have decided nothing; check 12.3, 12.5 or 12.6 shows why`;
 
 const LIES = { silent: 'crash', equivocate: 'equivocate' } as const;
 
@@ -57,7 +57,7 @@ export const swarmStory: SwarmStory = {
           const isTooMany = liars > faultsMax;
           const roundsMax = isTooMany ? ROUNDS_FOR_NOTHING : ROUNDS_MAX;
           const { text, isSafe, isDecided } = play(rules, { agents, liars, lie, seed: SEED, roundsMax });
-          say(isTooMany ? `${text} (one more than f)` : text);
+          say(isTooMany ? `${text} (one fault more than tolerated)` : text);
           if (isTooMany) continue;
           if (!isSafe) throw new Fault('usage', 'your agents decide on two states of one version');
           if (!isDecided) throw new Fault('usage', UNDECIDED);

@@ -39,7 +39,7 @@ import { describeWords, readWords, type OptionSpec } from '../terminal/words.ts'
 
 /** Every word of the command. */
 export const optionSpec: OptionSpec = {
-  webtransport: { summary: 'links go over WebTransport instead of QUIC' },
+  webtransport: { summary: 'the nodes connect over WebTransport instead of QUIC' },
   stay: { summary: 'keeps the three running until Ctrl-C, and opens their live page' },
 };
 
@@ -81,8 +81,8 @@ const firstAct = async (stage: Cast): Promise<void> => {
   }
   say(
     (await findEachOther(stage)) === 'mDNS'
-      ? `they found each other by mDNS and linked over ${alice.transport}`
-      : `no multicast on this machine: they were given addresses, and linked over ${alice.transport}`,
+      ? `they found each other by mDNS and connected over ${alice.transport}`
+      : `no answer by mDNS: they were given addresses, and connected over ${alice.transport}`,
   );
   await pay(stage, bob, alice, '10');
   await pay(stage, charlie, bob, '5');
@@ -92,29 +92,31 @@ const firstAct = async (stage: Cast): Promise<void> => {
 
 const secondAct = async (stage: Cast): Promise<void> => {
   const { alice, bob, charlie, say } = stage;
-  say(chalk.bold('charlie is cut off; both sides go on'));
+  say(chalk.bold('network partition: charlie is cut off, and both sides keep paying'));
   await charlie.ask('network.fault', { cut: ['alice', 'bob'] });
   await pay(stage, alice, bob, '2');
   await pay(stage, charlie, alice, '1');
   const here = await balancesOf(alice);
   const there = await balancesOf(charlie);
-  say(`alice sees charlie at ${here['charlie']}, charlie sees himself at ${there['charlie']}`);
+  say(
+    `charlie's balance is ${here['charlie']} on alice's node, but ${there['charlie']} on his own`,
+  );
   await charlie.ask('network.fault', { heal: true });
-  say('the cut heals');
+  say('the partition ends: the nodes can reach each other again');
   await agree(stage, { alice: '+6.00', bob: '-3.00', charlie: '-3.00', sum: '0.00' });
 };
 
 const thirdAct = async (stage: Cast): Promise<void> => {
   const { alice, bob, charlie, actors, say } = stage;
   await bob.kill();
-  say(chalk.bold('bob is killed with SIGKILL; the others go on'));
+  say(chalk.bold('bob is killed with SIGKILL; the others keep running'));
   await pay(stage, alice, charlie, '4');
   await bob.start();
-  say(`${pad(bob.name)} is back as process ${bob.pid}, from his own store`);
+  say(`${pad(bob.name)} restarts as process ${bob.pid}, with the data on his disk`);
   await findEachOther(stage);
   await agree(stage, { alice: '+2.00', bob: '-3.00', charlie: '+1.00', sum: '0.00' });
   for (const actor of actors) await actor.ask('ledger.verify');
-  say('every record on every node verified again');
+  say('each node has verified its stored records again: no errors');
 };
 
 /** Prints how to look at the three, opens the page with all of them, and waits for Ctrl-C. */
@@ -125,13 +127,13 @@ const epilogue = async (
   const tell = (line: string): void => console.log(commandsHere(`         ${line}`));
   const controls = await controlsOf(actors);
   const page = await startDemoPage(controls);
-  say('they stay until Ctrl-C; in another terminal:');
+  say('the nodes keep running until Ctrl-C; in another terminal:');
   for (const { home } of actors) tell(`npm run node balances${dataWords(home)}`);
   tell(`npm run node fault cut alice bob${dataWords(charlie.home)}`);
   tell(`npm run node fault heal${dataWords(charlie.home)}`);
   say('and live, in a browser on this machine:');
   for (const [name, control] of controls) tell(`${pageOf(control)}   # ${name}`);
-  say(chalk.bold('all three on one page, where you pay, cut and heal:'));
+  say(chalk.bold('all three on one page, where you can pay and cut the network:'));
   tell(pageOf(page));
   await openInBrowser(pageOf(page));
   await interrupted;
@@ -161,7 +163,7 @@ const play = async (stage: Cast): Promise<void> => {
 
 const help = (): string =>
   [
-    'npm run demo [WORDS]: three nodes in three processes trade, lose links and agree again.',
+    'npm run demo [WORDS]: three nodes in three processes make payments, lose connections and agree again.',
     '',
     ...describeWords(optionSpec),
     '',
@@ -191,7 +193,7 @@ export const demo = async (typed: readonly string[]): Promise<number> => {
     const wanted = args.values.has('webtransport') ? 'webtransport' : 'quic';
     const cast = await rehearse(directory, await chooseTransport(printLine, wanted), say);
     actors = cast.actors;
-    say('three keys, three stores, one founding document');
+    say('starting three nodes, whose owners pay each other in hours of work');
     const told = play(cast).then(() => true);
     told.catch(() => {}); // What it says after an interruption concerns nobody.
     if (!(await Promise.race([told, interrupted.then(() => false)]))) {
@@ -199,7 +201,7 @@ export const demo = async (typed: readonly string[]): Promise<number> => {
       return EXIT.interrupted;
     }
     if (args.values.has('stay')) await epilogue(cast, interrupted);
-    say(chalk.green.bold('done: nothing was lost, nothing was minted, nobody was in charge'));
+    say(chalk.green.bold('done: no payment was lost or counted twice, without a central server'));
     if (process.env['npm_lifecycle_event'] === 'start') console.log(commandsHere(NEXT));
     return EXIT.ok;
   } catch (error) {

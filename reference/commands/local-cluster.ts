@@ -9,6 +9,7 @@ import type { Json } from '#contracts/identifiers.ts';
 import { loadLevel } from '#reference/host/level-store.ts';
 import { quicProblem } from '#reference/host/transport/quic/native.ts';
 import type { TransportKind } from '#reference/operations/daemon/transports.ts';
+import { nodeName } from './node-name.ts';
 import { within, type Actor } from './node-process.ts';
 import { foundNetwork } from '#reference/operations/home/found.ts';
 import { publicKeyOf, writeNetwork } from '#reference/operations/home/key-and-genesis.ts';
@@ -57,13 +58,13 @@ export const tellOfDeliveries =
     const { author, sequence, status } = event;
     say(
       chalk.dim(
-        `${pad(name)} takes record ${String(sequence)} by ${String(author)}: ${String(status)}`,
+        `${pad(name)} receives ${nodeName(String(author))}'s entry #${String(sequence)}: ${String(status)}`,
       ),
     );
   };
 
 /** A name in its column. */
-export const pad = (name: string): string => name.padEnd(8);
+export const pad = (name: string): string => nodeName(name).padEnd(9);
 
 /** One genesis that names them all, in the home of each; the first one founds. */
 export const foundTogether = async (actors: readonly Actor[], title: string): Promise<void> => {
@@ -100,7 +101,9 @@ export const pay = async (
   hours: string,
 ): Promise<void> => {
   await payer.ask('ledger.pay', { to: provider.name, amount: hours });
-  say(`${pad(payer.name)} signs: ${provider.name} provided ${hours} h`);
+  say(
+    `${pad(payer.name)} pays ${nodeName(provider.name)} ${hours} ${hours === '1' ? 'hour' : 'hours'}`,
+  );
 };
 
 /** Waits until every node shows these balances, then prints them side by side. */
@@ -112,21 +115,25 @@ export const agree = async (
   const beganAt = performance.now();
   for (const actor of actors) {
     let seen: Sums = {};
-    await within(`${actor.name} to show ${sumsText(expected)}`, timeoutMs, async () => {
-      seen = await balancesOf(actor);
-      return same(seen, expected) ? seen : undefined;
-    }).catch((error: unknown) => {
+    await within(
+      `${nodeName(actor.name)} to show the balances ${sumsText(expected)}`,
+      timeoutMs,
+      async () => {
+        seen = await balancesOf(actor);
+        return same(seen, expected) ? seen : undefined;
+      },
+    ).catch((error: unknown) => {
       if (!(error instanceof Fault)) throw error;
       throw new Fault(error.code, `${error.message}; last seen: ${sumsText(seen)}`);
     });
   }
   const tookMs = performance.now() - beganAt;
-  say(chalk.green(`all ${actors.length} agree (${Math.round(tookMs)} ms later)`));
+  say(chalk.green(`all ${actors.length} agree on the balances (after ${Math.round(tookMs)} ms)`));
   const names = Object.keys(expected);
   const rows = await Promise.all(
     actors.map(async (actor) => {
       const sums = await balancesOf(actor);
-      return [`on ${actor.name}`, ...names.map((name) => sums[name] ?? '')];
+      return [`on ${nodeName(actor.name)}`, ...names.map((name) => sums[name] ?? '')];
     }),
   );
   for (const line of table(['', ...names], rows)) console.log(`         ${line}`);
@@ -136,7 +143,7 @@ export const agree = async (
 export const allLinked = async (actors: readonly Actor[], timeoutMs = AGREE_MS): Promise<void> => {
   const others = actors.length - 1;
   for (const actor of actors) {
-    await within(`${actor.name} to be linked with ${others} peers`, timeoutMs, async () => {
+    await within(`${nodeName(actor.name)} to connect to ${others} peers`, timeoutMs, async () => {
       const peers = await actor.ask('network.peers');
       return peers.length >= others ? true : undefined;
     });

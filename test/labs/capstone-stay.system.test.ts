@@ -13,7 +13,7 @@ afterAll(cleanUp);
 
 const LAB = [process.execPath, join(ROOT, 'reference/start/start.mjs'), 'labs/cli.ts'];
 
-/** No simulated node has this layer, so the bad week takes no time. */
+/** No simulated node has this layer, so the simulation takes no time. */
 const stay = (of: string) => play(LAB, 'capstone', 'stay', 'with', 'snapshot', 'of', of);
 
 const PAY = /npm run (node pay .*)\n/;
@@ -23,7 +23,7 @@ it.skipIf(browserMissing)(
   async () => {
     const capstone = stay('solution');
     const [, words] = await capstone.said(PAY);
-    const [, address] = await capstone.said(/^PASS {2}a node[^]*(http:\S+)\n/m);
+    const [, address] = await capstone.said(/^PASS {2}capstone[^]*(http:\S+)\n/m);
     const page = await openPage(address!);
     try {
       await showing(page, 'h1', 'All 3 nodes agree');

@@ -13,7 +13,9 @@ describe('the solutions', () => {
   it('pass all stages together, and each layer has done something', async () => {
     const { code, out } = await capstone('of solution seed a');
     expect(out.match(/^PASS {2}[1-4] /gm)).toHaveLength(4);
-    expect(out).toContain(`\nPASS  a node with ${LABS.length} layers of ${LABS.length} yours\n`);
+    expect(out).toContain(
+      `\nPASS  capstone, with your code in ${LABS.length} of ${LABS.length} layers\n`,
+    );
     expect(out).not.toContain('not used');
     expect(out.trimEnd().split('\n').length).toBeLessThanOrEqual(60);
     for (const name of ['canonical', 'push', 'verdictOf', 'settle', 'standing', 'save', 'load']) {
@@ -66,7 +68,7 @@ describe('one layer with a fault among solutions', () => {
     };
     const folder = folderWith('lab-05-mini-ledger', [edit]);
     const { code, out } = await capstone(`with ledger,quarantine of ${folder} seed a`);
-    expect(out).toContain('\nFAIL  2 a bad week  a long run of 600 payments\n');
+    expect(out).toContain('\nFAIL  2 simulation  a long run of 600 payments\n');
     expect(out).toContain('\n     at fault  ledger (lab 05)\n');
     expect(out).toMatch(/\n {5}where {5}\S*past\.ts:\d+ {2}balance\n/);
     expect(code).toBe(1);
@@ -83,7 +85,7 @@ describe('one layer with a fault among solutions', () => {
     const { code, out } = await capstone(
       `with mailbox,snapshot of ${folderWith(name, [edit])} seed a`,
     );
-    expect(out).toMatch(/\nFAIL {2}3 a real day /);
+    expect(out).toMatch(/\nFAIL {2}3 real nodes /);
     // The replays are not told.
     expect(out.match(/Morning/g)).toHaveLength(1);
     expect(out).toContain('\n     at fault  snapshot (lab 10)\n');

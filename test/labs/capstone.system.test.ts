@@ -36,15 +36,15 @@ const mutantOf = async (lab: string): Promise<Mutant> => {
 };
 
 describe('one layer with a fault among solutions', () => {
-  // The roll call runs the checks of the labs, and the matrix plays these with every mutant.
+  // The first stage runs the checks of the labs, and the matrix plays these with every mutant.
   itSampled([LABS[6]!, ...LABS.slice(-3)])(
-    'is named in the roll call: $layer',
+    'is named in the first stage: $layer',
     async ({ name, layer, number }) => {
       const { edits } = await mutantOf(name);
       const { code, out } = await capstone(
         `with frames,${layer} of ${folderWith(name, edits)} seed a`,
       );
-      expect(out).toMatch(/\nFAIL {2}1 roll call /);
+      expect(out).toMatch(/\nFAIL {2}1 lab checks /);
       expect(out).toContain(`\n     at fault  ${layer} (lab ${number})\n`);
       expect(out).toMatch(new RegExp(`\\n     where     \\S*${name}/\\w+\\.ts:\\d+`));
       expect(out).toMatch(new RegExp(`\\n     next      npm run lab ${number}\\n$`));
@@ -61,7 +61,7 @@ describe('one layer with a fault among solutions', () => {
     };
     const folder = folderWith(name, [edit]);
     const { code, out } = await capstone(`with ledger,records,gossip of ${folder} seed a`);
-    expect(out).toMatch(/\nPASS {2}1 roll call [^]*\nFAIL {2}2 a bad week /);
+    expect(out).toMatch(/\nPASS {2}1 lab checks [^]*\nFAIL {2}2 simulation /);
     expect(out).toContain('\n     at fault  ledger (lab 05)\n');
     expect(out).toMatch(/\n {5}where {5}\S*lab-05-mini-ledger\/ledger\.ts:\d+/);
     expect(out).toMatch(/\n {5}next {6}npm run lab capstone with ledger of \S+ seed a\n$/);
@@ -87,7 +87,7 @@ describe('one layer with a fault among solutions', () => {
     const { code, out } = await capstone(
       `with mailbox,snapshot of ${folderWith(name, [edit])} seed a`,
     );
-    expect(out).toMatch(/\nPASS {2}2 a bad week [^]*\nFAIL {2}3 a real day /);
+    expect(out).toMatch(/\nPASS {2}2 simulation [^]*\nFAIL {2}3 real nodes /);
     expect(out).toContain('\n     at fault  mailbox (lab 03)\n');
     expect(out).toMatch(/\n {5}where {5}\S*mailbox\.ts:28/);
     expect(code).toBe(1);
@@ -151,7 +151,7 @@ describe('suspects', () => {
 describe('what cannot be played', () => {
   it('is told before anything runs', async () => {
     const { code, out } = await capstone('');
-    expect(out).toContain('no lab of yours has passed yet');
+    expect(out).toContain('needs at least one lab that you have passed');
     expect(code).toBe(3);
     const wrong = await capstone('with gosip');
     expect(wrong.err).toContain('usage: with: "gosip" is not one of content, frames, ');

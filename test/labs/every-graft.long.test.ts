@@ -5,7 +5,7 @@ import { launch, temporary, within } from '#test/support/command.ts';
 
 /** What a story must have shown besides its exit code. */
 const SHOWN: { readonly [lab: string]: readonly RegExp[] } = {
-  '11': [/yours +dials dora[^]*are connected again/],
+  '11': [/your node dials dora[^]*are connected again/],
   '12': [
     /1000 agents, 333 crash: all 667 others decide/,
     /1000 agents, 333 equivocate: all 667 others decide/,

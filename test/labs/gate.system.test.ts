@@ -98,8 +98,10 @@ it('reports a grading process that cannot start as a problem of the computer', a
 describe('a gate that is passed', () => {
   it('runs both layers of phase 1 in one node, and the map remembers it', async () => {
     const { code, out } = await lab('gate 1');
-    expect(out).toContain('yours runs your content and frames; ann and ben run the reference\n');
-    expect(out.match(/all three\s+agree/g)).toHaveLength(3);
+    expect(out).toContain(
+      'your node runs your code for content and frames; ann and ben run the reference\n',
+    );
+    expect(out.match(/all\s+three\s+agree/g)).toHaveLength(3);
     expect(out).toMatch(/\nPASS {2}gate 1\n {5}next {6}npm run lab\n$/);
     expect(code).toBe(0);
     expect((await lab('json')).out).toContain('{"gate":1,"passed":true}');
@@ -124,7 +126,7 @@ describe('a gate that is passed', () => {
   )('runs all layers up to phase %i in one node', async (number, acts, layers) => {
     const { code, out } = await playGate(number);
     expect(out.replaceAll(/\s+/g, ' ')).toMatch(
-      new RegExp(`yours runs your ${layers}.*; ann and ben run`),
+      new RegExp(`your node runs your code for ${layers}.*; ann and ben run`),
     );
     expect(out.match(/all\s+three\s+agree/g)).toHaveLength(acts);
     expect(out).toContain(`\nPASS  gate ${number}\n     next      npm run lab\n`);
@@ -141,7 +143,7 @@ describe('a layer at fault', () => {
       file: 'lab-02-frames/frames.ts',
       find: 'setUint32(0, body.length)',
       replace: 'setUint32(0, body.length, true)',
-      fault: 'your frames, lab 02: ',
+      fault: 'your frames layer (lab 02): ',
     },
     {
       gate: 2,
@@ -149,7 +151,7 @@ describe('a layer at fault', () => {
       file: 'lab-05-mini-ledger/ledger.ts',
       find: '+ debit - credit',
       replace: '- debit + credit',
-      fault: 'your ledger, lab 05: ann, ben and yours show wrong balances\n',
+      fault: 'your ledger layer (lab 05): ann, ben and your node show wrong balances\n',
     },
     {
       gate: 3,
@@ -157,7 +159,7 @@ describe('a layer at fault', () => {
       file: 'lab-06-signed-record/record.ts',
       find: "if (tools.idOf(content) !== id) return 'id_mismatch';",
       replace: 'void content;',
-      fault: 'your records, lab 06: yours shows wrong balances\n',
+      fault: 'your records layer (lab 06): your node shows wrong balances\n',
     },
     {
       gate: 4,
@@ -165,7 +167,7 @@ describe('a layer at fault', () => {
       file: 'lab-09-merge-quarantine/forks.ts',
       find: 'fork.toSorted()[0]',
       replace: 'fork[0]',
-      fault: 'your quarantine, lab 09: ann, ben and yours show different balances\n',
+      fault: 'your quarantine layer (lab 09): ann, ben and your node show different balances\n',
     },
     {
       gate: 1,
@@ -173,7 +175,7 @@ describe('a layer at fault', () => {
       file: 'lab-01-content-address/content.ts',
       find: 'Object.keys(value).sort()',
       replace: 'Object.keys(value)',
-      fault: 'your content, lab 01: ',
+      fault: 'your content layer (lab 01): ',
     },
     {
       gate: 3,
@@ -181,7 +183,7 @@ describe('a layer at fault', () => {
       file: 'lab-07-gossip-sync/gossip.ts',
       find: 'take(response.records, peer);',
       replace: 'take([], peer);',
-      fault: 'your gossip, lab 07: yours shows wrong balances\n',
+      fault: 'your gossip layer (lab 07): your node shows wrong balances\n',
     },
     {
       gate: 3,
@@ -189,7 +191,7 @@ describe('a layer at fault', () => {
       file: 'lab-08-pull-protocol/filter.ts',
       find: '...size, salt,',
       replace: "...size, salt: salt && 'murmuration',",
-      fault: 'your reconciliation, lab 08: yours lacks entries\n',
+      fault: 'your reconciliation layer (lab 08): your node lacks entries\n',
     },
   ];
 
@@ -211,8 +213,8 @@ describe('a gate before all is written', () => {
     writeFileSync(join(home, 'lab-01-content-address/content.ts'), 'export const canonical = ;\n');
     const { code, out } = await playGate(1, ['01.1']);
     expect(out).toMatch(/ {5}01 {2}Content address {2}cannot be loaded: content\.ts:1 /);
-    expect(out).toContain("yours runs your frames, and the reference's content;");
-    expect(out).toMatch(/\nNO FULL PASS [^]* lab 01\n {5}next {6}npm run lab 01\n$/);
+    expect(out).toContain('your node runs your code for frames, and the reference for content;');
+    expect(out).toMatch(/\nIn progress: [^]* lab 01\n {5}next {6}npm run lab 01\n$/);
     expect(code).toBe(1);
   });
 
@@ -220,9 +222,9 @@ describe('a gate before all is written', () => {
     const folder = join(home, 'lab-02-frames');
     rmSync(folder, { recursive: true });
     const { code, out } = await lab('gate 1');
-    expect(out).toMatch(/ {5}02 {2}Frames +not begun\n/);
-    expect(out).toContain("yours runs your content, and the reference's frames;");
-    expect(out).toMatch(/\nNO FULL PASS [^]* lab 02\n {5}next {6}npm run lab 02\n$/);
+    expect(out).toMatch(/ {5}02 {2}Frames +not started\n/);
+    expect(out).toContain('your node runs your code for content, and the reference for frames;');
+    expect(out).toMatch(/\nIn progress: [^]* lab 02\n {5}next {6}npm run lab 02\n$/);
     expect(code).toBe(3);
     expect(existsSync(folder)).toBe(false);
     expect((await lab('json')).out).toContain('{"gate":1,"passed":false}');
@@ -234,7 +236,7 @@ describe('a gate before all is written', () => {
     }
     const { code, out } = await playGate(1, ['01.1', '02.1']);
     expect(out).toMatch(/ {5}02 {2}Frames +0 of \d+ points; 02\.1 is not written yet\n/);
-    expect(out).toMatch(/\n {5}waits {5}until the code[^]*next {6}npm run lab 01\n$/);
+    expect(out).toMatch(/\n {5}skipped {3}the test with three nodes[^]*next {6}npm run lab 01\n$/);
     expect(code).toBe(3);
   });
 });

@@ -36,12 +36,18 @@ const graft = async (number: string, edits: readonly Edit[] = []) => {
 };
 
 it.each([
-  ['01', /ann reads \{"kind".* yours reads \{"topic".* the id (\w{16}) yours computes the id \1/],
+  [
+    '01',
+    /ann reads \{"kind".* your node reads \{"topic".* the id (\w{16}) your node computes the id \1/,
+  ],
   ['02', /returns 3 bodies .* gets 2 bytes, and returns 0 bodies .* stores a payment for "café"/],
-  ['03', /accepts 33: .* full to 17 callers.* 33 handled.* on ben -34.00/],
-  ['04', /admits 2 and drops 498.* admits 1 and drops 499.* drops 0: ben is Partner/],
+  ['03', /accepts 33: .* 'full' to 17 callers.* 33 handled.* on ben -34.00/],
+  ['04', /admits 2 and drops 498.* admits 1 and drops 499.* drops 0: ben's trust class is Partner/],
   ['05', /dora#1 over_limit .* decides nothing .* cleo#2 accepted, dora#4 accepted/],
-  ['06', /id_mismatch .* signature_invalid .* accepts it .* replays it to yours yours refuses/],
+  [
+    '06',
+    /id_mismatch .* signature_invalid .* accepts it .* replays it to your node your node refuses/,
+  ],
 ])('the solution of lab %s passes its scenes', async (number, shown) => {
   const ran = await graft(number);
   expect(ran).toEqual({ code: 0, err: '', text: expect.stringMatching(shown) });
@@ -71,13 +77,13 @@ itSampled([
   [
     '01',
     'sorts-the-top',
-    /two ids: yours writes \S+"memo".* expected: \S+"accounts".*content.ts:\d+ canonical$/,
+    /two ids: your node writes \S+"memo".* expected: \S+"accounts".*content.ts:\d+ canonical$/,
   ],
   ['01', 'believes-the-id', /two different records have one id .*content.ts:\d+ nameOf$/],
   [
     '02',
     'length-in-one-piece',
-    /length prefix the node of yours misreads a chunk of 2 bytes: push gives .* reference \[\]$/,
+    /length prefix your node misreads a chunk of 2 bytes: push gives .* reference \[\]$/,
   ],
   ['03', 'unbounded', /32 slots, and accepts 50 .* expected: 'full' .*mailbox.ts:\d+ post$/],
   [

@@ -90,10 +90,10 @@ describe.concurrent('a graft', () => {
   it('of the solution: finds the others, writes, parts, dies, comes back, agrees', ({ expect }) =>
     inFolder(async (folder) => {
       const { code, text } = await graft(folder, 'solution');
-      expect(text).toMatch(/yours +runs as process \d+, listens at 127.0.0.1:\d+ \(your layer\)/);
-      expect(text.match(/all 3 agree \(\d+ ms later\)/g)).toHaveLength(3);
-      expect(text).toMatch(/on yours +\+6.00 +-2.00 +-4.00 +0.00\n/);
-      expect(text).toContain('every record on every node verified again');
+      expect(text).toMatch(/your node runs as process \d+ at 127.0.0.1:\d+ \(your layer\)/);
+      expect(text.match(/all 3 agree on the balances \(after \d+ ms\)/g)).toHaveLength(3);
+      expect(text).toMatch(/on your node +\+6.00 +-2.00 +-4.00 +0.00\n/);
+      expect(text).toContain('each node has verified its stored records again');
       expect(code).toBe(0);
     }));
 
@@ -126,7 +126,7 @@ describe.concurrent('a graft', () => {
     }),
   );
 
-  it.for(['linked over QUIC', 'killed with SIGKILL'])(
+  it.for(['connect over QUIC', 'killed with SIGKILL'])(
     'is ended by Ctrl-C after "%s"',
     VARIANT,
     (moment, { expect }) =>
@@ -162,9 +162,11 @@ describe.concurrent('a graft', () => {
   it('of one that never pulls: says what yours lacks', ({ expect }) =>
     inFolder(async (folder) => {
       const { code, text } = await graft(folder, layOut(folder, 'never pulls'));
-      expect(text).toMatch(/\nyour layer fails 07\.7, .*: here is what it does/);
-      expect(text).toMatch(/waited 6 s for yours to show yours \+6.00, .*; last seen: /);
-      expect(text).toMatch(/yours +lacks ann#2\n/);
+      expect(text).toMatch(/\nyour layer fails 07\.7, .*; running it anyway/);
+      expect(text).toMatch(
+        /waited 6 s for your node to show the balances yours \+6.00, .*; last seen: /,
+      );
+      expect(text).toMatch(/your node lacks ann#2\n/);
       expect(text).toMatch(/ben +lacks nothing\n +next +npm run lab 07 of .*layer\n$/);
       expect(code).toBe(1);
     }));
@@ -183,7 +185,7 @@ describe.concurrent('a graft', () => {
   it('is ended by Ctrl-C while yours loops', ({ expect }) =>
     inFolder(async (folder) => {
       const layer = layOut(folder, 'loops for ever');
-      const { code, text } = await graft(folder, layer, 'linked over QUIC');
+      const { code, text } = await graft(folder, layer, 'connect over QUIC');
       expect(text).toMatch(/interrupted\n$/);
       expect(code).toBe(130);
     }));

@@ -5,7 +5,7 @@ import { run, until, within } from '#test/support/command.ts';
 import { DIRECT, expectNothingLeft, NPM, play } from './demo.ts';
 
 const INTERRUPTS = [
-  ['for all, as a terminal tells them,', NPM, /founding document/, 'group'],
+  ['for all, as a terminal tells them,', NPM, /starting three nodes/, 'group'],
   ['for itself alone while bob comes back', DIRECT, /bob is killed/, 'self'],
 ] as const;
 
@@ -37,7 +37,7 @@ describe('npm run demo', () => {
 
   it('tidies up when nobody reads what it says', async () => {
     const demo = play(DIRECT);
-    await demo.said(/founding document/);
+    await demo.said(/starting three nodes/);
     demo.child.stdout?.destroy();
     const ran = await within('the end of a demo that nobody reads', demo.ended);
     expect(ran).toMatchObject({ code: 130, err: '' });
@@ -51,7 +51,7 @@ describe('npm run demo', () => {
     const answer = await run(words.split(' '));
     expect(answer).toMatchObject({ code: 0, err: '' });
     expect(answer.out).toMatch(/sum 0\.00 hours\n$/);
-    const [, address, token] = await demo.said(/cut and heal:\s+http:\/\/(\S+)\/#(\S+)\n/);
+    const [, address, token] = await demo.said(/cut the network:\s+http:\/\/(\S+)\/#(\S+)\n/);
     const control = { address: address!, token: token!, pid: 0 };
     const names = await until('the page to show three nodes', async () => {
       const scene = await sceneOf(control, {}).catch(() => undefined);

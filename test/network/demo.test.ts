@@ -16,7 +16,7 @@ it('npm start shows +7 -5 -2 on every node, leads to lab 01, and leaves no file 
   for (const name of ['alice', 'bob', 'charlie']) {
     expect(ran.out).toMatch(new RegExp(`on ${name} +\\+7\\.00 +-5\\.00 +-2\\.00 +0\\.00\\n`));
   }
-  expect(ran.out.match(/all 3 agree \(\d+ ms later\)/g)).toHaveLength(3);
+  expect(ran.out.match(/all 3 agree on the balances \(after \d+ ms\)/g)).toHaveLength(3);
   expect(ran.out).toContain('QUIC');
   expect(ran.out).toMatch(/ npm run lab 01\n$/);
   expect(demo.files()).toEqual([]);

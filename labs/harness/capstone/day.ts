@@ -6,6 +6,7 @@ import { Fault } from '#contracts/faults.ts';
 import type { EntryBody, SignedRecord } from '#contracts/records.ts';
 import { within, type Actor } from '#reference/commands/node-process.ts';
 import { allLinked, balancesOf, introduce, type Sums } from '#reference/commands/local-cluster.ts';
+import { nodeName } from '#reference/commands/node-name.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import { readIdentity } from '#reference/operations/home/key-and-genesis.ts';
 import { create as createRecords } from '#reference/layers/records/records.ts';
@@ -43,8 +44,10 @@ const agree = async (
     return others.every((each) => each === first) && isRight(seen[0]!) ? seen[0] : undefined;
   }).catch((error: unknown) => {
     if (!(error instanceof Fault)) throw error;
-    const shown = actors.map(({ name }, index) => `${name} shows ${textOf(seen[index] ?? {})}`);
-    throw new Fault(error.code, `${what}: not within ${AGREE_MS / 1_000} s; ${shown.join('; ')}`);
+    const shown = actors.map(
+      ({ name }, index) => `${nodeName(name)} shows ${textOf(seen[index] ?? {})}`,
+    );
+    throw new Fault(error.code, `waited ${AGREE_MS / 1_000} s for ${what}; ${shown.join('; ')}`);
   });
 };
 
@@ -92,11 +95,11 @@ const pay = (payer: Actor, payee: Actor, amount: string): Promise<unknown> =>
   payer.ask('ledger.pay', { to: payee.name, amount });
 
 const meeting = async ({ yours, actors, say, narrator, meet }: Day): Promise<void> => {
-  say('Morning. Three nodes start: ann, ben and yours.');
+  say('Morning. Three nodes start: your node, ann and ben.');
   await Promise.all(actors.map((actor) => actor.start()));
   await meet();
   await narrator.roles(yours, ROLES.meeting);
-  narrator.result(`yours is process ${yours.pid}, connected to both over ${yours.transport}`);
+  narrator.result(`your node is process ${yours.pid}, connected to both over ${yours.transport}`);
 };
 
 const paying = async (day: Day): Promise<void> => {
@@ -114,19 +117,19 @@ const paying = async (day: Day): Promise<void> => {
 };
 
 const settling = async ({ yours, ann, say, narrator }: Day): Promise<void> => {
-  say('Noon. ann, the steward, settles these payments.');
+  say('Noon. ann, the steward, signs a certificate: these payments are final.');
   await ann.ask('council.propose', { kind: 'checkpoint' });
-  await within('yours to accept the certificate of ann', AGREE_MS, async () =>
+  await within('your node to accept the certificate of ann', AGREE_MS, async () =>
     (await accepted(yours)) > 0 ? true : undefined,
   );
   await narrator.roles(yours, ROLES.settling);
-  narrator.result('yours accepts her certificate');
+  narrator.result('your node accepts her certificate');
 };
 
 const cheating = async (day: Day): Promise<void> => {
   const { yours, ann, ben, say, narrator } = day;
   say(
-    'A storm cuts you off. dan signs two entries with one number: one pays you an hour, the other ben. ann pays ben 2, and you pay ann 1.',
+    'A partition cuts you off. dan double-spends: he pays the same hour to you and to ben. ann pays ben 2 hours, and you pay ann 1.',
   );
   await yours.ask('network.fault', { cut: ['ann', 'ben'] });
   const [toYours, toBen] = await signTwice(day, [yours, ben]);
@@ -136,7 +139,7 @@ const cheating = async (day: Day): Promise<void> => {
   await pay(yours, ann, '1');
   await narrator.roles(yours, ROLES.cheating);
   for (const actor of [yours, ben]) {
-    narrator.result(`${actor.name} sees: ${textOf(await balancesOf(actor))}`);
+    narrator.result(`${nodeName(actor.name)} shows: ${textOf(await balancesOf(actor))}`);
   }
 };
 
@@ -150,7 +153,7 @@ const countingIn = (sums: Sums): string => {
 /** Gives the balances on which all agree. */
 const healing = async (day: Day): Promise<Sums> => {
   const { yours, actors, say, narrator } = day;
-  say('Evening. The cut heals, and the two histories meet.');
+  say('Evening. The partition ends, and the nodes exchange their entries.');
   await yours.ask('network.fault', { heal: true });
   await within('all three to have both entries of dan', AGREE_MS, async () => {
     const forks = await Promise.all(actors.map((actor) => actor.ask('ledger.conflicts', {})));
@@ -159,14 +162,14 @@ const healing = async (day: Day): Promise<Sums> => {
   // The rule for forks decides whether one, none or both of the entries count.
   const sums = await agree(
     day,
-    'all three to count the same entries after the cut',
+    'all three to count the same entries after the partition',
     (each) =>
       hoursOf(each, 'ann') === -11 &&
       [6, 7].includes(hoursOf(each, 'yours')) &&
       [5, 6].includes(hoursOf(each, 'ben')),
   );
   await narrator.roles(yours, ROLES.healing);
-  narrator.result(`all three have caught dan, and ${countingIn(sums)}`);
+  narrator.result(`all three detect dan's fork, and ${countingIn(sums)}`);
   narrator.result(`all agree: ${textOf(sums)}`);
   return sums;
 };
@@ -188,12 +191,12 @@ const saving = async ({ yours, say, narrator }: Day): Promise<void> => {
   await yours.kill(); // It waits for the end of the process.
   const when =
     call === undefined ? 'right after that' : `in the middle of your next save, at "${call}"`;
-  narrator.result(`SIGKILL ends yours ${when}`);
+  narrator.result(`SIGKILL ends your node ${when}`);
 };
 
 const returning = async (day: Day, before: Sums): Promise<void> => {
   const { yours, ann, ben, actors, say, narrator, meet } = day;
-  say('ben pays ann 4 hours while yours is down. Then yours starts again.');
+  say('ben pays ann 4 hours while your node is down. Then it restarts.');
   await pay(ben, ann, '4');
   await yours.start();
   await meet();
@@ -204,7 +207,7 @@ const returning = async (day: Day, before: Sums): Promise<void> => {
   );
   const topics = await yours.ask('gossip.topics');
   if (!topics.some(({ topic }) => topic === TOPIC)) {
-    throw new Fault('usage', `yours has lost the topic ${TOPIC}, which it had saved before`);
+    throw new Fault('usage', `your node has lost the topic ${TOPIC}, which it had saved before`);
   }
   await narrator.roles(yours, ROLES.returning);
   for (const actor of actors) await actor.ask('ledger.verify');

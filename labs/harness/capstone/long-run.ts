@@ -6,6 +6,7 @@
  */
 import type { NodeLayers } from '#contracts/layers.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
+import { nodeName } from '#reference/commands/node-name.ts';
 import { readSettings } from '#reference/config.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import {
@@ -85,7 +86,7 @@ class Violated extends Error {
 }
 
 const NAMES = ['yours', 'ann', 'ben'];
-const nameOf = ({ index }: NodePlace): string => NAMES[index]!;
+const nameOf = ({ index }: NodePlace): string => nodeName(NAMES[index]!);
 const countOn = ({ node }: NodePlace): number => node!.knowledge(TOPIC).count;
 const balanceOn = (place: NodePlace, { did }: NodePlace): bigint =>
   place.balances(TOPIC).get(did) ?? 0n;
@@ -137,7 +138,7 @@ const checkKept = (yours: NodePlace, other: NodePlace): void => {
   if (lost.length === 0) return;
   throw new Violated(
     LAWS.kept,
-    `the log of yours has lost ${lost.length} of the entries that it delivered`,
+    `the log of your node has lost ${lost.length} of the entries that it delivered`,
   );
 };
 
@@ -154,7 +155,7 @@ const agree = async (
   for (let before = gap(); before > 0; before = gap()) {
     if (await runUntil(cluster, () => gap() < before)) continue;
     checkKept(yours, other);
-    const counts = `yours has ${countOn(yours)} entries and ${name} has ${countOn(other)}`;
+    const counts = `your node has ${countOn(yours)} entries and ${name} has ${countOn(other)}`;
     throw new Violated(law, `${counts}, with no progress for ${DEADLINE_MS / 1_000} s`);
   }
   checkKept(yours, other);
@@ -163,13 +164,13 @@ const agree = async (
   if (!(await runUntil(cluster, () => differing() < 0))) {
     const index = differing();
     const [own, right] = [yours, other].map((place) => place.verdict(ids[index]!));
-    const saw = `entry ${index + 1} is ${own ?? 'not delivered'} on yours, and ${right} on ${name}`;
+    const saw = `entry ${index + 1} is ${own ?? 'not delivered'} on your node, and ${right} on ${name}`;
     throw new Violated(own === undefined ? law : LAWS.verdict, saw);
   }
   for (const account of cluster.places) {
     const [own, right] = [yours, other].map((place) => balanceOn(place, account));
     if (own === right) continue;
-    const saw = `with the same ${ids.length} entries, your node gives the account "${nameOf(account)}" the balance ${own}, and ${name}'s node ${right}`;
+    const saw = `with the same ${ids.length} entries, your node gives the account "${NAMES[account.index]}" the balance ${own}, and ${name}'s node ${right}`;
     throw new Violated(LAWS.balances, saw);
   }
 };
@@ -193,7 +194,7 @@ const signTwice = (author: NodePlace, payee: NodePlace): readonly SignedRecord[]
 const playSteps = async (cluster: Cluster, begin: (step: string) => void): Promise<void> => {
   const [yours, ann, ben] = cluster.places as readonly [NodePlace, NodePlace, NodePlace];
 
-  begin(`yours and ann pay each other ${PAYMENTS.online} times`);
+  begin(`your node and ann pay each other ${PAYMENTS.online} times`);
   await cluster.start(yours.index);
   await cluster.start(ann.index);
   // The amounts differ, so that forgotten entries do not cancel out.
@@ -203,33 +204,33 @@ const playSteps = async (cluster: Cluster, begin: (step: string) => void): Promi
   }
   await agree(cluster, yours, ann, LAWS.kept);
 
-  begin(`yours was offline for ${PAYMENTS.offline} payments, and catches up`);
+  begin(`your node was offline for ${PAYMENTS.offline} payments, and catches up`);
   cluster.crash(yours.index);
   for (let paid = 0; paid < PAYMENTS.offline; paid++) await pay(cluster, ann, yours, 1n);
   await cluster.start(yours.index);
   await agree(cluster, yours, ann, LAWS.pulled);
 
-  begin(`yours restarts with ${LONG_RUN_PAYMENTS} entries`);
+  begin(`your node restarts with ${LONG_RUN_PAYMENTS} entries`);
   cluster.crash(yours.index);
   await cluster.start(yours.index);
   await agree(cluster, yours, ann, LAWS.kept);
 
-  begin(`yours has ${LONG_RUN_PAYMENTS} entries, and spends up to its credit limit`);
+  begin(`your node has ${LONG_RUN_PAYMENTS} entries, and spends up to its credit limit`);
   const { balance, limit } = ann.node!.credit(TOPIC, yours.did);
   await pay(cluster, yours, ann, balance + limit + 1n, 'over_limit');
   await pay(cluster, yours, ann, balance + limit);
   await agree(cluster, yours, ann, LAWS.kept);
 
-  begin('ben starts without entries, and only yours is online');
+  begin('ben starts without entries, and only your node is online');
   cluster.crash(ann.index);
   await cluster.start(ben.index);
   await agree(cluster, yours, ben, LAWS.served);
 
-  begin('ann signs two payments to ben with one number');
+  begin('ann signs two payments to ben with the same sequence number');
   await answerTo(cluster, yours.node!.imported(TOPIC, signTwice(ann, ben).map(asJson)));
   const own = balanceOn(yours, yours);
   if (own !== -limit) {
-    throw new Violated(LAWS.fork, `the balance of yours has changed from ${-limit} to ${own}`);
+    throw new Violated(LAWS.fork, `your balance has changed from ${-limit} to ${own}`);
   }
 };
 

@@ -39,7 +39,7 @@ export const silent: Narrator = {
 const INDENT = ' '.repeat(8);
 const FUNCTIONS_MAX = 2;
 
-/** A layer with the functions that were called most: `your swarm: vouch() 82 times, accepts() 76 times`. */
+/** A layer with the functions that were called most: `your swarm: 82 calls of vouch(), 76 calls of accepts()`. */
 export const busiestLines = (
   layer: string,
   counts: Iterable<readonly [string, number]>,
@@ -47,7 +47,7 @@ export const busiestLines = (
   const busiest = [...counts]
     .toSorted(([, left], [, right]) => right - left)
     .slice(0, FUNCTIONS_MAX)
-    .map(([name, count]) => `${name}() ${counted(count, 'time')}`);
+    .map(([name, count]) => `${counted(count, 'call')} of ${name}()`);
   return hanging(INDENT, `your ${layer}: ${busiest.join(', ') || 'not used'}`);
 };
 

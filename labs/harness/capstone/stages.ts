@@ -59,7 +59,7 @@ const culpritOf = async (graft: Grafted, stack = '', place?: Place): Promise<Cul
   return { lab, where: textOf(graft, where) };
 };
 
-// --- 1: roll call ---------------------------------------------------------------------------------------
+// --- 1: lab checks --------------------------------------------------------------------------------------
 
 export interface RollCall extends StageOutcome {
   /** Layers that go into nodes. */
@@ -116,13 +116,13 @@ export const rollCall = async (namings: readonly Naming[]): Promise<RollCall> =>
     }
   }
   const [failure, ...others] = failures;
-  const all = { ready, unfinished, text: `${counted(ready.length, 'layer')}, each by itself` };
+  const all = { ready, unfinished, text: `${counted(ready.length, 'layer')}, each tested alone` };
   if (!failure) return all;
   const culprits = [...failure.culprits, ...others.flatMap((each) => each.culprits)];
-  return { ...all, text: 'a lab is not passed', failure: { ...failure, culprits } };
+  return { ...all, text: 'a lab fails its own checks', failure: { ...failure, culprits } };
 };
 
-// --- 2: a bad week ----------------------------------------------------------------------------------------
+// --- 2: simulation ----------------------------------------------------------------------------------------
 
 /** Runs with one node of the learner's, and with all nodes the learner's. */
 const RUNS = { among: 12, alone: 4 };
@@ -216,8 +216,10 @@ export const badWeek = async (
   note: (line: string) => void,
 ): Promise<StageOutcome> => {
   const grafts = all.filter(({ lab }) => lab.adapter && !NOT_SIMULATED.includes(lab.layer));
-  if (grafts.length === 0) return { text: 'no simulated node asks these layers' };
-  note(`a bad week is simulated ${RUNS.among + RUNS.alone} times: about half a minute`);
+  if (grafts.length === 0) return { text: 'skipped: simulated nodes do not use these layers' };
+  note(
+    `simulating ${RUNS.among + RUNS.alone} runs with network faults and crashes: about half a minute`,
+  );
   const target = {
     lab: { ...grafts[0]!.lab, files: [], checkpoint: () => Promise.resolve(weekly) },
     subject: 'capstone',
@@ -239,20 +241,21 @@ export const badWeek = async (
         ),
       };
     }
-    const long = `a long run of ${LONG_RUN_PAYMENTS}`;
     const late = await playLong(loaded, seed, grafts);
     if (late) {
       const failure = await failureOf(late, grafts, (some) => playLong(loaded, seed, some));
-      return { text: `${long} payments`, failure };
+      return { text: `a long run of ${LONG_RUN_PAYMENTS} payments`, failure };
     }
-    return { text: `${weeks.length} runs, ${payments} payments, ${long}: all laws held` };
+    return {
+      text: `no errors in ${weeks.length} runs (${payments} payments) and a long run (${LONG_RUN_PAYMENTS})`,
+    };
   };
   const found = await withLoaded(nodeHost, target, play, grafts);
   if (!found.ok) throw new Error(found.problem.reason);
   return found.value;
 };
 
-// --- 3: a real day ------------------------------------------------------------------------------------------
+// --- 3: real nodes ------------------------------------------------------------------------------------------
 
 /** Of the learner's layers: the one whose line or function the trouble names. */
 const blamed = (trouble: Trouble, grafts: readonly Grafted[]): Grafted | undefined => {
@@ -283,12 +286,12 @@ export const realDay = async (
   afterPass?: (cast: Cast, outcome: StageOutcome) => Promise<void>,
 ): Promise<StageOutcome> => {
   const grafts = all.filter(isOfNode);
-  if (grafts.length === 0) return { text: 'no node has these layers' };
+  if (grafts.length === 0) return { text: 'skipped: real nodes do not use these layers' };
   const { note } = output;
   const transport = await chooseTransport((line) => note(fittedMessage(line, terminalColumns())));
   const tally = createTally();
   const passed = (): StageOutcome => ({
-    text: 'three processes agree after a cut, a lie and a kill',
+    text: 'all agree after a partition, a double spend and a crash',
     calls: tally.sum(),
   });
   const play = async (some: readonly Grafted[], narrator: Narrator, hook?: typeof afterPass) => {
@@ -329,11 +332,17 @@ export const realDay = async (
   const { layers, how } = known
     ? ({ layers: [known], how: 'alone' } as const)
     : await suspectsByHalves(grafts, async (some) => {
-        note(`again, with your ${listed(some.map(({ lab }) => lab.layer))}`);
+        note(
+          `to find the faulty layer, running again with your ${listed(some.map(({ lab }) => lab.layer))}`,
+        );
         return (await play(some, silent)).ending.how !== 'told';
       });
   const culprits = await Promise.all(layers.map((graft) => culpritOf(graft, stack)));
-  return { text: 'the three nodes do not agree', failure: { after, saw, culprits, how }, calls };
+  return {
+    text: 'the run with three processes failed',
+    failure: { after, saw, culprits, how },
+    calls,
+  };
 };
 
 // --- 4: the swarm ---------------------------------------------------------------------------------------------
@@ -341,7 +350,7 @@ export const realDay = async (
 /** Many agents in one process, for the labs that have a story of them. */
 export const swarm = async (all: readonly Grafted[], { tell }: Output): Promise<StageOutcome> => {
   const grafts = all.filter(({ lab }) => lab.swarmStory);
-  if (grafts.length === 0) return { text: 'none of these layers runs in a swarm' };
+  if (grafts.length === 0) return { text: 'skipped: a swarm does not use these layers' };
   const calls: { [layer: string]: Calls[string] } = {};
   for (const graft of grafts) {
     let after = '';
@@ -358,11 +367,11 @@ export const swarm = async (all: readonly Grafted[], { tell }: Output): Promise<
     const saw = troubleWords(told.trouble, [graft], 'your code');
     const culprits = [await culpritOf(graft, stack)];
     return {
-      text: 'agents are deceived or left out',
+      text: 'the run with many agents failed',
       failure: { after, saw, culprits, how: 'alone' },
       calls,
     };
   }
   const layers = listed(grafts.map(({ lab }) => lab.layer));
-  return { text: `many agents ran your ${layers}`, calls };
+  return { text: `simulated agents ran your code for ${layers}`, calls };
 };

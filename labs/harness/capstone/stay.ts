@@ -57,7 +57,7 @@ const invitation = (
     `${commandsHere(`npm run node ${words}`)}${dataWords(yours.home)}`;
   return [
     '',
-    ...hanging(INDENT, 'The three nodes stay until Ctrl-C. Pay, cut and heal in a browser:'),
+    ...hanging(INDENT, 'The three nodes run until Ctrl-C. Pay, or cut the network, in a browser:'),
     fieldLine('page', address),
     ...hanging(INDENT, 'Or use your node from a second terminal:'),
     fieldLine('pay', command(`pay ${ann.name} 2.50`)),
@@ -132,7 +132,7 @@ export const stayAfter = async (
     const code = await capstone(keepNodes);
     if (code !== EXIT.ok) return code;
     if (!kept) {
-      const reason = 'No node stays, because only the swarm runs these layers.';
+      const reason = 'No node keeps running, because only the swarm runs these layers.';
       context.say(...hanging(INDENT, reason), nextLine('npm run lab'));
       return code;
     }

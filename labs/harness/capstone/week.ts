@@ -59,12 +59,12 @@ const LAWS: { readonly [law in Violation['law']]: string } = {
   genuine: 'no node has an entry that nobody signed',
   agreed: 'in the end, all nodes have the same entries and show the same balances',
   alike: 'two nodes give the same verdict about an entry',
-  causal: 'an entry is delivered after everything that it names',
-  single: 'no honest member signs two entries with one number',
-  calm: 'a healthy node does not take itself for a copy, or its disk for damaged',
+  causal: 'an entry is delivered after all its parents',
+  single: 'no honest member signs two entries with the same sequence number',
+  calm: 'a healthy node never reports that its key is in use elsewhere, or that its disk is damaged',
   bounded: 'nothing waits for ever, and no queue grows without a limit',
-  quiet: 'nodes that agree send little',
-  safe: 'no number has two certificates',
+  quiet: 'nodes that agree send few messages',
+  safe: 'no two certificates have the same number',
   live: 'the council decides what a quorum has approved',
 };
 
@@ -99,11 +99,11 @@ export const checkpoint: Checkpoint = {
           ...(violation ? [`${violation.node}: ${violation.detail}`] : []),
         ].join('; ');
         // The first node is the learner's, if only one is.
-        const saw = yours === 1 ? detail.replaceAll('node-1', 'yours') : detail;
+        const saw = yours === 1 ? detail.replaceAll('node-1', 'your node') : detail;
         return {
           diagnosis: isStalled ? 'stalled' : violation.law,
           headline: 'a law is broken',
-          saw: `${saw}${yours === 1 ? '' : ' (all four nodes are yours)'}`,
+          saw: `${saw}${yours === 1 ? '' : ' (all four nodes run your code)'}`,
           expected: '',
           because: LAWS[isStalled ? 'agreed' : violation.law],
         };

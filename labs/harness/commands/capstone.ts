@@ -1,6 +1,6 @@
 /**
  * `npm run lab capstone`: a node made of the learner's layers, among nodes of the reference. Four stages: each layer by
- * itself, a simulated week, a real day over QUIC, a swarm. If one fails, the report names the layers at fault.
+ * itself, a simulation, real nodes over QUIC, a swarm. If one fails, the report names the layers at fault.
  */
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
@@ -83,13 +83,17 @@ const leftOut = (
     : labs.flatMap((lab) => {
         const progress = progressOf(lab, context);
         const { points = 0, pointsMax = 0, isUngraded } = progress;
-        const reason = isUngraded ? 'is not graded here' : `has ${points} of ${pointsMax} points`;
+        const reason = isUngraded
+          ? 'has not been graded in this folder'
+          : `has ${points} of ${pointsMax} points`;
         return statusOf(progress) === 'begun' && !without.includes(lab) ? [{ lab, reason }] : [];
       });
 
 // --- The report -----------------------------------------------------------------------------------------
 
-const STAGES = ['roll call', 'a bad week', 'a real day', 'the swarm'] as const;
+const STAGES = ['lab checks', 'simulation', 'real nodes', 'swarm'] as const;
+/** The same stages in JSON, where scripts may depend on their names. */
+const STAGE_IDS = ['roll call', 'a bad week', 'a real day', 'the swarm'] as const;
 
 const stageLine = (index: number, { text, failure }: StageOutcome, paint: Paint): string[] => {
   const lead = `${failure ? 'FAIL' : 'PASS'}  ${index + 1} ${STAGES[index]!.padEnd(12)}`;
@@ -99,8 +103,8 @@ const stageLine = (index: number, { text, failure }: StageOutcome, paint: Paint)
 const faultText = ({ culprits, how }: StageFailure): string => {
   const names = listed(culprits.map(({ lab }) => `${lab.layer} (lab ${lab.number})`));
   if (how === 'unsure') return `not sure: it did not fail again. One of ${names}`;
-  if (how === 'together') return `${names}: no layer fails without the others`;
-  return culprits.length === 1 ? names : `${names}: each of them fails without the others`;
+  if (how === 'together') return `${names}: they fail only together`;
+  return culprits.length === 1 ? names : `${names}: each of them also fails alone`;
 };
 
 /** More places than these are left out. */
@@ -165,13 +169,13 @@ export const capstone = async (
     if (!json && lines.length > 0) say(...lines);
   };
   if (chosen.length === 0) {
-    const reason = 'no lab of yours has passed yet, so there is no layer to play with';
+    const reason = 'the capstone needs at least one lab that you have passed';
     tell(reason, nextLine('npm run lab'));
     if (json) printJson({ ok: false, seed, layers: [], stages: [] }, say);
     giveReason(reason);
     return EXIT.unfinished;
   }
-  tell(paint.strong(`capstone  seed ${seed}`), ...field('yours', layersOf(chosen)));
+  tell(paint.strong(`capstone  seed ${seed}`), ...field('layers', `your ${layersOf(chosen)}`));
 
   for (const { lab, reason } of leftOut(labs, request, context)) {
     tell(...field('reference', `${lab.layer}, because lab ${lab.number} ${reason}`));
@@ -212,7 +216,7 @@ export const capstone = async (
   }
   if (json) {
     const stagesShown = outcomes.map(({ text, failure: found }, index) => ({
-      stage: STAGES[index],
+      stage: STAGE_IDS[index],
       passed: !found,
       text,
       ...(found && {
@@ -244,7 +248,11 @@ export const capstone = async (
     giveReason(`the code of your ${layersOf(chosen)} is not written yet`);
     return EXIT.unfinished;
   }
-  tell(paint.good(`PASS  a node with ${counted(ready.length, 'layer')} of ${labs.length} yours`));
+  tell(
+    paint.good(
+      `PASS  capstone, with your code in ${ready.length} of ${counted(labs.length, 'layer')}`,
+    ),
+  );
   if (request.isStaying) return EXIT.ok;
   const withWords = areAll ? '' : ` with ${quoted(played.map(({ layer }) => layer).join(','))}`;
   tell(

@@ -82,7 +82,7 @@ const culpritOf = (scenario: CheckResult | undefined, graded: readonly GradedLab
 
 /** What a lab has, and the first thing that it lacks. */
 const stateOf = ({ result, isUnbegun = false }: GradedLab): string => {
-  if (isUnbegun) return 'not begun';
+  if (isUnbegun) return 'not started';
   const { problem, checks, points, pointsMax } = result;
   if (problem) return `cannot be loaded: ${problem.reason}`;
   const sum = `${points} of ${pointsMax} points`;
@@ -116,7 +116,7 @@ const faultLines = (scenario: CheckResult, culprit: GradedLab, paint: Paint): st
   const said = finding?.headline ?? reason.replace(/^.* in place: /, '');
   const where = firstOpen(result.checks)?.where ?? whereIn(subject, scenario);
   return [
-    ...hanging('FAIL  ', `your ${lab.layer}, lab ${lab.number}: ${said}`).map(paint.bad),
+    ...hanging('FAIL  ', `your ${lab.layer} layer (lab ${lab.number}): ${said}`).map(paint.bad),
     ...(finding ? findingLines(finding) : []),
     ...eventLines(finding?.trace ?? [], paint),
     ...(where ? [fieldLine('where', whereText(where, subject.pathOf))] : []),
@@ -129,32 +129,35 @@ const scenarioLines = (
   paint: Paint,
 ): string[] => {
   if (!scenario) {
-    return field('waits', 'until the code of one layer of the node is written and can be loaded');
+    return field(
+      'skipped',
+      'the test with three nodes: first write all functions of one of these labs',
+    );
   }
   const layersOf = (which: readonly GradedLab[]): string =>
     listed(which.map(({ lab }) => lab.layer));
   const judgedByLab = graded.filter((each) => !isSimulated(each));
   const own = graded.filter(isSimulated).filter(isWritten);
   const filled = graded.filter((each) => isSimulated(each) && !isWritten(each));
-  const rest = filled.length > 0 ? `, and the reference's ${layersOf(filled)}` : '';
+  const rest = filled.length > 0 ? `, and the reference for ${layersOf(filled)}` : '';
   const hasRule = own.some(({ lab }) => lab.layer === 'quarantine');
   const shared = hasRule ? ', with your rule for forks' : '';
   const lines = [
     ...field(
-      'node',
-      `yours runs your ${layersOf(own)}${rest}; ann and ben run the reference${shared}`,
+      'nodes',
+      `your node runs your code for ${layersOf(own)}${rest}; ann and ben run the reference${shared}`,
     ),
     ...(judgedByLab.length > 0
       ? field(
-          'not here',
-          `${layersOf(judgedByLab)}: judged by their labs, because no simulated node has them`,
+          'skipped',
+          `${layersOf(judgedByLab)}: not part of a simulated node, so only the lab checks apply`,
         )
       : []),
   ];
   const culprit = culpritOf(scenario, graded);
   if (culprit) return [...lines, ...faultLines(scenario, culprit, paint)];
   const acts = (scenario.proved ?? '').split('\n');
-  return [...lines, ...acts.flatMap((act, index) => field(index === 0 ? 'played' : '', act))];
+  return [...lines, ...acts.flatMap((act, index) => field(`step ${index + 1}`, act))];
 };
 
 /** Plays the scenario, prints what came of everything, and gives the exit code. */
@@ -184,7 +187,7 @@ export const gate = async (
     printJson({ ok: isPassed, gate: number, labs, layers, scenario }, say, 2);
     giveReason(
       culprit
-        ? `the scenario fails because of your ${culprit.lab.layer}, lab ${culprit.lab.number}`
+        ? `the scenario fails because of your ${culprit.lab.layer} layer (lab ${culprit.lab.number})`
         : reasonOf({ problem, checks }),
     );
     return code;
@@ -192,7 +195,7 @@ export const gate = async (
   const open = graded.filter(({ result }) => exitCodeOf(result) !== EXIT.ok);
   const next = culprit ?? open.find(({ isUnbegun = false }) => !isUnbegun) ?? open[0];
   const lacking = `${open.length > 1 ? 'labs' : 'lab'} ${listed(open.map(({ lab }) => lab.number))}`;
-  const partly = `the three nodes agreed, but the gate also needs a pass of ${lacking}`;
+  const partly = `the three nodes agreed, but you also have to pass ${lacking}`;
   say(
     paint.strong(`gate ${number}  ${name}`),
     ...labLines(graded, paint),
@@ -202,7 +205,7 @@ export const gate = async (
       ? passKeptLines(state.progress(gateName(phase)), editionOfGate(phase))
       : []),
     ...(isPassed ? [paint.good(`PASS  gate ${number}`)] : []),
-    ...(scenario && !culprit && !isPassed ? hanging('NO FULL PASS  ', partly).map(paint.open) : []),
+    ...(scenario && !culprit && !isPassed ? hanging('In progress: ', partly).map(paint.open) : []),
     nextLine(next ? `npm run lab ${next.lab.number}${next.subject.words}` : 'npm run lab'),
   );
   return code;

@@ -28,7 +28,7 @@ interface Choice {
 
 const notPassed = (labs: readonly Lab[], consequence: string): string | undefined => {
   const names = labs.map(({ layer, number }) => `${layer} (lab ${number})`);
-  return labs.length === 0 ? undefined : `Not passed, ${consequence}: ${listed(names)}.`;
+  return labs.length === 0 ? undefined : `Not passed yet, ${consequence}: ${listed(names)}.`;
 };
 
 /** Throws Fault `usage` if a named lab cannot run in a node. */
@@ -38,7 +38,7 @@ const choose = (names: string, context: CommandContext): Choice => {
   if (names === 'mine') {
     const begun = possible.filter((lab) => status(lab) === 'begun');
     const labs = possible.filter((lab) => status(lab) === 'yours');
-    return { labs, remark: notPassed(begun, 'and left to the reference') };
+    return { labs, remark: notPassed(begun, 'so the node uses the reference for') };
   }
   const named = itemsOf(names).map((name) => {
     const lab = labOf(name);
@@ -52,7 +52,7 @@ const choose = (names: string, context: CommandContext): Choice => {
   });
   const labs = possible.filter((lab) => named.includes(lab));
   const unproven = labs.filter((lab) => status(lab) !== 'yours');
-  return { labs, remark: notPassed(unproven, 'but in this node') };
+  return { labs, remark: notPassed(unproven, 'but the node runs your code for') };
 };
 
 const run = async (home: Home, args: ParsedArgs): Promise<number> => {

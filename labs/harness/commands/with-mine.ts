@@ -35,8 +35,8 @@ export const otherLayers = (
   const taken = new Set([lab, ...others].map(({ layer }) => layer));
   const rest = layers.filter((layer) => !taken.has(layer));
   const yours = mine.length === 0 ? [] : [`your ${mine.join(', ')}`];
-  const references = rest.length === 0 ? [] : [`the reference fills ${rest.join(', ')}`];
-  const offer = `; npm run lab ${lab.number} graft with mine puts all of yours into a node`;
+  const references = rest.length === 0 ? [] : [`the reference for ${rest.join(', ')}`];
+  const offer = `; npm run lab ${lab.number} graft with mine puts all your layers into a node`;
   const none = `its checks run no other layer${hasGraft(lab) && !lab.hasCluster ? offer : ''}`;
   return hanging('with mine  ', [...yours, ...references].join('; ') || none);
 };

@@ -9,23 +9,23 @@ export const checkpoint: Checkpoint = {
   checks: [
     scenario('gate 1', 'Three nodes come to the same balances, one of them with your layers', [
       {
-        text: 'ann, ben and yours start, and ann owes yours 10 hours',
+        text: 'the nodes start, and ann pays you 10 hours',
         async play({ start, pay }) {
           for (const name of ['ann', 'ben', 'yours'] as const) await start(name);
           pay('ann', 'yours', 10, 'roof repair');
         },
         balances: { ann: -10, ben: 0, yours: 10 },
         because:
-          'a payment counts on every node that finds it in the stream and agrees on its name',
+          'a payment counts on every node that decodes its frame and computes the same id for it',
       },
       {
-        text: 'yours owes ben 3 hours, with a memo full of special characters',
+        text: 'you pay ben 3 hours, with a memo full of special characters',
         play: ({ pay }) => pay('yours', 'ben', 3, 'Zoë: "5 > 3" \\ tea \u{1F375}, line\nbreak'),
         balances: { ann: -10, ben: 3, yours: 7 },
-        because: 'a node refuses a record if it computes another name for it',
+        because: 'a node refuses a record if it computes another id for it',
       },
       {
-        text: 'yours loses power, ben owes ann 5 hours, yours starts again',
+        text: 'your node loses power, ben pays ann 5 hours, your node restarts',
         async play({ crash, pay, start }) {
           crash('yours');
           pay('ben', 'ann', 5);

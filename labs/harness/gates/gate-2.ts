@@ -8,16 +8,16 @@ export const checkpoint: Checkpoint = {
   checks: [
     scenario('gate 2', 'Three nodes agree on every debt, although one member keeps no rules', [
       {
-        text: 'ann, ben and yours start, and the operator of yours orders three payments to ben at once',
+        text: 'the nodes start, and you request three payments to ben at once',
         async play({ start, pay }) {
           for (const name of ['ann', 'ben', 'yours'] as const) await start(name);
           for (const hours of [1, 2, 3]) pay('yours', 'ben', hours);
         },
         balances: { ann: 0, ben: 6, yours: -6 },
-        because: 'a node carries out every order once, and all nodes count the entries',
+        because: 'a node carries out every request once, and all nodes count the entries',
       },
       {
-        text: 'dan may owe 100 hours and signs a debt of 150 to yours; then yours owes ann 2 hours',
+        text: 'dan has a credit limit of 100 hours, but signs a payment of 150 to you; then you pay ann 2 hours',
         async play({ overdraw, pay, wait }) {
           overdraw('yours', 150);
           await wait(1_000);
@@ -27,16 +27,16 @@ export const checkpoint: Checkpoint = {
         because: 'a node judges an entry by what its author had seen, so all nodes refuse this one',
       },
       {
-        text: 'dan sends yours 1 000 messages a second; meanwhile ann owes yours 5 hours',
+        text: 'dan sends your node 1 000 messages a second; meanwhile ann pays you 5 hours',
         play({ flood, pay }) {
           flood('yours', 1_000, 5);
           pay('ann', 'yours', 5);
         },
         balances: { ann: -3, ben: 6, yours: -3 },
-        because: 'a flood uses up the allowance of its sender, and of nobody else',
+        because: 'a flood uses up the rate limit of its sender, and of nobody else',
       },
       {
-        text: 'yours loses power, ben owes ann 5 hours, yours starts again',
+        text: 'your node loses power, ben pays ann 5 hours, your node restarts',
         async play({ crash, pay, start }) {
           crash('yours');
           pay('ben', 'ann', 5);

@@ -11,7 +11,7 @@ export const checkpoint: Checkpoint = {
   checks: [
     scenario('gate 3', 'Three nodes hold the same entries, in spite of losses and forgeries', [
       {
-        text: 'ann, ben and yours start, and ann owes yours 4 hours',
+        text: 'the nodes start, and ann pays you 4 hours',
         async play({ start, pay }) {
           for (const name of ['ann', 'ben', 'yours'] as const) await start(name);
           pay('ann', 'yours', 4);
@@ -20,7 +20,7 @@ export const checkpoint: Checkpoint = {
         because: 'a node asks for what it has missed, and counts every entry that is genuine',
       },
       {
-        text: 'dan signs a debt of 50 hours in the name of ann',
+        text: 'dan forges a payment of 50 hours from ann',
         async play({ forge, wait }) {
           forge('ann', 50);
           await wait(1_000);
@@ -29,7 +29,7 @@ export const checkpoint: Checkpoint = {
         because: 'an entry counts only if the key of its author has signed it',
       },
       {
-        text: 'yours is cut off; ann owes ben 2 hours, and dan sends yours this entry with 20 hours in it; the cut heals',
+        text: 'your node is cut off; ann pays ben 2 hours, and dan sends your node this entry, changed to 20 hours; the partition ends',
         async play({ cut, pay, wait, change, heal }) {
           cut('yours');
           pay('ann', 'ben', 2);
@@ -43,7 +43,7 @@ export const checkpoint: Checkpoint = {
           'the id of an entry is computed from its content, so a changed entry has another id',
       },
       {
-        text: 'ann owes ben 1 hour and yours owes ann 3 hours, and both messages are lost',
+        text: 'ann pays ben 1 hour and you pay ann 3 hours, and both messages are lost',
         async play({ cut, pay, wait, heal }) {
           cut('yours');
           pay('ann', 'ben', 1);
@@ -55,7 +55,7 @@ export const checkpoint: Checkpoint = {
         because: 'nodes compare from time to time what they hold, and ask for what they lack',
       },
       {
-        text: 'yours loses power, ann and ben write 20 entries, yours starts again',
+        text: 'your node loses power, ann and ben write 20 entries, your node restarts',
         async play({ crash, pay, wait, start }) {
           crash('yours');
           for (let count = 0; count < 10; count++) {
@@ -66,10 +66,11 @@ export const checkpoint: Checkpoint = {
           await start('yours');
         },
         balances: { ann: -4, ben: 3, yours: 1 },
-        because: 'a node asks again until it has everything that the clocks of others show',
+        because:
+          'a node asks again until it has everything that the version vectors of its peers show',
       },
       {
-        text: 'yours is cut off; dan signs two chains of 100 entries, one for yours and one for ann and ben; the cut heals',
+        text: 'your node is cut off; dan signs two chains of 100 entries, one for your node and one for ann and ben; the partition ends',
         async play({ cut, wait, fork, heal }) {
           cut('yours');
           await wait(LINKS_END_MS);
@@ -78,7 +79,7 @@ export const checkpoint: Checkpoint = {
           heal();
         },
         balances: { ann: -4, ben: 4, yours: 1 },
-        because: 'both chains have the same length, so only a filter shows what a node lacks',
+        because: 'both chains have the same length, so only a Bloom filter shows what a node lacks',
       },
     ]),
   ],

@@ -30,7 +30,7 @@ export const checkpoint: Checkpoint = {
       'Three nodes agree on forks, after a restart, and on what stewards decided',
       [
         {
-          text: 'ann, ben and yours start, and ann owes yours 4 hours',
+          text: 'the nodes start, and ann pays you 4 hours',
           async play({ start, pay }) {
             for (const name of ['ann', 'ben', 'yours'] as const) await start(name);
             pay('ann', 'yours', 4);
@@ -49,7 +49,7 @@ export const checkpoint: Checkpoint = {
           because: 'enough votes for one proposal convince every node, whoever collected them',
         },
         {
-          text: 'yours saves its snapshot eleven times, and opens a topic before the last time; it loses power and starts again; ann writes a note',
+          text: 'your node saves its snapshot eleven times, and opens a topic before the last time; it loses power and starts again; ann writes a note',
           async play({ openGarden, save, crash, start, wait, write }) {
             for (let count = 0; count < SNAPSHOTS - 1; count++) await save('yours');
             openGarden();
@@ -63,7 +63,7 @@ export const checkpoint: Checkpoint = {
           because: 'a node finds the names of its topics in its newest snapshot',
         },
         {
-          text: 'dan owes ann 1 hour; yours is cut off; after this entry dan signs two, and shows yours one, ann and ben the other; ben owes ann 2 hours; the cut heals',
+          text: 'dan pays ann 1 hour; your node is cut off; dan forks his chain, and sends one branch to you and the other to ann and ben; ben pays ann 2 hours; the partition ends',
           async play({ cut, wait, split, pay, heal }) {
             cut('yours');
             await wait(LINKS_END_MS);
@@ -75,17 +75,17 @@ export const checkpoint: Checkpoint = {
           },
           balances: FORKED.map(({ ben, yours }) => ({ ann: -1, ben: ben - 2, yours: yours + 4 })),
           because:
-            'a fork costs nobody else an entry, and one rule gives every node the same answer',
+            'a fork does not undo the entries of other members, and one rule gives every node the same answer',
         },
         {
-          text: 'yours loses power, ann owes ben 2 hours, yours starts again',
+          text: 'your node loses power, ann pays ben 2 hours, your node restarts',
           async play({ crash, pay, start }) {
             crash('yours');
             pay('ann', 'ben', 2);
             await start('yours');
           },
           balances: FORKED.map(({ ben, yours }) => ({ ann: -3, ben, yours: yours + 4 })),
-          because: 'a restart changes no answer about a fork',
+          because: 'the same entries of a fork count before and after a restart',
         },
       ],
       { stewards: STEWARDS },

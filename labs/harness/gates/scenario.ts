@@ -6,6 +6,7 @@
  * grader finds out which of them is at fault: it plays the scenario with each of them in place by itself.
  */
 import type { NodeLayers } from '#contracts/layers.ts';
+import { nodeName } from '#reference/commands/node-name.ts';
 import { readSettings } from '#reference/config.ts';
 import { createCluster, TOPIC, type Cluster } from '#reference/sim/cluster.ts';
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
@@ -52,7 +53,7 @@ const wordsOf = (balances: Balances): string =>
 /** The balances that one node shows, in words. */
 const shownBy = (cluster: Cluster, index: number): string => {
   const place = cluster.places[index]!;
-  if (!place.node) return 'does not run';
+  if (!place.node) return 'not running';
   const balances = place.balances(TOPIC);
   const hours = NAMES.map((name, account) => {
     const balance = balances.get(cluster.places[account]!.did) ?? 0n;
@@ -123,14 +124,16 @@ const playActs = async (
 const traceOf = (acts: readonly Act[], outcomes: readonly Outcome[]): readonly TraceLine[] =>
   outcomes.map(({ atMs, isAgreed }, index) => ({
     atMs,
-    text: `${acts[index]!.text}: ${isAgreed ? 'all three agree' : 'they do not agree'}`,
+    text: `${acts[index]!.text}: ${isAgreed ? 'all three agree' : 'wrong result'}`,
     ...(!isAgreed && { bad: true, mark: `after ${AGREEMENT_TIMEOUT_MS / 1_000} s` }),
   }));
 
-/** `on yours: 24 entries are missing; on ann and ben: ...` */
+const listedNodes = (names: readonly Name[]): string => listed(names.map(nodeName));
+
+/** `on your node: 24 entries are missing; on ann and ben: ...` */
 const groupedBy = (names: readonly Name[], words: (name: Name) => string): string =>
   [...new Set(names.map(words))]
-    .map((each) => `on ${listed(names.filter((name) => words(name) === each))}: ${each}`)
+    .map((each) => `on ${listedNodes(names.filter((name) => words(name) === each))}: ${each}`)
     .join('; ');
 
 const judge = (acts: readonly Act[], outcomes: readonly Outcome[]): Finding | undefined => {
@@ -148,8 +151,8 @@ const judge = (acts: readonly Act[], outcomes: readonly Outcome[]): Finding | un
       diagnosis: 'no-agreement',
       headline:
         isAlike || expected.length === 1
-          ? `${listed(wrong)} ${wrong.length === 1 ? 'shows' : 'show'} wrong balances`
-          : 'ann, ben and yours show different balances',
+          ? `${listedNodes(wrong)} ${wrong.length === 1 ? 'shows' : 'show'} wrong balances`
+          : 'ann, ben and your node show different balances',
       saw: groupedBy(wrong, (name) => seen[name].balances),
       expected: `on all three: ${expected.join('; or ')}`,
       ...rest,
@@ -159,7 +162,7 @@ const judge = (acts: readonly Act[], outcomes: readonly Outcome[]): Finding | un
   if (unsettled.length > 0) {
     return {
       diagnosis: 'not-settled',
-      headline: `${listed(unsettled)} ${unsettled.length === 1 ? 'does' : 'do'} not accept the certificate`,
+      headline: `${listedNodes(unsettled)} ${unsettled.length === 1 ? 'does' : 'do'} not accept the certificate`,
       saw: groupedBy(unsettled, (name) => `${seen[name].certificates} accepted`),
       expected: `on all three: ${act.certificates} accepted`,
       ...rest,
@@ -168,7 +171,7 @@ const judge = (acts: readonly Act[], outcomes: readonly Outcome[]): Finding | un
   const lacking = NAMES.filter((name) => seen[name].lacks > 0);
   return {
     diagnosis: 'entries-missing',
-    headline: `${listed(lacking)} ${lacking.length === 1 ? 'lacks' : 'lack'} entries`,
+    headline: `${listedNodes(lacking)} ${lacking.length === 1 ? 'lacks' : 'lack'} entries`,
     saw: groupedBy(lacking, (name) => `${seen[name].lacks} missing`),
     expected: 'all three hold the same entries',
     ...rest,

@@ -24,6 +24,7 @@ import {
   foundTogether,
   tellOfDeliveries,
 } from '#reference/commands/local-cluster.ts';
+import { nodeName } from '#reference/commands/node-name.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { printLine } from '#reference/terminal/print.ts';
 import { describeWords, readWords, type OptionSpec } from '#reference/terminal/words.ts';
@@ -56,7 +57,7 @@ const help = (lab: Lab): number => {
     commandsHere(
       lab.hasCluster
         ? `npm run lab ${lab.number} graft [of PATH]: your Raft in three real processes, which are killed while clients pay.`
-        : `npm run lab ${lab.number} graft [of PATH] [with mine]: the real node with your layer, between two of the reference.`,
+        : `npm run lab ${lab.number} graft [of PATH] [with mine]: runs your layer in a real node, with two other nodes.`,
     ),
     '',
     ...describeWords(optionSpec),
@@ -91,7 +92,7 @@ const prepare = async (
     return fail(naming, [words], EXIT.unfinished);
   }
   if (failing.length > 0) {
-    print(`your layer fails ${failing.join(', ')}: here is what it does in a real network`);
+    print(`your layer fails ${failing.join(', ')}; running it anyway, to show the effect`);
   }
   const grafts: Grafted[] = [];
   for (const other of others) {
@@ -191,7 +192,7 @@ const conclude = async (
     case 'told':
       say(
         chalk.green.bold(
-          `done: your layer runs in ${grafted.length > 1 ? 'three real nodes' : 'a real node'}, and all three agreed`,
+          `done: your layer ran in ${grafted.length > 1 ? 'three real nodes' : 'a real node'}, and all three agreed`,
         ),
       );
       print(nextLine('npm run lab'));
@@ -204,7 +205,7 @@ const conclude = async (
       const said = grafted.flatMap((actor) => {
         const printed = actor.lastWords().filter((line) => !readTrouble(line));
         const lines = printed.map((line) => `  ${line}`);
-        return lines.length > 0 ? [`${actor.name} printed:`, ...lines] : [];
+        return lines.length > 0 ? [`${nodeName(actor.name)} printed:`, ...lines] : [];
       });
       const words = troubleWords(trouble, grafts);
       const exit = trouble.kind === 'unfinished' ? EXIT.unfinished : EXIT.failed;
@@ -216,7 +217,9 @@ const conclude = async (
       if (error instanceof LayerFault)
         return fail(naming, faultLines(error, grafts.at(-1)!), EXIT.failed);
       const ended = grafted.flatMap((actor) =>
-        actor.ended === undefined ? [] : [`${actor.name} has ended by itself: ${actor.ended}`],
+        actor.ended === undefined
+          ? []
+          : [`${nodeName(actor.name)} exited unexpectedly: ${actor.ended}`],
       );
       const lines = [chalk.red(error.message), ...ended, ...(await whoLacksWhat(cast))];
       return fail(naming, lines, EXIT.failed);
@@ -374,7 +377,7 @@ export const graft = async (
     ...(isOfNode(naming.lab) ? ['a real node'] : []),
     ...(naming.lab.hasCluster ? ['three real servers'] : []),
   ];
-  print(`the ${layer} layer of lab ${number} goes into ${places.join(', then into ')} ...`);
+  print(`running the ${layer} layer of lab ${number} in ${places.join(', then in ')} ...`);
   const grafts = await prepare(naming, others);
   listenNoMore();
   return typeof grafts === 'number' ? grafts : performAll(naming, grafts);

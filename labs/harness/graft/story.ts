@@ -98,10 +98,10 @@ export const finding = async (cast: Cast): Promise<void> => {
   for (const actor of actors) {
     const whose = grafted.includes(actor) ? 'your layer' : 'reference';
     const address = await addressOf(actor);
-    say(`${pad(actor.name)} runs as process ${actor.pid}, listens at ${address} (${whose})`);
+    say(`${pad(actor.name)} runs as process ${actor.pid} at ${address} (${whose})`);
   }
   await introduce(actors);
-  say(`they found each other and linked over ${yours.transport}`);
+  say(`the three nodes connect over ${yours.transport}`);
   await pay(cast, ann, yours, '10');
   await pay(cast, ben, ann, '5');
   await pay(cast, yours, ben, '3');
@@ -110,28 +110,28 @@ export const finding = async (cast: Cast): Promise<void> => {
 
 const cutting = async (cast: Cast): Promise<void> => {
   const { yours, ann, ben, say } = cast;
-  say(chalk.bold('yours is cut off; both sides go on'));
+  say(chalk.bold('network partition: your node is cut off, and both sides keep paying'));
   await yours.ask('network.fault', { cut: ['ann', 'ben'] });
   await pay(cast, ann, ben, '2');
   await pay(cast, yours, ann, '1');
   const [here, there] = [await balancesOf(ann), await balancesOf(yours)];
-  say(`ann sees yours at ${here['yours']}, yours sees itself at ${there['yours']}`);
+  say(`your balance is ${here['yours']} on ann's node, but ${there['yours']} on your own`);
   await yours.ask('network.fault', { heal: true });
-  say('the cut heals');
+  say('the partition ends: the nodes can reach each other again');
   await agree(cast, { yours: '+6.00', ann: '-6.00', ben: '0.00', sum: '0.00' }, AGREE_MS);
 };
 
 const killing = async (cast: Cast): Promise<void> => {
   const { yours, ann, ben, actors, say } = cast;
   await yours.kill();
-  say(chalk.bold('yours is killed with SIGKILL; the others go on'));
+  say(chalk.bold('your node is killed with SIGKILL; the others keep running'));
   await pay(cast, ben, ann, '4');
   await yours.start();
-  say(`${pad('yours')} is back as process ${yours.pid}, from its own store`);
+  say(`${pad('yours')} restarts as process ${yours.pid}, with the data on its disk`);
   await introduce(actors);
   await agree(cast, { yours: '+6.00', ann: '-2.00', ben: '-4.00', sum: '0.00' }, AGREE_MS);
   for (const actor of actors) await actor.ask('ledger.verify');
-  say('every record on every node verified again');
+  say('each node has verified its stored records again: no errors');
 };
 
 /** The story of a lab that has none of its own. */
@@ -184,7 +184,7 @@ export const whoLacksWhat = async ({ actors: all }: LocalCluster): Promise<strin
       const lacking = everything.filter((entry) => !mine.has(entry));
       if (lacking.length === 0) return `${pad(actor.name)} lacks nothing`;
       const waiting = await waitingOn(actor);
-      const more = waiting > 0 ? `, and keeps ${waiting} waiting` : '';
+      const more = waiting > 0 ? `, and has ${waiting} waiting for a parent` : '';
       return `${pad(actor.name)} lacks ${lacking.join(' ')}${more}`;
     }),
   );

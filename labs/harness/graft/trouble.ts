@@ -86,7 +86,7 @@ export const definitionOf = (symbol: string, grafts: readonly Grafted[]) => {
 export const troubleWords = (
   trouble: Trouble,
   grafts: readonly Grafted[],
-  whose = 'the node of yours',
+  whose = 'your node',
 ): string => {
   if (trouble.kind === 'refuted') return oneLine(trouble.reason);
   const found =

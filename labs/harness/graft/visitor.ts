@@ -5,6 +5,7 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { Message } from '#contracts/messages.ts';
 import type { DialResult, Link, Transport } from '#contracts/transport.ts';
 import { addressOf } from '#reference/commands/local-cluster.ts';
+import { nodeName } from '#reference/commands/node-name.ts';
 import { within, type Actor } from '#reference/commands/node-process.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import { create as createFrames } from '#reference/layers/frames/frames.ts';
@@ -45,7 +46,10 @@ const connect = async (transport: Transport, node: Actor): Promise<Connection> =
   const address = await addressOf(node);
   const dialled = await new Promise<DialResult>((done) => transport.dial(address, undefined, done));
   if (dialled.status !== 'open') {
-    throw new Fault('node_unreachable', `no connection to ${node.name}: ${dialled.reason}`);
+    throw new Fault(
+      'node_unreachable',
+      `no connection to ${nodeName(node.name)}: ${dialled.reason}`,
+    );
   }
   const { link } = dialled;
   const decoder = frames.decoder();
@@ -64,11 +68,14 @@ const connect = async (transport: Transport, node: Actor): Promise<Connection> =
     link,
     send: (message) => void link.send(frameOf(message)),
     receive: <Type extends Message['type']>(type: Type) =>
-      within(`a ${type} of ${node.name}`, EVENT_MS_MAX, async () => {
+      within(`a ${type} message from ${nodeName(node.name)}`, EVENT_MS_MAX, async () => {
         const index = inbox.findIndex((message) => message.type === type);
         if (index >= 0) return inbox.splice(index, 1)[0] as MessageOf<Type>;
         if (!isClosed) return undefined;
-        throw new Fault('node_unreachable', `${node.name} disconnected before it sent a ${type}`);
+        throw new Fault(
+          'node_unreachable',
+          `${nodeName(node.name)} disconnected before it sent a ${type}`,
+        );
       }),
   };
 };
@@ -93,7 +100,8 @@ export const withVisitor = async (
     const options = { link, records, signer, network, expected: node.did };
     const handshake = createHandshake(options, newNonce());
     const proof = handshake.answer(await receive('hello'));
-    if (!proof.ok) throw new Fault('node_unreachable', `Hello of ${node.name}: ${proof.reason}`);
+    if (!proof.ok)
+      throw new Fault('node_unreachable', `Hello of ${nodeName(node.name)}: ${proof.reason}`);
     // Each frame waits for the answer to the one before, so it arrives in a chunk of its own.
     send({ type: 'hello', ...handshake.mine });
     await receive('hello-proof');

@@ -10,10 +10,19 @@ const FORKS: { readonly [story: string]: readonly Entry[] } = {
   'ann signs ann#1a and ann#1b': [signs('ann#1a'), signs('ann#1b')],
   'ann signs ann#2a and ann#2b after ann#1': RIVALS,
   'ann signs three entries after ann#1': [...RIVALS, signs('ann#2c', 'ann#1')],
-  'ann signs ann#3 after ann#2a, a rival of ann#2b': [...RIVALS, signs('ann#3', 'ann#2a')],
-  'ann signs ann#3 after ann#2b, a rival of ann#2a': [...RIVALS, signs('ann#3', 'ann#2b')],
-  'ben#1 names ann#2b, a rival of ann#2a': [...RIVALS, signs('ben#1', null, ['ann#2b'])],
-  'ann and ben both sign two entries with one number': [
+  'ann signs ann#3 after ann#2a, which conflicts with ann#2b': [
+    ...RIVALS,
+    signs('ann#3', 'ann#2a'),
+  ],
+  'ann signs ann#3 after ann#2b, which conflicts with ann#2a': [
+    ...RIVALS,
+    signs('ann#3', 'ann#2b'),
+  ],
+  'ben#1 has the parent ann#2b, which conflicts with ann#2a': [
+    ...RIVALS,
+    signs('ben#1', null, ['ann#2b']),
+  ],
+  'ann and ben both sign two entries with the same sequence number': [
     ...RIVALS,
     signs('ben#1a'),
     signs('ben#1b'),

@@ -37,7 +37,7 @@ const sentence = ({ code, where }: Location, what: string): string => {
 
 const lastWords = (location: Location, what: string): string =>
   advised(
-    `${sentence(location, what)} The node has stopped, and its data is whole. ` +
+    `${sentence(location, what)} The node has stopped, and its data is intact. ` +
       `Test the layer with "npm run lab ${location.code.lab.number}", or start the node without "with".`,
   );
 

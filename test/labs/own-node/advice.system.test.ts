@@ -10,7 +10,7 @@ import { folderWith } from '../capstone.ts';
 
 afterAll(cleanUp);
 
-/** No simulated node has this layer, so the bad week takes no time. */
+/** No simulated node has this layer, so the simulation takes no time. */
 const SNAPSHOT = findLab('10')!;
 const env = { MURMURATION_LABS: folderWith(SNAPSHOT.name, []), MURMURATION_STATE: temporary() };
 
@@ -51,10 +51,10 @@ it('a solution passes the capstone, which tells its day, and "keep it" leads to 
   const here = temporary();
   const { code, out } = await begin(here, 'npm run lab capstone seed a').ended;
   expect(out.match(/^PASS {2}[1-4] /gm)).toHaveLength(4);
-  expect(out).toContain(`\nPASS  a node with 1 layer of ${LABS.length} yours\n`);
+  expect(out).toContain(`\nPASS  capstone, with your code in 1 of ${LABS.length} layers\n`);
   expect(out.match(/(?<=your )\w+(?=\(\))/g)).toEqual(['save', 'load']);
   expect(out).toContain('in the middle of your next save, at "sync new"');
-  expect(out).toContain('yours sees: ann -9.00, ben +3.00, dan -1.00, yours +7.00');
+  expect(out).toContain('your node shows: ann -9.00, ben +3.00, dan -1.00, yours +7.00');
   expect(code).toBe(0);
 
   const keep = /keep it +(.*)/.exec(out)![1]!;

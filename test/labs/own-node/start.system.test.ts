@@ -148,7 +148,7 @@ itSampled(
       0,
     ],
     [
-      'gives no map from accounts',
+      'does not return a Map from accounts',
       '05',
       'ledger.ts',
       'balancesOf(accepted)',

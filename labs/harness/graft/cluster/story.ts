@@ -68,7 +68,7 @@ const judge = ({ cluster, clients: { events } }: Stage): void => {
   const failure = {
     headline: `The history is not linearizable: no order explains the answer to ${client}`,
     saw: `${from} answers "${inputText(culprit)}" with ${resultText(output)}`,
-    expected: 'the result that the operation has at one moment within its bar',
+    expected: 'the result that the operation has at one moment between its request and its answer',
     because: isFromLog
       ? 'a confirmed payment takes effect exactly once, and every later answer includes it'
       : `${from} answered without the log, so it cannot know what the others have committed`,

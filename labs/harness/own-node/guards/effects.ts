@@ -117,7 +117,7 @@ export const createEffectCheck = (
       if (!(error instanceof TypeError || error instanceof DOMException)) throw error;
       return reporter.fail(
         ['gossip', symbol],
-        'returns something that is no list of complete effects',
+        'returns something that is not a flat list of valid effects',
       );
     }
   };

@@ -107,7 +107,7 @@ export const guardGossip =
         if (!Number.isInteger(count) || !Array.isArray(missing)) {
           reporter.fail(
             ['gossip', 'waiting'],
-            'gives no number of records and list of missing ids',
+            'does not return { records, missing } with a number and a list',
           );
         }
         const lacking = ownSequence - (log.clock().get(self) ?? 0);

@@ -45,7 +45,7 @@ export const guardLedger =
     const compareBalances = (gave: LedgerChange, right: LedgerChange): LedgerChange => {
       for (const { topic, account, balance } of gave.balances) {
         if (typeof account !== 'string' || typeof balance !== 'bigint')
-          reporter.fail(BALANCES, 'gives no map from accounts to bigints');
+          reporter.fail(BALANCES, 'does not return a Map from accounts to bigints');
         shown.set(topic, (shown.get(topic) ?? new Map<Did, bigint>()).set(account, balance));
       }
       for (const { topic, account } of [...gave.balances, ...right.balances]) {

@@ -67,7 +67,7 @@ export const guardSnapshot =
     const isSame = (left: CoordinationState, right: CoordinationState): boolean =>
       Buffer.compare(snapshot.encode(left), snapshot.encode(right)) === 0;
     const warn = (symbol: string, what: string): void =>
-      reporter.warn(['snapshot', symbol], `${what}; the snapshot of the reference is whole`);
+      reporter.warn(['snapshot', symbol], `${what}; the snapshot of the reference is intact`);
 
     const storeAt = (path: string): SnapshotStore => {
       const file = createSnapshotFile({ path, snapshot });
