@@ -79,7 +79,7 @@ const staysWithPage: Trial = async (started) => {
   });
   expect(layers.yours).toEqual(['content']);
   started.child.kill('SIGINT');
-  await ends(0, /^PASS {2}a node/m)(started);
+  await ends(0, /^PASS {2}capstone/m)(started);
   await started.said(/your canonical\(\)/);
 };
 
@@ -135,7 +135,7 @@ const TRIALS: readonly (readonly [string, Trial])[] = [
   ['lab name ann', ends(0, /\bann\b/)],
   ['lab 01 case as ben', ends(0, /answers\.ts/)],
   ['grade 01 of solution', ends(0, /100 of 100/)],
-  ['demo', ends(0, /nothing was lost/)],
+  ['demo', ends(0, /no payment was lost/)],
   ['node init network corner', ends(0, /did:key:/)],
   ['sim seed 1 html to sim.html', writes(0, 'sim.html')],
   ['swarm 100 lie forge liars 10 seed 1 page swarm.html', writes(0, 'swarm.html')],

@@ -35,7 +35,7 @@ describe('the result', () => {
     [`sim entries 0 ${SMALL} canary mint`, 1, 'canary_missed', /mint/, { canary: 'mint' }],
     ['swarm 10 seed 1 rule version-votes', 6, 'stalled', /1 of 10/, { verdict: 'partial' }],
     ['swarm 10 seed 1 rule highest-version lie forge liars 1', 1, 'law_broken', /SAFETY/, {}],
-    ['lab capstone', 3, 'unfinished', /no lab of yours/, { stages: [] }],
+    ['lab capstone', 3, 'unfinished', /at least one lab/, { stages: [] }],
   ])('of %s comes with a status and a reason', async (words, code, status, reason, result) => {
     const ran = await run(`${words} envelope`);
     expect(ran.code).toBe(code);

@@ -161,7 +161,7 @@ describe('with mine', () => {
       expect((await lab(number)).code).toBe(0);
     }
     const { code, out } = await lab('90 with mine');
-    expect(out).toMatch(/^with mine {2}your gossip \(lab 07\); the reference fills ledger, /);
+    expect(out).toMatch(/^with mine {2}your gossip \(lab 07\); the reference for ledger, /);
     expect(code).toBe(0);
   });
 
@@ -169,7 +169,7 @@ describe('with mine', () => {
     const { code, out } = await lab('90 graft with mine');
     expect(out).toMatch(/^with mine {2}your gossip \(lab 07\); /);
     expect(out).toContain('they found each other by mDNS\n');
-    expect(out).toContain('done: your layer runs in three real nodes, and all three agreed\n');
+    expect(out).toContain('done: your layer ran in three real nodes, and all three agreed\n');
     expect(code).toBe(0);
   });
 

@@ -80,7 +80,7 @@ export const describeInstaller = (command: string, installer: string): void => {
       ['grade 01', /100 of 100/],
       ['lab 07 of solution', /100 of 100/],
       ['lab 01 graft', /agreed/],
-      ['demo', /linked over QUIC/],
+      ['demo', /connected over QUIC/],
     ])('runs %s', async (line, printed) => {
       expect(await run(line)).toMatchObject({ code: 0, out: expect.stringMatching(printed) });
     });

@@ -263,7 +263,7 @@ describe('the doctor', () => {
 describe('with mine', () => {
   it('names the layers that the reference fills, and not the one that is graded', () => {
     const text = otherLayers(LAB, NODE, []).join(' ');
-    expect(text).toMatch(/^with mine {2}the reference fills content, .*ledger/);
+    expect(text).toMatch(/^with mine {2}the reference for content, .*ledger/);
     expect(text).not.toMatch(/gossip/);
   });
 });
