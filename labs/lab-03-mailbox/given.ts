@@ -13,8 +13,8 @@ export type Effect = EffectOn<number>;
 /** What `create` returns: the functions `post`, `done`, `close` and `next`. */
 export type Queue = MailboxCore<number>;
 
-/** Makes an empty mailbox. `placesMax` is its capacity, and `patienceMs` is the timeout of each caller. */
-export type CreateQueue = (placesMax: number, patienceMs: number) => Queue;
+/** Makes an empty mailbox. `capacity` messages can wait in it, and each caller waits at most `timeoutMs`. */
+export type CreateQueue = (capacity: number, timeoutMs: number) => Queue;
 
 type Answer<Question, Value> = Value | ((question: Question) => Value);
 
@@ -27,6 +27,7 @@ export interface Ending {
 /** 03.8 The endings of three messages. `npm run lab 03 case` shows the question. */
 export type Trace = Answer<
   {
+    /** The timeout of each caller. */
     readonly patienceMs: number;
     /** When the first handler posts the second message. */
     readonly postsAtMs: number;

@@ -25,7 +25,7 @@ export const hints: Hints = {
   '03.5': [
     'A caller gets its answer when the work is done or when its deadline comes. Only the first of the two counts. next is called at each deadline, also if the handler never comes back.',
     'Keep the deadline of each message. Look at all messages with each call of next: at those that wait, and at the running one. The handler keeps its message, also after the caller was told.',
-    'In post, keep now + patienceMs as the deadline. In next, before you begin anything: for each message that is not answered and whose deadline <= now, add an end with deadline_exceeded. Take those that wait out of the list. The running one stays with the handler, and is marked as answered. In done, a message that is answered gets no second answer.',
+    'In post, keep now + timeoutMs as the deadline. In next, before you begin anything: for each message that is not answered and whose deadline <= now, add an end with deadline_exceeded. Take those that wait out of the list. The running one stays with the handler, and is marked as answered. In done, a message that is answered gets no second answer.',
   ],
   '03.6': [
     'There are three kinds of callers at this moment: those that will come, those that wait, and the one whose message is running.',
@@ -61,7 +61,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'Return an array on every path of next, and an empty one if there is nothing to do. Compare its items with the type Effect.',
   ],
   'no-answer-to-a-post': [
-    'Look for a path through post that returns none of the three words, such as the one that queues the message.',
+    'Look for a path through post that returns none of accepted, full and stopped, such as the one that queues the message.',
   ],
   'never-begins': [
     'Print the queue in next, and whether you take the handler for busy. Every call of done must free the handler, and the following next must begin a waiting message.',
@@ -74,10 +74,10 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'Begin a message only if none is running. Only done clears the running message: a timeout answers its caller and leaves it in place.',
   ],
   'full-with-room': [
-    'Print the number that post compares with placesMax. It must leave out the running message, the new one and those that have ended. If it does, your rule for shedding refuses too early.',
+    'Print the number that post compares with capacity. It must leave out the running message, the new one and those that have ended. If it does, your rule for shedding refuses too early.',
   ],
   'more-than-the-places': [
-    'Try placesMax = 1 with one message waiting. post must refuse when the length of the queue has reached placesMax, before it adds anything.',
+    'Try capacity = 1 with one message waiting. post must refuse when the length of the queue has reached capacity, before it adds anything.',
   ],
   'stopped-when-open': [
     "Return 'stopped' only after a call of close. Every refusal for lack of room or time is 'full'.",
@@ -105,7 +105,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'done, a timeout and close can each answer the same message. Let all three go through one function, which marks the message as answered and skips a marked one.',
   ],
   'gives-up-too-early': [
-    'Print the deadline of this message: it is now + patienceMs of its own post, without rounding or bit operators. If that is right, your rule for shedding ends a message that runs or has enough time.',
+    'Print the deadline of this message: it is now + timeoutMs of its own post, without rounding or bit operators. If that is right, your rule for shedding ends a message that runs or has enough time.',
   ],
   'begins-after-the-answer': [
     'When you answer a waiting message, also take it out of the queue. Do this before you choose the message to begin.',

@@ -7,7 +7,7 @@ interface Waiting {
   isAnswered: boolean;
 }
 
-export const create: CreateQueue = (placesMax, patienceMs) => {
+export const create: CreateQueue = (capacity, timeoutMs) => {
   let waiting: Waiting[] = [];
   /** The running message, which the handler has. */
   let current: Waiting | undefined;
@@ -26,10 +26,10 @@ export const create: CreateQueue = (placesMax, patienceMs) => {
   return {
     post(now, message) {
       if (isClosed) return 'stopped';
-      if (waiting.length >= placesMax) return 'full';
+      if (waiting.length >= capacity) return 'full';
       // Before the answer: the running message, those that wait, and this one.
-      if (waiting.length > 0 && (waiting.length + 2) * workMs > patienceMs) return 'full';
-      waiting.push({ message, until: now + patienceMs, isAnswered: false });
+      if (waiting.length > 0 && (waiting.length + 2) * workMs > timeoutMs) return 'full';
+      waiting.push({ message, until: now + timeoutMs, isAnswered: false });
       return 'accepted';
     },
 

@@ -3,7 +3,7 @@ import type { CreateQueue, Effect } from '#given/lab-03-mailbox';
 
 export const FAULTS = {
   'counts-from-the-begin':
-    'counts the timeout of a caller from the begin of the message, not from its post',
+    'counts the timeout of a caller from the moment when the handler begins its message, not from the post',
   'begins-too-early':
     'begins the next message when the caller of the running message was told deadline_exceeded',
 } as const;

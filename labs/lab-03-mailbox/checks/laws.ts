@@ -27,7 +27,7 @@ const noAnswer: Law<'post'> = ({ answer }) => {
     symbol: 'post',
     headline: 'post must return accepted, full or stopped',
     saw: answer,
-    expected: 'one of the three words',
+    expected: "'accepted', 'full' or 'stopped'",
     because: 'a caller is told at once whether the message was taken',
   };
 };
@@ -113,7 +113,7 @@ const beginsUnaccepted: Law<'begin'> = ({ message }, { accepted, refused }) => {
     saw: `begin ${message}`,
     expected: 'only accepted messages begin',
     because: refused.has(message)
-      ? 'its caller was told that nothing happens'
+      ? 'post refused it, so its caller may send it again'
       : 'an effect names a message by the number that post was given',
   };
 };
@@ -151,7 +151,7 @@ const beginsAfterAnswer: Law<'begin'> = ({ message }, { accepted }) => {
     headline: `Message ${message} begins after its caller got an answer`,
     saw: `begin ${message}, after ${end.as}`,
     expected: 'a message whose caller got an answer does not begin',
-    because: 'its caller has gone on, and others wait',
+    because: 'its caller no longer waits for this work, and other callers do',
   };
 };
 
@@ -226,7 +226,7 @@ const answersTwice: Law<'end'> = ({ message, as, atMs }, { accepted }) => {
     headline: `The caller of message ${message} gets a second answer`,
     saw: `${earlier}, then ${as}`,
     expected: 'one answer',
-    because: 'the caller has gone on after the first answer',
+    because: 'the caller stops waiting after the first answer',
   };
 };
 

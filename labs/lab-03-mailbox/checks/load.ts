@@ -116,7 +116,7 @@ export const serve = (create: CreateQueue, load: Load): Served => {
   for (const [index, event] of events.entries()) {
     if (event.on === 'post') {
       postedAt.set(event.message, event.atMs);
-      inFront.set(event.message, `${waiting} wait in front, and the handler has ${underWay}`);
+      inFront.set(event.message, `${waiting} waiting in front of it, ${underWay} running`);
       if (event.answer === 'accepted') waiting += 1;
       else {
         told.push(0);
@@ -182,6 +182,14 @@ export const loadText = (load: Load): string => {
     ...(startMs ? [`now is ${startMs} at 0 ms`] : []),
   ].join('; ');
 };
+
+/** What became of the callers of a load. */
+export const totalsOf = ({ messages }: Load, found: Served): readonly TraceLine[] => [
+  { text: `served in time: ${found.served} of ${messages} callers` },
+  { text: `refused at once: ${found.turnedAway}` },
+  { text: `removed from the queue before the deadline: ${found.dropped}` },
+  { text: `begun, but not finished in time: ${found.tooLate}` },
+];
 
 const marked = (
   events: readonly Event[],

@@ -12,8 +12,8 @@ import {
   type Subject,
 } from './blame.ts';
 import { denseStories } from './dense.ts';
-import { storyText } from './feedback.ts';
-import { judgeLoad, loadText, serve, type Load, type Served } from './load.ts';
+import { storyText, timeLine } from './feedback.ts';
+import { judgeLoad, loadText, serve, totalsOf, type Load, type Served } from './load.ts';
 import { createOf, type Story } from './play.ts';
 import { afterZero, smaller } from './queue.ts';
 import { ONE_TOO_MANY, OVERLOADS } from './stories.ts';
@@ -172,24 +172,28 @@ export const overloadCheck: Check = check<Input, Observation>({
     isLoad(failed.input) ? [] : causesOf(POSTS, failed as FailedInput<Story, Played>),
   smaller: (input) => (isLoad(input) ? [] : smaller(input)),
   inputText: (input) => (isLoad(input) ? loadText(input) : storyText(input)),
+  describe: (input, seen) =>
+    isLoad(input)
+      ? [...(judgeLoad(input, seen as Served)?.trace ?? []), ...totalsOf(input, seen as Served)]
+      : timeLine((seen as Played).events),
   proves(count, observations, inputs) {
     const first = inputs.find(isLoad)!;
     const yours = observations[inputs.indexOf(first)] as Served;
     const reference = servedByReference(first);
     const { load, percent } = worstOf(observations, inputs);
     return [
-      `${count} runs. In the first load you serve ${yours.served} of ${first.messages} callers`,
-      `and tell the others after ${yours.toldAfterMs} ms`,
-      `(the reference ${reference.served}, after ${reference.toldAfterMs} ms).`,
+      `${count} runs. In the first load you serve ${yours.served} of ${first.messages} callers,`,
+      `and the others get their error after ${yours.toldAfterMs} ms on average`,
+      `(reference: ${reference.served} callers, ${reference.toldAfterMs} ms).`,
       `In your worst load you serve ${percent} % of what the handler can do`,
-      `(the reference ${percentOf(servedByReference(load))} %): ${loadText(load)}`,
+      `(reference: ${percentOf(servedByReference(load))} %): ${loadText(load)}`,
     ].join(' ');
   },
   figureInputs: () => PRICED,
   figure: (observations) => ({
     value: servedIn(observations as Served[]),
     reference: servedIn(PRICED.map(servedByReference)),
-    unit: 'callers served in overload',
+    unit: 'callers served in time under overload',
     better: 'more',
   }),
 });

@@ -75,10 +75,10 @@ const traceCheck: Check = comparing<Asked>({
         isRight: isWord && said['atMs'] === atMs,
         diagnosis: isWord ? 'trace-time-wrong' : 'trace-answer-wrong',
         headline: isWord
-          ? `The caller of the ${name} message is told ${as}, at another time`
-          : `The caller of the ${name} message gets another answer`,
+          ? `The caller of the ${name} message does get ${as}, but your atMs is wrong`
+          : `The caller of the ${name} message does not get the answer that you wrote`,
         saw: answer[name] === undefined ? 'nothing' : printed(answer[name]),
-        expected: isWord ? 'another time' : 'another answer',
+        expected: isWord ? 'a different value for atMs' : 'a different value for "as"',
         because:
           isWord && as === 'deadline_exceeded'
             ? `each caller waits ${asked.patienceMs} ms, counted from its own post`

@@ -2,7 +2,7 @@
  * A mailbox: a queue in front of one handler.
  *
  * The queue only decides. It calls no handler, sets no timer and sends no answer: `next` returns what is to be
- * done, and the program around your code does it. The lab page shows one example, call by call.
+ * done, and the program around your code does it. `example.test.ts` shows this call by call.
  *
  * The comments say what must be true, not how to get there. Three properties hold for the whole file:
  *
@@ -14,8 +14,8 @@
 import { todo } from '#checkpoint';
 import type { CreateQueue, Effect } from '#given/lab-03-mailbox';
 
-/** `placesMax` is the capacity, at least 1. `patienceMs` is the timeout of each caller: above 0, or `Infinity`. */
-export const create: CreateQueue = (placesMax, patienceMs) => {
+/** `capacity` messages can wait, at least 1. `timeoutMs` is how long each caller waits: above 0, or `Infinity`. */
+export const create: CreateQueue = (capacity, timeoutMs) => {
   /** Accepted messages that the handler has not begun. You may keep more about each than its number. */
   const waiting: number[] = [];
 
@@ -23,7 +23,7 @@ export const create: CreateQueue = (placesMax, patienceMs) => {
     /**
      * A caller posts a message, and gets its answer at once: 'accepted', 'full' or 'stopped'.
      *
-     * 03.3 Up to `placesMax` messages wait, and the next caller is told 'full'. The running message, which the
+     * 03.3 Up to `capacity` messages wait, and the next caller is told 'full'. The running message, which the
      * handler has, takes no slot.
      *
      * 03.7 Under overload, serve at least half of the callers that the handler could serve in time. Which load you
@@ -57,14 +57,14 @@ export const create: CreateQueue = (placesMax, patienceMs) => {
     },
 
     /**
-     * What is to be done now, in this order.
+     * Returns the effects to perform now, in order, or `[]` if there are none.
      *
      * 03.1 Every accepted message is begun once, as soon as the handler is free for it, unless its deadline has come
      * or you shed it (03.7).
      *
      * 03.2 The handler has one message at a time, in the order of the posts.
      *
-     * 03.5 The deadline of a message is `patienceMs` after its post. A caller that has no answer by then is told
+     * 03.5 The deadline of a message is `timeoutMs` after its post. A caller that has no answer by then is told
      * 'deadline_exceeded' at that moment, and nothing else later, even if the handler never comes back.
      */
     next(now): readonly Effect[] {

@@ -5,7 +5,7 @@ const inMailbox = inFile('mailbox.ts');
 const inAnswers = inFile('answers.ts');
 
 const REFUSAL =
-  "if (waiting.length > 0 && (waiting.length + 2) * workMs > patienceMs) return 'full';";
+  "if (waiting.length > 0 && (waiting.length + 2) * workMs > timeoutMs) return 'full';";
 
 export const covers = ['labs/lab-03-mailbox'];
 
@@ -86,8 +86,8 @@ export const mutants: readonly Mutant[] = [
     name: 'counts-the-one-under-way',
     misconception: 'A message takes its slot until it is done.',
     edits: inMailbox(
-      'if (waiting.length >= placesMax)',
-      'if (waiting.length + (current ? 1 : 0) >= placesMax)',
+      'if (waiting.length >= capacity)',
+      'if (waiting.length + (current ? 1 : 0) >= capacity)',
     ),
     killedBy: '03.3',
     diagnosis: 'full-with-room',
@@ -96,7 +96,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'one-place-more',
     misconception: 'It is full when there are more messages than slots.',
-    edits: inMailbox('waiting.length >= placesMax', 'waiting.length > placesMax'),
+    edits: inMailbox('waiting.length >= capacity', 'waiting.length > capacity'),
     killedBy: '03.3',
     diagnosis: 'more-than-the-places',
     isSlip: true,
@@ -104,7 +104,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'waiting-counts-as-work',
     misconception: 'A message has taken the time from its post until it is done.',
-    edits: inMailbox('workMs = now - begunAt;', 'workMs = now - current!.until + patienceMs;'),
+    edits: inMailbox('workMs = now - begunAt;', 'workMs = now - current!.until + timeoutMs;'),
     killedBy: '03.3',
     diagnosis: 'full-with-room',
     remark: 'sheds-without-need',
@@ -112,7 +112,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'full-is-stopped',
     misconception: 'A caller that is refused is stopped.',
-    edits: inMailbox("placesMax) return 'full'", "placesMax) return 'stopped'"),
+    edits: inMailbox("capacity) return 'full'", "capacity) return 'stopped'"),
     killedBy: '03.3',
     diagnosis: 'stopped-when-open',
     isSlip: true,
@@ -121,8 +121,8 @@ export const mutants: readonly Mutant[] = [
     name: 'refused-and-kept',
     misconception: 'I add the message first, and then look whether it was one too many.',
     edits: inMailbox(
-      'if (waiting.length >= placesMax)',
-      'if (waiting.length >= placesMax && waiting.push({ message, until: now + patienceMs, isAnswered: false }))',
+      'if (waiting.length >= capacity)',
+      'if (waiting.length >= capacity && waiting.push({ message, until: now + timeoutMs, isAnswered: false }))',
     ),
     killedBy: '03.3',
     diagnosis: 'begins-unaccepted',
@@ -170,7 +170,7 @@ export const mutants: readonly Mutant[] = [
     misconception: 'The timeout is for the work, so it begins with the work.',
     edits: inMailbox(
       'begunAt = now;',
-      'begunAt = now;\n        if (current) current = { ...current, until: now + patienceMs };',
+      'begunAt = now;\n        if (current) current = { ...current, until: now + timeoutMs };',
     ),
     killedBy: '03.5',
     diagnosis: 'too-late',
@@ -210,7 +210,7 @@ export const mutants: readonly Mutant[] = [
     misconception: 'The oldest message is lost anyway, so the newest one comes first.',
     edits: inMailbox(
       'current = waiting.shift();',
-      'const isLate = waiting.some(({ until }) => until - now < patienceMs / 2);\n        current = isLate ? waiting.pop() : waiting.shift();',
+      'const isLate = waiting.some(({ until }) => until - now < timeoutMs / 2);\n        current = isLate ? waiting.pop() : waiting.shift();',
     ),
     killedBy: '03.5',
     diagnosis: 'out-of-order',
@@ -254,7 +254,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'deadline-in-32-bits',
     misconception: 'A time is a small whole number.',
-    edits: inMailbox('until: now + patienceMs', 'until: (now + patienceMs) | 0'),
+    edits: inMailbox('until: now + timeoutMs', 'until: (now + timeoutMs) | 0'),
     killedBy: '03.5',
     diagnosis: 'gives-up-too-early',
     isSlip: true,
@@ -280,7 +280,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'zero-is-never',
     misconception: 'A time of 0 means that there is no time.',
-    edits: inMailbox('until: now + patienceMs', 'until: now ? now + patienceMs : Infinity'),
+    edits: inMailbox('until: now + timeoutMs', 'until: now ? now + timeoutMs : Infinity'),
     killedBy: '03.5',
     diagnosis: 'too-late',
     remark: 'odd-time',

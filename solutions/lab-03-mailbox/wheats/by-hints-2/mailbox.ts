@@ -7,7 +7,7 @@ interface Posted {
   isAnswered?: boolean;
 }
 
-export const create: CreateQueue = (placesMax, patienceMs) => {
+export const create: CreateQueue = (capacity, timeoutMs) => {
   let waiting: Posted[] = [];
   let running: Posted | undefined;
   let effects: Effect[] = [];
@@ -16,8 +16,8 @@ export const create: CreateQueue = (placesMax, patienceMs) => {
   return {
     post(now, message) {
       if (isClosed) return 'stopped';
-      if (waiting.length === placesMax) return 'full';
-      waiting.push({ message, deadline: now + patienceMs });
+      if (waiting.length === capacity) return 'full';
+      waiting.push({ message, deadline: now + timeoutMs });
       return 'accepted';
     },
 
@@ -47,7 +47,7 @@ export const create: CreateQueue = (placesMax, patienceMs) => {
       if (!running) {
         // Way two: in next, when the handler is free, end each waiting message that has waited for more than half its
         // timeout with deadline_exceeded, and begin the first of the others.
-        while (waiting[0] && waiting[0].deadline - now < patienceMs / 2) {
+        while (waiting[0] && waiting[0].deadline - now < timeoutMs / 2) {
           effects.push({ end: waiting.shift()!.message, as: 'deadline_exceeded' });
         }
         running = waiting.shift();

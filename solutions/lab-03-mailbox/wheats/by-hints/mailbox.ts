@@ -7,7 +7,7 @@ interface Posted {
   isAnswered?: boolean;
 }
 
-export const create: CreateQueue = (placesMax, patienceMs) => {
+export const create: CreateQueue = (capacity, timeoutMs) => {
   let waiting: Posted[] = [];
   let running: Posted | undefined;
   let effects: Effect[] = [];
@@ -19,15 +19,15 @@ export const create: CreateQueue = (placesMax, patienceMs) => {
     post(now, message) {
       if (isClosed) return 'stopped';
       // In post: if as many messages wait as there are slots, return 'full', and leave the list as it is.
-      if (waiting.length === placesMax) return 'full';
+      if (waiting.length === capacity) return 'full';
       // Way one: in done, compute how long the handler had the message. In post, count the messages that must be done
       // before this caller has its answer: the running one, those that wait, and the new one itself. Say full if that
       // many take longer than the timeout. If nobody waits, always accept: one slow message must not close the
       // mailbox for good. Way two: in next, when the handler is free, end each waiting message that has waited for
       // more than half its timeout with deadline_exceeded, and begin the first of the others.
       const count = (running ? 1 : 0) + waiting.length + 1;
-      if (waiting.length > 0 && count * workMs > patienceMs) return 'full';
-      waiting.push({ message, deadline: now + patienceMs });
+      if (waiting.length > 0 && count * workMs > timeoutMs) return 'full';
+      waiting.push({ message, deadline: now + timeoutMs });
       return 'accepted';
     },
 
@@ -54,7 +54,7 @@ export const create: CreateQueue = (placesMax, patienceMs) => {
     },
 
     next(now) {
-      // In post, keep now + patienceMs as the deadline. In next, before you begin anything: for each message that is
+      // In post, keep now + timeoutMs as the deadline. In next, before you begin anything: for each message that is
       // not answered and whose deadline <= now, add an end with deadline_exceeded. Take those that wait out of the
       // list. The running one stays with the handler, and is marked as answered. In done, a message that is answered
       // gets no second answer.
