@@ -10,7 +10,7 @@ import { judgeMemory, memoryText, playMemory, smallerMemory, type Memory } from 
 import { crowdedStories } from './dense.ts';
 import * as stories from './evictions.ts';
 import { judgeLimits, type LimitName } from './limits.ts';
-import { createOf, play, smaller, storyText, type Answers, type Story } from './story.ts';
+import { createOf, play, smaller, storyText, timeLine, type Answers, type Story } from './story.ts';
 import { judgingTwice, slackOf, type Played } from './story-check.ts';
 
 /** A story, and the limits that it is about. */
@@ -168,6 +168,8 @@ const firstFlood = (observations: readonly Played<Seen>[], crowds: readonly Crow
   };
 };
 
+const judging = judgingTwice(judge);
+
 export const crowdCheck: Check = check<Crowd, Played<Seen>>({
   id: '04.7',
   law: 'In a Sybil attack, memory is bounded, strangers share a limit, and friends get through',
@@ -180,7 +182,7 @@ export const crowdCheck: Check = check<Crowd, Played<Seen>>({
     seen: observe((peersMax) => createOf(load())(peersMax), crowd),
     slack: slackOf(load()),
   }),
-  ...judgingTwice(judge),
+  ...judging,
   rules,
   smaller(crowd): readonly Crowd[] {
     if (crowd.kind === 'memory') return smallerMemory(crowd);
@@ -196,12 +198,15 @@ export const crowdCheck: Check = check<Crowd, Played<Seen>>({
         return storyText(crowd);
     }
   },
+  describe: (crowd, played) =>
+    judging.judge(crowd, played)?.trace ??
+    (crowd.kind === 'story' ? timeLine(crowd, played.seen as Answers) : []),
   proves(count, observations, crowds) {
     const { flood, yours, theirs } = firstFlood(observations, crowds);
     return [
       `${count} runs. From Zoe, who has ${flood.keys} keys, you admit ${yours.zoe} of ${FLOOD_MS} messages`,
-      `(the reference ${theirs.zoe}), and from honest newcomers ${yours.newcomers} of ${NEWCOMERS}`,
-      `(the reference ${theirs.newcomers})`,
+      `(reference: ${theirs.zoe}), and from honest newcomers ${yours.newcomers} of ${NEWCOMERS}`,
+      `(reference: ${theirs.newcomers})`,
     ].join(' ');
   },
   figure(observations, crowds) {
@@ -209,7 +214,7 @@ export const crowdCheck: Check = check<Crowd, Played<Seen>>({
     return {
       value: yours.newcomers,
       reference: theirs.newcomers,
-      unit: 'honest newcomers admitted',
+      unit: 'honest newcomers admitted during an attack',
       better: 'more',
     };
   },

@@ -103,7 +103,8 @@ const strangersShareALimit = (run: Run): Finding | undefined => {
     headline,
     saw: `it goes on: ${admitted} messages of strangers are admitted in 30 s`,
     expected: `at most ${allowed}: ${peersMax} times as much as one stranger`,
-    because: 'keys are free, so removing a busy peer must not give the next stranger a full bucket',
+    because:
+      'new keys cost nothing, so removing a busy peer must not give the next stranger a full bucket',
     trace,
   };
 };

@@ -79,7 +79,7 @@ const strangersShareALimit: Limit = ({ peersMax, slack = NO_SLACK }) => {
       diagnosis: isAfterFriend ? 'keys-among-friends' : 'keys-in-turn',
       headline: `Strangers are admitted ${excess}`,
       because: isAfterFriend
-        ? 'a busy friend keeps its place, even if its bucket is full; a new stranger that finds no place is dropped'
+        ? 'a busy friend stays in memory, even if its bucket is full; a new stranger that finds no room is dropped'
         : 'a new key may be the evicted stranger again, so an eviction must neither add tokens nor lose the refill',
     };
   };

@@ -98,6 +98,6 @@ export const judgeMemory = (memory: Memory, kept: number): Finding | undefined =
     expected: `at most ${peersMax}, in all your Maps, Sets and lists together`,
     because: hasFriends
       ? 'the limit holds for strangers and friends together, also if their classes change'
-      : 'keys are free, so the limit must hold whichever keys come, and however many',
+      : 'new keys cost nothing, so the limit must hold whichever keys come, and however many',
   };
 };

@@ -65,7 +65,7 @@ const traceCheck: Check = comparing<Asked>({
       {
         isRight: isList && said.length > 0,
         diagnosis: 'no-list',
-        headline: 'This is no list of messages',
+        headline: 'Your answer is not a list of message numbers',
         saw: printed(said),
         expected: 'a list of numbers from 1 to 8, such as [1, 2, 5]',
         because: 'the first message has number 1',
@@ -75,7 +75,7 @@ const traceCheck: Check = comparing<Asked>({
         return {
           isRight: said.includes(index + 1) === isHeard,
           diagnosis: isHeard ? 'trace-heard' : 'trace-refused',
-          headline: `Message ${index + 1} is judged wrongly`,
+          headline: `Your answer is wrong about message ${index + 1}`,
           saw: `message ${index + 1} is ${isHeard ? 'dropped' : 'admitted'}`,
           expected: `it is ${isHeard ? 'admitted' : 'dropped'}`,
           because: `with this one, ann would have ${count}`,

@@ -101,7 +101,7 @@ const rateCheck = storyCheck({
       text: ({ startMs }) => `createLimiter fails if now begins at ${startMs}`,
     },
   ],
-  proves: (count) => `${count} runs of one peer: bursts, pauses, and an eager one`,
+  proves: (count) => `${count} runs of one peer: bursts, pauses, and sending faster than the rate`,
 });
 
 /** Keys that are equal if they are shortened or hashed. A peer can search for such a key. */

@@ -46,7 +46,7 @@ const classCheck: Check = check({
     const isThreshold = THRESHOLDS.includes(score);
     return {
       diagnosis: isThreshold ? 'border-belongs-below' : 'another-class',
-      headline: `A score of ${score} has another class`,
+      headline: `classOf returns the wrong class for a score of ${score}`,
       input: `classOf(${score})`,
       saw: shown,
       expected: right,
@@ -222,7 +222,7 @@ const topicCheck: Check = check({
   },
   inputText: guestText,
   proves: (count) =>
-    `${count} visits to public, private and gated topics, and to topics with unknown rules`,
+    `${count} calls for public, private and trust-gated topics, and for topics with unknown rules`,
 });
 
 export const ruleChecks: readonly Check[] = [classCheck, topicCheck];

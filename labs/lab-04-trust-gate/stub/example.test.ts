@@ -10,11 +10,11 @@ test('a score of 0.5 opens a topic for partners', () => {
 });
 
 test('a peer gets its burst, and more after a pause', () => {
-  const isHeard = createLimiter(64); // memory for 64 peers
+  const admits = createLimiter(64); // memory for 64 peers
   // The test is the clock: the first argument is the time in milliseconds.
   for (let sent = 0; sent < RATES.Known.burst; sent++) {
-    expect(isHeard(0, 'ann', 'Known')).toBe(true);
+    expect(admits(0, 'ann', 'Known')).toBe(true);
   }
-  expect(isHeard(0, 'ann', 'Known')).toBe(false);
-  expect(isHeard(1_000, 'ann', 'Known')).toBe(true);
+  expect(admits(0, 'ann', 'Known')).toBe(false);
+  expect(admits(1_000, 'ann', 'Known')).toBe(true);
 });

@@ -4,7 +4,7 @@
  * The comments say what must be true, not how to get there. Two facts hold for the whole file:
  *
  *   - A peer is a key. Everybody can make as many keys as they like, at no cost.
- *   - A class above Isolated costs something: somebody must have vouched for this key.
+ *   - A class above Isolated costs something: a member must have signed that they trust this key.
  */
 import { todo } from '#checkpoint';
 import {
@@ -23,7 +23,8 @@ import {
 export const classOf = (score: number): TrustClass => todo('04.1');
 
 /**
- * 04.2 Whether this peer may take part in a topic with this rule. There are three kinds, always with these fields:
+ * 04.2 Access control: whether this peer, whose class is `trust`, may use a topic with this rule. `TRUST_CLASSES` lists
+ * the classes from the lowest up. There are three kinds of rule, always with these fields:
  *
  *     { access: 'Public' }                              everybody
  *     { access: 'Private', allowed: ['ann', 'ben'] }    only these peers, whatever their class is
