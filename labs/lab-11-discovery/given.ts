@@ -11,7 +11,7 @@ export const PEERS_MAX = CANDIDATES_MAX;
 export interface Claim {
   /** The peer. In a node it is a long key. In the checks it is a name such as `ann`. */
   readonly did: string;
-  /** Host and port, such as `10.0.0.7:7001`. */
+  /** IPv4 host and port, such as `10.0.0.7:7001`. */
   readonly address: string;
   /** The address expires at this moment. */
   readonly untilMs: number;
@@ -24,7 +24,7 @@ export interface Sighting {
   readonly did: string;
   /** Where the peer is, or which address it leaves. The host is always the one that has sent the packet. */
   readonly address: string;
-  /** How long the address lasts, in seconds. 0 is a goodbye. */
+  /** How long the address lasts, in whole seconds. 0 is a goodbye. */
   readonly ttlSeconds: number;
 }
 

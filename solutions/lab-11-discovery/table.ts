@@ -17,8 +17,8 @@ export const places = (known: Table, fresh: Claim): Table => {
   return [...known.filter((claim) => claim !== replaced), fresh];
 };
 
-export const take = (table: Table, now: number, sighting: Sighting): Table => {
-  const { did, address, ttlSeconds } = sighting;
+export const take = (table: Table, now: number, announcement: Sighting): Table => {
+  const { did, address, ttlSeconds } = announcement;
   const claims = current(table, now);
   const known = claims.filter((claim) => claim.did === did);
   const others = claims.filter((claim) => claim.did !== did);

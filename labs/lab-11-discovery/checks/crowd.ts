@@ -53,7 +53,7 @@ const crowdCheck: Check = check({
       judge: probing({ own: [asInControl] }),
     },
   ],
-  proves: (count) => `${count} plays with up to ${PEERS_MAX - 1} invented peers before ann`,
+  proves: (count) => `${count} runs with up to ${PEERS_MAX - 1} invented peers before ann`,
 });
 
 const keepingExpired = (play: Play): Play => ({ ...play, keepsExpired: true });
@@ -110,7 +110,7 @@ const roomCheck: Check = check({
       judge: probing({ also: [swept, ...ALL], controlOf: withoutExpired, inControl: ALL_OWNERS }),
     },
   ],
-  proves: (count) => `${count} plays in which addresses expire, some of them in a full table`,
+  proves: (count) => `${count} runs in which addresses expire, some of them in a full table`,
 });
 
 export const crowdChecks: readonly Check[] = [crowdCheck, roomCheck];

@@ -76,7 +76,7 @@ export const explainCheck: Check = witnessing<Asked, readonly number[]>({
     }
     return {
       diagnosis: 'witness-no-seconds',
-      headline: `The answer is a list of 1 to ${CLAIMS_MAX} seconds`,
+      headline: `Your answer must be a list of 1 to ${CLAIMS_MAX} times, in seconds`,
       input: printed(answer),
       saw: printed(claims.find((each) => !isSecond(each)) ?? `${claims.length} values`),
       expected: `1 to ${CLAIMS_MAX} whole numbers from 0 to ${SECONDS - 1}`,

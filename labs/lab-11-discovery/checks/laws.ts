@@ -153,7 +153,7 @@ export const unchanged: Law = ({ sighting }, { before, table, expired }) => {
       saw: `${claim.did} at ${claim.address} until ${claim.untilMs} ms`,
       expected: old ? `until ${old.untilMs} ms, as before` : 'no such claim',
       because: 'only an announcement of this very address and DID sets its TTL',
-      mark: `it is not about ${claim.address}`,
+      mark: `the packet is not about ${claim.address}`,
       claim,
     };
   }
@@ -232,7 +232,7 @@ export const asInControl: Law = (step, seen, control) => {
   return (
     lost && {
       diagnosis: 'drops-what-it-keeps-otherwise',
-      headline: `take drops an address of ${did} that it keeps in a plainer table`,
+      headline: `take drops an address of ${did} that it keeps if no other peer or expired address is in the way`,
       saw: `the table: ${tableText(seen.table, seen.hidden)}`,
       expected: `${did} at ${lost.address} too`,
       because:
@@ -250,7 +250,7 @@ export const swept: Law = ({ atMs }, { expired: [claim] }) =>
     saw: `${claim.did} at ${claim.address} until ${claim.untilMs} ms, and now is ${atMs}`,
     expected: 'no expired address, whatever the packet is',
     because: 'a caller that does not call current first would dial it',
-    mark: 'an expired one stays',
+    mark: 'the result also has an expired claim',
     claim,
   };
 
@@ -270,11 +270,11 @@ export const chosen: Law = (_, { kept }) =>
   kept && (kept.length < 1 || kept.length > SLOTS_MAX)
     ? {
         diagnosis: 'places-needs-take',
-        headline: 'places is right only together with your take',
+        headline: 'places() works only when your take() calls it',
         saw: kept.length < 1 ? 'no claim, or an error' : `${kept.length} claims`,
-        expected: `1 to ${SLOTS_MAX} claims from places alone`,
+        expected: `1 to ${SLOTS_MAX} claims, also if the check calls places() directly`,
         because: 'a peer without an address cannot be dialled, and each address costs a dial',
-        mark: 'places is called alone',
+        mark: 'places() is called directly',
       }
     : undefined;
 

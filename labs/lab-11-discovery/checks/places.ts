@@ -14,6 +14,7 @@ import { claimOf, DAY_SECONDS, isSame } from './plays.ts';
 import {
   EVERY_SECONDS,
   liarHosts,
+  lineOf,
   playWorld,
   PRICED,
   traceOf,
@@ -39,7 +40,7 @@ export interface Answered extends Outcome {
   /** The check has corrected a table that `take` returned. */
   readonly isRepaired: boolean;
   readonly trace: readonly TraceLine[];
-  /** Empty unless the world is detailed. */
+  /** The first few moments, or all if the world is detailed. */
   readonly moments: readonly Moment[];
 }
 
@@ -191,13 +192,16 @@ const pricesText = (yours: readonly Outcome[]): string => {
   const its = outcomesOf(reference);
   return [
     `seconds without ann's true address, of ${WORLD_SECONDS}:`,
-    rowOf('story', 'yours', 'reference'),
+    rowOf('scenario', 'yours', 'reference'),
     ...PRICED.map(({ words }, index) =>
       rowOf(words, yours[index]!.lostSeconds, its[index]!.lostSeconds),
     ),
     rowOf('wasted dials', dialsOf(yours), dialsOf(its)),
   ].join('\n');
 };
+
+/** The replay of a passing run shows so many of its events. */
+const FIRST_MOMENTS = 4;
 
 const worldCheck: Check = check({
   id: '11.7',
@@ -214,10 +218,14 @@ const worldCheck: Check = check({
   observe(parts, world: Asked): Answered {
     const { places, take } = functionsOf(parts);
     const moments: Moment[] = [];
-    const look = (moment: Moment) => moments.push({ ...moment, live: shown(moment.live) });
+    const look = (moment: Moment) => {
+      if (world.isDetailed || moments.length < FIRST_MOMENTS) {
+        moments.push({ ...moment, live: shown(moment.live) });
+      }
+    };
     let isRepaired = false;
     const watched = sound(take, () => (isRepaired = true));
-    const outcome = playWorld(watched, world, world.isDetailed ? { look } : undefined);
+    const outcome = playWorld(watched, world, { look });
     const isLost = world.isJudged && outcome.lostSeconds > TTL_SECONDS;
     const lostByPlaces = isLost ? playWorld(sound(takeWith(places)), world).lostSeconds : 0;
     const trace = isLost ? traceOf(sound(take), world) : [];
@@ -238,16 +246,21 @@ const worldCheck: Check = check({
           }
         : {
             because:
-              "your places passes this story with another take, which gives it ann's unexpired claims for each new address, and refreshes a known address in its position",
+              "your places() passes this run with a correct take(), which gives it ann's unexpired claims for each new address, and refreshes a known address without moving or dropping any claim",
             place: { file: 'table.ts', symbol: 'take' },
           }),
       trace,
     };
   },
   inputText: worldText,
+  describe(_, { trace, moments, lostSeconds }) {
+    if (trace.length > 0) return trace;
+    const text = `in the whole run, ann's true address is missing for ${lostSeconds} of ${WORLD_SECONDS} s`;
+    return [...moments.map(lineOf), { text }];
+  },
   proves: (_, answers) =>
     (answers.some(({ isRepaired }) => isRepaired)
-      ? 'the check has corrected duplicates or wrong ends in your tables (11.2, 11.4); '
+      ? 'the check has corrected duplicates or wrong expiry times in your tables (11.2, 11.4); '
       : '') + pricesText(answers.slice(0, PRICED.length)),
   figure(answers) {
     const [yours, its] = [answers.slice(0, PRICED.length), outcomesOf(reference)];
@@ -257,7 +270,7 @@ const worldCheck: Check = check({
       unit: "seconds without ann's true address",
       verb: 'has',
       better: 'less',
-      price: `${dialsOf(yours)} wasted dials; the reference ${dialsOf(its)}`,
+      price: `${dialsOf(yours)} wasted dials (connection attempts to false addresses); the reference has ${dialsOf(its)}`,
     };
   },
 });
@@ -268,7 +281,7 @@ export const placesCheck: Check = {
     {
       name: 'places-alone',
       inputs: () => SPOOFED,
-      text: () => 'places alone keeps 0 or over 4 claims for a new address',
+      text: () => 'places() does not return 1 to 4 claims for a new address',
       judge: probing({ own: [chosen] }),
     },
   ],

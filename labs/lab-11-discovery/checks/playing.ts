@@ -56,21 +56,16 @@ const isChoice = (kept: Table, offered: Table): boolean => {
 
 const LINES_MAX = 8;
 
-/** The last steps up to a bad one, each with the table after it. */
-const linesOf = (
-  { steps }: Play,
-  seen: readonly Seen[],
-  bad: number,
-  mark: string,
-): readonly TraceLine[] =>
-  steps
-    .slice(0, bad + 1)
-    .map(({ atMs, sighting }, index) => ({
-      atMs,
-      text: `${sightingText(sighting)}; table: ${tableText(seen[index]!.table, seen[index]!.hidden)}`,
-      ...(index === bad && { bad: true, mark }),
-    }))
-    .slice(-LINES_MAX);
+/** Two lines for each step: the packet, and the table after it. The table of a breach is marked. */
+const linesOf = ({ steps }: Play, seen: readonly Seen[], breach?: Breach): readonly TraceLine[] =>
+  seen.flatMap(({ table, hidden }, index): TraceLine[] => {
+    const { atMs, sighting } = steps[index]!;
+    const marking = breach?.index === index && { bad: true, mark: breach.mistake.mark };
+    return [
+      { atMs, text: sightingText(sighting) },
+      { atMs, text: `table: ${tableText(table, hidden)}`, ...marking },
+    ];
+  });
 
 /** A property that is broken at one step, and the other checks that can have caused it. */
 interface Breach {
@@ -129,14 +124,15 @@ const causeIn = (check: string): Cause<Play> => ({
   isSame: ({ finding }) => check !== '11.1' || finding?.diagnosis !== 'changes-the-old-table',
 });
 
-const findingOf = (play: Play, { seen }: Played, { index, mistake }: Breach): Finding => {
+const findingOf = (play: Play, { seen }: Played, breach: Breach): Finding => {
+  const { index, mistake } = breach;
   const [step, { kept, before }] = [play.steps[index]!, seen[index]!];
-  const { mark, claim: _, ...finding } = mistake;
+  const { mark: _mark, claim: _claim, ...finding } = mistake;
   const isInPlaces = kept && !isChoice(kept, [...before, claimOf(step)]);
   return {
     ...finding,
     input: playText({ ...play, steps: [step] }),
-    trace: linesOf(play, seen, index, mark),
+    trace: linesOf(play, seen.slice(0, index + 1), breach).slice(-LINES_MAX),
     call: callOf(step),
     place: { file: 'table.ts', symbol: isInPlaces ? 'places' : 'take' },
   };
@@ -182,6 +178,7 @@ export const playing = (terms: Terms) => {
     },
     smaller: shorter,
     inputText: playText,
+    describe: (play: Play, played: Played) => linesOf(play, played.seen, breachIn(play, played)),
   };
 };
 
@@ -189,7 +186,7 @@ export const isPlay = (input: unknown): input is Play => 'steps' in Object(input
 
 /** The same check, with these plays behind its own inputs. */
 export const withPlays = (base: Check, plays: readonly Play[], terms: Terms): Check => {
-  const { uses, observe, judge } = playing(terms);
+  const { uses, observe, judge, describe } = playing(terms);
   return {
     ...base,
     uses,
@@ -199,5 +196,7 @@ export const withPlays = (base: Check, plays: readonly Play[], terms: Terms): Ch
       isPlay(input) ? judge(input, seen as Played) : base.judge(input, seen),
     smaller: (input) => (isPlay(input) ? shorter(input) : []),
     inputText: (input) => (isPlay(input) ? playText(input) : base.inputText!(input)),
+    describe: (input, seen) =>
+      isPlay(input) ? describe(input, seen as Played) : base.describe!(input, seen),
   };
 };

@@ -143,5 +143,5 @@ export const recordedCheck: Check = check({
     },
   ],
   proves: () =>
-    `${recording.packets.length} packets, recorded from another program, and ${PLAYS} times with losses, copies and another order`,
+    `${recording.packets.length} packets recorded from a real mDNS program, replayed ${PLAYS} more times with loss, duplicates and reordering`,
 });

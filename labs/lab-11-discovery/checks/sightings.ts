@@ -39,7 +39,7 @@ const announceCheck: Check = check({
     ...ANNOUNCEMENTS,
   ],
   ...playing({ own: [untouched, listed, once, others] }),
-  proves: (count) => `${count} plays in which up to 5 peers are announced again and again`,
+  proves: (count) => `${count} runs in which up to 5 peers are announced again and again`,
 });
 
 /** Announcements at two ports, and goodbyes; some of the goodbyes name a host that is not the peer's. */
@@ -88,7 +88,7 @@ const goodbyeCheck: Check = check({
     inControl: ['11.2', '11.4'],
   }),
   proves: (count) =>
-    `${count} plays with goodbyes, some of them at an address where the peer is not`,
+    `${count} runs with goodbyes, some of them at an address where the peer is not`,
 });
 
 const annFor = (ttlSeconds: number): Sighting => announces('ann', HOME, ttlSeconds);
@@ -148,7 +148,7 @@ const ttlCheck: Check = check({
     controlOf: withOrdinaryTtls,
     inControl: ['11.2'],
   }),
-  proves: (count) => `${count} plays with TTLs from 1 s to 136 years`,
+  proves: (count) => `${count} runs with TTLs from 1 s to 136 years`,
 });
 
 export const sightingChecks: readonly Check[] = [announceCheck, goodbyeCheck, ttlCheck];

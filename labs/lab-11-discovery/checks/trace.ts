@@ -74,9 +74,9 @@ export const traceCheck: Check = comparing<Asked>({
     asked.roles.map((name, index): Part => ({
       isRight: answer[name] === endOf(name, asked),
       diagnosis: index === 0 ? 'trace-stranger' : index === 1 ? 'trace-repeated' : 'trace-goodbye',
-      headline: `${name} leaves the table at another second`,
+      headline: `Your answer is wrong about when ${name} leaves the table`,
       saw: answer[name] === undefined ? 'nothing' : printed(answer[name]),
-      expected: 'another number',
+      expected: 'a different second',
       because: BECAUSE[index]!,
     })),
   question: ({ packets }) => ({

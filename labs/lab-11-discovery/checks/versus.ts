@@ -21,7 +21,7 @@ const drawSteps = (random: Random): readonly Step[] => {
 };
 
 export const versus: Comparison = comparison<Play>({
-  noun: 'play',
+  noun: 'run',
   place: { file: 'table.ts', symbol: 'take' },
   inputs: ({ random }) => Array.from({ length: 100 }, () => ({ steps: drawSteps(random) })),
   observe(parts, { steps }) {

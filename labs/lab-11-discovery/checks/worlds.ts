@@ -94,6 +94,12 @@ const truthAt = (second: number, world: World, home: string): Sighting | undefin
   return isTime || second === movesAtSecond ? comesAt(home, TTL_SECONDS) : undefined;
 };
 
+/** An event, and the table after it. */
+export const lineOf = ({ second, cause, live }: Moment): TraceLine => ({
+  atMs: second * 1_000,
+  text: `${cause}; table: ${live.map(({ address }) => address).join(', ') || 'nothing'}`,
+});
+
 /** Writes down each change of the table, up to the first one that loses ann, and the one after it. */
 const createNotes = () => {
   const lines: TraceLine[] = [];
@@ -101,7 +107,8 @@ const createNotes = () => {
   let bad: number | undefined;
   return {
     lines: () => lines.slice(-LINES_MAX),
-    look({ second, cause, live, isLost }: Moment): void {
+    look(moment: Moment): void {
+      const { live, isLost } = moment;
       if (bad !== undefined && lines.length > bad + 1) return;
       const text = live.map(({ address }) => address).join(', ');
       const isBad = isLost && bad === undefined;
@@ -109,8 +116,7 @@ const createNotes = () => {
       shown = text;
       if (isBad) bad = lines.length;
       lines.push({
-        atMs: second * 1_000,
-        text: `${cause}; table: ${text || 'nothing'}`,
+        ...lineOf(moment),
         ...(isBad && { bad: true, mark: 'ann cannot be dialled' }),
       });
     },
@@ -195,10 +201,10 @@ export const PRICED: readonly {
   readonly isJudged: boolean;
 }[] = [
   { words: 'ann moves', world: { fromSecond: 5, movesAtSecond: 210 }, isJudged: true },
-  { words: 'spoofing later', world: { fromSecond: 5, lies: LIES }, isJudged: true },
-  { words: 'spoofing first', world: { fromSecond: 45, lies: FIRST }, isJudged: true },
+  { words: '1 attacker later', world: { fromSecond: 5, lies: LIES }, isJudged: true },
+  { words: '1 attacker first', world: { fromSecond: 45, lies: FIRST }, isJudged: true },
   {
-    words: 'spoofing, a move',
+    words: 'attacker + move',
     world: { fromSecond: 5, movesAtSecond: 210, lies: LIES },
     isJudged: true,
   },
@@ -213,7 +219,7 @@ export const PRICED: readonly {
     isJudged: false,
   },
   {
-    words: 'from her own host',
+    words: 'same-host attack',
     world: { fromSecond: 5, lies: { ...LIES, hosts: [hostOf(HOMES[0])] } },
     isJudged: false,
   },

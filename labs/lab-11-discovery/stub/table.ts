@@ -7,14 +7,15 @@
 import { todo } from '#checkpoint';
 import { PEERS_MAX, hostOf, type Claim, type Sighting, type Table } from '#given/lab-11-discovery';
 
-/** 11.1 The claims that have not expired. A claim expires at the moment `untilMs`. `table` itself does not change. */
+/** 11.1 Returns the claims that have not expired. A claim expires at the moment `untilMs`. `table` does not change. */
 export const current = (table: Table, now: number): Table => {
   return todo('11.1');
 };
 
 /**
- * 11.2 and 11.7 The claims to keep for one peer, after it was announced at a new address. `known` has the unexpired
- * claims of this peer, and can be empty. None of them has the address of `fresh`: your `take` sees to that.
+ * 11.2 and 11.7 The eviction policy for one peer, which has four slots ("places") for addresses. Returns the claims to
+ * keep after the peer was announced at a new address, `fresh`. `known` has the unexpired claims of this peer, and can be
+ * empty. Your `take` calls this function only if none of them has the address of `fresh`.
  *
  * At most one of these addresses is true, and nothing in a claim says which one. Each address that you keep can waste
  * a dial. Each one that you drop can be the true one. Which ones you keep is your decision: at least one, and at most
@@ -28,12 +29,13 @@ export const places = (known: Table, fresh: Claim): Table => {
 };
 
 /**
- * The table after an announcement. Anybody on the local network can send announcements, with any DID in them, as often
- * as they like. `table` itself does not change, nor does any claim in it.
+ * Handles one received announcement (a `Sighting`), and returns the new table. The node has read the packet, and has left
+ * out its own announcements. Anybody on the local network can send them, with any DID, as often as they like. `table`
+ * itself does not change, nor does any claim in it.
  *
  * 11.2 An announced peer is in the table, with each address once. The claims of other peers stay as they are.
  *
- * 11.3 A goodbye ends this address of this peer at once, and no other.
+ * 11.3 A goodbye, whose TTL is 0, ends this address of this peer at once, and no other.
  *
  * 11.4 An address lasts as long as its newest announcement says, counted from `now`, and at most a day.
  *
@@ -46,6 +48,6 @@ export const places = (known: Table, fresh: Claim): Table => {
  *
  * 11.8 Two peers can have the same host, and even the same address.
  */
-export const take = (table: Table, now: number, sighting: Sighting): Table => {
+export const take = (table: Table, now: number, announcement: Sighting): Table => {
   return todo('11.2');
 };
