@@ -172,8 +172,8 @@ const SURFACES: { readonly [surface: string]: readonly Row[] } = {
     ],
   ],
   'command line': [
-    ['words', 'commands/node.system.test.ts', 'means nothing here'],
-    ['a word in the place of a value', 'commands/words.test.ts', 'is the next word'],
+    ['words', 'commands/node.system.test.ts', 'unknown option'],
+    ['a word in the place of a value', 'commands/words.test.ts', 'is an option'],
     [
       'strange folders',
       'commands/hostile-home.system.test.ts',

@@ -26,10 +26,10 @@ const underHeadings = (groups: Groups<Partial<Described>>): string[] =>
 
 export const overview = (groups: Groups<Described>): string =>
   [
-    'npm run node SUBCOMMAND [WORDS]',
+    'npm run node SUBCOMMAND [OPTIONS]',
     '',
     ...underHeadings({ ...groups, 'Plumbing, with JSON on standard input': plumbing.commands }),
-    ...fitted(['For the words of a subcommand: npm run node SUBCOMMAND help']),
+    ...fitted(['For the options of a subcommand: npm run node SUBCOMMAND help']),
   ].join('\n');
 
 export const helpOf = (
@@ -41,6 +41,6 @@ export const helpOf = (
     ...fitted([`npm run node ${name} ${usage}`.trimEnd(), `  ${summary}`]),
     '',
     ...(verbs ? [...inRows(verbs), ''] : []),
-    'Words, with defaults in brackets:',
+    'Options (no dashes needed), with defaults in brackets:',
     ...describeWords(optionSpec),
   ].join('\n');

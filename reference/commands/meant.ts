@@ -35,7 +35,7 @@ export const refuseMisplaced = (
   if (!verbs || Object.hasOwn(verbs, word)) return;
   const meant = commandsWith(subcommands, words);
   if (meant.length === 0) return;
-  throw new Fault('usage', `${name}: "${word}" means nothing here; ${question(meant)}`);
+  throw new Fault('usage', `${name}: unknown command "${word}"; ${question(meant)}`);
 };
 
 /** The refusal of a first word that no subcommand and no plumbing command has. */
@@ -48,6 +48,6 @@ export const unknownName = (
   const meant = commandsWith(subcommands, [name, ...words]);
   const near = nearest(name, [...Object.keys(subcommands), ...plumbing, ...OLD_SUBCOMMANDS]);
   const typo = near === undefined ? undefined : `did you mean "${currentName(near)}"?`;
-  const hint = meant.length > 0 ? question(meant) : (typo ?? '"npm run node" lists them');
-  return new Fault('usage', `no subcommand "${name}"; ${hint}`);
+  const hint = meant.length > 0 ? question(meant) : (typo ?? '"npm run node" lists the commands');
+  return new Fault('usage', `unknown command "${name}"; ${hint}`);
 };

@@ -167,5 +167,5 @@ const unknownVerb = (
 ): Fault => {
   const meant = nearest(verb, known);
   const hint = meant ? `did you mean "${meant}"?` : `expected: npm run node ${name} ${usage}`;
-  return new Fault('usage', `${name}: "${verb}" means nothing here; ${hint}`);
+  return new Fault('usage', `${name}: unknown command "${verb}"; ${hint}`);
 };

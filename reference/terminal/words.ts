@@ -160,16 +160,16 @@ export const readWords = (
     const value = known.value === undefined ? '' : queue.shift();
     const mayBeName = known.isNewer && rest.length === 0 && !word.includes('-');
     const way = mayBeName ? `. If it is a name, type "${capital(word)}"` : '';
-    if (value === undefined) throw usage(`"${word}" wants ${known.value} after it${way}`);
+    if (value === undefined) throw usage(`"${word}" needs a value (${known.value})${way}`);
     // Else `pay bob 10 memo data DIR` would say "data", and take the directory for a currency.
     const isText = known.value === 'TEXT' && optionSpec[value]?.isNewer === true;
     if (Object.hasOwn(optionSpec, value) && !isText && !optionSpec[value]!.mayBeValue) {
-      throw usage(`"${word}" wants ${known.value} after it, and "${value}" is the next word${way}`);
+      throw usage(`"${word}" needs a value (${known.value}), but "${value}" is an option${way}`);
     }
     const plain = withoutValueMark(value);
     const meant = mayBePath(known.value ?? '') ? typedPath(plain) : plain;
     if (values.get(word) === meant) printWarning(`"${word}" has no effect the second time`);
-    else if (values.has(word)) throw usage(`"${word}" was said twice, with different values`);
+    else if (values.has(word)) throw usage(`"${word}" was given twice, with different values`);
     values.set(word, meant);
     // A list goes on behind a comma, and a space after that ends the word.
     text = known.value === 'TEXT' || value.endsWith(',') ? plain : undefined;
@@ -181,14 +181,14 @@ const unknownWord = (word: string, optionSpec: OptionSpec, text: string | undefi
   const known = Object.keys(optionSpec);
   const meant = nearest(word, known);
   if (meant === undefined && text !== undefined) {
-    return usage(`"${word}" means nothing here; if it belongs to the text before it, put the whole text in quotes: "${text} ${word}"`); // prettier-ignore
+    return usage(`unexpected argument "${word}"; if it belongs to the text before it, put the whole text in quotes: "${text} ${word}"`); // prettier-ignore
   }
   const owner = known.find((each) => optionSpec[each]!.value?.split('|').includes(word));
   if (meant === undefined && owner)
-    return usage(`"${word}" means nothing here; did you mean "${owner} ${word}"?`);
-  const hint =
-    meant === undefined ? `known words: ${known.join(', ')}` : `did you mean "${meant}"?`;
-  return usage(`"${word}" means nothing here; ${hint}`);
+    return usage(`unexpected argument "${word}"; did you mean "${owner} ${word}"?`);
+  if (meant !== undefined) return usage(`unknown option "${word}"; did you mean "${meant}"?`);
+  const problem = /^[a-z-]+$/i.test(word) ? 'unknown option' : 'unexpected argument';
+  return usage(`${problem} "${word}"; the options are: ${known.join(', ')}`);
 };
 
 /**

@@ -150,7 +150,7 @@ describe('contract run', () => {
     [['run', GARDEN], 64, 'usage', /run FILE RULE/],
     [['run', GARDEN, 'worked', 'alice'], 64, 'usage', /NAME=VALUE, got "alice"/],
     [['run', GARDEN, 'worked', '=alice'], 64, 'usage', /NAME=VALUE/],
-    [['run', GARDEN, 'worked', 'time=1', 'time=2'], 64, 'usage', /said twice/],
+    [['run', GARDEN, 'worked', 'time=1', 'time=2'], 64, 'usage', /given twice/],
     [['run', GARDEN, 'nope'], 1, 'rule_unknown', /worked, workedTogether/],
     [['run', GARDEN, '__proto__'], 1, 'rule_unknown', /worked, workedTogether/],
     [['run', GARDEN, 'worked', 'helper=alice'], 1, 'argument_invalid', /time: expected an integer/],

@@ -44,7 +44,7 @@ describe('node council', () => {
     [['propose', 'checkpoint', 'now'], /propose checkpoint/],
     [['propose', 'grant'], /propose grant WHO/],
     [['propose', 'grant', 'anna', 'until', '0'], /propose grant WHO/],
-    [['propose', 'grant', 'anna', 'hours', 'more'], /"more" means nothing here/],
+    [['propose', 'grant', 'anna', 'hours', 'more'], /unknown option "more"/],
     [['propose', 'stewards', 'anna'], /quorum N/],
     [['propose', 'stewards', 'anna', 'quorum', 'most'], /quorum N/],
     [['propose', 'ruling', 'abc'], /from WHO to WHO/],

@@ -108,7 +108,7 @@ describe('a doubtful line', () => {
   it.each([
     [['as-new', 'x'], /expected "all", or lines such as 2,5-9/],
     [['new', '2'], /did you mean "as-new"/],
-    [['as-paid'], /wants LINES after it, and "data" is the next word\n/],
+    [['as-paid'], /needs a value \(LINES\), but "data" is an option\n/],
     [['as-paid', '1'], /the list has no payment in line 1/],
     [['as-new', '2', 'as-paid', '1-2'], /both name line 2/],
     [['as-new', 'all', 'as-paid', 'all'], /both name all lines/],

@@ -217,9 +217,9 @@ describe('npm run node quarantine', () => {
       ['quarantine', 'steal', 'x'],
       64,
       'usage',
-      /"steal" means nothing here; expected: npm run node quarantine list \| get ID/,
+      /unknown command "steal"; expected: npm run node quarantine list \| get ID/,
     ],
-    [['quarantine', '__proto__'], 64, 'usage', /means nothing here/],
+    [['quarantine', '__proto__'], 64, 'usage', /unknown command "__proto__"/],
   ] as const)('refuses %j', async (words, code, status, text) => {
     expect(await say(...words)).toEqual(refusal(code, status, text));
   });

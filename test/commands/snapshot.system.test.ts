@@ -163,7 +163,7 @@ describe('node snapshot', () => {
       refusal(
         64,
         'usage',
-        /"delete" means nothing here; expected: npm run node snapshot save \| verify/,
+        /unknown command "delete"; expected: npm run node snapshot save \| verify/,
       ),
     );
     expect(await ask()).toEqual(refusal(64, 'usage', /save \| verify/));

@@ -169,7 +169,7 @@ describe('what is refused, with the reason', () => {
   it.each([
     ['1', /from 2 to/],
     ['ten', /the number of agents/],
-    ['10 20', /means nothing here/],
+    ['10 20', /unexpected argument "20"/],
     ['10 fanot 3', /did you mean "fanout"/],
     ['10 fanout 0', /nobody contacts anybody/],
     ['10 fanout 10', /at most 9/],
@@ -191,7 +191,7 @@ describe('what is refused, with the reason', () => {
     ['10 lie forge', /there are no liars/],
     ['10 lie gossip liars 1', /expected silent or forge/],
     ['2000000000', /need \d+ MiB; expected at most 1024 MiB/],
-    ['10 svg', /wants FILE/],
+    ['10 svg', /needs a value \(FILE\)/],
   ])('%s', async (words, reason) => {
     const refusal = await say(words).catch((error: unknown) => error);
     expect(refusal).toBeInstanceOf(Fault);

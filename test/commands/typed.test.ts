@@ -120,7 +120,9 @@ describe('a payment', () => {
       expect((await pay('ben', '1', 'memo', memo)).code).toBe(0);
       expect((await inProcess('history', 'data', home)).out).toContain(memo);
     }
-    expect(await pay('ben', '1', 'memo')).toEqual(refusal(64, 'usage', /"memo" wants TEXT/));
+    expect(await pay('ben', '1', 'memo')).toEqual(
+      refusal(64, 'usage', /"memo" needs a value \(TEXT\)/),
+    );
   });
 
   it('of a member whose name is a word is found by the name in capitals', async () => {

@@ -47,16 +47,16 @@ describe('reading words', () => {
   });
 
   it.each([
-    [['seed'], /"seed" wants SEED after it/],
+    [['seed'], /"seed" needs a value \(SEED\)/],
     // Nothing was said after it, and the next word is no value.
-    [['seed', 'json'], /"seed" wants SEED after it, and "json" is the next word$/],
-    [['a', 'seed', 'nodes', '5'], /"seed" wants SEED after it, and "nodes" is the next word$/],
-    [['seed', 'seed'], /"seed" wants SEED after it, and "seed" is the next word$/],
-    [['seed', '1', 'seed', '2'], /"seed" was said twice/],
-    [['a', 'b', 'seeds'], /"seeds" means nothing here; did you mean "seed"\?/],
+    [['seed', 'json'], /"seed" needs a value \(SEED\), but "json" is an option$/],
+    [['a', 'seed', 'nodes', '5'], /"seed" needs a value \(SEED\), but "nodes" is an option$/],
+    [['seed', 'seed'], /"seed" needs a value \(SEED\), but "seed" is an option$/],
+    [['seed', '1', 'seed', '2'], /"seed" was given twice/],
+    [['a', 'b', 'seeds'], /unknown option "seeds"; did you mean "seed"\?/],
     [['a', 'b', 'NODES'], /did you mean "nodes"\?/],
-    [['a', 'b', 'qqqqqqqqq'], /known words: seed, nodes, json$/],
-    [['a', 'b', ''], /"" means nothing here; known words/],
+    [['a', 'b', 'qqqqqqqqq'], /unknown option "q+"; the options are: seed, nodes, json$/],
+    [['a', 'b', ''], /unexpected argument ""; the options are/],
   ])('refuses %j in words that help', (words, message) => {
     expect(refusalOf(() => read(words))).toMatch(message);
   });
@@ -65,7 +65,7 @@ describe('reading words', () => {
     'knows no word that nobody declared, such as %s',
     (word) => {
       expect(read([word]).rest).toEqual([word]);
-      expect(refusalOf(() => read([word], 0))).toMatch(/means nothing here/);
+      expect(refusalOf(() => read([word], 0))).toMatch(/unknown option|unexpected argument/);
     },
   );
 

@@ -68,7 +68,7 @@ describe('npm run demo', () => {
     const demo = play(DIRECT, 'forever');
     const ran = await within('a refusal', demo.ended);
     expect(ran).toMatchObject({ code: 64, out: '' });
-    expect(ran.err).toMatch(/^usage: "forever" means nothing here/);
+    expect(ran.err).toMatch(/^usage: unknown option "forever"/);
     await expectNothingLeft(demo);
   });
 });

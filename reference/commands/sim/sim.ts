@@ -62,7 +62,7 @@ const EXITS: { readonly [code: number]: string } = {
   [EXIT.inconclusive]: NOTHING_TRIED,
   [EXIT.defect]: 'the simulator or a node threw an error',
   [EXIT.stalled]: NEVER_AGREED,
-  [EXIT.usage]: 'wrong words',
+  [EXIT.usage]: 'usage error',
   [EXIT.interrupted]: 'stopped by Ctrl-C',
 };
 

@@ -110,7 +110,7 @@ const readProof = (file: string): Promise<Uint8Array> =>
 const check = async (args: ParsedArgs): Promise<number> => {
   const [stray] = args.rest;
   if (stray !== undefined) {
-    throw new Fault('usage', `"${stray}" means nothing with "check"; type "check FILE key HEX"`);
+    throw new Fault('usage', `"${stray}" cannot be used with "check"; type "check FILE key HEX"`);
   }
   const file = args.values.get('check')!;
   const opened = openAudit(verifierOf(keyIn(args)), 0, await readProof(file));

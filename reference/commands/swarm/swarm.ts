@@ -47,7 +47,7 @@ const EXITS: { readonly [code: number]: string } = {
     'correct agents accepted different states or a forged one, a canary was missed, or a proof was refused',
   [EXIT.environment]: 'a file cannot be read or written',
   [EXIT.stalled]: 'no wrong state was accepted, but not all correct agents decided',
-  [EXIT.usage]: 'wrong words, or an impossible setting',
+  [EXIT.usage]: 'usage error, or an impossible setting',
   [EXIT.interrupted]: 'stopped by Ctrl-C',
 };
 

@@ -75,7 +75,7 @@ const argumentsIn = (words: readonly string[]): { readonly [name: string]: strin
     return [name, rest.join('=')];
   });
   const twice = given.find(([name], index) => given.findIndex(([other]) => other === name) < index);
-  if (twice) throw new Fault('usage', `contract run: "${twice[0]}" was said twice`);
+  if (twice) throw new Fault('usage', `contract run: "${twice[0]}" was given twice`);
   return Object.fromEntries(given);
 };
 

@@ -53,7 +53,7 @@ const help = (): readonly string[] => [
   ...describeWords(historySpec),
   '',
   ...fitted([
-    'Exit codes: 0 linearizable, 1 not linearizable, 2 undecided, 64 wrong words or no valid history.',
+    'Exit codes: 0 linearizable, 1 not linearizable, 2 undecided, 64 usage error or no valid history.',
   ]),
 ];
 

@@ -197,9 +197,9 @@ export const payList = async (home: Home, args: ParsedArgs): Promise<number> => 
     const meant =
       nearest(stray, ANSWER_WORDS) ?? ANSWER_WORDS.find((word) => word === `as-${stray}`);
     const advice = meant
-      ? `means nothing here; did you mean "${meant}"?`
-      : 'belongs in the file, as a column';
-    throw new Fault('usage', `pay from ${file}: "${stray}" ${advice}`);
+      ? `unknown option "${stray}"; did you mean "${meant}"?`
+      : `"${stray}" belongs in the file, as a column`;
+    throw new Fault('usage', `pay from ${file}: ${advice}`);
   }
   const read = await readList(file);
   if (!read.ok) return show(read, args);
