@@ -157,7 +157,7 @@ describe('what cannot be played', () => {
     expect(wrong.err).toContain('usage: with: "gosip" is not one of content, frames, ');
     expect(wrong.code).toBe(64);
     const typo = await capstone('wiht gossip');
-    expect(typo.err).toContain('usage: "wiht" means nothing here; did you mean "with"?');
+    expect(typo.err).toContain('usage: unknown option "wiht"; did you mean "with"?');
     const spaced = await capstone('with gossip, ledger');
     expect(spaced.err).toContain('usage: write the layers without spaces: gossip,ledger');
   });

@@ -46,7 +46,7 @@ const perform = async (): Promise<number> => {
     throw new Fault('usage', `"${first}" is for teachers: it needs a clone of the whole kit`);
   }
   const meant = !other && nearest(first, Object.keys(TEACHERS));
-  if (meant) throw new Fault('usage', `"${first}" means nothing here; did you mean "${meant}"?`);
+  if (meant) throw new Fault('usage', `unknown command "${first}"; did you mean "${meant}"?`);
   return command.run(readWords(said, command.words, command.restMax), context);
 };
 

@@ -41,7 +41,7 @@ export const help = async (lab: Lab | undefined, { say }: CommandContext): Promi
     '',
     ...field(
       'exit',
-      '0: every check passed. 1: one failed. 2: another of your labs blocks a check. 3: still a stub. 4: this machine cannot run it. 5: a defect of the kit. 64: wrong words.',
+      '0: every check passed. 1: one failed. 2: another of your labs blocks a check. 3: still a stub. 4: this machine cannot run it. 5: a defect of the kit. 64: usage error.',
     ),
     nextLine(lab ? `npm run lab ${lab.number} watch` : 'npm run lab watch'),
   );

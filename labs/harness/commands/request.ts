@@ -91,7 +91,7 @@ const labNamed = (name: string): Lab => {
     .join(', ');
   throw usage(
     meant !== undefined && !/^\d+$/.test(name)
-      ? `"${name}" means nothing here; did you mean "${meant}"?`
+      ? `unknown lab or option "${name}"; did you mean "${meant}"?`
       : `this kit has no lab "${name}"; it has ${known}`,
   );
 };
@@ -166,7 +166,7 @@ const capstoneHelp = (word: string, values: Values): string => {
   const list = values.get('with') ?? values.get('without');
   if (list?.endsWith(',')) return `write the layers without spaces: ${list}${word}`;
   const meant = nearest(word, ACTIONS.capstone.words);
-  if (meant !== undefined) return `"${word}" means nothing here; did you mean "${meant}"?`;
+  if (meant !== undefined) return `unknown option "${word}"; did you mean "${meant}"?`;
   const layer = findLab(word)?.layer ?? word;
   return `the capstone is about several layers: type capstone with ${layer}`;
 };

@@ -203,7 +203,7 @@ describe('somebody else', () => {
 
 describe('what is refused', () => {
   it.each([
-    ['07 wach', {}, 'usage: "wach" means nothing here; did you mean "watch"?'],
+    ['07 wach', {}, 'usage: unknown option "wach"; did you mean "watch"?'],
     ['99', {}, 'usage: this kit has no lab "99"; it has 01'],
     ['07 of nowhere', {}, 'usage: of: expected a folder with clock.ts, log.ts'],
     ['replay xyz', {}, 'usage: "xyz" is not a replay token'],

@@ -99,7 +99,7 @@ describe('words that are refused', () => {
     ['hint', '"hint" needs a lab. For the first one, type: npm run lab 01 hint'],
     ['of ../x', 'type: npm run lab 01 of ../x'],
     ['07 reset 07.4', '"reset" is not about one check: leave out 07.4'],
-    ['gate', '"gate" wants NUMBER after it'],
+    ['gate', '"gate" needs a value (NUMBER)'],
     ['gate 9', 'this kit has no gate "9"; it has 1 (Foundations)'],
     ['07 gate 1', 'a gate is about all labs so far: leave out the lab'],
     ['07 capstone', 'the capstone is about several layers: type capstone with gossip'],
@@ -115,12 +115,12 @@ describe('words that are refused', () => {
     ['07 watch envelope', '"envelope" does not go with "watch"'],
     ['07 html envelope', 'use "html" or "envelope", not both'],
     ['07 reset of ../x', '"of" does not go with "reset"'],
-    ['07 hint 07.4 07.5', '"07.5" means nothing here'],
+    ['07 hint 07.4 07.5', 'unexpected argument "07.5"'],
     ['07 hint 08.1', 'check 08.1 does not belong to lab 07'],
     ['hint 99.1', 'this kit has no lab "99"'],
     ['07 with yours', 'with: expected mine, got yours'],
-    ['07 of', '"of" wants PATH after it'],
-    ['07 07', 'means nothing here'],
+    ['07 of', '"of" needs a value (PATH)'],
+    ['07 07', 'unexpected argument "07"'],
   ])('%s', (text, message) => {
     expect(() => read(text)).toThrow(message);
     expect(() => read(text)).toThrow(expect.objectContaining({ code: 'usage' }) as Error);
