@@ -109,7 +109,7 @@ describe.skipIf(browserMissing)('the page of a node', () => {
     await page.click('ben');
     await showing(page, '.opened', ben.did);
     await page.click('Details');
-    await showing(page, '.details', "ben's record 1 is accepted");
+    await showing(page, '.details', 'ben paid you 10.00 hours');
     await showing(page, '.details', '10.0.0.2');
     expect(await shown()).not.toMatch(/hasIssues|\d{13}\s|[{}]/);
     expect(await textsOf(page, '.layers')).toEqual([]);

@@ -32,4 +32,7 @@ it('a steward is asked for a vote, with the command', async () => {
   expect(said).toBe(toVote);
   expect((await ask('anna', 'council', 'status')).out).toMatch(/waits for the vote of ben$/m);
   expect((await ask('ben', 'council', 'vote', id)).out).toMatch(/voted for .*Eve joins/);
+  await anna.said(/ben voted for a proposal/);
+  await anna.said(/Eve is a member now \(certificate 1\)/);
+  await anna.said(/the stewards decided \(certificate 2\): Eve may owe 100\.00 hours/);
 });

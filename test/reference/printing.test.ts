@@ -40,11 +40,13 @@ describe('events for people', () => {
     const { lines, print } = printed();
     const record = { id: '9de6', topic: 'ledger:hours', author: 'ben', sequence: 1 };
     print({ event: 'delivered', ...record, status: 'accepted' } as EventView);
+    print({ event: 'delivered', ...record, status: 'over_limit' } as EventView);
     print({ event: 'merged', hasIssues: false } as EventView);
     print({ event: 'overflow', lost: 12 });
     print({ event: 'moved', to: ['x'] } as unknown as EventView);
     expect(lines).toEqual([
-      "ledger:hours: ben's record 1 is accepted",
+      'ben added record 9de6 to ledger:hours',
+      'ben added record 9de6 to ledger:hours, but it does not count: over limit',
       '12 events are missing here',
       'moved to ["x"]',
     ]);

@@ -86,7 +86,9 @@ const printStarted = (
   searchLine(search),
   ...(search.reason === undefined || isOffline(address, addresses)
     ? []
-    : ['Name peers with "peers HOST:PORT".']),
+    : [
+        'It cannot find other nodes by itself. The option "peers HOST:PORT" gives it their addresses.',
+      ]),
   ...(mayBeUnderNohup() ? [HANGUP] : []),
   'Ctrl-C stops it.',
 ];
@@ -106,6 +108,7 @@ const createEventPrinter = (
   home: Home,
   json: boolean,
   printCalls: () => boolean,
+  newsOf: (node: Node, event: NodeEvent) => string | undefined,
 ): ((event: NodeEvent) => void) => {
   const print = createPrinter(printLine);
   let lastAdvice = '';
@@ -131,7 +134,7 @@ const createEventPrinter = (
     const isOfCouncil = event.event === 'heard' && event.record.topic === COUNCIL_TOPIC;
     if ((isOfCouncil || event.event === 'certified') && printCalls() && isOfCouncil) return;
     if (isOfCouncil && isOfRounds(event.record)) return;
-    print(view);
+    print(view, newsOf(node, event));
     if (event.event === 'foreign') advise();
   };
 };
@@ -152,6 +155,7 @@ export const runNode = async (
   const controlPort = wholeNumber(args, 'control', 0, [0, 65_535]);
   const { runDaemon } = await import('./daemon.ts');
   const { createCalls } = await import('../council/calls.ts');
+  const { newsOf } = await import('../serving/news.ts');
   const { referenceLayers } = await import('#reference/layers/layers.ts');
   let endAdvice: Cancel | undefined;
   const hosts = await ownHosts();
@@ -185,7 +189,7 @@ export const runNode = async (
         for (const line of lines) printAdvice([line]);
         return lines.length > 0;
       };
-      const printEvent = createEventPrinter(node, home, values.has('json'), printCalls);
+      const printEvent = createEventPrinter(node, home, values.has('json'), printCalls, newsOf);
       // What happened before anybody listened.
       for (const { did } of node.peers()) printEvent({ event: 'connected', peer: did });
       for (const foreigner of node.foreigners()) printEvent({ event: 'foreign', foreigner });

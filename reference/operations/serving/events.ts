@@ -13,7 +13,7 @@ import {
   searchLine,
 } from '../network/link-advice.ts';
 import { nameOf } from '../people.ts';
-import { clockText } from '../phrases.ts';
+import { brief, clockText } from '../phrases.ts';
 
 /** How far our clock is ahead, the names of those who say so, and whether ours is the wrong one. */
 export const clockView = (node: Node, { aheadMs, peers, isSure }: ClockView) => ({
@@ -99,18 +99,21 @@ export const eventLine = (event: EventView): string | undefined => {
       return `linked with ${event.peer}`;
     case 'disconnected':
       return `lost the link with ${event.peer}`;
-    case 'delivered':
-      return event.dispute
-        ? disputeLine(event.author, event.dispute)
-        : `${event.topic}: ${event.author}'s record ${event.sequence} is ${event.status}`;
+    case 'delivered': {
+      if (event.dispute) return disputeLine(event.author, event.dispute);
+      const added = `${event.author} added record ${brief(event.id)} to ${event.topic}`;
+      return event.status === 'accepted'
+        ? added
+        : `${added}, but it does not count: ${event.status.replaceAll('_', ' ')}`;
+    }
     case 'heard':
-      return `${event.topic}: ${event.author} said record ${event.sequence}`;
+      return `${event.author} published a message in ${event.topic}`;
     case 'invited':
       return `${event.opener} opened ${event.topic} for you: "npm run node open ${event.topic}"`;
     case 'merged':
       return decisionLine(event);
     case 'certified':
-      return `certificate ${event.number} (${event.kind}) is accepted`;
+      return `the stewards made a decision (certificate ${event.number})`;
     case 'equivocated':
       return `${event.steward} signed two different records for certificate ${event.number}`;
     case 'signing':
@@ -122,7 +125,7 @@ export const eventLine = (event: EventView): string | undefined => {
     case 'foreign':
       return foreignLine(event);
     case 'unanswered':
-      return `${noLinkLine(event.address, event.reason)}; dialling goes on`;
+      return `${noLinkLine(event.address, event.reason)}; still trying`;
     case 'clock':
       return clockText(event);
     case 'failed':

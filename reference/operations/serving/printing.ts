@@ -14,14 +14,16 @@ const lineOf = (event: EventView): string => {
   return eventLine(event) ?? [name, ...words].join(' ');
 };
 
-/** Prints each event that it is given. What waits to be printed does not keep the process. */
-export const createPrinter = (print: (line: string) => void): ((event: EventView) => void) => {
+/** Prints each event, or the `news` about it in its place. A line that waits does not keep the process alive. */
+export const createPrinter = (
+  print: (line: string) => void,
+): ((event: EventView, news?: string) => void) => {
   /** Links that have ended just now, by peer. */
   const lost = new Map<string, NodeJS.Timeout>();
-  return (event) => {
+  return (event, news) => {
     // Every record is printed when it is delivered. Of a merge people want to know what went wrong.
     if (event.event === 'merged' && !event.hasIssues) return;
-    const line = `${timeNow()} ${lineOf(allPrintable(event))}`;
+    const line = `${timeNow()} ${news ?? lineOf(allPrintable(event))}`;
     if (event.event === 'disconnected') {
       clearTimeout(lost.get(event.peer));
       const later = (): void => {

@@ -9,6 +9,7 @@ import { bounded, createOverview } from '../overview/overview.ts';
 import { nameOf } from '../people.ts';
 import { short } from '../phrases.ts';
 import { eventLine, eventView } from './events.ts';
+import { newsOf } from './news.ts';
 
 const ROWS_MAX = 200;
 const EVENTS_MAX = 100;
@@ -120,7 +121,9 @@ export const createScenes = (node: Node, dataWords: string): Scenes => {
       'Latest events',
       ['time', 'event'],
       events.toReversed().map((each) => {
-        each.line ??= commandsHere(eventLine(eventView(node, each.event)) ?? '');
+        each.line ??= commandsHere(
+          newsOf(node, each.event) ?? eventLine(eventView(node, each.event)) ?? '',
+        );
         return [{ atMs: each.atMs }, each.line];
       }),
     );

@@ -1,0 +1,71 @@
+/** What an event means to a member: who paid whom, and what the stewards decided. This needs the records of the node. */
+import { COUNCIL_TOPIC, type Certified, type VoteBody } from '#contracts/certificates.ts';
+import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
+import type { Node, NodeEvent } from '#contracts/node.ts';
+import { tagOf } from '#contracts/ordering.ts';
+import { netsOf, type EntryBody, type SignedRecord } from '#contracts/records.ts';
+import { allPrintable } from '#reference/terminal/text.ts';
+import { formatAmount } from '../amounts.ts';
+import { gist } from '../council/decisions.ts';
+import { nameOf, someOf } from '../people.ts';
+import { brief, noteOf } from '../phrases.ts';
+import { unitOf, unitText } from '../units.ts';
+
+const nameOrYou = (node: Node, did: Did): string =>
+  did === node.did ? 'you' : allPrintable(nameOf(did, node.network.genesis));
+
+const entryNews = (node: Node, { id, topic, author, body }: SignedRecord): string | undefined => {
+  const currency = node.network.genesis.currencies.find(({ name }) => ledgerTopic(name) === topic);
+  // The live page asks later, when the node may have left the currency.
+  if (!currency || !node.verdict(id)) return undefined;
+  const payer = nameOrYou(node, author);
+  const { verdict, standing } = node.judged(id);
+  const problem = noteOf({ status: verdict.status, standing, author: payer });
+  if (problem !== '') return `entry ${brief(id)} by ${payer} ${problem}`;
+
+  // In an accepted entry, only the author's balance can fall.
+  const { accounts, memo } = body as EntryBody;
+  const unit = allPrintable(unitText(unitOf(currency)));
+  const payments = [...netsOf(accounts)]
+    .filter(([, net]) => net > 0n)
+    .map(([to, net]) => `${nameOrYou(node, to)} ${formatAmount(net, currency.decimals)} ${unit}`);
+  if (payments.length === 0) return undefined;
+  const purpose = memo ? `: "${allPrintable(memo)}"` : '';
+  return `${payer} paid ${someOf(payments)} (entry ${brief(id)})${purpose}`;
+};
+
+const councilNews = (node: Node, { kind, author, body }: SignedRecord): string | undefined => {
+  if (kind !== 'icn/proposal/1' && kind !== 'icn/vote/1') return undefined;
+  const { epoch, number } = body as VoteBody;
+  const step = tagOf(epoch)?.step;
+  const who = nameOrYou(node, author);
+  const deed = kind === 'icn/vote/1' ? 'voted for a proposal' : 'made a proposal';
+  if (step === 'by_person') return `${who} ${deed}`;
+  // A node can sign these without its steward.
+  if (step === undefined || step === 'by_node') {
+    const whose = author === node.did ? 'your' : `${who}'s`;
+    return `${whose} node ${deed} (for certificate ${number})`;
+  }
+  return step === 'withdrawal' ? `${who} withdrew a proposal` : undefined;
+};
+
+const decisionNews = (node: Node, { number, decision }: Certified): string | undefined => {
+  const notice = node.council.noticeIn(decision);
+  // Such a notice has no effect, or a later one has changed its facts.
+  if (notice?.fault !== undefined) return undefined;
+  const fact = notice?.fact;
+  if (fact && 'names' in fact && fact.credit) {
+    const names = fact.names.map(({ name }) => allPrintable(name));
+    return `${someOf(names)} ${names.length === 1 ? 'is a member' : 'are members'} now (certificate ${number})`;
+  }
+  return `the stewards decided (certificate ${number}): ${allPrintable(gist(node, decision))}`;
+};
+
+/** A printable line for the owner of the node; undefined if there is no more to say than `eventLine` does. */
+export const newsOf = (node: Node, event: NodeEvent): string | undefined => {
+  if (event.event === 'certified') return decisionNews(node, event.certified);
+  if (event.event === 'heard' && event.record.topic === COUNCIL_TOPIC)
+    return councilNews(node, event.record);
+  const isEntry = event.event === 'delivered' && event.record.kind === 'icn/entry/1';
+  return isEntry ? entryNews(node, event.record) : undefined;
+};
