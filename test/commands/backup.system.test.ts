@@ -213,7 +213,7 @@ describe('a backup of a stopped node', () => {
       readFileSync(join(at('alice'), 'key.json'), 'utf8'),
     )![1]!;
     vi.stubEnv('MURMURATION_PASSPHRASE', 'open sesame');
-    expect((await say('alice', 'backup', at('sealed'), 'sealed')).out).toMatch(/is sealed/);
+    expect((await say('alice', 'backup', at('sealed'), 'sealed')).out).toMatch(/is encrypted/);
     await ask('sealed-home', 'restore', at('sealed'));
     expect(await selfOf('sealed-home')).toEqual(await selfOf('alice'));
     // A sealed key stays as it is, without its passphrase.

@@ -74,7 +74,7 @@ describe('node council', () => {
     const history = async () => (await inProcess('history', 'data', directory)).out;
     expect(await history()).toContain('provisional');
     expect((await ask('propose', 'checkpoint')).out).toMatch(
-      /records settled: 1, chains that went further: 1/,
+      /make payments final \(1 record in total\)/,
     );
     await until('the certificate to be accepted', async () => {
       const { certified, accepted } = resultOf<Status>(await ask('status', 'json'));

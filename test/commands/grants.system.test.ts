@@ -78,7 +78,7 @@ describe('a newcomer', () => {
 
     const proposed = await ask('anna', 'council', 'propose', 'grant', dana, 'baseline', '20', 'cap', '30', 'until', '50'); // prettier-ignore
     expect(proposed.out).toMatch(
-      /may owe 20\.00 hours, at most 30\.00, up to record 50.*\nand voted for/,
+      /may owe 20\.00 hours, at most 30\.00, up to record 50.*\nyou voted for it/,
     );
     const id = await until('the proposal to reach ben', async () => {
       const { open } = resultOf<{ open: { id: string; abstention: { why: string } }[] }>(await ask('ben', 'council', 'status', 'json')); // prettier-ignore

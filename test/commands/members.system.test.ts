@@ -37,7 +37,7 @@ describe('council propose member', () => {
     expect((await propose('member', 'Jorg', 'name', 'Jörg', 'cap', '2000')).out).toMatch(
       /Jorg is called Jörg;[^]*no limit changes, because credit was granted before/,
     );
-    expect((await ask('pay', 'Jorg', '1')).out).toMatch(/you owe Jörg 1\.00 hours/);
+    expect((await ask('pay', 'Jorg', '1')).out).toMatch(/you paid Jörg 1\.00 hours/);
   });
 
   it('refuses a name that people would take for another, and what is none', async () => {
@@ -99,7 +99,7 @@ describe('council propose currency', () => {
     expect((await propose('ruling', filed.id, ...ruling)).out).toMatch(/eve -1\.00 eur|Eve -1\.00/);
     const { accounts } = resultOf<{ accounts: object[] }>(await ask('balances', 'eur', 'json'));
     expect(accounts).toContainEqual(expect.objectContaining({ name: 'Eve', balance: '+2.00' }));
-    expect((await propose('checkpoint', 'eur')).out).toMatch(/records settled: \d/);
+    expect((await propose('checkpoint', 'eur')).out).toMatch(/make payments final \(\d/);
     expect((await ask('history', 'eve', 'currency', 'eur')).out).toMatch(/settled/);
     expect((await ask('verify')).code).toBe(0);
   });

@@ -172,9 +172,7 @@ describe('two nodes', () => {
       b,
     ]);
     expect(paid).toMatchObject({ code: 0, err: '' });
-    expect(paid.out).toMatch(
-      /^you owe alice 10.00 hours more; entry [0-9a-f]{16} is stored here\n/,
-    );
+    expect(paid.out).toMatch(/^you paid alice 10.00 hours; entry [0-9a-f]{16} is stored here\n/);
     expect(paid.out).toMatch(
       /no peer has confirmed it yet \(1 linked\); to make sure: npm run node sync data .*\n$/,
     );
@@ -200,7 +198,7 @@ describe('two nodes', () => {
     const file = join(root, 'export');
     const questions: readonly (readonly [words: readonly string[], people: RegExp])[] = [
       [['status'], /^did +did:key:z6Mk/],
-      [['peers'], /^peer +address +we are .*\nbob /],
+      [['peers'], /^peer +address +direction .*\nbob /],
       [['balances'], /alice +\+10\.50 +\d.*\n[^]*sum 0\.00 hours\n$/],
       [
         ['history'],
@@ -555,7 +553,7 @@ describe('two nodes', () => {
     const ran = await within('a payment despite Ctrl-C', paying.ended);
     slow.close();
     writeFileSync(path, good);
-    expect(ran).toMatchObject({ code: 0, out: expect.stringMatching(/^you owe alice/) as string });
+    expect(ran).toMatchObject({ code: 0, out: expect.stringMatching(/^you paid alice/) as string });
   });
 
   it.each([

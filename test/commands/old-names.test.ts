@@ -97,7 +97,7 @@ it('a node that was started before an update is asked by the names that it knows
     writeFileSync(join(directory, 'control.json'), JSON.stringify(control));
     expect(await inProcess('pay', 'bob', '1', 'data', directory)).toMatchObject({
       code: 0,
-      out: expect.stringMatching(/^you owe bob 1.00 hours more/) as unknown,
+      out: expect.stringMatching(/^you paid bob 1.00 hours;/) as unknown,
     });
     const params = { to: 'bob', amount: '1' };
     expect(asked).toEqual([
@@ -111,7 +111,7 @@ it('a node that was started before an update is asked by the names that it knows
     // Its status has no field for what is wrong with a home.
     expect(await inProcess('status', 'data', directory)).toMatchObject({
       code: 0,
-      out: expect.stringMatching(/^name +anna\nnetwork +coop, ab\ncut +nobody\n$/) as unknown,
+      out: expect.stringMatching(/^name +anna\nnetwork +coop, ab\n$/) as unknown,
     });
   } finally {
     older.close();

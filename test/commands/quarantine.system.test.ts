@@ -101,7 +101,7 @@ describe('npm run node ledger', () => {
   it('says so while there is nothing to say, as the others do', () => {
     expect(atFirst).toEqual([
       'nothing was merged yet\n',
-      '0 items in quarantine, room for 1000\n',
+      '0 items in quarantine (limit: 1000)\n',
       'no forks: nobody signed two records after the same record\n',
       'nobody disputes anything\n',
     ]);
@@ -186,7 +186,7 @@ describe('npm run node quarantine', () => {
       expect(found).toMatchObject({ key: fork.key, claim: { id: fork.id } });
     }
     const { out } = await say('quarantine', 'list');
-    expect(out).toMatch(/\n3 items in quarantine, room for 1000\n$/);
+    expect(out).toMatch(/\n3 items in quarantine \(limit: 1000\)\n$/);
     // eslint-disable-next-line no-control-regex -- that none is left is the point
     expect((await say('quarantine', 'get', tooMuch.id.slice(0, 1))).out).not.toMatch(/\u001b/);
   });

@@ -12,10 +12,10 @@ import type { Made } from './backup.ts';
 /** What to know about the key in a backup. */
 const aboutKey = ({ key, file }: Made, { directory }: Home): readonly string[] =>
   key === 'sealed'
-    ? ['The key in it is sealed: without its passphrase nobody can use it.']
+    ? ['The secret key in it is encrypted: without its passphrase nobody can use it.']
     : [
-        'The key in it is plain: anybody with this file can sign as its owner.',
-        `To seal it with a passphrase: npm run node backup ${quoted(file)} sealed data ${quoted(directory)}`,
+        'The secret key in it is not encrypted: anybody with this file can sign as its owner.',
+        `To encrypt it with a passphrase: npm run node backup ${quoted(file)} sealed data ${quoted(directory)}`,
       ];
 
 /** The exit code of `git check-ignore` for a file in a repository that no rule names. */

@@ -8,6 +8,7 @@ import { isObjection, meaningOf } from '#contracts/objections.ts';
 import { MEMO_BYTES_MAX, type DisputeBody } from '#contracts/records.ts';
 import { NO_DISPUTE } from '#reference/layers/council/notices.ts';
 import { STEWARDS_MAX } from '#contracts/certificates.ts';
+import { counted } from '#reference/terminal/printable.ts';
 import { formatAmount, parseAmount } from '../amounts.ts';
 import { idPrefix, onlyOne } from '../entries.ts';
 import { people, peopleIn, currency, currencyOf, person, who } from '../method.ts';
@@ -205,12 +206,12 @@ export const gist = (node: Node, decision: Decision): string => {
   }
   switch (decision.kind) {
     case 'checkpoint':
-      return `records settled: ${decision.count}, chains that went further: ${decision.heads.length}`;
+      return `make payments final (${counted(decision.count, 'record')} in total)`;
     case 'grant':
       return grantGist(node, decision);
     case 'ruling':
       return noticeGist(node, decision) ?? rulingGist(node, decision);
     case 'stewards':
-      return `${named(node, decision.stewards).join(', ')}; ${decision.quorum} decide`;
+      return `the stewards are ${named(node, decision.stewards).join(', ')}; a decision needs ${counted(decision.quorum, 'vote')}`;
   }
 };

@@ -192,9 +192,9 @@ const printProposed = ({
   limits = [],
   notes = [],
 }: Older<ResultOf<'council.propose'>, 'limits' | 'notes'>): readonly string[] => [
-  `proposed ${short(id)}: ${gist}; told to ${counted(peers, 'peer', 'peers')}`,
-  ...(voted ? ['and voted for'] : []),
-  ...(refused === null ? [] : [`not voted for: ${refused}`]),
+  `proposed ${short(id)}: ${gist}; sent to ${counted(peers, 'peer', 'peers')}`,
+  ...(voted ? ['you voted for it'] : []),
+  ...(refused === null ? [] : [`you have not voted for it: ${refused}`]),
   ...limits,
   ...notes,
 ];

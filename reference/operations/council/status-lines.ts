@@ -101,7 +101,7 @@ export const printStatus = (council: Shown): readonly string[] => {
   const isDirect = !broken && (council.ordering?.mode ?? 'direct') === 'direct';
   return [
     ...pairs({
-      stewards: `${council.stewards.join(', ')}; ${quorum} decide (epoch ${council.epoch})`,
+      stewards: `${council.stewards.join(', ')}; a decision needs ${counted(quorum, 'vote')} (epoch ${council.epoch})`,
       'this node': isSteward ? 'has a vote' : 'has no vote',
       certified: council.certified,
       accepted: council.accepted,

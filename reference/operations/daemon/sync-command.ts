@@ -98,7 +98,7 @@ export const sync = subcommand({
       `up to date with ${peers.join(', ')}`,
       ...(unconfirmed.length > 0
         ? unconfirmedLines(unconfirmed)
-        : ['none of your payments waits for a peer']),
+        : ['you have no payments left to send']),
     ]);
   },
 });

@@ -15,7 +15,11 @@ const sealedWord: OptionSpec = {
 
 /** It changes only the advice: see `advisingWith`. */
 const withWord: OptionSpec = {
-  with: { value: 'mine|LAYER,...', summary: 'advises a start with your layers', mayBeValue: true },
+  with: {
+    value: 'mine|LAYER,...',
+    summary: 'adds this option to the suggested "start" command',
+    mayBeValue: true,
+  },
 };
 
 const foundingWords: OptionSpec = {
@@ -57,7 +61,7 @@ const printFounded = ({
   if (made.network === undefined) {
     return [
       ...pairs(made),
-      `next: send the DID to the founder of your cooperative, or found one: npm run node init data ${data} network NAME`,
+      `next: send the DID (your public id) to the founder of your cooperative, or create one: npm run node init data ${data} network NAME`,
     ];
   }
   return [
@@ -72,13 +76,13 @@ const printFounded = ({
         ]
       : []),
     ...(isKeyCopied ? [copiedKeyLine(made.directory)] : []),
-    `next: send ${made.networkFile} to the others, and npm run node start data ${data}`,
+    `next: send ${made.networkFile} to the other members, then start your node: npm run node start data ${data}`,
     `later: somebody else can join with the same file and send you a DID. You then type: ${proposing('DID')} data ${data}`,
   ];
 };
 
 export const init = subcommand({
-  summary: 'makes a key, and can found a cooperative',
+  summary: 'creates a key, and optionally a cooperative',
   words: {
     network: { value: 'NAME', summary: 'founds a cooperative with this name' },
     ...foundingWords,
@@ -109,7 +113,7 @@ const printJoined = ({ isMember, isKeyCopied, ...joined }: Joined): readonly str
   ...(isMember
     ? []
     : [
-        'you are no member yet, unless a steward has admitted you already: others can pay you, and you can pay them only from what you were paid',
+        'you are not a member yet, unless a steward has admitted you already: others can pay you, and you can pay them only from what you were paid',
         `to become a member, send your DID to a steward, who types: ${proposing(joined.did)}`,
         `if you were a member and lost your key, the steward types: npm run node council propose replace NAME by ${joined.did}`,
       ]),

@@ -49,7 +49,7 @@ const printStatus = ({
     ...facts,
     address: addresses.join(', ') || facts.address,
     network: `${network.name}, ${network.id}`,
-    cut: cut.join(', ') || 'nobody',
+    ...(cut.length > 0 && { 'cut off from': cut.join(', ') }),
     ...(layers && { yours: layers.yours.join(', '), reference: layers.reference.join(', ') }),
   }),
   ...(layers?.warnings ?? []),
@@ -67,18 +67,18 @@ const printStatus = ({
 ];
 
 export const status = question({
-  summary: 'shows DID, address, counts and refusals',
+  summary: 'shows whether the node runs, and any problems',
   method: 'network.status',
   print: printStatus,
 });
 
 const linkTable = (links: ResultOf<'network.peers'>): readonly string[] =>
   peopleTable(
-    ['peer', 'address', 'we are', 'round trip ms', 'class', 'conduct', 'did'],
+    ['peer', 'address', 'direction', 'round trip ms', 'trust', 'conduct', 'did'],
     links.map((link) => [
       link.name,
       dialledAt(link),
-      link.side,
+      link.side === 'dialler' ? 'outgoing' : 'incoming',
       link.roundTripMs,
       link.class,
       conductText(link.conduct),
@@ -106,7 +106,7 @@ const noLinkLines = (status: Status, home: Home): readonly string[] => {
 };
 
 export const peers = subcommand({
-  summary: 'lists open links, and dials that failed',
+  summary: 'lists connected peers, and failed attempts',
   async run(home, args) {
     const links = await ask(home, 'network.peers', {}, true);
     if (!links.ok) return show(links, args);
@@ -147,7 +147,7 @@ const adviceOn = (
     ...(isSilent ? ['Compare the address with the line "listening at" there.'] : []),
     ...(reason === NO_ANSWER && isOutside ? SEPARATED : []),
     `The node goes on dialling. The result: npm run node peers${data}`,
-    `To take the address back: npm run node dial ${quoted(address)} forget${data}`,
+    `To stop trying: npm run node dial ${quoted(address)} forget${data}`,
   ];
 };
 
@@ -175,7 +175,7 @@ const dialLinesOf = async (home: Home, address: string): Promise<readonly string
 };
 
 export const dial = subcommand({
-  summary: 'dials an address until it answers',
+  summary: 'connects to an address, and keeps trying',
   usage: 'HOST:PORT',
   restMin: 1,
   restMax: 1,

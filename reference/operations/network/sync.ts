@@ -43,9 +43,7 @@ export const sync = async (node: Node, { timeoutMs }: z.infer<typeof syncParams>
   if (isComplete) return ok({ peers: namesOf(answered), unconfirmed });
 
   const payments =
-    unconfirmed.length > 0
-      ? unconfirmedText(unconfirmed)
-      : 'none of your payments waits for a peer';
+    unconfirmed.length > 0 ? unconfirmedText(unconfirmed) : 'you have no payments left to send';
   if (answered.length + ahead.length === 0) {
     const facts = ['no peer has answered', ...obstaclesOf(node), payments];
     const dialled = node.dials().map(({ address }) => address);

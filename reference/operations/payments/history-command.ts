@@ -66,7 +66,7 @@ const finality = (entries: readonly Entry[], way: string): string => {
   const open = entries.filter(({ settled }) => !settled).length;
   if (open === 0) return 'all settled: the stewards have certified them';
   const which = open === entries.length ? 'provisional' : `${open} of them are provisional`;
-  return `${which}: they count already, and are final when the stewards certify them${way}`;
+  return `${which}: they are in the balances already, and become final when the stewards certify them${way}`;
 };
 
 /** What was typed, for the entries after this one. */

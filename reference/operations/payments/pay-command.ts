@@ -22,7 +22,7 @@ const print = ({
   keyWarning,
   ...unit
 }: Older<ResultOf<'ledger.pay'>, 'note' | 'isRunning'>): readonly string[] => [
-  `you owe ${to} ${amount} ${unitText(unit)} more; entry ${short(id)} is stored here`,
+  `you paid ${to} ${amount} ${unitText(unit)}; entry ${short(id)} is stored here`,
   ...(note ? [note] : []),
   ...(dated ? [dated] : []),
   toldTo(peers, isRunning),
@@ -64,12 +64,12 @@ export const pay = subcommand({
     dry: { summary: 'shows the payments of the list, and pays nothing', isNewer: true },
     'as-new': {
       value: 'LINES',
-      summary: 'pays these doubtful lines: all, or such as 2,5-9',
+      summary: 'pays these possible duplicates: all, or lines such as 2,5-9',
       isNewer: true,
     },
     'as-paid': {
       value: 'LINES',
-      summary: 'skips these doubtful lines, because they are paid',
+      summary: 'skips these possible duplicates, because they are paid',
       isNewer: true,
     },
     anyway: {

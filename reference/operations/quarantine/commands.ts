@@ -21,7 +21,16 @@ type Item = ResultOf<'ledger.quarantine.list'>['items'][number];
 
 const itemTable = (items: readonly Item[]): readonly string[] =>
   table(
-    ['observed (UTC)', 'reason', 'signed by', 'proven', 'brought by', 'record', 'key', 'detail'],
+    [
+      'observed (UTC)',
+      'reason',
+      'signed by',
+      'verified',
+      'received from',
+      'record',
+      'key',
+      'detail',
+    ],
     items.map((item) => [
       time(item.observedAt),
       item.reason,
@@ -131,14 +140,14 @@ const byId = {
 
 export const quarantine = choice({
   name: 'quarantine',
-  summary: 'manages refused and displaced records',
+  summary: 'manages invalid and conflicting records',
   verbs: {
     list: question({
       summary: 'lists all items, newest first',
       method: 'ledger.quarantine.list',
       print: ({ items, count, itemsMax }) => [
         ...(count === 0 ? [] : itemTable(items)),
-        `${counted(count, 'item', 'items')} in quarantine, room for ${itemsMax}`,
+        `${counted(count, 'item', 'items')} in quarantine (limit: ${itemsMax})`,
       ],
     }),
     get: question({
@@ -154,7 +163,7 @@ export const quarantine = choice({
     }),
     release: question({
       ...byId,
-      summary: 'judges an item again; removes it if it counts',
+      summary: 'checks an item again; removes it if it counts',
       method: 'ledger.quarantine.release',
       print: ({ released }) => [`record ${released} counts: it left the quarantine`],
     }),

@@ -73,7 +73,7 @@ describe('in a new cooperative', () => {
 
   it('names are found as the page says', async () => {
     for (const name of ['JÖRG', 'Jorg'])
-      expect((await type(`pay ${name} 1`)).out).toMatch(/^you owe Jörg/);
+      expect((await type(`pay ${name} 1`)).out).toMatch(/^you paid Jörg/);
     expect((await type('pay b0b 1')).err).toMatch(/^person_unknown: .*Did you mean bob\?/);
   });
 
