@@ -163,7 +163,7 @@ const play = async (stage: Cast): Promise<void> => {
 
 const help = (): string =>
   [
-    'npm run demo [WORDS]: three nodes in three processes make payments, lose connections and agree again.',
+    'npm run demo [OPTIONS]: three nodes in three processes make payments, lose connections and agree again.',
     '',
     ...describeWords(optionSpec),
     '',

@@ -58,7 +58,7 @@ const help = async (): Promise<string[]> => {
     lines.push(`  ${name.padEnd(width)}  ${(await load()).summary}`);
   }
   return [
-    'npm run bench [NAME] [WORDS]: each figure beside its limit, measured in turn in the same run.',
+    'npm run bench [NAME] [OPTIONS]: each figure beside its limit, measured in turn in the same run.',
     '',
     ...lines,
     '',

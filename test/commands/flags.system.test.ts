@@ -50,7 +50,7 @@ it.each([
   ['bench merge --version', VERSION],
   ['murmuration-kit --version', VERSION],
   ['murmuration-kit node pay --help', 'npm run node pay'],
-  ['murmuration-kit new FOLDER/course --help', 'COMMAND [WORDS]'],
+  ['murmuration-kit new FOLDER/course --help', 'COMMAND [OPTIONS]'],
 ])('%s prints "%s", and does nothing else', async (line, text) => {
   const folder = temporary();
   expect(await type(line, folder)).toEqual({

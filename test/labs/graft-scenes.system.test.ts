@@ -65,10 +65,10 @@ const EDITS: { readonly [name: string]: readonly Edit[] } = {
     "return 'Isolated';",
   ),
   'forgets-the-past': inFile('past.ts')('if (counts) counting.push(entry);', ''),
-  unbounded: inFile('mailbox.ts')("if (waiting.length >= placesMax) return 'full';", ''),
+  unbounded: inFile('mailbox.ts')("if (waiting.length >= capacity) return 'full';", ''),
   'loses-the-oldest': inFile('mailbox.ts')(
     'workMs = now - begunAt;',
-    'if (waiting.length === placesMax) waiting.shift();',
+    'if (waiting.length === capacity) waiting.shift();',
   ),
   'accepts-everything': inFile('ledger.ts')('return objection(entry) ??', "return 'accepted' ??"),
 };

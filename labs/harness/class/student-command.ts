@@ -178,7 +178,7 @@ const run = async (args: ParsedArgs, context: CommandContext): Promise<number> =
 };
 
 export const student: Command = {
-  usage: '[LABS] [WORDS]',
+  usage: '[LABS] [OPTIONS]',
   summary: `grades your labs, or those you name, such as 07 gossip. The report is ${REPORTS}/${FORMATS.html.file}`,
   words: optionSpec,
   restMax: allLabs().length,

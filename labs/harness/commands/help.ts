@@ -30,7 +30,7 @@ export const help = async (lab: Lab | undefined, { say }: CommandContext): Promi
   say(
     ...hanging(
       '',
-      'npm run lab [LAB] [CHECK] [WORDS]: grades one of your labs, or one check, such as 07.4. Alone, it shows the map of the course. A word without a lab means the lab that you worked on last.',
+      'npm run lab [LAB] [CHECK] [OPTIONS]: grades one of your labs, or one check, such as 07.4. Alone, it shows the map of the course. A command without a lab uses the lab that you worked on last.',
     ),
     '',
     'Every day:',

@@ -22,7 +22,7 @@ const help = (): string =>
     ...fitted([
       `${KIT} ${VERSION}: a course in which you rebuild a replicated ledger, and the ledger itself.`,
       '',
-      `npx ${KIT} COMMAND [WORDS]`,
+      `npx ${KIT} COMMAND [OPTIONS]`,
     ]),
     '',
     ...Object.entries(ALL).flatMap(([name, summary]) => explained(name, summary, WIDTH)),

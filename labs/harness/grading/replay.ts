@@ -59,7 +59,9 @@ const marked = (
   if (!bad) return events;
   const placeOf = (line: TraceLine | undefined): number =>
     events.findIndex(({ atMs, text }) => line && text === line.text && atMs === line.atMs);
-  const at = placeOf(bad);
+  // Several events can have the same text, so a mark that `describe` has set comes first.
+  const described = events.findIndex((event) => event.bad && event.text === bad.text);
+  const at = described >= 0 ? described : placeOf(bad);
   if (at >= 0) return events.with(at, bad);
   // An event that never happened goes at the end. An event without a `mark` follows its predecessor in the trace.
   const before = bad.mark === undefined ? placeOf(trace[place - 1]) : -1;

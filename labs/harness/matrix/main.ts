@@ -159,7 +159,7 @@ const main = async (typed: readonly string[]): Promise<number> => {
   const args = readWords(flags.asksFor === 'help' ? ['help'] : flags.words, optionSpec, 0);
   if (args.values.has('help')) {
     say(
-      'npm run matrix [WORDS]: the checks of the labs are neither too strict nor too lax.',
+      'npm run matrix [OPTIONS]: the checks of the labs are neither too strict nor too lax.',
       '',
       ...describeWords(optionSpec),
     );

@@ -68,7 +68,7 @@ const EXITS: { readonly [code: number]: string } = {
 
 const help = (): string =>
   [
-    ...fitted(['npm run sim [WORDS]: runs real nodes with a simulated network, disk and clock.']),
+    ...fitted(['npm run sim [OPTIONS]: runs real nodes with a simulated network, disk and clock.']),
     '',
     ...describeWords(optionSpec),
     '',

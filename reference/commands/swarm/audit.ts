@@ -79,7 +79,7 @@ const audit = (args: ParsedArgs): Promise<number> => {
 export const auditing: SwarmForm = {
   word: 'audit',
   summary:
-    'npm run swarm [AGENTS] audit AGENT [WORDS]: runs the gossip, and then proves the state of one agent.',
+    'npm run swarm [AGENTS] audit AGENT [OPTIONS]: runs the gossip, and then proves the state of one agent.',
   optionSpec: {
     audit: { value: 'AGENT', summary: 'the number of the agent, from 0' },
     proof: { value: 'FILE', summary: 'writes the proof to a file' },

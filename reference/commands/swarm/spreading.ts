@@ -84,7 +84,7 @@ export const runPlan = async (
 };
 
 export const spreading: SwarmForm = {
-  summary: `npm run swarm [AGENTS] [WORDS]: simulates rounds of push-pull gossip, by default among ${AGENTS_DEFAULT} agents.`,
+  summary: `npm run swarm [AGENTS] [OPTIONS]: simulates rounds of push-pull gossip, by default among ${AGENTS_DEFAULT} agents.`,
   optionSpec,
   borrowed: [],
   examples: EXAMPLES,

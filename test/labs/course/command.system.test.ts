@@ -44,7 +44,7 @@ describe('the command', () => {
     expect((await kit(folder, 'lab', '99')).err).toContain('this kit has no lab "99"');
     const { out } = await kit(folder, 'swarm', '10', 'seed', '1');
     expect(out).toContain('again: npm run swarm 10 ');
-    expect((await kit(folder, 'help', 'sim')).out).toMatch(/^npm run sim \[WORDS\]/);
+    expect((await kit(folder, 'help', 'sim')).out).toMatch(/^npm run sim \[OPTIONS\]/);
   });
 });
 

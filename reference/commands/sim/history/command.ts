@@ -46,7 +46,7 @@ const EXITS = {
 
 const help = (): readonly string[] => [
   ...fitted([
-    'npm run sim history FILE [WORDS]: checks whether a history is linearizable. ' +
+    'npm run sim history FILE [OPTIONS]: checks whether a history is linearizable. ' +
       `FILE is the history.edn, history.txt or log of a test by Jepsen or Maelstrom, of up to ${SIZE_MAX / 2 ** 20} MiB.`,
   ]),
   '',

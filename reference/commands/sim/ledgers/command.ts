@@ -27,7 +27,7 @@ import { comparisonLines, TITLES } from './table.ts';
 
 const help = (): readonly string[] => [
   ...fitted([
-    'npm run sim ledgers [WORDS]: plays the same payments, partition and double spend under three designs: ' +
+    'npm run sim ledgers [OPTIONS]: plays the same payments, partition and double spend under three designs: ' +
       'gossip, a quorum for each payment, and Raft.',
   ]),
   '',

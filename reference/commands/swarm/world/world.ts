@@ -26,7 +26,7 @@ const run = async (args: ParsedArgs): Promise<number> => {
 
 export const world: SwarmForm = {
   word: 'world',
-  summary: `npm run swarm [AGENTS] world regions|plane [WORDS]: simulates gossip with delays, among up to ${AGENTS_MAX} agents.`,
+  summary: `npm run swarm [AGENTS] world regions|plane [OPTIONS]: simulates gossip with delays, among up to ${AGENTS_MAX} agents.`,
   optionSpec,
   borrowed: ['fanout', 'liars', 'groups', 'ambassadors', 'seed', 'svg', 'json', 'envelope'],
   examples: {
