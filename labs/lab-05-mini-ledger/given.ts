@@ -19,7 +19,7 @@ export interface Entry {
   readonly lines: readonly Line[];
 }
 
-/** What the lines of an entry show by themselves. */
+/** A reason to refuse an entry that its lines show by themselves. */
 export type Objection = 'unbalanced' | 'unauthorised';
 export type Verdict = Objection | 'over_limit' | 'accepted';
 

@@ -48,7 +48,7 @@ export const hints: Hints = {
     'For each entry: compute the balance of its author from its accepted ancestors. Take off the hours that it pays. Below -10 it is refused. For the balances at the end, take all accepted entries.',
   ],
   '05.10': [
-    'The asked author must be near the limit. What could arrive on one node before the last payment, and on the other after it?',
+    'The author in the question must be near the limit. What could arrive on one node before the last payment, and on the other after it?',
     'Somebody pays the author. On the node where this comes first, the author has enough.',
     'Three entries: the author pays 10 hours; somebody else pays the author 10 hours; the author makes the payment of the question. In the second order, the last two change places.',
   ],
@@ -107,7 +107,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'Create the visited set and the sum anew in each call. If you cache results, the key needs both the parents and the account.',
   ],
   'accepts-too-much': [
-    'The verdict computes with three numbers: the balance before, the change and the limit. Print yours. Which one differs?',
+    'The verdict depends on three numbers: the balance before, the change and the limit. Print yours. Which one differs?',
     'The balance comes from past.balance, because your ledger also has entries that the author never saw. Add all lines of the author in this entry. Refuse a result below -limitOf(entry), also if the limit is 0n.',
   ],
   'refuses-too-much': [

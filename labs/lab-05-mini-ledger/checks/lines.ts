@@ -77,7 +77,7 @@ const judgeBalance = (signed: Signed, { answer }: Observed): Finding | undefined
     return {
       ...said,
       diagnosis: 'objects-to-equal-sides',
-      headline: `objection returns ${answer} for an entry with equal sides`,
+      headline: `objection returns ${answer} although debits and credits are equal`,
     };
   }
   return {
@@ -85,10 +85,10 @@ const judgeBalance = (signed: Signed, { answer }: Observed): Finding | undefined
     diagnosis: 'sides-differ',
     headline:
       answer !== NONE
-        ? `An entry whose sides differ is called ${answer}`
+        ? `objection returns ${answer} although debits and credits differ`
         : sum > 0n
-          ? `An entry makes ${size} out of nothing, without an objection`
-          : `An entry lets ${size} disappear, without an objection`,
+          ? `An entry makes ${size} out of nothing, and is not refused`
+          : `An entry lets ${size} disappear, and is not refused`,
   };
 };
 
@@ -147,7 +147,7 @@ export const balanceCheck: Check = check({
     },
   ],
   inputText: signedText,
-  proves: (count) => `${count} entries of 2 to 12 lines, about half of them with sides that differ`,
+  proves: (count) => `${count} entries of 2 to 12 lines, about half of them unbalanced`,
 });
 
 // --- 05.3 ---------------------------------------------------------------------------------------------
@@ -162,7 +162,7 @@ const judgeTheft = (signed: Signed, { answer }: Observed): Finding | undefined =
     if (answer === UNBALANCED) return undefined;
     return {
       diagnosis: 'second-fault-first',
-      headline: 'An entry with two faults must be called unbalanced',
+      headline: 'If both reasons apply, objection must return unbalanced',
       input: signedText(signed),
       saw: answer,
       expected: UNBALANCED,
@@ -179,8 +179,8 @@ const judgeTheft = (signed: Signed, { answer }: Observed): Finding | undefined =
       diagnosis: 'theft-accepted',
       headline:
         answer === NONE
-          ? `${victim} loses ${loss} without having signed, and there is no objection`
-          : `An entry that takes ${loss} from ${victim} is called ${answer}`,
+          ? `${victim} loses ${loss} without having signed, and the entry is not refused`
+          : `objection returns ${answer} for an entry that takes ${loss} from ${victim}`,
       because: `${author} has signed, and ${victim} has not`,
     };
   }
@@ -190,7 +190,7 @@ const judgeTheft = (signed: Signed, { answer }: Observed): Finding | undefined =
   return {
     ...said,
     diagnosis: 'objects-to-a-fair-entry',
-    headline: 'There is an objection to an entry by which nobody else loses',
+    headline: 'objection refuses an entry that takes hours from nobody else',
     because:
       named === undefined
         ? `${author} has signed, and nobody else loses anything`
@@ -245,6 +245,9 @@ export const theftCheck: Check = check({
     ...AWKWARD_THEFTS,
   ],
   judge: judgeTheft,
+  describe: (signed, { answer }) => [
+    { text: `${signedText(signed)} -> objection returns ${answer}` },
+  ],
   inputText: signedText,
-  proves: (count) => `${count} entries with equal sides, some of them thefts`,
+  proves: (count) => `${count} entries, some of them thefts`,
 });

@@ -39,7 +39,7 @@ const byDigits = (moves: readonly Move[], { question, saw }: Wrong): Words | und
       return {
         entry: other.id,
         diagnosis: 'counts-unseen',
-        headline: `${other.id} counts for ${id}, and is no ancestor of it`,
+        headline: `${other.id} is counted in the causal history of ${id}, but is not its ancestor`,
         because: 'only the given parents and their ancestors count, whatever else was kept',
       };
     }

@@ -41,7 +41,7 @@ export const READS_IDS: Pick<Finding, 'diagnosis' | 'headline' | 'because'> = {
   diagnosis: 'reads-ids',
   headline: 'The code works with ids such as ann#2, and not with hashes as ids',
   because:
-    'in this run each id was a hash, as in a node, and all had the same ends; an id shows neither author nor order, only whether two entries are the same',
+    'in this run each id was a hash, as in a node, and all began and ended with the same digits; an id shows neither author nor order, only whether two entries are the same',
 };
 
 /** The id of an entry that its author asks about, and never signs. */

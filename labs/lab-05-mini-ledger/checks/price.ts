@@ -1,6 +1,6 @@
 /**
- * What a representation of causal histories costs for one entry at the end of a long history. Nothing is timed. A step
- * is one read of a field or a list item of an entry. Code that walks through copies of the entries takes no such steps,
+ * What a representation of causal histories costs for one entry at the end of a long history. Nothing is timed. It counts
+ * the reads of a field or a list item of an entry. Code that walks through copies of the entries makes no such reads,
  * so the memory that it allocates is counted too. The bytes vary with what the engine has optimised so far, so a price
  * only says on which side of a limit they are.
  */
@@ -12,7 +12,7 @@ import { drawMoves, ENTRIES_MAX, entriesOf } from './history.ts';
 
 /** The price of one call of `balance` and one of `keep`. */
 export interface Price {
-  readonly steps: number;
+  readonly reads: number;
   /** They allocate at most `KILOBYTES_MAX`. A browser cannot measure that, and leaves it out. */
   readonly isSmall?: boolean;
 }
@@ -20,11 +20,11 @@ export interface Price {
 const AUTHORS = ['ann', 'ben', 'cleo', 'dora'];
 /** So many entries at the end are measured. */
 const MEASURED = 21;
-const STEPS_MAX = 100;
+const READS_MAX = 100;
 const KILOBYTES_MAX = 20;
 
 /** It is the same for everybody. A test measures it. */
-export const REFERENCE_PRICE: Price = { steps: 16, isSmall: true };
+export const REFERENCE_PRICE: Price = { reads: 16, isSmall: true };
 
 export const PRICED_TEXT = `${ENTRIES_MAX} entries by ${AUTHORS.length} authors`;
 
@@ -51,46 +51,46 @@ const medianOf = (values: readonly number[]): number =>
 /** Asks for the author's balance and then keeps the entry, as a ledger does. */
 export const priceOf = (createPast: () => Past): Price => {
   const moves = drawMoves(createRandom('price'), ENTRIES_MAX, () => ({ hours: 1 }), AUTHORS);
-  let steps = 0;
-  const entries = counting(entriesOf(moves), () => void (steps += 1));
+  let reads = 0;
+  const entries = counting(entriesOf(moves), () => void (reads += 1));
   const past = createPast();
   for (const entry of entries.slice(0, -MEASURED)) past.keep(entry, true);
   const prices = entries.slice(-MEASURED).map((entry) => {
     const { links, author } = entry;
-    steps = 0;
+    reads = 0;
     const calls = [() => void past.balance(links, author), () => past.keep(entry, true)];
     let bytes = 0;
     if (canMeasureMemory()) bytes = allocatedBy(calls, Number.POSITIVE_INFINITY);
     else for (const call of calls) call();
-    return { steps, bytes };
+    return { reads, bytes };
   });
   return {
-    steps: medianOf(prices.map((price) => price.steps)),
+    reads: medianOf(prices.map((price) => price.reads)),
     ...(canMeasureMemory() && {
       isSmall: medianOf(prices.map(({ bytes }) => bytes)) <= KILOBYTES_MAX * 1_000,
     }),
   };
 };
 
-/** `12 steps and at most 20 kB`. */
-export const priceText = ({ steps, isSmall }: Price): string =>
+/** `12 reads and at most 20 kB`. */
+export const priceText = ({ reads, isSmall }: Price): string =>
   isSmall === undefined
-    ? `${steps} steps (measuring its memory needs the terminal)`
-    : `${steps} steps and ${isSmall ? 'at most' : 'more than'} ${KILOBYTES_MAX} kB`;
+    ? `${reads} reads (measuring its memory needs the terminal)`
+    : `${reads} reads and ${isSmall ? 'at most' : 'more than'} ${KILOBYTES_MAX} kB`;
 
 /** Only a representation whose cost does not grow with the history meets the goal. */
 export const goalOf = (price: Price): Goal => ({
-  isMet: price.steps <= STEPS_MAX && price.isSmall === true,
-  text: `at most ${STEPS_MAX} steps and ${KILOBYTES_MAX} kB for one more entry; your past.ts takes ${priceText(price)}`,
+  isMet: price.reads <= READS_MAX && price.isSmall === true,
+  text: `at most ${READS_MAX} reads and ${KILOBYTES_MAX} kB for one more entry; your past.ts takes ${priceText(price)}`,
 });
 
-export const figureOf = ({ steps, isSmall }: Price): Figure => ({
-  value: steps,
-  reference: REFERENCE_PRICE.steps,
-  unit: 'steps for one more entry',
+export const figureOf = ({ reads, isSmall }: Price): Figure => ({
+  value: reads,
+  reference: REFERENCE_PRICE.reads,
+  unit: 'field reads to add one entry',
   better: 'less',
   ...(isSmall === undefined && { price: 'measuring its memory needs the terminal' }),
   ...(isSmall === false && {
-    price: `over ${KILOBYTES_MAX} kB of new memory, which the steps do not count`,
+    price: `over ${KILOBYTES_MAX} kB of memory allocated to add one entry`,
   }),
 });

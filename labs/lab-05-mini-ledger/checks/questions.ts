@@ -83,7 +83,7 @@ const traceCheck: Check = comparing<readonly Move[]>({
       return {
         isRight: isSaid === isAccepted,
         diagnosis: 'trace-verdict-wrong',
-        headline: `Entry ${place + 1} has another verdict`,
+        headline: `Your verdict for entry ${place + 1} is wrong`,
         saw: isSaid ? 'accepted' : 'refused',
         expected: isSaid ? 'refused' : 'accepted',
         because: `in the causal history of entry ${place + 1}, ${author} has ${known}; ${known} - ${hours} = ${known - BigInt(hours)}, and the limit is ${LIMIT}`,
@@ -96,7 +96,7 @@ const traceCheck: Check = comparing<readonly Move[]>({
       return {
         isRight: (balances[name] ?? 0) === expected,
         diagnosis: 'trace-balance-wrong',
-        headline: `${name} has another balance`,
+        headline: `Your balance for ${name} is wrong`,
         saw: balances[name] === undefined ? 'nothing' : printed(balances[name]),
         expected: 'another number',
         because:
@@ -147,20 +147,28 @@ export const read = (_: Asked, answer: unknown): { readonly witness: Witness } |
   });
   const texts: readonly unknown[] = Array.isArray(entries) ? entries : [];
   if (texts.length === 0 || texts.length > ENTRIES_MAX) {
-    return refuse('This is no list of entries', entries, `1 to ${ENTRIES_MAX} entries`);
+    return refuse('The answer needs a list of entries', entries, `1 to ${ENTRIES_MAX} entries`);
   }
   const moves: Move[] = [];
   for (const text of texts) {
     const [, author, to, hours] = PAYMENT.exec(String(text)) ?? [];
     if (author === undefined || author === to) {
-      return refuse('This is no entry', text, "such as 'ann pays ben 5', with ann, ben or cleo");
+      return refuse(
+        'An entry of the answer cannot be read',
+        text,
+        "such as 'ann pays ben 5', with ann, ben or cleo",
+      );
     }
     moves.push(pays(author, to!, Number(hours)));
   }
   for (const order of [first, second]) {
     if (!isOrder(order, moves.length)) {
       const numbers = moves.map((__, index) => index + 1).join(', ');
-      return refuse('This is no order of the entries', order, `each of ${numbers} once`);
+      return refuse(
+        'An order must list each entry once, counted from 1',
+        order,
+        `each of ${numbers} once`,
+      );
     }
   }
   return { witness: { moves, first, second } as Witness };

@@ -314,7 +314,7 @@ export const sameCheck: Check = check<Node, Observed>({
     return [
       '5 histories of 30 entries, each in 3 orders and with copies; large amounts in each function.',
       `At the end of ${PRICED_TEXT}, balance and keep take ${yours} for one more entry; the reference takes ${reference}.`,
-      'A step is one read of a field or list item of an entry; kB is newly allocated memory',
+      'A read is one access to a field or list item of an entry; kB is newly allocated memory',
     ].join(' ');
   },
   goal: (observed) => goalOf(priceIn(observed)),

@@ -172,16 +172,16 @@ export const misfiled = (
 export const traceTo = (
   moves: readonly Move[],
   place: number,
-  mark: string,
+  last: TraceLine,
 ): readonly TraceLine[] => {
   const entries = shownEntriesOf(moves);
   const past = pastOf(entries, place);
   const verdicts = verdictsOf(moves);
   return clipped(
     moves.slice(0, place + 1).map((_, each): TraceLine => {
+      if (each === place) return last;
       const text = entryText(moves, each);
-      if (each === place) return { text, bad: true, mark };
-      if (!past.has(each)) return { text: `${text} (no ancestor of ${entries[place]!.id})` };
+      if (!past.has(each)) return { text: `${text} (not an ancestor of ${entries[place]!.id})` };
       return { text: verdicts[each] === 'accepted' ? text : `${text} (${verdicts[each]})` };
     }),
   );

@@ -6,6 +6,7 @@ import { createPast } from '../reference/past.ts';
 import { takesLinks } from './arguments.ts';
 import {
   drawMoves,
+  entryText,
   historyText,
   pays,
   shownEntriesOf,
@@ -39,6 +40,18 @@ export interface Observed extends Misreadings {
   readonly unasked?: readonly Step[];
 }
 
+/** An entry and the verdict that it got, or both verdicts if `verdictOf` and `add` differ. */
+const judgedText = (
+  moves: readonly Move[],
+  { place, asked, decided }: Step,
+  isDraft = false,
+): string => {
+  const { id } = shownEntriesOf(moves)[place]!;
+  const added = decided.find(([each]) => each === id)?.[1] ?? 'nothing';
+  const verdict = isDraft || added === asked ? asked : `verdictOf: ${asked}, add: ${added}`;
+  return `${entryText(moves, place)} -> ${verdict}`;
+};
+
 export const judgeVerdicts = (
   { moves, isDraft }: History,
   { steps, unasked }: Observed,
@@ -53,7 +66,8 @@ export const judgeVerdicts = (
     const right = verdicts[place]!;
     const added = isDraft ? asked : decided.find(([each]) => each === id)?.[1];
     if (asked === right && added === right) continue;
-    const trace = traceTo(moves, place, `${right} is right`);
+    const text = judgedText(moves, steps[index]!, isDraft);
+    const trace = traceTo(moves, place, { text, bad: true, mark: `expected ${right}` });
     const alone = unasked?.[index]!.decided.find(([each]) => each === id)?.[1];
     const call = `${asked === right ? 'add' : 'verdictOf'}(${id})`;
     const at = { step: index, entry: id };
@@ -195,6 +209,8 @@ export const verdictCheck: Check = check<History, Observed>({
   },
   causes: causesInLines,
   judge: (history, observed) => withoutLocation(judgeVerdicts(history, observed)),
+  describe: ({ moves, isDraft }, { steps }) =>
+    steps.map((step) => ({ text: judgedText(moves, step, isDraft) })),
   // The node asks for a verdict only before it adds the entry, and reads the list of `add` at once.
   probes: [
     {

@@ -30,22 +30,27 @@ export const decisionsText = (decided: Step['decided']): string => {
 };
 
 /** Entries in the order in which they come, and what was decided each time. */
+const arrivalLines = (moves: readonly Move[], steps: readonly Step[]): readonly TraceLine[] => {
+  const seen = new Set<number>();
+  return steps.map(({ place, decided }) => {
+    const copy = seen.has(place) ? ' (a copy)' : '';
+    seen.add(place);
+    return { text: `${entryText(moves, place)}${copy} -> ${decisionsText(decided)}` };
+  });
+};
+
+/** The last arrivals up to the one that is marked. */
 export const arrivals = (
   moves: readonly Move[],
   steps: readonly Step[],
   last: number,
   mark: string,
-): readonly TraceLine[] => {
-  const seen = new Set<number>();
-  const lines = steps.slice(0, last + 1).map(({ place, decided }, index): TraceLine => {
-    const copy = seen.has(place) ? ' (a copy)' : '';
-    seen.add(place);
-    const verdicts = decisionsText(decided);
-    const text = `${entryText(moves, place)}${copy} -> ${verdicts}`;
-    return index === last ? { text, bad: true, mark } : { text };
-  });
-  return clipped(lines);
-};
+): readonly TraceLine[] =>
+  clipped(
+    arrivalLines(moves, steps).map((line, index) =>
+      index === last ? { ...line, bad: true, mark } : line,
+    ),
+  );
 
 /** Ids that can have a verdict after each arrival. */
 export const decidableAfter = remembering(
@@ -299,6 +304,7 @@ export const waitingCheck: Check = check({
   observe: (parts, { moves }: Arrivals, _, load) =>
     play(createOf(load?.() ?? parts), createPast(), moves),
   judge: ({ moves }, steps) => withoutLocation(judgeArrivals(moves, steps)),
+  describe: ({ moves }, steps) => arrivalLines(moves, steps),
   // The node refuses a record with so many parents.
   probes: [
     {

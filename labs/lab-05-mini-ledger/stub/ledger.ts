@@ -14,18 +14,23 @@ import type { CreateLedger, Entry, Objection } from '#given/lab-05-mini-ledger';
 export const balancesOf = (entries: readonly Entry[]): ReadonlyMap<string, bigint> => todo('05.1');
 
 /**
- * What is wrong with an entry, as far as its own lines show it: the first of these that applies, or undefined.
+ * Validates the lines of an entry. An objection is a reason to refuse the entry: this returns the first one that
+ * applies, or undefined if the lines are valid.
  *
- * 05.2 'unbalanced'     An entry makes no hours out of nothing, and none disappear.
- * 05.3 'unauthorised'   Only the author can lose hours by an entry. All lines of an account count together.
+ * 05.2 'unbalanced'     The total debits and the total credits differ.
+ * 05.3 'unauthorised'   Somebody other than the author loses hours. All lines of an account count together.
  */
 export const objection = (entry: Entry): Objection | undefined => todo('05.2');
 
-/** All state is inside `create`, because a node has a ledger for each currency. */
+/**
+ * Creates a ledger. `limitOf(entry)` is the credit limit: the hours that the author may owe after this entry. `past` is
+ * an empty store as in past.ts. All state is inside `create`, because a node has a ledger for each currency.
+ */
 export const create: CreateLedger = (limitOf, past) => {
   return {
     /**
-     * The verdict of an entry whose parents all have their verdicts. To ask for it changes nothing.
+     * The verdict of an entry whose parents all have theirs: its objection, else 'over_limit' or 'accepted'. The call
+     * changes nothing.
      *
      * 05.6 A verdict depends on the entry, its credit limit and its causal history, and on no other entry of this
      * ledger. After an accepted entry, its author owes at most `limitOf(entry)` in that history.
@@ -35,7 +40,7 @@ export const create: CreateLedger = (limitOf, past) => {
     },
 
     /**
-     * Takes an entry, and returns what was decided now: ids and verdicts, or `[]`.
+     * Takes an entry, and returns what was decided now: a list of `{ id, verdict }`, or `[]`.
      *
      * 05.6 An entry gets the verdict of `verdictOf`, once, and keeps it.
      *

@@ -1,15 +1,16 @@
 /**
  * The causal history of an entry: its parents, their parents, and so on. `links` has the ids of the parents.
  *
- * How you represent it is your decision. Several ways pass, and they differ in steps and memory.
+ * How you represent it is your decision. Several ways pass, and they differ in work and memory.
  * All state is inside `createPast`.
  */
 import { todo } from '#checkpoint';
 import type { Past } from '#given/lab-05-mini-ledger';
 
+/** Creates a `past`: a store of entries that computes balances in their causal histories. */
 export const createPast = (): Past => {
   return {
-    /** Takes an entry, after its parents. `counts` is false if the entry was refused. */
+    /** Stores an entry, after its parents. `counts` is false if the entry was refused. */
     keep(entry, counts) {
       todo('05.4');
     },
