@@ -49,7 +49,7 @@ export const hints: Hints = {
   ],
   '09.10': [
     'Which entry must come first to each of the three nodes?',
-    'Give the asked node its entry first, and another node the other entry. Nodes that meet get what they lack after what they have.',
+    'Give the node in the question its entry first, and another node the other entry. Nodes that meet get what they lack after what they have.',
     'Two steps give each conflicting entry to one node. The third node first meets the node that it must agree with. Then nodes meet that are allowed to, until each has both entries; two nodes may meet twice.',
   ],
 };
@@ -65,7 +65,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'The first entries of all authors have the same previous: null. Group by author and previous together, as `families` does, and leave out groups of one.',
   ],
   'lost-without-a-fork': [
-    'standing returns all entries that count, and not only the winners of forks. Begin with all entries, and take out those that a fork costs.',
+    'standing returns all entries that count, and not only the winners of forks. Begin with all entries, and take out those that lose by a fork.',
   ],
   'order-decides': [
     'Reverse the list in your mind. Where does your code take the first or last of something, or rely on what it has seen so far?',

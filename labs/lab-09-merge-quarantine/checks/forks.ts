@@ -103,7 +103,7 @@ export const judgeForks = (history: History, found: Forks | null): Located | und
   const marked = entries.findLast(({ id }) => fork.split(' ').includes(id))?.id ?? '';
   const headline = right.includes(fork)
     ? 'forksIn returns a fork twice'
-    : 'These entries are no fork';
+    : 'forksIn returns entries that do not conflict';
   const finding = {
     ...(missing === undefined
       ? { diagnosis: 'fork-invented', headline: `${headline}: (${shortened(fork)})` }

@@ -20,6 +20,7 @@ import {
   linesUpTo,
   listText,
   playInbox,
+  playLines,
   playText,
   rightAfter,
   smallerPlays,
@@ -72,7 +73,7 @@ const whyAtAll = ({ play: { itemsMax }, list }: Wrong): Why | undefined => {
   if (list.includes(CHANGED)) {
     return {
       diagnosis: 'item-changed',
-      headline: 'The list has an item that did not come like this',
+      headline: 'list returns an item that differs from what add got',
       because: 'list returns each item with the key, id and claim that add got',
       place: LIST,
     };
@@ -177,6 +178,7 @@ export const inboxCheck = ({ id, inputs, why, proves, ...rest }: Inboxes): Check
         call: callOf(last),
       };
     },
+    describe: (play, { lists }) => playLines(play, lists),
     inputText: playText,
     smaller: smallerPlays,
     proves: () => proves,

@@ -168,14 +168,17 @@ export const listText = (list: readonly string[] | null | undefined): string => 
     : list.join(' ') || 'empty';
 };
 
-/** The last steps up to one, with the list after each. */
-export const linesUpTo = ({ steps }: Play, lists: Lists, last: number): readonly TraceLine[] =>
-  steps
+/** All steps, with the list after each. */
+export const playLines = ({ steps }: Play, lists: Lists): readonly TraceLine[] =>
+  steps.map((step, index) => ({
+    text: `${stepText(step)}; ${step.isUnseen ? 'list is not called' : `list: ${listText(lists[index])}`}`,
+  }));
+
+/** The last steps up to the wrong one. */
+export const linesUpTo = (play: Play, lists: Lists, last: number): readonly TraceLine[] =>
+  playLines(play, lists)
     .slice(0, last + 1)
-    .map((step, index) => ({
-      text: `${stepText(step)}; ${step.isUnseen ? 'list is not called' : `list: ${listText(lists[index])}`}`,
-      ...(index === last && { bad: true, mark: 'wrong' }),
-    }))
+    .map((line, index) => (index === last ? { ...line, bad: true, mark: 'wrong' } : line))
     .slice(-8);
 
 export const limitsText = (play: Play): string => {

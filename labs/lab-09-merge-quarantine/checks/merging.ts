@@ -84,7 +84,7 @@ const judgeFate = (id: string, right: Reported, found: Reported): Located | unde
   const lists = FATES.flatMap((list) => found[list].filter((each) => each === id).map(() => list));
   if (lists.length === 1 && lists[0] === fate) return undefined;
   const words =
-    ['the report is silent about it', 'it is in the wrong list'][lists.length] ??
+    ['the report does not list it', 'it is in the wrong list'][lists.length] ??
     'the report has it twice';
   return {
     entry: id,
@@ -106,7 +106,7 @@ const judgeDisplaced = (id: string, right: Reported, found: Reported): Located |
     ? {
         entry: id,
         diagnosis: 'not-displaced',
-        headline: `${id} does not count any more, and the report is silent about it`,
+        headline: `${id} does not count any more, and is missing from displaced`,
         saw: expected,
         expected: saw,
         because: 'it counted before this batch, and somebody was paid with it',
@@ -156,9 +156,21 @@ const judgeCopies = (id: string): Located => ({
 const textOf = ({ rule, batches }: Delivery): string =>
   `${rule}; batches: ${batches.map((batch) => namesText(batch)).join(' | ')}`;
 
+const batchText = (batch: readonly Entry[], index: number): string =>
+  `batch ${index + 1}: ${namesText(batch.map(({ id, previous }) => ({ id: previous === null ? id : `${id} after ${previous}` })))}`;
+
+/** Each batch, and the lists of its report that are not empty. */
+const describe = ({ batches }: Delivery, observed: readonly Observed[]): readonly TraceLine[] =>
+  observed.flatMap(({ report }, index) => [
+    { text: batchText(batches[index]!, index) },
+    ...LISTS.filter((list) => report[list].length > 0).map((list) => ({
+      text: `  ${list}: ${namesText(report[list].map((id) => ({ id })))}`,
+    })),
+  ]);
+
 const linesUpTo = ({ batches }: Delivery, place: number): readonly TraceLine[] =>
   batches.slice(0, place + 1).map((batch, index) => ({
-    text: `batch ${index + 1}: ${namesText(batch.map(({ id, previous }) => ({ id: previous === null ? id : `${id} after ${previous}` })))}`,
+    text: batchText(batch, index),
     ...(index === place && { bad: true, mark: 'its report is wrong' }),
   }));
 
@@ -340,6 +352,7 @@ export const mergeCheck: Check = check({
     });
   },
   judge: (delivery, observed) => withoutLocation(judgeReports(delivery, observed)),
+  describe,
   inputText: textOf,
   smaller: smallerDeliveries,
   proves: () =>

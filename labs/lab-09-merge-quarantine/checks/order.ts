@@ -1,5 +1,5 @@
 /** 09.2: the entries that count depend on the set of entries, and not on the order in which they came. */
-import { check, type Check, type Parts } from '#checkpoint';
+import { check, type Check, type Parts, type TraceLine } from '#checkpoint';
 import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
 import { createRandom } from '#reference/sim/random.ts';
@@ -95,8 +95,26 @@ const REASONS = {
   calls:
     'standing was also called before, with earlier entries; without those calls both agree, so it remembers something',
   disorder:
-    'only orders go wrong in which an entry comes before its previous or a parent, and a list can have such an order',
+    'the list can have an entry before its previous or a parent, and standing is wrong only for such lists',
   other: 'entries come to each node in another order, and nobody can say which order is true',
+};
+
+/** The id of an entry that counts in only one of two orders. */
+const disputedIn = ({ entries }: History, answers: readonly Counting[]): string | undefined =>
+  entries.find(({ id }) => answers[0]!.includes(id) !== answers.at(-1)!.includes(id))?.id;
+
+/** Whether an entry counts in the first order, and in the last one that was tried. */
+const linesAbout = (
+  id: string,
+  { entries }: History,
+  answers: readonly Counting[],
+): readonly [TraceLine, TraceLine] => {
+  const orders = triedOrders(entries);
+  const lineOf = (index: number, counting: Counting): TraceLine => ({
+    text: `${callOf(index)} gets ${namesText(orders[index]!)}: ${id} ${counting.includes(id) ? 'counts' : 'does not count'}`,
+  });
+  const tried = answers.length > 1 ? answers.length : orders.length;
+  return [lineOf(0, answers[0]!), lineOf(tried - 1, answers.at(-1)!)];
 };
 
 export const judgeOrders = (history: History, { answers, needs }: Seen): Located | undefined => {
@@ -116,11 +134,9 @@ export const judgeOrders = (history: History, { answers, needs }: Seen): Located
       call: callOf(0),
     };
   }
-  const id = entries.find((entry) => first.includes(entry.id) !== last.includes(entry.id))?.id;
+  const id = disputedIn(history, answers);
   if (id === undefined) return undefined;
-  const orders = triedOrders(entries);
-  const lineOf = (index: number): string =>
-    `${callOf(index)} gets ${namesText(orders[index]!)}: ${id} ${answers[index]!.includes(id) ? 'counts' : 'does not count'}`;
+  const [ofAnn, ofBen] = linesAbout(id, history, answers);
   return {
     entry: id,
     diagnosis: 'order-decides',
@@ -129,10 +145,7 @@ export const judgeOrders = (history: History, { answers, needs }: Seen): Located
     saw: `${id} counts on the node of ${first.includes(id) ? 'ann' : 'ben'} only`,
     expected: 'the same entries count on both',
     because: REASONS[needs ?? 'other'],
-    trace: [
-      { text: lineOf(0) },
-      { text: lineOf(answers.length - 1), bad: true, mark: 'another answer' },
-    ],
+    trace: [ofAnn, { ...ofBen, bad: true, mark: 'a different answer' }],
     call: callOf(1),
   };
 };
@@ -173,6 +186,12 @@ export const orderCheck: Check = check<History | Calls, Seen | Called>({
     if ('symbol' in input) return judgeCalls(input, seen as Called);
     const finding = withoutLocation(judgeOrders(input, seen as Seen));
     return finding && inHashes(finding, input);
+  },
+  describe(input, seen) {
+    if ('symbol' in input) return [];
+    const { answers } = seen as Seen;
+    const id = disputedIn(input, answers) ?? [...rivalsIn(input.entries)][0];
+    return id === undefined ? [] : linesAbout(id, input, answers);
   },
   probes: [
     ...callProbes,

@@ -76,8 +76,9 @@ export const REFERENCE_PRICE: Price = { takenBack: 49, owed: 10, owedMax: 10, of
 export const priceText = (yours: Price): string =>
   [
     `mallory may owe ${HOURS} h, and signs ${RIVALS} conflicting payments of ${HOURS} h.`,
-    `With your rule, a node counts up to ${yours.takenBack} of them and takes them back later, and she owes ${yours.owed} h at the end.`,
-    `With the reference: ${REFERENCE_PRICE.takenBack}, and ${REFERENCE_PRICE.owed} h`,
+    `A node counts up to ${yours.takenBack} of them and takes them back later, and she owes ${yours.owed} h at the end.`,
+    `The reference takes back ${REFERENCE_PRICE.takenBack}, and she owes ${REFERENCE_PRICE.owed} h.`,
+    'A payment is wrongly counted if it is taken back later, or stays beyond her limit',
   ].join(' ');
 
 const TAKEN_BACK_MAX = 2;
@@ -94,8 +95,8 @@ const harmOf = ({ takenBack, owed }: Price): number => takenBack + Math.max(0, o
 export const figureOf = (price: Price): Figure => ({
   value: harmOf(price),
   reference: harmOf(REFERENCE_PRICE),
-  unit: 'payments taken back or above the limit',
+  unit: `of ${RIVALS} conflicting payments wrongly counted`,
   verb: 'has',
   better: 'less',
-  ...(price.ofTwo === 0 && { price: 'of 2 conflicting payments, neither counts' }),
+  ...(price.ofTwo === 0 && { price: 'if 2 payments conflict by accident, nobody is paid' }),
 });

@@ -56,7 +56,7 @@ export const judgeCost = (history: History, counting: Counting): Located | undef
       ? 'others were paid with it, before its author equivocated'
       : fork === undefined
         ? 'without a fork there is nothing to decide'
-        : `the fork is one of ${authorOf(entries, fork)}: ${author} could not know of it, or prevent it`,
+        : `${authorOf(entries, fork)} signed the fork: ${author} could not know of it, or prevent it`,
     trace: linesOf(entries, lost, 'lost'),
   };
   return inHashes(finding, history);
@@ -188,7 +188,7 @@ const stopCheck: Check = check({
   inputText,
   smaller: smallerOf,
   proves: (_, answers) =>
-    `${HISTORIES} histories in which both branches go on. The price: ${priceText(answers.at(-1)!.price!)}`,
+    `${HISTORIES} histories in which both branches go on. The cost of your rule: ${priceText(answers.at(-1)!.price!)}`,
   goal: (answers) => goalOf(answers.at(-1)!.price!),
   figure: (answers) => figureOf(answers.at(-1)!.price!),
 });

@@ -90,7 +90,7 @@ export const traceCheck: Check = comparing<readonly Payment[]>({
       return PEOPLE.map((person): Part => ({
         isRight: said[person] === right.get(person),
         diagnosis: name === 'together' ? 'trace-together' : 'trace-apart',
-        headline: `${person} has another balance ${words}`,
+        headline: `Your balance for ${person} is wrong ${words}`,
         saw: said[person] === undefined ? 'nothing' : printed(said[person]),
         expected: 'another number',
         because,

@@ -11,14 +11,15 @@ import { families, type Entry } from '#given/lab-09-merge-quarantine';
  * 09.1 The forks among these entries, in any order. Each fork is one list with the ids of all its conflicting entries.
  *
  * Entries conflict if one author signed them after the same entry, or if they are first entries of one author.
+ * `families(entries)` groups entries by author and `previous`, and returns a list of lists of entries.
  */
 export const forksIn = (entries: readonly Entry[]): readonly (readonly string[])[] => {
   return todo('09.1');
 };
 
 /**
- * The fork choice rule: the ids of the entries that count. The list has every entry that is referenced in `previous`
- * or `parents`. An entry can come before one that it references.
+ * The fork choice rule. It returns the ids of the entries that "still stand", or count: their hours are in the balances.
+ * The list has every entry that is referenced in `previous` or `parents`. An entry can come before one that it references.
  *
  * Which of the conflicting entries count is your decision: one of them, none, or all. The lab page has a harder goal.
  *

@@ -8,7 +8,13 @@ import type { CreateInbox, Item } from '#given/lab-09-merge-quarantine';
 /** What `save` returns: JSON, so no `Map`, `Set` or `undefined`. Items alone are not enough: change this type. */
 type Saved = readonly Item[];
 
-/** `limits`: at most `itemsMax` items, each for `ttlMs`. After a restart, they are the same. */
+/**
+ * `limits`: at most `itemsMax` items, each for `ttlMs`. After a restart, they are the same, and `saved` is what `save`
+ * returned. An item has an unverified record (`claim`), the `id` that this record states, and its hash (`key`).
+ *
+ * You need not copy `item`, `saved` or what you return: the node changes none of them. It calls `save` after each change,
+ * and writes the result at once.
+ */
 export const createInbox: CreateInbox<Saved> = (limits, saved) => {
   return {
     /**

@@ -5,10 +5,11 @@ import { todo } from '#checkpoint';
 import type { Entry, Report, Rule } from '#given/lab-09-merge-quarantine';
 
 /**
- * 09.5 What became of a batch. `held` are the entries that the node had before. `standing` says which entries count.
+ * 09.5 What became of a batch. `held` are the entries that the node had before. `standing` is a fork choice rule,
+ * perhaps not yours: it returns the ids of the entries that count.
  *
- * Each entry of the batch is in exactly one of `accepted`, `quarantined` and `duplicates`. An operator who reads only
- * these reports knows of every entry that counted once and does not count any more. No list has another id, or one twice.
+ * Each entry of the batch is in exactly one of `accepted`, `quarantined` and `duplicates`. `displaced` has the entries
+ * that counted before the batch, and do not count after it. No list has another id, or one twice.
  *
  * No entry is twice in a batch. A batch can be empty.
  */
