@@ -97,7 +97,7 @@ const mistakeIn = ({ group, count }: Asked, chosen: Group): Mistake | undefined 
   if (stranger !== undefined) {
     return {
       diagnosis: 'ambassador-of-another-group',
-      headline: `Agent ${stranger} is a super-peer, and no member of the group`,
+      headline: `Agent ${stranger} is a super-peer, but not a member of the group`,
       saw,
       expected: 'members of the group',
       because: 'a super-peer brings updates into its own group',
@@ -156,8 +156,8 @@ const biasIn = (asked: Asked, all: readonly Group[]): Mistake | undefined => {
   const chance = count / group.length;
   const mean = all.length * chance;
   const found = {
-    saw: `of ${all.length} seeds, the members are chosen with ${listText(times)}`,
-    expected: `about ${Math.round(mean)} for each member`,
+    saw: `with ${all.length} seeds, the members are chosen ${listText(times)} times`,
+    expected: `about ${Math.round(mean)} times for each member`,
     because: GUESSED,
   };
   const known = times.findIndex((each) => each === 0 || each === all.length);

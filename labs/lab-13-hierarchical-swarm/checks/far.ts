@@ -153,9 +153,9 @@ export const farCheck: Check = check({
     return {
       value: roundsOf(own),
       reference: roundsOf(other),
-      unit: 'rounds for an update',
+      unit: 'rounds to spread an update',
       better: 'less',
-      price: `${own.far.toFixed(1)} cross-site contacts of an agent; the reference ${other.far.toFixed(1)}`,
+      price: `${own.far.toFixed(1)} cross-site contacts per agent; the reference has ${other.far.toFixed(1)}`,
     };
   },
 });

@@ -98,7 +98,7 @@ export const mistakeIn = (
     return {
       diagnosis: 'stranger-in-a-group',
       agent: stranger,
-      headline: `Agent ${stranger} is in a group, and it is no member`,
+      headline: `Agent ${stranger} is in a group, but not in the list of members`,
       expected: 'only the members',
       because: 'agents are numbers, and the members need not be 0, 1, 2',
     };

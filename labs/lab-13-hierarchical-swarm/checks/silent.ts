@@ -48,6 +48,17 @@ const darkLine = ({ group, ambassadors }: Dark): TraceLine => {
   return { text: `agents ${group[0]} to ${group.at(-1)} are cut off; ${cause}` };
 };
 
+/** How many agents are cut off on average, after some examples if they are too many. */
+const linesOf = (seed: number, levels: Levels): readonly TraceLine[] => {
+  const share = cutOffShare(levels);
+  const agents = share * AGENTS;
+  const count = agents < 100 ? agents.toFixed(1) : grouped(agents);
+  return [
+    ...(share > CUT_OFF_MAX ? firstDark(levels, seed).map(darkLine) : []),
+    { text: `on average, ${count} of ${grouped(AGENTS)} agents are cut off` },
+  ];
+};
+
 export const silentCheck: Check = check({
   id: '13.5',
   law: 'If one agent in ten crashes, at most 1 in 2 000 is cut off',
@@ -72,9 +83,10 @@ export const silentCheck: Check = check({
       expected: `at most ${oneIn(CUT_OFF_MAX)}`,
       because:
         'a group whose super-peers have all crashed is cut off, and so are all groups below it',
-      trace: firstDark(levels, seed).map(darkLine),
+      trace: linesOf(seed, levels),
     };
   },
+  describe: (seed, { levels }) => linesOf(seed, levels),
   inputText: () => `${grouped(AGENTS)} agents, one in ten crashed`,
   proves: (_, observations) => {
     const { design, levels } = observations[0]!;

@@ -82,7 +82,7 @@ export const traceCheck: Check = comparing<Swarm>({
     MESSAGES.map(({ name, because }): Part => ({
       isRight: isSame(answer[name], darkIn(swarm, swarm[name])),
       diagnosis: name === 'first' ? 'trace-first' : 'trace-second',
-      headline: `The ${name} update misses other groups than you say`,
+      headline: `Your list of groups for the ${name} update is wrong`,
       saw: answer[name] === undefined ? 'no answer' : `your answer: ${printed(answer[name])}`,
       expected: 'another list of groups',
       because,

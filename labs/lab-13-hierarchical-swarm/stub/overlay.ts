@@ -21,11 +21,11 @@ export const groups = (members: Group, size: number): readonly Group[] => {
 };
 
 /**
- * 13.2 The super-peers of a group: the members that also take part one level up.
+ * 13.2 The super-peers of a group, which the code calls ambassadors: the members that also take part one level up.
  *
  * There are `count` of them, which is at least 1, or all members if the group is smaller. Each member has the same
  * chance. Nobody can know them before the seed, and the same list with the same ranks gives the same super-peers. The
- * list `group` stays as it is.
+ * list `group` stays as it is. `rank(agent)` is a random number for this agent, which the seed determines.
  */
 export const ambassadors = (group: Group, count: number, rank: Rank): Group => {
   return todo('13.2');
@@ -49,12 +49,13 @@ export const levels = (
 };
 
 /**
- * Your decision for 10 000 agents: how large a group is, and how many super-peers it has. One agent in ten crashes.
+ * Your decision for 10 000 agents: how large a group is (`size`), and how many super-peers it has (`ambassadors`).
+ * One agent in ten crashes.
  *
  * 13.5 A group is cut off if all its super-peers have crashed, or all those of a group above it. On average, at most
  * 1 agent in 2 000 is cut off.
  *
- * 13.6 A site has 100 agents with consecutive numbers. Until 95 % of the correct agents have the update, an agent makes
+ * 13.6 A site has 100 agents with consecutive numbers. Until 95 % of the running agents have the update, an agent makes
  * at most 3 cross-site contacts on average.
  */
 export const design = (): Design => {
