@@ -44,6 +44,8 @@ export type Adapter = (
 export interface Place {
   readonly file: string;
   readonly symbol: string;
+  /** The name that a released stub has for `symbol`. Learners who began with that stub still use it. */
+  readonly formerSymbol?: string;
 }
 
 /** The `symbol` of a place that means a file's top-level variables instead of a function. */

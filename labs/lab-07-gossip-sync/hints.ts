@@ -30,8 +30,8 @@ export const hints: Hints = {
     'Own entries, announced ones, answers to requests: all come in through take. What differs between an entry that is new here, and a copy?',
     'First find out which records are new. Add those to the waiting ones, and see which can enter the log now. Only these are announced. A copy does not enter, so it is not passed on.',
     [
-      'take: open each claim, and skip those that it refuses. Add the records to waiting, then settle. Return store and deliver for each record that entered the log, then announce these records.',
-      'settle: move the records without a missing parent into the log. Repeat this until no record moves.',
+      'take: open each incoming record, and skip those that it refuses. Add the records to waiting, then call addReady. Return store and deliver for each record that entered the log, then announce these records.',
+      'addReady: move the records without a missing parent into the log. Repeat this until no record moves.',
       'announce: if there is such a record, one broadcast to a few listeners, without the peer that sent the records.',
     ].join('\n'),
   ],
@@ -39,7 +39,7 @@ export const hints: Hints = {
     'ben gets ann#3 from cleo, and ann#2 is missing. Which node surely has ann#2?',
     'A waiting entry references its missing parents. The peer that sent it should have them: ask there, by id. Any message can be lost, so set a timer with every request.',
     [
-      'take: after settling, ask the sender for the ids that are missing now and were not missing when take began. Leave the others to the timer.',
+      'take: after addReady, ask the sender for the ids that are missing now and were not missing when take began. Leave the others to the timer.',
       'ask: send a request, and set the timer ask to requestRetryMs. If the peer is this node itself, only set the timer.',
       'answer: a response with the records that the log has, and the other ids in missing.',
       'askAgain: if something is missing, call ask for all of it with a random listener, if there is one.',
@@ -50,10 +50,10 @@ export const hints: Hints = {
     'reconciliation.compare says whether this node is behind a digest or ahead of it. If it is behind, it pulls. If it is ahead, the other node cannot know that: tell it. If every digest is answered with a digest, this never ends.',
     [
       'elapsed: send a digest to a few listeners, ask again for what is missing, and set the timer digest again.',
-      'compare: if behind, only pull. Otherwise tell if ahead, and announce the ids of offer, if there are any.',
-      'pull: if request gives ranges, send them with a new nonce, and keep nonce and claim in pulls.',
+      'compare: if behind, only pull. Otherwise send a digest if ahead, and announce the ids of offer, if there are any.',
+      'pull: if request gives ranges, send them with a new nonce, and keep nonce and digest in pulls.',
       'serve: send the result of reconciliation.serve for the maxBytes of the request, with its nonce and done: true.',
-      'pulled: if the nonce is not that in pulls, only note response_unsolicited. Otherwise take the records. After the last piece, forget the pull. If this piece brought something into the log, pull again with the same claim.',
+      'pulled: if the nonce is not that in pulls, only note response_unsolicited. Otherwise take the records. After the last piece, forget the pull. If this piece brought something into the log, pull again with the same digest.',
     ].join('\n'),
   ],
   '07.8': [
@@ -69,16 +69,16 @@ export const hints: Hints = {
   '07.10': [
     'One answer has a limited size. What does the late node know after the first answer that it did not know before?',
     'A pull says in maxBytes how long the answer may be, and serve keeps to that for any peer. The first answer brings the beginning of what is missing. The digest that was the reason for the pull is still right about the rest.',
-    'pulled: if the last piece of an answer brought something into the log, compute the request again from the same claim. If it has no ranges any more, everything is here.',
+    'pulled: if the last piece of an answer brought something into the log, compute the request again from the same digest. If it has no ranges any more, everything is here.',
   ],
   '07.11': [
     'A peer can send anything. Which parts of a message do you use without a check?',
     'Every record passes open, whatever message brought it, and each refusal becomes a note. The id that an unverified record states proves nothing. A digest leads to requests, never to a change of the version vector. And an entry can be genuine and still fit no chain.',
     [
       'open: look at claimedId first, then at records.open, the topic and the author.',
-      'take: each refusal becomes a note. If more than waitingMax entries still wait after settle, the oldest ones leave.',
-      'settle: an entry that has no missing parent and that log.add refuses leaves waiting too. Otherwise it stays there for ever.',
-      'take, settle: if a genuine entry is refused for good, call giveUp with its id. A forged record is no reason for that.',
+      'take: each refusal becomes a note. If more than waitingMax entries still wait after addReady, the oldest ones leave.',
+      'addReady: an entry that has no missing parent and that log.add refuses leaves waiting too. Otherwise it stays there for ever.',
+      'take, addReady: if a genuine entry is refused for good, call giveUp with its id. A forged record is no reason for that.',
       'take, pulled: ask only for ids that were not missing before, and pull again only if the answer brought an entry into the log.',
     ].join('\n'),
   ],
@@ -168,11 +168,11 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'A copy got through. Refuse an entry for which isHere is true, and count it as new only if log.add returns true.',
   ],
   'stores-what-is-old': [
-    'settle returns only the entries that entered in this call. Begin each call with an empty list.',
+    'addReady returns only the entries that entered in this call. Begin each call with an empty list.',
   ],
   rebroadcast: [
     'What would stop a rumor in a ring of three nodes?',
-    'Announce what settle returns, and not what arrived. A copy does not enter the log, so it ends there.',
+    'Announce what addReady returns, and not what arrived. A copy does not enter the log, so it ends there.',
   ],
   'announces-nothing': [
     'take also calls announce when nothing was new. Return no message if fresh is empty.',
@@ -182,7 +182,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   ],
   'not-pushed in announce': [
     'Find the last node in the trace that has the entry. Did it announce it to nobody, or to too few?',
-    'If to too few: leave out the sender first, and then tell at least two listeners. If to nobody: follow that entry from settle into the records of the message. Each entry of fresh belongs there, whether it came from this node, a peer or a file.',
+    'If to too few: leave out the sender first, and then tell at least two listeners. If to nobody: follow that entry from addReady into the records of the message. Each entry of fresh belongs there, whether it came from this node, a peer or a file.',
   ],
   'pushes-to-who-left': [
     'left deletes exactly this peer from listeners, and nobody if it is no listener. Choose from that set anew for each push.',
@@ -190,14 +190,14 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   'effect-before-cause': ['Deliver entries in the order in which log.add accepted them.'],
   'left-waiting': [
     'ann#2 and ann#3 wait, and ann#1 arrives. How many entries can enter now?',
-    'Each entry that enters can free another one. Let settle repeat until no waiting entry has all its parents.',
+    'Each entry that enters can free another one. Let addReady repeat until no waiting entry has all its parents.',
   ],
   'drops-what-waits': [
     'The entry that came too early is the only sign that another one was lost.',
     'Keep it in waiting, and call ask with missing() and the sender.',
   ],
   'waits-without-asking': [
-    'The entry waits, but no request goes out. After settle, take has to return the effects of ask for each parent that has become missing in this call, also if nothing entered the log.',
+    'The entry waits, but no request goes out. After addReady, take has to return the effects of ask for each parent that has become missing in this call, also if nothing entered the log.',
   ],
   'dropped-on-arrival': [
     'Print waiting before and after the arrival of this entry. It must reach waiting, also if a parent is missing, and leave it only through log.add or giveUp.',
@@ -275,7 +275,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'serve has to return a pull-response for every request, with the result of reconciliation.serve.',
   ],
   'answers-no-question': [
-    'The peer recognises the answer by its nonce. In serve, copy wish.nonce.',
+    'The peer recognises the answer by its nonce. In serve, copy request.nonce.',
   ],
   'forgets-its-question': [
     'pulled did not recognise the answer. Draw the nonce once in pull, send it, and keep the same one in pulls until the last piece has come.',
@@ -284,13 +284,13 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'pulled has to pass the records of the answer to take. If it tests the nonce first, check that pull has stored the one that it sent.',
   ],
   'held-is-not-delivered': [
-    'log.add has accepted this entry, but its effects did not reach the node. Let only take and settle add entries, give each the effects store and deliver, and return the effects of take on every path.',
+    'log.add has accepted this entry, but its effects did not reach the node. Let only take and addReady add entries, give each the effects store and deliver, and return the effects of take on every path.',
   ],
   'serves-a-part': [
     'Pass the request to reconciliation.serve unchanged, and send its records and truncated unchanged.',
   ],
   'serves-something-else': [
-    "Serve each request anew, with the peer's limit wish.maxBytes. Send the result even if it is empty, with its truncated and with done: true.",
+    "Serve each request anew, with the peer's limit request.maxBytes. Send the result even if it is empty, with its truncated and with done: true.",
   ],
   'never-says-done': [
     'truncated says that there are more entries, and done that this answer is complete. The answer of serve is always done.',
@@ -315,7 +315,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   ],
   'stopped-halfway': [
     'The answer was cut. What does the old digest still say about the rest?',
-    'After the last piece of an answer that brought something into the log, call pull again with the same claim.',
+    'After the last piece of an answer that brought something into the log, call pull again with the same digest.',
   ],
   'drops-later-pieces': [
     'Take every piece. Close the pull, or start the next one, only at the piece that is done.',
@@ -334,7 +334,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'Every record goes through open, and comes out only after all three tests: records.open, its topic, and trust.mayPublish. Add the one that is absent.',
   ],
   'stored-what-does-not-fit': [
-    'log.add can refuse an entry that has all its parents. settle then removes it from waiting, and does not return it.',
+    'log.add can refuse an entry that has all its parents. addReady then removes it from waiting, and does not return it.',
   ],
   'refusal-not-counted in take': [
     'For each string that open returns, add note(reason, from) to the effects of take.',
@@ -347,10 +347,10 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   ],
   'one-refusal-spoils-all': ['After a refused record, go on with the next one of the message.'],
   'waits-without-bound': [
-    'At the end of take, after settle, cut waiting down to settings.waitingMax entries.',
+    'At the end of take, after addReady, cut waiting down to settings.waitingMax entries.',
   ],
   'waits-for-ever': [
-    'An entry without a missing parent leaves waiting in settle, whether log.add accepts it or not.',
+    'An entry without a missing parent leaves waiting in addReady, whether log.add accepts it or not.',
   ],
   'asks-for-what-came': [
     'The answer was refused, so the parent is still missing. What does take do then, and what will mallory answer?',
@@ -358,11 +358,11 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   ],
   'waits-for-the-unfit': [
     'log.add has refused a parent, and will refuse every copy of it. What becomes of its children?',
-    'In settle, call giveUp with the id of an entry that log.add refuses.',
+    'In addReady, call giveUp with the id of an entry that log.add refuses.',
   ],
   'waits-for-the-refused': [
     'After which refusals of open can a better copy still come, and after which not?',
-    'For record_topic_unknown and record_not_permitted, call giveUp with claimedId(claim), in take or in open. Do this only for a verified record, because a forgery can state any id.',
+    'For record_topic_unknown and record_not_permitted, call giveUp with claimedId(json), in take or in open. Do this only for a verified record, because a forgery can state any id.',
   ],
   'pulls-without-end': [
     "mallory's digest and her truncated promise more for ever. What can your node see for itself?",

@@ -31,7 +31,7 @@ export const create: CreateGossip = (options) => {
   /** Records whose parents are not all here, oldest first. */
   let waiting: readonly SignedRecord[] = [];
   /** The open pull to each peer, and the digest that led to it. */
-  const pulls = new Map<Did, { readonly nonce: string; readonly claim: Summary }>();
+  const pulls = new Map<Did, { readonly nonce: string; readonly digest: Summary }>();
 
   const isHere = (id: RecordId) => log.has(id) || waiting.some((record) => record.id === id);
   const missing = () => [...new Set(waiting.flatMap(log.missing))].filter((id) => !isHere(id));
@@ -39,16 +39,16 @@ export const create: CreateGossip = (options) => {
   // --- 07.5 New entries ---------------------------------------------------------------------------
 
   /** Stores and delivers the new records, announces them, and requests missing parents. */
-  const take = (claims: readonly Json[], from: Did) => {
+  const take = (incoming: readonly Json[], from: Did) => {
     const effects: Effect[] = [];
     const asked = missing();
-    for (const claim of claims) {
-      const opened = open(claim);
+    for (const json of incoming) {
+      const opened = open(json);
       if (typeof opened === 'string') effects.push(note(opened, from));
       else waiting = [...waiting, opened];
-      if (FINAL.includes(opened as GossipEvent)) giveUp([claimedId(claim)!]);
+      if (FINAL.includes(opened as GossipEvent)) giveUp([claimedId(json)!]);
     }
-    const fresh = settle();
+    const fresh = addReady();
     waiting = waiting.slice(-settings.waitingMax);
     for (const record of fresh) {
       effects.push({ effect: 'store', record }, { effect: 'deliver', record });
@@ -58,17 +58,17 @@ export const create: CreateGossip = (options) => {
   };
 
   /** Verifies a record, or returns the reason for its refusal. */
-  const open = (claim: Json): SignedRecord | GossipEvent => {
-    const id = claimedId(claim);
+  const open = (json: Json): SignedRecord | GossipEvent => {
+    const id = claimedId(json);
     if (id !== undefined && isHere(id)) return 'record_duplicate';
-    const opened = records.open(claim);
+    const opened = records.open(json);
     if (!opened.ok) return `record_${opened.status}`;
     if (opened.value.topic !== topic) return 'record_topic_unknown';
     return trust.mayPublish(topic, opened.value.author) ? opened.value : 'record_not_permitted';
   };
 
   /** Moves each record without a missing parent into the log, or drops it if the log refuses it. */
-  const settle = (): readonly SignedRecord[] => {
+  const addReady = (): readonly SignedRecord[] => {
     const entered: SignedRecord[] = [];
     const ready = () => waiting.find((record) => log.missing(record).length === 0);
     for (let record = ready(); record; record = ready()) {
@@ -115,37 +115,37 @@ export const create: CreateGossip = (options) => {
 
   /** Drops the waiting records that depend on these ids. If a peer has them, a pull brings them again. */
   const giveUp = (absent: readonly RecordId[]): void => {
-    const isVain = (record: SignedRecord) => log.missing(record).some((id) => absent.includes(id));
-    const leaving = waiting.filter(isVain);
+    const needsAbsent = (record: SignedRecord) => log.missing(record).some((id) => absent.includes(id));
+    const leaving = waiting.filter(needsAbsent);
     waiting = waiting.filter((record) => !leaving.includes(record));
     if (leaving.length > 0) giveUp(leaving.map(({ id }) => id));
   };
 
   // --- 07.7 Anti-entropy --------------------------------------------------------------------------
 
-  const tell = (peer: Did) =>
+  const sendDigest = (peer: Did) =>
     send(peer, { type: 'digest', ...reconciliation.summarise(log), nonce: nonce(random) });
 
-  const compare = (peer: Did, claim: Summary): readonly Effect[] => {
-    const { behind, ahead, offer } = reconciliation.compare(log, claim);
-    if (behind) return pull(peer, claim);
-    const effects = ahead ? [tell(peer)] : [];
+  const compare = (peer: Did, digest: Summary): readonly Effect[] => {
+    const { behind, ahead, offer } = reconciliation.compare(log, digest);
+    if (behind) return pull(peer, digest);
+    const effects = ahead ? [sendDigest(peer)] : [];
     const offered = { type: 'announce', topic, records: [], ids: offer } as const;
     return offer.length > 0 ? [...effects, send(peer, offered)] : effects;
   };
 
   /** Asks for the ranges that a digest shows and the log lacks. Only the newest pull to a peer is open. */
-  const pull = (peer: Did, claim: Summary): readonly Effect[] => {
-    const wish = reconciliation.request(log, claim);
-    if (wish.ranges.length === 0) return [];
-    const question = { ...wish, maxBytes: settings.pullBytesMax, nonce: nonce(random) };
-    pulls.set(peer, { nonce: question.nonce, claim });
+  const pull = (peer: Did, digest: Summary): readonly Effect[] => {
+    const request = reconciliation.request(log, digest);
+    if (request.ranges.length === 0) return [];
+    const question = { ...request, maxBytes: settings.pullBytesMax, nonce: nonce(random) };
+    pulls.set(peer, { nonce: question.nonce, digest });
     return [send(peer, { type: 'pull-request', ...question })];
   };
 
-  const serve = (peer: Did, wish: PullRequest) => {
-    const served = reconciliation.serve(log, wish, wish.maxBytes, read);
-    const answered = { type: 'pull-response', topic, done: true, nonce: wish.nonce } as const;
+  const serve = (peer: Did, request: PullRequest) => {
+    const served = reconciliation.serve(log, request, request.maxBytes, read);
+    const answered = { type: 'pull-response', topic, done: true, nonce: request.nonce } as const;
     return [send(peer, { ...answered, ...served })];
   };
 
@@ -156,21 +156,21 @@ export const create: CreateGossip = (options) => {
     const { fresh, effects } = take(response.records, peer);
     if (!response.done) return effects;
     pulls.delete(peer);
-    return fresh.length > 0 ? [...effects, ...pull(peer, question.claim)] : effects;
+    return fresh.length > 0 ? [...effects, ...pull(peer, question.digest)] : effects;
   };
 
   return {
     knowledge: log,
     waiting: () => ({ records: waiting.length, missing: missing() }),
     restore(record) {
-      if (!log.add(record)) throw new Error(`${record.id} names what is gone, or does not fit`);
+      if (!log.add(record)) throw new Error(`${record.id} lacks a parent, or does not fit`);
     },
     start: () => [later(pace.next(), 'digest')],
     publish: (_now, record) => take([asJson(record)], self).effects,
-    import: (_now, claims) => take(claims, self).effects,
+    import: (_now, incoming) => take(incoming, self).effects,
     joined(_now, peer) {
       listeners.add(peer);
-      return [tell(peer)];
+      return [sendDigest(peer)];
     },
     left(_now, peer) {
       listeners.delete(peer);
@@ -204,7 +204,7 @@ export const create: CreateGossip = (options) => {
     },
     elapsed(_now, timer) {
       if (timer === 'ask') return askAgain();
-      const told = few(listeners, random).map(tell);
+      const told = few(listeners, random).map(sendDigest);
       return [...told, ...askAgain(), later(pace.next(), 'digest')];
     },
   };

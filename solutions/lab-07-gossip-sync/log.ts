@@ -52,8 +52,8 @@ export const create: CreateTopicLog = (topic) => {
 
     /** 07.3 The vector of one record. */
     clockOf: (id) =>
-      fold<VectorClock>(all(), ({ author, sequence }, below) =>
-        ofRecord(author, sequence, below),
+      fold<VectorClock>(all(), ({ author, sequence }, ofParents) =>
+        ofRecord(author, sequence, ofParents),
       ).get(id),
   };
 };

@@ -51,9 +51,13 @@ const topOf = (file: string, texts: ReadonlyMap<string, string>): SourceLine => 
 export const whereIs = (
   subject: Subject,
   texts: ReadonlyMap<string, string>,
-  { file, symbol }: Place,
+  { file, symbol, formerSymbol }: Place,
 ): SourceLine => {
   const name = fileOf(subject, file);
   if (symbol === TOP) return topOf(name, texts);
-  return { file: name, line: lineOf(texts.get(name) ?? '', symbol) ?? 1, symbol };
+  for (const each of formerSymbol === undefined ? [symbol] : [symbol, formerSymbol]) {
+    const line = lineOf(texts.get(name) ?? '', each);
+    if (line !== undefined) return { file: name, line, symbol: each };
+  }
+  return { file: name, line: 1, symbol };
 };

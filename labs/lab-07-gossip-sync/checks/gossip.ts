@@ -1,9 +1,9 @@
 /** 07.5 to 07.10: gossip in worlds of two and three nodes. */
-import type { Check, Finding, Place } from '#checkpoint';
+import type { Check, Finding } from '#checkpoint';
 import { ownSchedules } from '#labs/harness/gossip-world/own.ts';
 import { playingWith } from '#labs/harness/gossip-world/playing.ts';
 import { adapter } from '../adapter.ts';
-import { places } from '../places.ts';
+import { inGossip, places } from '../places.ts';
 import {
   cuts,
   holes,
@@ -30,8 +30,6 @@ export const own = ownSchedules(inWorlds, {
   place: { file: 'gossip.ts', symbol: 'create' },
 });
 
-const at = (symbol: string): Place => ({ file: 'gossip.ts', symbol });
-
 const notPushed = (finding: Finding): Finding => {
   if (finding.diagnosis !== 'never-compares-notes') return finding;
   return {
@@ -56,7 +54,7 @@ export const gossipChecks: readonly Check[] = [
       id: '07.5',
       law: 'A new entry is stored, delivered, announced; each new receiver passes it on',
       points: 9,
-      place: at('settle'),
+      place: inGossip('addReady'),
       demands: { everywhere: true, waives: isNotFor('07.5') },
       inputs: pushes,
       sharpen: notPushed,
@@ -71,7 +69,7 @@ export const gossipChecks: readonly Check[] = [
       after: ['07.5'],
       law: 'An entry waits for missing parents, which are requested until they come',
       points: 9,
-      place: at('ask'),
+      place: inGossip('ask'),
       demands: { everywhere: true, waives: isNotFor('07.6') },
       inputs: holes,
       isFair: lastPushArrives,
@@ -87,7 +85,7 @@ export const gossipChecks: readonly Check[] = [
         after: ['07.5'],
         law: 'What a push lost, a digest finds and a pull brings',
         points: 9,
-        place: at('compare'),
+        place: inGossip('compare'),
         demands: { everywhere: true, waives: isNotFor('07.7') },
         inputs: cuts,
         proves: (count) =>
@@ -102,7 +100,7 @@ export const gossipChecks: readonly Check[] = [
       after: ['07.5', '07.7'],
       law: 'Nodes share no state, and converge at once when a partition heals',
       points: 7,
-      place: at('joined'),
+      place: inGossip('joined'),
       demands: { everywhere: true, waives: isNotFor('07.8') },
       inputs: partitions,
       sharpen: notGreeted,
@@ -117,7 +115,7 @@ export const gossipChecks: readonly Check[] = [
       after: ['07.5', '07.6', '07.7', '07.8'],
       law: 'Three nodes converge and come to rest, whatever the network did before',
       points: 13,
-      place: at('giveUp'),
+      place: inGossip('giveUp'),
       demands: { everywhere: true, quiet: true, waives: isNotFor('07.9') },
       inputs: storms,
       proves: (count) =>
@@ -132,7 +130,7 @@ export const gossipChecks: readonly Check[] = [
       after: ['07.5', '07.7', '07.8', '07.9'],
       law: 'Any peer that asks gets everything, in as many short answers as that takes',
       points: 6,
-      place: at('pulled'),
+      place: inGossip('pulled'),
       demands: { everywhere: true, waives: isNotFor('07.10') },
       inputs: lateJoiners,
       sharpen: notGreeted,

@@ -11,7 +11,7 @@ import type { Name } from '#labs/harness/gossip-world/step.ts';
 import { linesWithDrops } from '#labs/harness/gossip-world/drops.ts';
 import { createWorld, type Answer, type World } from '#labs/harness/gossip-world/world.ts';
 import { adapter } from '../adapter.ts';
-import { places } from '../places.ts';
+import { inGossip, places } from '../places.ts';
 import { isNotFor } from './once.ts';
 import { RULES, type RuleKey } from './rules.ts';
 import { byzantineScenes } from './scenes/byzantine.ts';
@@ -224,7 +224,7 @@ export const liarChecks: readonly Check[] = [
       after: ['07.5', '07.6', '07.7', '07.8', '07.9'],
       law: 'A lie is at most a reason to ask: nothing forged enters, refusals are noted',
       points: 8,
-      place: { file: 'gossip.ts', symbol: 'settle' },
+      place: inGossip('addReady'),
       // The solution of the first release went on asking for what it had refused.
       inputs: ({ isEarlier = false }) =>
         (Object.keys(isEarlier ? LIES : STORIES) as Lie[]).map((lie) => ({ lie })),

@@ -17,6 +17,7 @@ import { create as createLog } from './log.ts';
 const send = (peer: Did, message: TopicMessage): Effect => ({ effect: 'send', peer, message });
 /** Sets a timer, which runs out once and then calls `elapsed`. Setting it again replaces its old time. */
 const later = (delayMs: number, timer: string): Effect => ({ effect: 'schedule', timer, delayMs });
+/** Reports an event, such as a refused record. The node counts these for its operator. */
 const note = (event: GossipEvent, peer: Did): Effect => ({ effect: 'log', event, peer });
 
 /** The result of `take`. */
@@ -28,6 +29,7 @@ interface Taken {
 
 /** Keep all state inside this function, because several nodes run in one process. */
 export const create: CreateGossip = (options) => {
+  // `self` is the DID of this node: the string that identifies it. `topic` names the set of entries that it shares.
   const { self, topic, records, trust, reconciliation, read, random, settings } = options;
   const log = createLog(topic);
 
@@ -38,13 +40,14 @@ export const create: CreateGossip = (options) => {
   /** Entries that cannot enter the log, because a parent is missing. */
   let waiting: readonly SignedRecord[] = [];
 
+  /** Whether the entry is in the log, or waits. */
   const isHere = (id: RecordId) => log.has(id) || waiting.some((record) => record.id === id);
   /** The parents of waiting entries that are not here. */
   const missing = () => [...new Set(waiting.flatMap(log.missing))].filter((id) => !isHere(id));
 
-  /** Given: the entry in a `claim`, which is JSON, or a string with the reason to refuse it. Step 4 returns here. */
-  const open = (claim: Json): SignedRecord | GossipEvent => {
-    const record = claim as unknown as SignedRecord;
+  /** Given: the entry in this unverified JSON, or a string with the reason to refuse it. Step 4 returns here. */
+  const open = (json: Json): SignedRecord | GossipEvent => {
+    const record = json as unknown as SignedRecord;
     return isHere(record.id) ? 'record_duplicate' : record;
   };
 
@@ -52,10 +55,10 @@ export const create: CreateGossip = (options) => {
    * 07.5 All entries come in here, in any order. `from` is the peer that sent them, or `self` if this node wrote
    * them or read them from a file. Each is stored and then delivered, once, as soon as its parents are.
    */
-  const take = (claims: readonly Json[], from: Did): Taken => todo('07.5');
+  const take = (incoming: readonly Json[], from: Did): Taken => todo('07.5');
 
-  /** 07.5 Afterwards, only entries with a missing parent wait. Returns those that entered the log, parents first. */
-  const settle = (): readonly SignedRecord[] => todo('07.5');
+  /** 07.5 Adds waiting entries to the log, until the rest all lack a parent. Returns the added ones, parents first. */
+  const addReady = (): readonly SignedRecord[] => todo('07.5');
 
   /** 07.5 The push, to at least two listeners other than `from`, as far as there are any. No new entry, no message. */
   const announce = (fresh: readonly SignedRecord[], from: Did): readonly Effect[] => todo('07.5');
@@ -79,10 +82,10 @@ export const create: CreateGossip = (options) => {
 
   const pace = createPace(settings, random);
   /** The open pull to each peer: its nonce, and the digest that led to it. */
-  const pulls = new Map<Did, { readonly nonce: string; readonly claim: Summary }>();
+  const pulls = new Map<Did, { readonly nonce: string; readonly digest: Summary }>();
 
   /** Given: sends a digest to one peer. */
-  const tell = (peer: Did): Effect =>
+  const sendDigest = (peer: Did): Effect =>
     send(peer, { type: 'digest', ...reconciliation.summarise(log), nonce: nonce(random) });
 
   /** 07.7 The timer `digest` has run out. Digests never stop, not even after hours without a listener. */
@@ -92,22 +95,22 @@ export const create: CreateGossip = (options) => {
   };
 
   /**
-   * 07.7 A digest came. `reconciliation.compare(log, claim)` says whether this node is `behind`, `ahead`, or both. If
+   * 07.7 A digest came. `reconciliation.compare(log, digest)` says whether this node is `behind`, `ahead`, or both. If
    * its `offer` has ids, the peer gets them in an `announce`: they are differences that vectors do not show.
    */
-  const compare = (peer: Did, claim: Summary): readonly Effect[] => todo('07.7');
+  const compare = (peer: Did, digest: Summary): readonly Effect[] => todo('07.7');
 
   /**
-   * 07.7 Asks for what the digest shows and the log lacks: the `ranges` of `reconciliation.request(log, claim)`, if it
+   * 07.7 Asks for what the digest shows and the log lacks: the `ranges` of `reconciliation.request(log, digest)`, if it
    * has any. One answer may have `settings.pullBytesMax` bytes.
    */
-  const pull = (peer: Did, claim: Summary): readonly Effect[] => todo('07.7');
+  const pull = (peer: Did, digest: Summary): readonly Effect[] => todo('07.7');
 
   /**
    * 07.7 Every pull gets one answer with its nonce, even an empty one.
-   * `reconciliation.serve(log, wish, wish.maxBytes, read)` gives its `records` and `truncated`.
+   * `reconciliation.serve(log, request, request.maxBytes, read)` gives its `records` and `truncated`.
    */
-  const serve = (peer: Did, wish: PullRequest): readonly Effect[] => todo('07.7');
+  const serve = (peer: Did, request: PullRequest): readonly Effect[] => todo('07.7');
 
   /**
    * 07.7 An answer came, or a piece of it: the last piece is `done`, and closes the pull. It is good practice, without
@@ -134,14 +137,16 @@ export const create: CreateGossip = (options) => {
   // --- Given: which input calls which function ----------------------------------------------------
 
   return {
+    // The node calls the log `knowledge`. After a restart, it calls `restore` with each stored entry.
     knowledge: log,
     waiting: () => ({ records: waiting.length, missing: missing() }),
     restore(record) {
-      if (!log.add(record)) throw new Error(`${record.id} names what is gone, or does not fit`);
+      if (!log.add(record)) throw new Error(`${record.id} lacks a parent, or does not fit`);
     },
     start: () => [later(pace.next(), 'digest')],
+    // This node has written an entry (`publish`), or has read entries from a file (`import`).
     publish: (_now, record) => take([asJson(record)], self).effects,
-    import: (_now, claims) => take(claims, self).effects,
+    import: (_now, incoming) => take(incoming, self).effects,
     joined,
     elapsed,
     left(_now, peer) {

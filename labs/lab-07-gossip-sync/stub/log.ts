@@ -45,8 +45,8 @@ export const create: CreateTopicLog = (topic) => {
 
     /** Given: the vector of one entry, by your `ofRecord`. */
     clockOf: (id) =>
-      fold<VectorClock>(all(), ({ author, sequence }, below) =>
-        ofRecord(author, sequence, below),
+      fold<VectorClock>(all(), ({ author, sequence }, ofParents) =>
+        ofRecord(author, sequence, ofParents),
       ).get(id),
   };
 };

@@ -9,7 +9,7 @@ export const late: readonly Mutant[] = [
     misconception: 'I have asked, I was answered, so now I have everything.',
     edits: [
       ...inGossip(
-        'return fresh.length > 0 ? [...effects, ...pull(peer, question.claim)] : effects;',
+        'return fresh.length > 0 ? [...effects, ...pull(peer, question.digest)] : effects;',
         'return effects;',
       ),
       ...inGossip(
@@ -25,8 +25,8 @@ export const late: readonly Mutant[] = [
     name: 'asks-from-the-start',
     misconception: 'If I ask for the whole chain, nothing can be left out.',
     edits: inGossip(
-      'const question = { ...wish,',
-      'const ranges = wish.ranges.map((range) => ({ ...range, from: 1 }));\n    const question = { ...wish, ranges,',
+      'const question = { ...request,',
+      'const ranges = request.ranges.map((range) => ({ ...range, from: 1 }));\n    const question = { ...request, ranges,',
     ),
     killedBy: '07.10',
     diagnosis: 'asks-for-what-it-has',

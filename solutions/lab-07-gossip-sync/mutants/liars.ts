@@ -8,9 +8,9 @@ export const liars: readonly Mutant[] = [
     name: 'opens-nothing',
     misconception: 'It has the shape of a record, and the sender has checked it.',
     edits: inGossip(
-      `const opened = records.open(claim);
+      `const opened = records.open(json);
     if (!opened.ok) return \`record_\${opened.status}\`;`,
-      `const opened = { value: claim as unknown as SignedRecord };
+      `const opened = { value: json as unknown as SignedRecord };
     if (id === undefined) return 'record_malformed';`,
     ),
     killedBy: '07.11',
@@ -22,14 +22,14 @@ export const liars: readonly Mutant[] = [
     misconception: 'I have asked for this one by its id, so the answer is what I asked for.',
     edits: [
       ...inGossip(
-        'const take = (claims: readonly Json[], from: Did) => {',
-        'const take = (claims: readonly Json[], from: Did, asked = false) => {',
+        'const take = (incoming: readonly Json[], from: Did) => {',
+        'const take = (incoming: readonly Json[], from: Did, asked = false) => {',
       ),
       ...inGossip('const asked = missing();', 'const before = missing();'),
       ...inGossip('!asked.includes(id)', '!before.includes(id)'),
       ...inGossip(
-        'const opened = open(claim);',
-        'const opened = asked ? (claim as unknown as SignedRecord) : open(claim);',
+        'const opened = open(json);',
+        'const opened = asked ? (json as unknown as SignedRecord) : open(json);',
       ),
       ...inGossip(
         'return take(message.records, peer).effects;',
@@ -87,7 +87,7 @@ export const liars: readonly Mutant[] = [
     name: 'waits-for-the-refused',
     misconception: 'I have refused the entry, so it is done.',
     edits: inGossip(
-      '      if (FINAL.includes(opened as GossipEvent)) giveUp([claimedId(claim)!]);\n',
+      '      if (FINAL.includes(opened as GossipEvent)) giveUp([claimedId(json)!]);\n',
       '',
     ),
     killedBy: '07.11',
@@ -101,7 +101,7 @@ export const liars: readonly Mutant[] = [
     edits: inGossip('      else giveUp([record.id]);\n', ''),
     killedBy: '07.11',
     diagnosis: 'waits-for-the-unfit',
-    place: { file: 'gossip.ts', symbol: 'settle' },
+    place: { file: 'gossip.ts', symbol: 'addReady' },
   },
   {
     name: 'ignores-what-the-log-says',
@@ -112,7 +112,7 @@ export const liars: readonly Mutant[] = [
     ),
     killedBy: '07.11',
     diagnosis: 'stored-what-does-not-fit',
-    place: { file: 'gossip.ts', symbol: 'settle' },
+    place: { file: 'gossip.ts', symbol: 'addReady' },
   },
   {
     name: 'asks-for-what-came',
@@ -127,10 +127,10 @@ export const liars: readonly Mutant[] = [
   },
   {
     name: 'one-bad-spoils-all',
-    misconception: 'One bad claim shows that the peer lies, so I take nothing of that message.',
+    misconception: 'One bad record shows that the peer lies, so I take nothing of that message.',
     edits: inGossip(
       '    const asked = missing();\n',
-      "    const asked = missing();\n    if (claims.some((claim) => !records.open(claim).ok)) {\n      return { fresh: [], effects: [note('record_malformed', from)] };\n    }\n",
+      "    const asked = missing();\n    if (incoming.some((json) => !records.open(json).ok)) {\n      return { fresh: [], effects: [note('record_malformed', from)] };\n    }\n",
     ),
     killedBy: '07.11',
     diagnosis: 'one-refusal-spoils-all',
@@ -142,8 +142,8 @@ export const liars: readonly Mutant[] = [
     edits: [
       ...inGossip('const { fresh, effects } = take(', 'const { effects } = take('),
       ...inGossip(
-        'return fresh.length > 0 ? [...effects, ...pull(peer, question.claim)] : effects;',
-        'return [...effects, ...pull(peer, question.claim)];',
+        'return fresh.length > 0 ? [...effects, ...pull(peer, question.digest)] : effects;',
+        'return [...effects, ...pull(peer, question.digest)];',
       ),
     ],
     killedBy: '07.11',

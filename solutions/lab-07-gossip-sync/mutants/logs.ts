@@ -44,8 +44,8 @@ export const logs: readonly Mutant[] = [
     edits: inLog(
       CLOCK,
       `[
-        ...fold<VectorClock>(all(), ({ author, sequence }, below) =>
-          ofRecord(author, sequence, below),
+        ...fold<VectorClock>(all(), ({ author, sequence }, ofParents) =>
+          ofRecord(author, sequence, ofParents),
         ).values(),
       ].at(-1) ?? new Map(),`,
     ),

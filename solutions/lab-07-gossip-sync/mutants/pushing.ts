@@ -9,7 +9,7 @@ export const pushing: readonly Mutant[] = [
     misconception: 'What I hear I pass on; whoever has it already can ignore it.',
     edits: inGossip(
       'announce(fresh, from)',
-      'announce(claims as unknown as readonly SignedRecord[], from)',
+      'announce(incoming as unknown as readonly SignedRecord[], from)',
     ),
     killedBy: '07.5',
     diagnosis: 'rebroadcast',
@@ -80,14 +80,14 @@ export const pushing: readonly Mutant[] = [
   },
   {
     name: 'stores-all-anew',
-    misconception: 'settle brings the log in order, so it returns the log.',
+    misconception: 'addReady brings the log in order, so it returns the log.',
     edits: inGossip(
       'return entered;',
       'return [...log.ordered().flatMap((id) => read(id) ?? []), ...entered];',
     ),
     killedBy: '07.5',
     diagnosis: 'stores-what-is-old',
-    place: { file: 'gossip.ts', symbol: 'settle' },
+    place: { file: 'gossip.ts', symbol: 'addReady' },
   },
   {
     name: 'sooner-unchecked',
@@ -107,7 +107,7 @@ export const pushing: readonly Mutant[] = [
     misconception: 'The ledger gets whatever arrives.',
     edits: inGossip(
       '      if (FINAL',
-      "      const copy = opened === 'record_duplicate' && read(claimedId(claim)!);\n      if (copy) effects.push({ effect: 'deliver', record: copy });\n      if (FINAL",
+      "      const copy = opened === 'record_duplicate' && read(claimedId(json)!);\n      if (copy) effects.push({ effect: 'deliver', record: copy });\n      if (FINAL",
     ),
     killedBy: '07.5',
     diagnosis: 'delivered-twice',

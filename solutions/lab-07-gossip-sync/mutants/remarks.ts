@@ -9,7 +9,7 @@ export const remarks: readonly Mutant[] = [
   {
     name: 'tells-the-first-ten',
     misconception: 'Ten listeners are enough, so it does not matter which ones.',
-    edits: inGossip('few(listeners, random).map(tell)', '[...listeners].slice(0, 10).map(tell)'),
+    edits: inGossip('few(listeners, random).map(sendDigest)', '[...listeners].slice(0, 10).map(sendDigest)'),
     killedBy: '07.7',
     remark: 'listener-left-out',
     diagnosis: 'listener-left-out',
@@ -68,8 +68,8 @@ export const remarks: readonly Mutant[] = [
     name: 'pulls-only-from-listeners',
     misconception: 'Only a listener sends digests.',
     edits: inGossip(
-      'if (behind) return pull(peer, claim);',
-      'if (behind) return listeners.has(peer) ? pull(peer, claim) : [];',
+      'if (behind) return pull(peer, digest);',
+      'if (behind) return listeners.has(peer) ? pull(peer, digest) : [];',
     ),
     killedBy: '07.10',
     remark: 'digest-of-stranger',

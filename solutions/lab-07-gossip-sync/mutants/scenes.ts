@@ -49,7 +49,7 @@ export const scenes: readonly Mutant[] = [
   {
     name: 'serves-by-its-own-limit',
     misconception: 'The settings say how long an answer may be.',
-    edits: inGossip('wish.maxBytes, read', 'settings.pullBytesMax, read'),
+    edits: inGossip('request.maxBytes, read', 'settings.pullBytesMax, read'),
     killedBy: '07.10',
     isSlip: true,
     diagnosis: 'serves-something-else',
@@ -59,8 +59,8 @@ export const scenes: readonly Mutant[] = [
     name: 'gives-up-everything',
     misconception: 'A peer lacks an entry, so waiting is of no use.',
     edits: inGossip(
-      'const leaving = waiting.filter(isVain);',
-      'const leaving = waiting.some(isVain) ? waiting : [];',
+      'const leaving = waiting.filter(needsAbsent);',
+      'const leaving = waiting.some(needsAbsent) ? waiting : [];',
     ),
     killedBy: '07.9',
     diagnosis: 'stores-other-entries',
@@ -81,7 +81,7 @@ export const scenes: readonly Mutant[] = [
   {
     name: 'reads-null',
     misconception: 'A record is an object, so it has an id.',
-    edits: inGossip('const id = claimedId(claim);', 'const { id } = claim as { id?: RecordId };'),
+    edits: inGossip('const id = claimedId(json);', 'const { id } = json as { id?: RecordId };'),
     killedBy: '07.11',
     diagnosis: NO_RESULT,
     place: at('open'),

@@ -36,8 +36,8 @@ export const storms: readonly Mutant[] = [
     name: 'waits-for-one-answer',
     misconception: 'I have asked that peer already; until it answers I ask it nothing more.',
     edits: inGossip(
-      'if (wish.ranges.length === 0) return [];',
-      'if (wish.ranges.length === 0 || pulls.has(peer)) return [];',
+      'if (request.ranges.length === 0) return [];',
+      'if (request.ranges.length === 0 || pulls.has(peer)) return [];',
     ),
     killedBy: '07.7',
     diagnosis: 'pulls-once',

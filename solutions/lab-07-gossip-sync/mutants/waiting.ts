@@ -72,7 +72,7 @@ export const waiting: readonly Mutant[] = [
     ),
     killedBy: '07.6',
     diagnosis: 'left-waiting',
-    place: { file: 'gossip.ts', symbol: 'settle' },
+    place: { file: 'gossip.ts', symbol: 'addReady' },
     listedAs: ['One arrival'],
   },
   {

@@ -40,11 +40,11 @@ const push = [
     '07.5',
     `{
     const effects = [];
-    for (const claim of claims) {
-      const opened = open(claim);
+    for (const json of incoming) {
+      const opened = open(json);
       if (typeof opened !== 'string') waiting = [...waiting, opened];
     }
-    const fresh = settle();
+    const fresh = addReady();
     for (const record of fresh) effects.push({ effect: 'store', record }, { effect: 'deliver', record });
     return { fresh, effects: [...effects, ...announce(fresh, from), ...ask(missing(), from)] };
   }`,
@@ -57,7 +57,7 @@ const push = [
     if (!ready) return [];
     waiting = waiting.filter((record) => record !== ready);
     log.add(ready);
-    return [ready, ...settle()];
+    return [ready, ...addReady()];
   }`,
   ),
   gossip(
@@ -85,22 +85,22 @@ const push = [
 ];
 
 const repair = [
-  gossip('return ', '07.7', "[...few(listeners, random).map(tell), later(pace.next(), 'digest')]"),
+  gossip('return ', '07.7', "[...few(listeners, random).map(sendDigest), later(pace.next(), 'digest')]"),
   gossip(
-    `compare = (peer: Did, claim: Summary${EFFECTS}`,
+    `compare = (peer: Did, digest: Summary${EFFECTS}`,
     '07.7',
     `{
-    const { offer: ids } = reconciliation.compare(log, claim);
-    return [...pull(peer, claim), ...(ids.length > 0 ? [send(peer, { type: 'announce', topic, records: [], ids })] : [])];
+    const { offer: ids } = reconciliation.compare(log, digest);
+    return [...pull(peer, digest), ...(ids.length > 0 ? [send(peer, { type: 'announce', topic, records: [], ids })] : [])];
   }`,
   ),
   gossip(
     `Summary${EFFECTS}`,
     '07.7',
     `{
-    const { ranges } = reconciliation.request(log, claim);
+    const { ranges } = reconciliation.request(log, digest);
     if (ranges.length === 0) return [];
-    pulls.set(peer, { nonce: nonce(random), claim });
+    pulls.set(peer, { nonce: nonce(random), digest });
     return [send(peer, { type: 'pull-request', topic, ranges, maxBytes: settings.pullBytesMax, nonce: pulls.get(peer).nonce })];
   }`,
   ),
@@ -108,7 +108,7 @@ const repair = [
     `PullRequest${EFFECTS}`,
     '07.7',
     `[send(peer, {
-    type: 'pull-response', topic, nonce: wish.nonce, done: true, ...reconciliation.serve(log, wish, wish.maxBytes, read),
+    type: 'pull-response', topic, nonce: request.nonce, done: true, ...reconciliation.serve(log, request, request.maxBytes, read),
   })]`,
   ),
   gossip(
@@ -119,10 +119,10 @@ const repair = [
     if (asked?.nonce !== response.nonce) return [note('response_unsolicited', peer)];
     const { fresh, effects } = take(response.records, peer);
     if (response.done) pulls.delete(peer);
-    return response.done ? [...effects, ...pull(peer, asked.claim)] : effects;
+    return response.done ? [...effects, ...pull(peer, asked.digest)] : effects;
   }`,
   ),
-  change('listeners.add(peer);\n    return [];', 'listeners.add(peer);\n    return [tell(peer)];'),
+  change('listeners.add(peer);\n    return [];', 'listeners.add(peer);\n    return [sendDigest(peer)];'),
   gossip(
     '',
     '07.9',
@@ -138,24 +138,24 @@ const repair = [
 export const AGAINST_LIARS = {
   valid: [
     change(
-      'const record = claim as unknown as SignedRecord;',
-      `const { ok, status, value: record } = records.open(claim);
+      'const record = json as unknown as SignedRecord;',
+      `const { ok, status, value: record } = records.open(json);
       if (!ok) return 'record_' + status;
       if (record.topic !== topic) return 'record_topic_unknown';
       if (!trust.mayPublish(topic, record.author)) return 'record_not_permitted';`,
     ),
-    change('log.add(ready);', 'if (!log.add(ready)) { return settle(); }'),
+    change('log.add(ready);', 'if (!log.add(ready)) { return addReady(); }'),
   ].flat(),
   counted: change(
     '[...waiting, opened];',
     '[...waiting, opened]; else effects.push(note(opened, from));',
   ),
-  bounded: change('= settle();', '= settle(); waiting = waiting.slice(-settings.waitingMax);'),
+  bounded: change('= addReady();', '= addReady(); waiting = waiting.slice(-settings.waitingMax);'),
   ending: [
-    change('{ return settle(); }', '{ giveUp([ready.id]); return settle(); }'),
+    change('{ return addReady(); }', '{ giveUp([ready.id]); return addReady(); }'),
     change(
-      '= open(claim);',
-      "= open(claim); if (['record_topic_unknown', 'record_not_permitted'].includes(opened)) giveUp([claimedId(claim)]);",
+      '= open(json);',
+      "= open(json); if (['record_topic_unknown', 'record_not_permitted'].includes(opened)) giveUp([claimedId(json)]);",
     ),
     change('const effects = [];', 'const effects = []; const asked = missing();'),
     change('ask(missing(), from)', 'ask(missing().filter((id) => !asked.includes(id)), from)'),
@@ -170,7 +170,7 @@ export const afterSteps = (count: number) =>
 /** For each step, a program that runs without its idea. */
 export const WITHOUT_STEP = [
   [...afterSteps(1), ...inFile('log.ts')(MAY_ENTER, '!held.has(record.id)')],
-  [...afterSteps(2), ...change('= settle();', '= settle(); waiting = [];')],
+  [...afterSteps(2), ...change('= addReady();', '= addReady(); waiting = [];')],
   [...afterSteps(2), ...gossip('return ', '07.7', '[]')],
   afterSteps(3),
 ];

@@ -42,15 +42,15 @@ const CARELESS = {
       {
         file: 'gossip.ts',
         find: "if (question?.nonce !== response.nonce) return [note('response_unsolicited', peer)];",
-        replace: 'const claim = response.truncated ? question!.claim : undefined;',
+        replace: 'const digest = response.truncated ? question!.digest : undefined;',
       },
       {
         file: 'gossip.ts',
-        find: 'return fresh.length > 0 ? [...effects, ...pull(peer, question.claim)] : effects;',
-        replace: 'return claim && fresh.length > 0 ? [...effects, ...pull(peer, claim)] : effects;',
+        find: 'return fresh.length > 0 ? [...effects, ...pull(peer, question.digest)] : effects;',
+        replace: 'return digest && fresh.length > 0 ? [...effects, ...pull(peer, digest)] : effects;',
       },
     ],
-    reason: /^gossip\.ts:\d+ throws TypeError: .*'claim'/,
+    reason: /^gossip\.ts:\d+ throws TypeError: .*'digest'/,
     input: /a truncated pull-response that nobody asked for/,
   },
 };

@@ -18,12 +18,12 @@ const edits: readonly Edit[] = [
   withTodo,
   {
     file: 'gossip.ts',
-    find: 'return [tell(peer)];\n    },\n    left',
+    find: 'return [sendDigest(peer)];\n    },\n    left',
     replace: 'return [];\n    },\n    left',
   },
   {
     file: 'gossip.ts',
-    find: 'const told = few(listeners, random).map(tell);',
+    find: 'const told = few(listeners, random).map(sendDigest);',
     replace: "const told = few(listeners, random).map(() => todo('07.7'));",
   },
 ];

@@ -107,7 +107,7 @@ export const byzantineScenes: readonly Scene[] = [
     },
     expects: stores(['mallory#1', ...numbered('cleo', 2)]),
     because: 'an entry that `log.add` refuses has no effect on the others',
-    symbol: 'settle',
+    symbol: 'addReady',
   },
   {
     rule: 'harmless',

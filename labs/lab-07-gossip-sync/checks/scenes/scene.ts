@@ -22,7 +22,7 @@ import { noteSharing, whySharing } from '#labs/harness/world/shared-state.ts';
 import { TRACE_MAX } from '#labs/harness/gossip-world/trace.ts';
 import { createWorld, type LayersOf } from '#labs/harness/gossip-world/world.ts';
 import { adapter } from '../../adapter.ts';
-import { places } from '../../places.ts';
+import { inGossip, places } from '../../places.ts';
 import { isNotFor } from '../once.ts';
 import { RULES, type RuleKey } from '../rules.ts';
 import { NO_DIGEST } from '../schedules.ts';
@@ -162,7 +162,7 @@ const judgeScene = (id: string, scene: Scene, run: WorldRun): Finding | undefine
       ? lines
       : [...lines.slice(0, 2), { text: '...' }, ...lines.slice(4 - TRACE_MAX)];
   const trace = [...shown, { atMs: endOf(run), mark: 'at the end', text: words.saw, bad: true }];
-  const place = { file: 'gossip.ts', symbol };
+  const place = inGossip(symbol);
   return withPrints({ because, ...words, input, trace, place, about: { node: 'ben' } }, run);
 };
 

@@ -23,39 +23,39 @@ export const create: CreateGossip = (options) => {
   const listeners = new Set<Did>();
   const pace = createPace(settings, random);
   let waiting: readonly SignedRecord[] = [];
-  const pulls = new Map<Did, { readonly nonce: string; readonly claim: Summary }>();
+  const pulls = new Map<Did, { readonly nonce: string; readonly digest: Summary }>();
 
   const isHere = (id: RecordId) => log.has(id) || waiting.some((record) => record.id === id);
   const missing = () => [...new Set(waiting.flatMap(log.missing))].filter((id) => !isHere(id));
 
-  // take: open each claim, and skip those that it refuses. Add the records to waiting, then settle. Return store
+  // take: open each incoming record, and skip those that it refuses. Add the records to waiting, then call addReady. Return store
   // and deliver for each record that entered the log, then announce these records.
-  // settle: move the records without a missing parent into the log. Repeat this until no record moves.
+  // addReady: move the records without a missing parent into the log. Repeat this until no record moves.
   // announce: if there is such a record, one broadcast to a few listeners, without the peer that sent the
   // records.
   //
   // open: look at claimedId first, then at records.open, the topic and the author.
-  // take: each refusal becomes a note. If more than waitingMax entries still wait after settle, the oldest ones leave.
-  // settle: an entry that has no missing parent and that log.add refuses leaves waiting too. Otherwise it stays
+  // take: each refusal becomes a note. If more than waitingMax entries still wait after addReady, the oldest ones leave.
+  // addReady: an entry that has no missing parent and that log.add refuses leaves waiting too. Otherwise it stays
   // there for ever.
-  // take, settle: if a genuine entry is refused for good, call giveUp with its id. A forged record is no reason
+  // take, addReady: if a genuine entry is refused for good, call giveUp with its id. A forged record is no reason
   // for that.
   // take, pulled: ask only for ids that were not missing before, and pull again only if the answer brought an
   // entry into the log.
-  const take = (claims: readonly Json[], from: Did): Taken => {
+  const take = (incoming: readonly Json[], from: Did): Taken => {
     const before = missing();
     const effects: Effect[] = [];
-    for (const claim of claims) {
-      const opened = open(claim);
+    for (const json of incoming) {
+      const opened = open(json);
       if (typeof opened !== 'string') {
         waiting = [...waiting, opened];
         continue;
       }
       effects.push(note(opened, from));
       if (opened === 'record_topic_unknown' || opened === 'record_not_permitted')
-        giveUp([claimedId(claim)!]);
+        giveUp([claimedId(json)!]);
     }
-    const fresh = settle();
+    const fresh = addReady();
     while (waiting.length > settings.waitingMax) waiting = waiting.slice(1);
     for (const record of fresh)
       effects.push({ effect: 'store', record }, { effect: 'deliver', record });
@@ -69,23 +69,23 @@ export const create: CreateGossip = (options) => {
     return { fresh, effects };
   };
 
-  const open = (claim: Json): SignedRecord | GossipEvent => {
-    const id = claimedId(claim);
+  const open = (json: Json): SignedRecord | GossipEvent => {
+    const id = claimedId(json);
     if (id !== undefined && isHere(id)) return 'record_duplicate';
-    const opened = records.open(claim);
+    const opened = records.open(json);
     if (!opened.ok) return `record_${opened.status}`;
     if (opened.value.topic !== topic) return 'record_topic_unknown';
     if (!trust.mayPublish(topic, opened.value.author)) return 'record_not_permitted';
     return opened.value;
   };
 
-  const settle = (): readonly SignedRecord[] => {
+  const addReady = (): readonly SignedRecord[] => {
     const ready = waiting.filter((record) => log.missing(record).length === 0);
     if (ready.length === 0) return [];
     waiting = waiting.filter((record) => !ready.includes(record));
     const entered = ready.filter((record) => log.add(record));
     giveUp(ready.filter((record) => !entered.includes(record)).map(({ id }) => id));
-    return [...entered, ...settle()];
+    return [...entered, ...addReady()];
   };
 
   const announce = (fresh: readonly SignedRecord[], from: Did): readonly Effect[] => {
@@ -98,7 +98,7 @@ export const create: CreateGossip = (options) => {
     return [{ effect: 'broadcast', peers, message }];
   };
 
-  // take: after settling, ask the sender for the ids that are missing now and were not missing when take began.
+  // take: after addReady, ask the sender for the ids that are missing now and were not missing when take began.
   // Leave the others to the timer.
   // ask: send a request, and set the timer ask to requestRetryMs. If the peer is this node itself, only set the
   // timer.
@@ -138,33 +138,33 @@ export const create: CreateGossip = (options) => {
     }
   };
 
-  const tell = (peer: Did): Effect =>
+  const sendDigest = (peer: Did): Effect =>
     send(peer, { type: 'digest', ...reconciliation.summarise(log), nonce: nonce(random) });
 
   // elapsed: send a digest to a few listeners, ask again for what is missing, and set the timer digest again.
-  // compare: if behind, only pull. Otherwise tell if ahead, and announce the ids of offer, if there are any.
-  // pull: if request gives ranges, send them with a new nonce, and keep nonce and claim in pulls.
+  // compare: if behind, only pull. Otherwise send a digest if ahead, and announce the ids of offer, if there are any.
+  // pull: if request gives ranges, send them with a new nonce, and keep nonce and digest in pulls.
   // serve: send the result of reconciliation.serve for the maxBytes of the request, with its nonce and done:
   // true.
   // pulled: if the nonce is not that in pulls, only note response_unsolicited. Otherwise take the records. After
   // the last piece, forget the pull. If this piece brought something into the log, pull again with the same
-  // claim.
-  const compare = (peer: Did, claim: Summary): readonly Effect[] => {
-    const { behind, ahead, offer } = reconciliation.compare(log, claim);
-    if (behind) return pull(peer, claim);
+  // digest.
+  const compare = (peer: Did, digest: Summary): readonly Effect[] => {
+    const { behind, ahead, offer } = reconciliation.compare(log, digest);
+    if (behind) return pull(peer, digest);
     return [
-      ...(ahead ? [tell(peer)] : []),
+      ...(ahead ? [sendDigest(peer)] : []),
       ...(offer.length > 0
         ? [send(peer, { type: 'announce', topic, records: [], ids: offer })]
         : []),
     ];
   };
 
-  const pull = (peer: Did, claim: Summary): readonly Effect[] => {
-    const { ranges } = reconciliation.request(log, claim);
+  const pull = (peer: Did, digest: Summary): readonly Effect[] => {
+    const { ranges } = reconciliation.request(log, digest);
     if (ranges.length === 0) return [];
     const fresh = nonce(random);
-    pulls.set(peer, { nonce: fresh, claim });
+    pulls.set(peer, { nonce: fresh, digest });
     return [
       send(peer, {
         type: 'pull-request',
@@ -176,19 +176,19 @@ export const create: CreateGossip = (options) => {
     ];
   };
 
-  const serve = (peer: Did, wish: PullRequest): readonly Effect[] => {
-    const served = reconciliation.serve(log, wish, wish.maxBytes, read);
-    return [send(peer, { type: 'pull-response', topic, ...served, nonce: wish.nonce, done: true })];
+  const serve = (peer: Did, request: PullRequest): readonly Effect[] => {
+    const served = reconciliation.serve(log, request, request.maxBytes, read);
+    return [send(peer, { type: 'pull-response', topic, ...served, nonce: request.nonce, done: true })];
   };
 
   // pulled: if the last piece of an answer brought something into the log, compute the request again from the
-  // same claim. If it has no ranges any more, everything is here.
+  // same digest. If it has no ranges any more, everything is here.
   const pulled = (peer: Did, response: PullResponse): readonly Effect[] => {
     const asked = pulls.get(peer);
     if (asked?.nonce !== response.nonce) return [note('response_unsolicited', peer)];
     const { fresh, effects } = take(response.records, peer);
     if (response.done) pulls.delete(peer);
-    return response.done && fresh.length > 0 ? [...effects, ...pull(peer, asked.claim)] : effects;
+    return response.done && fresh.length > 0 ? [...effects, ...pull(peer, asked.digest)] : effects;
   };
 
   return {
@@ -199,13 +199,13 @@ export const create: CreateGossip = (options) => {
     },
     start: () => [later(pace.next(), 'digest')],
     publish: (_now, record) => take([asJson(record)], self).effects,
-    import: (_now, claims) => take(claims, self).effects,
+    import: (_now, incoming) => take(incoming, self).effects,
 
     // joined: after the peer is added to the listeners, return one digest to this peer.
     // compare: a node that is behind only pulls, also if it is ahead too.
     joined(_now, peer) {
       listeners.add(peer);
-      return [tell(peer)];
+      return [sendDigest(peer)];
     },
     left(_now, peer) {
       listeners.delete(peer);
@@ -241,7 +241,7 @@ export const create: CreateGossip = (options) => {
 
     elapsed(_now, timer) {
       if (timer === 'ask') return askAgain();
-      return [...few(listeners, random).map(tell), ...askAgain(), later(pace.next(), 'digest')];
+      return [...few(listeners, random).map(sendDigest), ...askAgain(), later(pace.next(), 'digest')];
     },
   };
 };
