@@ -18,7 +18,7 @@ describe('the solutions', () => {
     );
     expect(out).not.toContain('not used');
     expect(out.trimEnd().split('\n').length).toBeLessThanOrEqual(60);
-    for (const name of ['canonical', 'push', 'verdictOf', 'settle', 'standing', 'save', 'load']) {
+    for (const name of ['canonical', 'push', 'verdictOf', 'addReady', 'standing', 'save', 'load']) {
       expect(out).toContain(`- your ${name}() `);
     }
     expect(Math.max(...out.split('\n').map(({ length }) => length))).toBeLessThanOrEqual(80);

@@ -38,8 +38,8 @@ it.each([
     number: '07',
     file: 'gossip.ts',
     symbol: 'pulled',
-    find: 'wish.ranges.length === 0',
-    replace: 'wish.ranges.length === 0 || log.count > 100',
+    find: 'request.ranges.length === 0',
+    replace: 'request.ranges.length === 0 || log.count > 100',
   },
   {
     fault: 'an empty portion of more than 200 entries',

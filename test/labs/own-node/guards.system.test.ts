@@ -201,7 +201,7 @@ it.each([
   ["{ effect: 'log', event: 'new_author', claim: asJson(record) }", false],
   ["{ effect: 'log', event: 'record_id_mismatch', claim: asJson(record), detail: {} }", false],
   ["{ effect: 'broadcast', peer: from, message: {} }", true],
-  ['[tell(from)]', true],
+  ['[sendDigest(from)]', true],
 ])('stores every payment beside the effect %s', async (effect, isNamed) => {
   const deliver = "{ effect: 'deliver', record }";
   const life = await live([await edited('07', 'gossip.ts', deliver, `${deliver}, ${effect}`)]);
