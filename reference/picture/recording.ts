@@ -113,7 +113,7 @@ export type Happening =
   /** A message that was held back, or is for a stopped node, is lost now: `of` as above, `node` would have heard it. */
   | { readonly on: 'miss'; readonly node: string; readonly of: number }
   | { readonly on: 'timer'; readonly node: string; readonly timer: string }
-  /** A message that no frame can carry. */
+  /** A message with a missing or wrong field. */
   | {
       readonly on: 'malformed';
       readonly node: string;

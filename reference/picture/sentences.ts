@@ -105,8 +105,8 @@ type OfCode = Extract<Event, { readonly on: 'print' | 'malformed' | 'unusable' }
 export const codeSentence = (event: OfCode): string => {
   if (event.on === 'print') return `${event.node} prints: ${event.text}`;
   return event.on === 'malformed'
-    ? `${event.node} sends a message that no frame can carry: ${event.reason}.`
-    : `${event.call} of ${event.node} returns ${event.reason}.`;
+    ? `${event.node} sends a malformed message: ${event.reason}.`
+    : `The code of ${event.node} returns ${event.reason}.`;
 };
 
 export const endSentence = (

@@ -115,8 +115,8 @@ export const create: CreateGossip = (options) => {
 
   /** Drops the waiting records that depend on these ids. If a peer has them, a pull brings them again. */
   const giveUp = (absent: readonly RecordId[]): void => {
-    const needsAbsent = (record: SignedRecord) => log.missing(record).some((id) => absent.includes(id));
-    const leaving = waiting.filter(needsAbsent);
+    const isStuck = (record: SignedRecord) => log.missing(record).some((id) => absent.includes(id));
+    const leaving = waiting.filter(isStuck);
     waiting = waiting.filter((record) => !leaving.includes(record));
     if (leaving.length > 0) giveUp(leaving.map(({ id }) => id));
   };

@@ -5,6 +5,7 @@
 import type { Effect } from '#contracts/effects.ts';
 import type { Gossip } from '#contracts/gossip.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
+import { EFFECT_SLIPS, slipOfItem } from '../world/effect-slips.ts';
 import { textOf, whileHearing } from '../world/hearing.ts';
 import { valueText } from '../world/value-text.ts';
 
@@ -58,8 +59,10 @@ const FIELDS: { readonly [Kind in Effect['effect']]: readonly Field[] } = {
 
 /** Why an effect cannot be performed, as what follows "returned"; undefined if it can. */
 const whyUnusable = (effect: unknown): string | undefined => {
+  const slip = slipOfItem(effect);
+  if (slip) return slip.returned;
   if (typeof effect !== 'object' || effect === null) {
-    return `a list with ${valueText(effect)} in it; expected effects`;
+    return `${valueText(effect)} inside the list of effects`;
   }
   const kind: unknown = Reflect.get(effect, 'effect');
   if (typeof kind !== 'string' || !Object.hasOwn(FIELDS, kind)) {
@@ -95,8 +98,8 @@ export const watchCalls = (create: () => Gossip, notes: Notes): Gossip => {
   /** The effects that can be performed; the first that cannot is noted. */
   const usable = (call: string, returned: unknown): readonly Effect[] => {
     if (!isIterable(returned)) {
-      const what = returned === undefined ? 'nothing' : valueText(returned);
-      notes.unusable(call, `${what}; it must return a list of effects`);
+      const other = `${valueText(returned)} instead of a list of effects`;
+      notes.unusable(call, returned === undefined ? EFFECT_SLIPS.noList.returned : other);
       return [];
     }
     const effects = Array.isArray(returned) ? (returned as readonly unknown[]) : [...returned];

@@ -81,7 +81,7 @@ export const debugging = ({ faults, steps, story, parts, ...task }: Debugging): 
       `the ${cluster} cluster of npm run lab ${task.id.slice(0, 2)} case ${task.id}`,
     partsOf(planted, { node, part, fault }) {
       const right = faults[planted.fault]!;
-      const expected = 'what every line of the case agrees with';
+      const expected = 'the answer that explains every event of the question';
       return [
         {
           isRight: THREE_NODES.some((name) => name === node),
@@ -94,7 +94,7 @@ export const debugging = ({ faults, steps, story, parts, ...task }: Debugging): 
         {
           isRight: node === planted.node,
           diagnosis: 'debug-node-wrong',
-          headline: 'The fault is at another node',
+          headline: 'Your answer names the wrong node',
           saw: printed(node),
           expected,
           because: 'two nodes do the same things in turn; look for what the third one never does',
@@ -102,7 +102,7 @@ export const debugging = ({ faults, steps, story, parts, ...task }: Debugging): 
         {
           isRight: part === right.part,
           diagnosis: 'debug-part-wrong',
-          headline: `The node is ${planted.node}; the fault is in another part`,
+          headline: `The node ${planted.node} is right, but the part is wrong`,
           saw: printed(part),
           expected,
           because: parts,
@@ -110,7 +110,7 @@ export const debugging = ({ faults, steps, story, parts, ...task }: Debugging): 
         {
           isRight: fault === planted.fault,
           diagnosis: 'debug-fault-wrong',
-          headline: `The node is ${planted.node}, the part is ${right.part}; the fault is another one`,
+          headline: `The node ${planted.node} and the part ${right.part} are right, but the fault is wrong`,
           saw: printed(fault),
           expected,
           because:

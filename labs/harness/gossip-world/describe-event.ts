@@ -50,9 +50,9 @@ export const eventText = (event: Event): string | undefined => {
     case 'timer':
       return undefined;
     case 'malformed':
-      return `${event.node} sends a message that no frame can carry`;
+      return `${event.node} sends a malformed message`;
     case 'unusable':
-      return `\`${event.call}\` of ${event.node} returns what no node can perform`;
+      return `the code of ${event.node} returns an invalid result`;
     case 'print':
       return printText(event);
     case 'state': {

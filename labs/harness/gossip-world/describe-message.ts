@@ -31,7 +31,7 @@ export const describeMessage = (
   const whole = (claims: readonly unknown[]) =>
     claims.map((claim) => {
       const id = (claim as { readonly id?: unknown } | null)?.id;
-      return id === undefined ? '(no entry)' : recordOf(claim as SignedRecord);
+      return id === undefined ? '(malformed)' : recordOf(claim as SignedRecord);
     });
   const nothing = { type, entries: [], ids: [] };
   switch (message.type) {

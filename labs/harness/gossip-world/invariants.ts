@@ -2,6 +2,7 @@
  * The invariants of gossip, which hold at every event: what a node may store, deliver, send and claim, given its
  * history.
  */
+import { EFFECT_SLIPS } from '../world/effect-slips.ts';
 import type { Diagnosed } from './diagnosis.ts';
 import { judgeRequest } from './requests.ts';
 import { judgeClaim, judgeState, ONLY_BY_MESSAGE, whyUnnoticed } from './holdings.ts';
@@ -33,7 +34,7 @@ const judgeStore = (
       saw: `${node} stores ${entry}`,
       expected:
         facts?.why === undefined
-          ? `${node} refuses it: records.open says no, or it does not fit its chain`
+          ? `${node} refuses it, because records.open fails or it does not fit its chain`
           : `${node} refuses it, although its signature is valid`,
       because: 'a node stores only entries of this topic, signed by an author who may publish',
     };
@@ -196,6 +197,26 @@ const whoseEffects = (
   return { place: { file: 'gossip.ts', symbol: call } };
 };
 
+/** The words do not name the call, because the stub gives most of the functions that a node calls. */
+const whyUnusable = ({ node, call, reason }: Extract<Event, { on: 'unusable' }>): Diagnosed => {
+  const general = {
+    diagnosis: 'effects-unusable',
+    headline: `The code of ${node} returned an invalid result`,
+    saw: call === 'create' ? `create returned ${reason}` : reason,
+    expected: 'one flat list of effects; see "Fields" in lookup.md of lab 07',
+    because: 'the node performs each effect that your code returns',
+  };
+  const slip = Object.values(EFFECT_SLIPS).find(({ returned }) => returned === reason);
+  if (!slip) return general;
+  // In the stub, these two return the field `effects` of the result of `take`.
+  const isOfTake = call === 'publish' || call === 'import';
+  if (isOfTake && slip === EFFECT_SLIPS.noList) {
+    return { ...general, because: 'probably `return { fresh, effects }` is missing in take' };
+  }
+  const who = isOfTake ? 'take' : `The code of ${node}`;
+  return { ...general, headline: `${who} returned ${reason}`, because: slip.because };
+};
+
 /** The invariant that an event breaks, if it breaks one. */
 export const judgeEvent = (
   run: WorldRun,
@@ -208,22 +229,13 @@ export const judgeEvent = (
       return {
         diagnosis: 'message-malformed',
         placeKey: `${event.type ?? 'message'}-malformed`,
-        headline: `No frame can carry the ${event.type ?? 'message'} that ${event.node} sent`,
+        headline: `${event.node} sent a malformed ${event.type ?? 'message'}`,
         saw: event.reason,
-        expected:
-          'every field that its type has under "Fields" in lookup.md of lab 07, and no other',
+        expected: 'exactly the fields of its type; see "Fields" in lookup.md of lab 07',
         because: 'a node drops a message that does not fit its type',
       };
     case 'unusable':
-      return {
-        diagnosis: 'effects-unusable',
-        ...whoseEffects(event, history),
-        headline: `The function \`${event.call}\` of ${event.node} returned what no node can perform`,
-        saw: `${event.call} returned ${event.reason}`,
-        expected:
-          'a list of effects, as "Fields" in lookup.md of lab 07 has them; `[]` does nothing',
-        because: 'a node performs what each function of its gossip returns',
-      };
+      return { ...whyUnusable(event), ...whoseEffects(event, history) };
     case 'store':
       return judgeStore(run, event.node, event.entry, history);
     case 'deliver':

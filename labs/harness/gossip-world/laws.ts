@@ -122,6 +122,16 @@ const causesOf = (run: WorldRun, bad: Event): readonly TraceLine[] => {
   return lines.slice(-TRACE_MAX);
 };
 
+/** The first two of the texts that still repeat at the end. A short verdict shows only this line of a loop. */
+const repeatedIn = (lines: readonly TraceLine[]): string => {
+  const texts = lines.map(({ text }) => text);
+  const last = texts.slice(-TRACE_MAX);
+  return [...new Set(texts)]
+    .filter((text) => last.includes(text) && texts.indexOf(text) < texts.lastIndexOf(text))
+    .slice(0, 2)
+    .join('; ');
+};
+
 /** How a loop begins: messages of which each calls for the next, or a timer that fires again and again. */
 const loopOf = (run: WorldRun): readonly TraceLine[] => {
   const last = run.events.findLast(({ on }) => on === 'say' || on === 'timer')!;
@@ -138,8 +148,11 @@ const loopOf = (run: WorldRun): readonly TraceLine[] => {
   const worded = traffic.filter((event) => linesWithDrops(run, [event]).length > 0);
   // The lines reach as far as the first drop, and the message after it.
   const skipped = Math.max(0, worded.findIndex(({ on }) => on === 'hear') + 3 - TRACE_MAX);
-  const lines = chain.length < TRACE_MAX ? timeouts : linesWithDrops(run, worded.slice(skipped));
-  const more = { atMs, text: 'and so on', bad: true, mark: 'no end' };
+  const isOfTimer = chain.length < TRACE_MAX && timeouts.length >= TRACE_MAX;
+  const lines = isOfTimer ? timeouts : linesWithDrops(run, worded.slice(skipped));
+  const sent = linesOf(chain.length < TRACE_MAX ? traffic : chain);
+  const text = repeatedIn(isOfTimer ? timeouts : sent) || (sent.at(-1) ?? timeouts.at(-1))!.text;
+  const more = { atMs, text, bad: true, mark: 'repeats' };
   return [...lines.slice(0, TRACE_MAX - 1), more];
 };
 
@@ -222,7 +235,7 @@ const judgeEnd = (
       atMs: endOf(run),
       text: `${stuck} still keeps entries waiting`,
       bad: true,
-      mark: 'never left',
+      mark: 'at the end',
     };
     const asked = run.events.findLast(
       (event) => event.on === 'say' && event.node === stuck && event.said.type === 'request',

@@ -40,6 +40,9 @@ export const findLivelock = ({ events }: WorldRun): Omit<Unplaced, 'input'> | un
     expected: 'every exchange ends, also if each node lacks entries of the other',
     because:
       'a node that is behind and answers with a digest gets a digest back, and that starts its next pull',
-    trace: [...lines.slice(1 - TRACE_MAX), { atMs: arrival.atMs, text, bad: true, mark: 'no end' }],
+    trace: [
+      ...lines.slice(1 - TRACE_MAX),
+      { atMs: arrival.atMs, text, bad: true, mark: 'repeats' },
+    ],
   };
 };

@@ -1,4 +1,4 @@
-/** Why no frame can carry a message: the kind of message, the field, and the value that is wrong there. */
+/** Why a message is malformed: the kind of message, the field, and the value that is wrong there. */
 import type { TopicMessage } from '#contracts/messages.ts';
 import { schemas } from '#reference/layers/frames/schemas.ts';
 import { valueText } from '../world/value-text.ts';
@@ -94,7 +94,7 @@ const findCollection = (message: object): readonly [field: string, value: object
       Symbol.iterator in entry[1],
   );
 
-/** Undefined if a frame can carry it. How long the message is, is the node's business. */
+/** Undefined if the message is well formed. How long the message is, is the node's business. */
 export const whyMalformed = (message: unknown): Malformed | undefined => {
   if (typeof message !== 'object' || message === null) {
     return { reason: `the message is ${valueText(message)}; expected an object with a \`type\`` };

@@ -10,7 +10,7 @@ import type { Said, WorldHappening } from './run.ts';
 export type InFlightMessage = InFlight<TopicMessage>;
 
 export interface WorldNetwork extends Network<TopicMessage, Said> {
-  /** Sends a message. If no frame can carry it, that is noted instead. */
+  /** Sends a message. If it is malformed, that is noted instead. */
   send(from: string, to: string, message: TopicMessage): void;
   /** The message may be forged. */
   inject(from: string, to: string, message: TopicMessage): InFlightMessage;

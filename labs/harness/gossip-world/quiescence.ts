@@ -16,7 +16,7 @@ const whyAskedAgain = ({ to, said }: SendEvent) => {
   const brought = listText(said.entries);
   return {
     diagnosis: 'asks-for-what-came',
-    headline: `${to} is sent ${brought}, and asks for it again at once`,
+    headline: `${to} receives ${brought}, and asks for it again at once`,
     expected: 'a pause before the same request, and then perhaps another peer',
     because: `${brought} came and was refused, and the same request brings the same answer`,
   };
@@ -38,7 +38,7 @@ export const whyEndless = ({ events }: WorldRun): Diagnosed => {
       diagnosis: 'rings-without-pause',
       headline: `The timer ${timer} of ${node} runs out again and again, without a pause`,
       saw: `more than ${ACTS.least} timers and messages within 10 s`,
-      expected: 'seconds between one time and the next',
+      expected: 'a delay of some seconds',
       because: 'a timer that is set again at once never lets the node rest',
     };
   }
@@ -84,7 +84,7 @@ export const whyEndless = ({ events }: WorldRun): Diagnosed => {
     ...common,
     diagnosis: 'endless-talk',
     ...(isMostly('request', 'response') && { placeKey: 'asks-without-end' }),
-    because: 'an answer that always calls for an answer never ends',
+    because: 'each of these messages causes another one in reply',
   };
 };
 
@@ -164,6 +164,6 @@ export const whyNotQuiescent = (run: WorldRun): Diagnosed | undefined => {
     headline: 'The nodes have converged, and still send more than digests',
     saw: `${others.length} messages other than digests, in the last wait`,
     expected: 'no message but a digest now and then',
-    because: 'a network at rest must cost next to nothing',
+    because: 'nodes that store the same entries have nothing to announce or request',
   };
 };

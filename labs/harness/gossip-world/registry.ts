@@ -88,7 +88,7 @@ export const createRegistry = (): Registry => {
       const { record } = original;
       if (names.has(record.id)) return record;
       const { sequence, previous, parents = [] } = draft;
-      const plain = `${author}#${sequence}`;
+      const plain = `${author === 'outlaw' ? 'unauthorized' : author}#${sequence}`;
       // The second child of a fork is called ann#2b.
       const letter = isTaken(plain) ? LETTERS.find((each) => !isTaken(plain + each)) : '';
       const entry = `${plain}${letter}`;

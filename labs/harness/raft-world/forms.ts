@@ -1,4 +1,5 @@
 /** Whether a value from the learner's code has the form that the contract gives it. Extra fields are allowed. */
+import { EFFECT_SLIPS, slipOfItem, type EffectSlip } from '../world/effect-slips.ts';
 import { valueText } from '../world/value-text.ts';
 
 /** A wrong value, and the path to it: `.message.term`. */
@@ -6,6 +7,7 @@ export interface Misfit {
   readonly path: string;
   readonly saw: string;
   readonly expected: string;
+  readonly slip?: EffectSlip;
 }
 
 export type Form = (value: unknown) => Misfit | undefined;
@@ -25,7 +27,7 @@ const orNull =
   };
 
 const count = satisfying(
-  'a whole number from 0 on',
+  'a whole number, 0 or more',
   (value) => Number.isInteger(value) && Number(value) >= 0,
 );
 const number = satisfying('a number', (value) => typeof value === 'number' && !Number.isNaN(value));
@@ -92,8 +94,20 @@ export const statusForm: Form = object({
   commitIndex: count,
 });
 
+/** A list of effects. If a slip of TypeScript has spoiled the list or an item, the misfit names it. */
+const effectList = (effect: Form): Form => {
+  const items = list((item) => {
+    const [misfit, slip] = [effect(item), slipOfItem(item)];
+    return misfit && slip ? { ...misfit, expected: 'an effect', slip } : misfit;
+  });
+  return (value) => {
+    const misfit = items(value);
+    return misfit && value === undefined ? { ...misfit, slip: EFFECT_SLIPS.noList } : misfit;
+  };
+};
+
 export const effectsForm = (servers: readonly string[]): Form =>
-  list(
+  effectList(
     union('effect', {
       store: object({ state: object(PERSISTENT) }),
       send: object({ peer: oneOf(servers), message: union('type', MESSAGES, text) }),

@@ -80,7 +80,7 @@ export const recordingOf = (run: RaftRun): Omit<Recording, 'title' | 'finding'> 
           on: 'unusable',
           node,
           call: event.call,
-          reason: 'something that its host cannot use',
+          reason: event.slip?.returned ?? 'an invalid result',
         };
       case 'miss':
       case 'print':

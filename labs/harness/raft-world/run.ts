@@ -11,6 +11,7 @@ import type {
 } from '#contracts/raft.ts';
 import type { Traffic } from '../world/network.ts';
 import type { Print, Timed } from '../world/timeline.ts';
+import type { EffectSlip } from '../world/effect-slips.ts';
 
 export const SETTINGS: RaftSettings = Object.freeze({
   heartbeatMs: 100,
@@ -103,6 +104,7 @@ type Act = { readonly node: string } & (
       readonly call: string;
       readonly saw: string;
       readonly expected: string;
+      readonly slip?: EffectSlip;
     }
   | { readonly on: 'invoke'; readonly operation: Operation }
   /** An answer arrives at a client, which may have it already. */

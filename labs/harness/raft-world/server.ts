@@ -111,7 +111,8 @@ export const createServer = (options: ServerOptions): Server => {
     const misfit = form(value);
     if (!misfit) return value;
     const saw = `${call}()${misfit.path} is ${misfit.saw}`;
-    timeline.note({ on: 'unusable', node, call, saw, expected: misfit.expected });
+    const { expected, slip } = misfit;
+    timeline.note({ on: 'unusable', node, call, saw, expected, ...(slip && { slip }) });
     throw new Unusable();
   };
 

@@ -23,7 +23,7 @@ export const whySharing = (finding: Finding, file: string): Finding => ({
   ...finding,
   diagnosis: 'shares-between-nodes',
   headline: 'The nodes share a variable outside `create`, or static in a class',
-  expected: 'a variable of its own for each node: with that, this does not happen',
+  expected: 'each node has its own variable; then this failure disappears',
   because: 'all nodes of a check run in one process, so that variable exists only once',
   place: { file, symbol: TOP },
 });

@@ -31,7 +31,7 @@ const text = (counters: unknown): string =>
 
 /** What a function returned, if it is a clock at all. */
 const seen = (value: unknown): Counters | string =>
-  value instanceof Map ? [...(value as Map<string, number>)] : `no Map but ${typeof value}`;
+  value instanceof Map ? [...(value as Map<string, number>)] : `${typeof value}, not a Map`;
 
 const at = (symbol: string): Place => ({ file: 'clock.ts', symbol });
 const count = (counters: Counters, author: string): number =>
@@ -257,8 +257,8 @@ const judgeOrder = (input: Two, { order: saw, after }: Compared): Finding | unde
   return {
     diagnosis: 'order-is-wrong',
     headline: known
-      ? `compare says ${saw}; the vectors are ${expected}`
-      : 'compare must say before, after, equal or concurrent',
+      ? `compare returns ${saw} instead of ${expected}`
+      : 'compare must return before, after, equal or concurrent',
     input: inputOf(input),
     saw: JSON.stringify(saw) ?? 'undefined',
     expected,

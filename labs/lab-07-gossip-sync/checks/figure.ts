@@ -54,7 +54,7 @@ export const withFigure = (check: Check): Check => ({
       reference: costsOf(reference).messages,
       unit: 'messages',
       better: 'less',
-      price: `an entry takes ${delayText(run)} to reach all nodes; the reference ${delayText(reference)}`,
+      price: `an entry takes ${delayText(run)} to reach all nodes; in the reference ${delayText(reference)}`,
     };
   },
 });

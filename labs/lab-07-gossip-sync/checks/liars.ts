@@ -52,7 +52,7 @@ const LIES = {
     announce(world, world.note('mallory', { sequence: 3, previous: first.id }, true));
   }),
   'an entry after one that skips a number, and that one whenever ben asks for it': against(
-    'ending',
+    'orphans',
     (world) => {
       const first = world.note('mallory', { sequence: 1, previous: null });
       announce(world, first);
@@ -71,17 +71,17 @@ const LIES = {
       announce(world, world.note('mallory', draft, true));
     }
   }),
-  'a digest that shows more entries than there are': against('ending', (world) => {
+  'a digest that shows more entries than there are': against('pulls', (world) => {
     digest(world, { [signerOf('ann').did]: 9, [signerOf('mallory').did]: 7 });
   }),
-  [MORE]: against('ending', (world) => {
+  [MORE]: against('pulls', (world) => {
     digest(world, { [signerOf('ann').did]: 9, [signerOf('mallory').did]: 7 });
   }),
-  [ALTERED]: against('ending', (world) => {
+  [ALTERED]: against('retries', (world) => {
     const first = world.note('mallory', { sequence: 1, previous: null }, true);
     announce(world, world.note('mallory', { sequence: 2, previous: first.id }, true));
   }),
-  'a digest of entries that she then does not send': against('ending', (world) => {
+  'a digest of entries that she then does not send': against('pulls', (world) => {
     world.play('lose ann ben');
     world.play('write ann');
     digest(world, { [signerOf('ann').did]: 1 });
@@ -128,24 +128,24 @@ const LIES = {
  * as often as ben asks for it.
  */
 const HOPELESS = {
-  'an entry whose parent is by an author who may not publish here': against('ending', (world) => {
+  'an entry whose parent is by an author who may not publish here': against('orphans', (world) => {
     const refused = world.note('outlaw', { sequence: 1, previous: null }, true);
     const draft = { sequence: 1, previous: null, parents: [refused.id] };
     announce(world, world.note('mallory', draft, true));
   }),
-  'an entry whose parent belongs to another topic': against('ending', (world) => {
+  'an entry whose parent belongs to another topic': against('orphans', (world) => {
     const topic = 'ledger:euros';
     const refused = world.note('mallory', { sequence: 1, previous: null, topic }, true);
     announce(world, world.note('mallory', { sequence: 2, previous: refused.id }, true));
   }),
-  'an entry after one that skips a number': against('ending', (world) => {
+  'an entry after one that skips a number': against('orphans', (world) => {
     const first = world.note('mallory', { sequence: 1, previous: null });
     announce(world, first);
     const unfit = world.note('mallory', { sequence: 3, previous: first.id }, true);
     announce(world, world.note('mallory', { sequence: 4, previous: unfit.id }, true));
   }),
   'two entries in a chain that depend on an author who may not publish here': against(
-    'ending',
+    'orphans',
     (world) => {
       const refused = world.note('outlaw', { sequence: 1, previous: null }, true);
       const draft = { sequence: 1, previous: null, parents: [refused.id] };
@@ -266,13 +266,13 @@ export const liarChecks: readonly Check[] = [
         judge(told: Told, run: WorldRun) {
           const finding = judge(told, run);
           // This is looked for last, so the run has kept the other rules.
-          return key !== 'ending' && finding?.diagnosis === 'waits-for-ever' ? undefined : finding;
+          return key !== 'orphans' && finding?.diagnosis === 'waits-for-ever' ? undefined : finding;
         },
       })),
       inputText,
       describe: (_, run) => linesWithDrops(run),
       proves: (tried) =>
-        `${tried} lies: forged, altered, out of turn, invented, silent, without end`,
+        `${tried} lies: forged entries, broken chains, invented parents, false digests`,
     }),
     byzantineScenes,
   ),

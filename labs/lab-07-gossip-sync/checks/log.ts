@@ -75,6 +75,28 @@ const isRival = (plans: readonly Plan[], held: ReadonlySet<number>, plan: Plan):
       (each) => each !== plan && each.author === plan.author && each.sequence === plan.sequence,
     );
 
+const WRONG_LABEL = /^wrong (\S+) (\(.+\))$/;
+
+/** The name of an entry in a sentence or a list. Only the finding that the log added it says why it is invalid. */
+const nameOf = (label: string): string => label.replace(WRONG_LABEL, 'invalid $1');
+const namesText = (labels: readonly string[]): string => listText(labels.map(nameOf));
+
+/** The headline for a wrong result of `missing`. */
+const missingText = (
+  label: string,
+  parents: readonly string[],
+  missing: readonly string[],
+): string => {
+  const name = label.replace(WRONG_LABEL, '$1');
+  const twice = missing.find(
+    (each, place) => parents.includes(each) && missing.indexOf(each) < place,
+  );
+  if (twice === undefined) return `missing() returns the wrong ids for ${name}`;
+  return parents.indexOf(twice) < parents.lastIndexOf(twice)
+    ? `${name} lists ${twice} twice, and missing() returns it twice`
+    : `missing() returns ${twice} more than once for ${name}`;
+};
+
 type Found = Omit<Finding, 'input' | 'trace'>;
 
 const judgeOffer = (
@@ -90,13 +112,10 @@ const judgeOffer = (
   const links = linksOf(plan);
   const lacks = labels(new Set(links.filter((link) => !held.has(link))));
   if ([...answer.missing].sort().join() !== lacks.join()) {
-    const twice = new Set(answer.missing).size < answer.missing.length;
     return {
       diagnosis: 'missing-is-wrong',
-      headline: twice
-        ? `missing returns a parent of ${plan.label} more than once`
-        : `missing does not return the missing parents of ${plan.label}`,
-      saw: `missing: ${listText(answer.missing)}`,
+      headline: missingText(plan.label, labels(links), answer.missing),
+      saw: namesText(answer.missing),
       expected: listText(lacks),
       because:
         'gossip requests exactly the parents that the log lacks, `previous` included, each once',
@@ -121,7 +140,9 @@ const judgeOffer = (
           : held.has(index)
             ? 'takes-twice'
             : 'takes-over-a-hole',
-      headline: enters ? `The log refused ${plan.label}` : `The log added ${plan.label}`,
+      headline: enters
+        ? `The log refused ${plan.label}`
+        : `The log added ${plan.label.replace(WRONG_LABEL, 'the invalid entry $1 $2')}`,
       saw: `add returns ${answer.added}`,
       expected: String(enters),
       because: unfit
@@ -136,8 +157,8 @@ const judgeOffer = (
     return {
       diagnosis: over ? 'clock-over-a-hole' : 'clock-behind',
       headline: over
-        ? `After ${plan.label} the version vector counts more than the log has`
-        : `After ${plan.label} the version vector counts less than the log has`,
+        ? `After ${nameOf(plan.label)} the version vector counts more than the log has`
+        : `After ${nameOf(plan.label)} the version vector counts less than the log has`,
       saw: clockText(answer.clock),
       expected: clockText(clock),
       because: [...after].some((each) => isRival(plans, after, plans[each]!))
@@ -149,16 +170,16 @@ const judgeOffer = (
   if (answer.count === after.size && answer.held.join() === labels(after).join()) return undefined;
   return {
     diagnosis: 'held-is-wrong',
-    headline: `After ${plan.label} the log has other entries than add accepted`,
-    saw: `${JSON.stringify(answer.count)} in the log: ${listText(answer.held)}`,
-    expected: `${after.size}: ${listText(labels(after))}`,
+    headline: `After ${nameOf(plan.label)} the log has other entries than add accepted`,
+    saw: `count is ${JSON.stringify(answer.count)}, and has() finds ${namesText(answer.held)}`,
+    expected: `count is ${after.size}, and has() finds ${listText(labels(after))}`,
     because: 'the log has exactly the entries for which add returned true',
     place: at('add'),
   };
 };
 
 const inputOf = ({ plans, offers }: History): string =>
-  `offered in this order: ${listText(offers.map((each) => plans[each]!.label))}`;
+  `offered in this order: ${namesText(offers.map((each) => plans[each]!.label))}`;
 
 /** Where code throws, what matters is the fields of the entry that it was given. */
 const fieldsText = ({ plans, offers }: History): string => {
@@ -166,20 +187,20 @@ const fieldsText = ({ plans, offers }: History): string => {
   const texts = offers.map((each) => {
     const { label, previous, parents } = plans[each]!;
     const others = parents.length > 0 ? ` and parents ${listText(parents.map(labelOf))}` : '';
-    return `${label} with previous ${previous === null ? 'null' : labelOf(previous)}${others}`;
+    return `${nameOf(label)} with previous ${previous === null ? 'null' : labelOf(previous)}${others}`;
   });
   return `offered in this order: ${texts.join(', ')}`;
 };
 
 /** The name of the calls for one offer, in front of what they print. */
 const callText = ({ plans, offers }: History, place: number): string =>
-  `offer ${place + 1}, ${plans[offers[place]!]!.label}`;
+  `offer ${place + 1}, ${nameOf(plans[offers[place]!]!.label)}`;
 
 const offerText = ({ plans, offers }: History, place: number, answer: Answer): string => {
   const plan = plans[offers[place]!]!;
   const parents = linksOf(plan).map((each) => plans[each]!.label);
   const names = parents.length > 0 ? `, which references ${listText(parents)}` : '';
-  return `offered ${plan.label}${names}: ${answer.added ? 'added' : 'refused'}, vector ${clockText(answer.clock)}`;
+  return `offered ${nameOf(plan.label)}${names}: ${answer.added ? 'added' : 'refused'}, vector ${clockText(answer.clock)}`;
 };
 
 const judge = (history: History, answers: readonly (Answer | Slip)[]): Finding | undefined => {
@@ -192,11 +213,11 @@ const judge = (history: History, answers: readonly (Answer | Slip)[]): Finding |
     if ('slip' in answer) {
       const { slip, by, saw } = answer;
       const { headline, ...words } = SLIPS[slip];
-      const text = `offered ${plans[index]!.label}: ${by} ${headline}`;
+      const text = `offered ${nameOf(plans[index]!.label)}: ${by}() ${headline}`;
       return {
         ...words,
         diagnosis: slip === 'changes-the-entry' ? 'changes-the-entry' : 'wrong-type',
-        headline: `${by} ${headline}`,
+        headline: `${by}() ${headline}`,
         input: inputOf(history),
         saw,
         trace: [...trace.slice(-7), { text, bad: true }],
@@ -322,6 +343,6 @@ export const logChecks: readonly Check[] = [
         offers: history.offers.filter((__, each) => each !== place),
       })),
     proves: (tried) =>
-      `${tried} histories of 3 authors in any order, with forks and every kind of wrong entry`,
+      `${tried} histories of 3 authors in any order, with forks and every kind of invalid entry`,
   }),
 ];

@@ -64,9 +64,9 @@ const clockPart = (node: Name, clock: unknown, right: Counters): Part => {
   return {
     isRight: saw === clockText(right),
     diagnosis: 'trace-clock-wrong',
-    headline: `${node} ends with another version vector`,
+    headline: `Your version vector for ${node} is wrong`,
     saw: `${node} ${saw}`,
-    expected: `another number for ${wrong ?? 'its authors'}`,
+    expected: `a different counter for ${wrong ?? 'its authors'}`,
     because: 'a node stores the entries of all nodes that it has been able to reach',
   };
 };
@@ -88,7 +88,7 @@ export const traceCheck: Check = comparing({
       {
         isRight: order === orderIn(past, left, right),
         diagnosis: 'trace-order-wrong',
-        headline: `${left} and ${right} are in another order`,
+        headline: `Your order of ${left} and ${right} is wrong`,
         saw: printed(order),
         expected: 'their causal order: before, after or concurrent',
         because: 'an entry is before another if the author of the other stored it when writing',

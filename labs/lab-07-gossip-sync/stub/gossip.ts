@@ -132,7 +132,7 @@ export const create: CreateGossip = (options) => {
 
   // --- Step 4: liars ------------------------------------------------------------------------------
   //
-  // 07.11 has no function of its own. The lab page has five rules for the functions above. Begin with `open`.
+  // 07.11 has no function of its own. The lab page has seven rules for the functions above. Begin with `open`.
 
   // --- Given: which input calls which function ----------------------------------------------------
 

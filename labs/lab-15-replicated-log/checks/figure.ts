@@ -34,9 +34,9 @@ export const repairFigure: Pick<Check<Schedule, RaftRun>, 'figure' | 'figureInpu
     return {
       value: own.trips,
       reference: reference.trips,
-      unit: 'round trips for three repairs',
+      unit: 'round trips to repair three logs',
       better: 'less',
-      price: `${own.entries} entries sent; the reference ${reference.entries}`,
+      price: `${own.entries} entries sent; the reference sends ${reference.entries}`,
     };
   },
 };

@@ -21,13 +21,16 @@ const BLOCK_LOGS = [restoresLog, sendsItsLog, checksConsistency, copiesLeader];
 export const returnsEffects: Law = eachTurn((turn) => {
   const [event] = eventsIn(turn, 'unusable');
   if (!event) return undefined;
-  const { node, call, saw, expected } = event;
+  const { node, call, saw, expected, slip } = event;
   return {
     diagnosis: 'unusable',
-    headline: `${node} returns something that its host cannot use`,
-    saw,
+    headline: `The code of ${node} returned ${slip?.returned ?? 'an invalid result'}`,
+    // The stub gives `receive` and `elapsed`, so the path does not begin with the call.
+    saw: call === 'status' ? saw : saw.replace(`${call}()`, 'effects'),
     expected,
-    because: 'a function returns one flat list of effects, with the fields that lookup.md lists',
+    because:
+      slip?.because ??
+      'a function returns one flat list of effects, with the fields that lookup.md lists',
     ...(call === 'status' && { place: inRaft(call) }),
     ...((call === 'request' || call === 'apply') && { place: inService(call) }),
   };

@@ -128,6 +128,20 @@ import type { TopicLog } from '#contracts/knowledge.ts';`,
     listedAs: ['The next digest will'],
   },
   {
+    name: 'callback-without-return',
+    misconception: 'A callback with braces returns its last value.',
+    edits: inGossip('.map(sendDigest)', '.map((peer) => { sendDigest(peer); })'),
+    killedBy: '07.7',
+    diagnosis: 'effects-unusable',
+  },
+  {
+    name: 'path-without-return',
+    misconception: 'A function returns its last value.',
+    edits: inGossip('return [send(peer, { ...answered', '[send(peer, { ...answered'),
+    killedBy: '07.7',
+    diagnosis: 'effects-unusable',
+  },
+  {
     name: 'timer-dies-alone',
     misconception: 'If nobody listens, there is nobody to tell, and nothing to do.',
     edits: inGossip(

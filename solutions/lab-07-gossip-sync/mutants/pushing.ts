@@ -103,6 +103,13 @@ export const pushing: readonly Mutant[] = [
     listedAs: ['Using the result'],
   },
   {
+    name: 'list-in-a-list',
+    misconception: 'The node flattens the effects.',
+    edits: inGossip('...announce(fresh, from)', 'announce(fresh, from)'),
+    killedBy: '07.5',
+    diagnosis: 'effects-unusable',
+  },
+  {
     name: 'delivers-copies',
     misconception: 'The ledger gets whatever arrives.',
     edits: inGossip(

@@ -9,7 +9,10 @@ export const remarks: readonly Mutant[] = [
   {
     name: 'tells-the-first-ten',
     misconception: 'Ten listeners are enough, so it does not matter which ones.',
-    edits: inGossip('few(listeners, random).map(sendDigest)', '[...listeners].slice(0, 10).map(sendDigest)'),
+    edits: inGossip(
+      'few(listeners, random).map(sendDigest)',
+      '[...listeners].slice(0, 10).map(sendDigest)',
+    ),
     killedBy: '07.7',
     remark: 'listener-left-out',
     diagnosis: 'listener-left-out',

@@ -59,8 +59,8 @@ export const scenes: readonly Mutant[] = [
     name: 'gives-up-everything',
     misconception: 'A peer lacks an entry, so waiting is of no use.',
     edits: inGossip(
-      'const leaving = waiting.filter(needsAbsent);',
-      'const leaving = waiting.some(needsAbsent) ? waiting : [];',
+      'const leaving = waiting.filter(isStuck);',
+      'const leaving = waiting.some(isStuck) ? waiting : [];',
     ),
     killedBy: '07.9',
     diagnosis: 'stores-other-entries',

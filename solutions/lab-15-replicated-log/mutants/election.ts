@@ -53,6 +53,23 @@ export const electionMutants: readonly Mutant[] = [
     diagnosis: 'unusable',
   },
   {
+    name: 'callback-without-return',
+    misconception: 'A callback with braces returns its last value.',
+    edits: edit('(peer) => send(peer, request)', '(peer) => { send(peer, request); }'),
+    killedBy: '15.1',
+    diagnosis: 'unusable',
+  },
+  {
+    name: 'path-without-return',
+    misconception: 'A function returns its last value.',
+    edits: edit(
+      'return [store(), restartElectionTimer(), ...peers',
+      '[store(), restartElectionTimer(), ...peers',
+    ),
+    killedBy: '15.1',
+    diagnosis: 'unusable',
+  },
+  {
     name: 'votes-for-all',
     misconception: 'Each up-to-date candidate deserves a vote.',
     edits: edit('|| !isFree ', ''),

@@ -1,4 +1,4 @@
-/** What is said of a message that no frame can carry, and of an answer that is no list of effects. */
+/** What is said of a malformed message, and of an answer that is no list of effects. */
 import { describe, expect, it } from 'vitest';
 import type { Effect } from '#contracts/effects.ts';
 import type { CreateGossip, Gossip } from '#contracts/gossip.ts';
@@ -122,9 +122,11 @@ describe('an answer that is no list of effects', () => {
   const left = (answer: unknown) => but(() => ({ left: () => answer }));
   const peer = author;
   it.each([
-    [undefined, 'nothing; it must return a list of effects'],
-    [{ effect: 'log' }, 'a plain object; it must return a list of effects'],
-    [[undefined], 'a list with undefined in it; expected effects'],
+    [undefined, 'undefined instead of a list of effects'],
+    [{ effect: 'log' }, 'a plain object instead of a list of effects'],
+    [[undefined], 'undefined inside the list of effects'],
+    [[[]], 'a list inside the list of effects'],
+    [[false], 'false inside the list of effects'],
     [
       [{ effect: 'sent' }],
       'an effect whose `effect` is "sent"; expected store, deliver, forget, send, broadcast, schedule, log',
@@ -152,9 +154,20 @@ describe('an answer that is no list of effects', () => {
       diagnosis: 'effects-unusable',
       place: { file: 'gossip.ts', symbol: 'left' },
     });
-    const returned = finding!.saw.replace(/^left returned /, '');
+    const returned = finding!.saw;
     if (typeof words === 'string') expect(returned).toBe(words);
     else expect(returned).toMatch(words);
+  });
+
+  it.each([
+    [[[]], /^take returned a list inside/, /`\.\.\.` is missing/],
+    [[undefined], /^take returned undefined inside/, /`return` is missing/],
+    [undefined, /^The code of ann/, /`return { fresh, effects }` is missing/],
+  ])('does not blame the given publish for %j', (answer, headline, because) => {
+    const finding = findingOf(but(() => ({ publish: () => answer })))!;
+    expect(finding.headline).toMatch(headline);
+    expect(finding.because).toMatch(because);
+    expect(JSON.stringify([finding.saw, finding.trace])).not.toContain('publish');
   });
 
   it('takes what can be gone through like a list', () => {
@@ -193,7 +206,7 @@ describe('what nodes print', () => {
     const texts = finding!.trace!.map(({ text }) => text);
     expect(texts.slice(-2)).toEqual([
       "ann prints: Set(1) { 'ben' }",
-      '`left` of ann returns what no node can perform',
+      'the code of ann returns an invalid result',
     ]);
     expect(take().printedByNodes).toMatch(/^ben prints: from ann \[/);
   });

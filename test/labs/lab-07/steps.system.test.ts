@@ -24,22 +24,30 @@ describe('the rules of 07.11', () => {
     expect(named.map(([, name]) => name!.toLowerCase())).toEqual(Object.values(RULES));
   });
 
-  it.each(['counted', 'bounded', 'ending'] as const)(
-    'all hold but "%s" without its code',
-    async (key) => {
-      const others = Object.entries(AGAINST_LIARS).flatMap(([name, edits]) =>
-        name === key ? [] : edits,
-      );
-      const { checks } = await grade({
-        ...terms,
-        checks: ['07.11'],
-        edits: [...afterSteps(3), ...others],
-      });
-      expect(checks[0]!.rules).toEqual(
-        Object.values(RULES).map((name) => ({ name, holds: name !== RULES[key] })),
-      );
-    },
-  );
+  it.each([
+    'counted',
+    'bounded',
+    'retries',
+    'pulls',
+    'orphans',
+    'retries pulls',
+    'retries orphans',
+    'pulls orphans',
+    'retries pulls orphans',
+  ])('all hold but "%s" without that code', async (keys) => {
+    const broken = keys.split(' ');
+    const others = Object.entries(AGAINST_LIARS).flatMap(([name, edits]) =>
+      broken.includes(name) ? [] : edits,
+    );
+    const { checks } = await grade({
+      ...terms,
+      checks: ['07.11'],
+      edits: [...afterSteps(3), ...others],
+    });
+    expect(checks[0]!.rules).toEqual(
+      Object.entries(RULES).map(([key, name]) => ({ name, holds: !broken.includes(key) })),
+    );
+  });
 });
 
 it('has a number to beat, which is the same under every seed', async () => {

@@ -85,7 +85,11 @@ const push = [
 ];
 
 const repair = [
-  gossip('return ', '07.7', "[...few(listeners, random).map(sendDigest), later(pace.next(), 'digest')]"),
+  gossip(
+    'return ',
+    '07.7',
+    "[...few(listeners, random).map(sendDigest), later(pace.next(), 'digest')]",
+  ),
   gossip(
     `compare = (peer: Did, digest: Summary${EFFECTS}`,
     '07.7',
@@ -122,7 +126,10 @@ const repair = [
     return response.done ? [...effects, ...pull(peer, asked.digest)] : effects;
   }`,
   ),
-  change('listeners.add(peer);\n    return [];', 'listeners.add(peer);\n    return [sendDigest(peer)];'),
+  change(
+    'listeners.add(peer);\n    return [];',
+    'listeners.add(peer);\n    return [sendDigest(peer)];',
+  ),
   gossip(
     '',
     '07.9',
@@ -151,15 +158,17 @@ export const AGAINST_LIARS = {
     '[...waiting, opened]; else effects.push(note(opened, from));',
   ),
   bounded: change('= addReady();', '= addReady(); waiting = waiting.slice(-settings.waitingMax);'),
-  ending: [
+  retries: [
+    change('const effects = [];', 'const effects = []; const asked = missing();'),
+    change('ask(missing(), from)', 'ask(missing().filter((id) => !asked.includes(id)), from)'),
+  ].flat(),
+  pulls: change('response.done ?', 'response.done && fresh.length > 0 ?'),
+  orphans: [
     change('{ return addReady(); }', '{ giveUp([ready.id]); return addReady(); }'),
     change(
       '= open(json);',
       "= open(json); if (['record_topic_unknown', 'record_not_permitted'].includes(opened)) giveUp([claimedId(json)]);",
     ),
-    change('const effects = [];', 'const effects = []; const asked = missing();'),
-    change('ask(missing(), from)', 'ask(missing().filter((id) => !asked.includes(id)), from)'),
-    change('response.done ?', 'response.done && fresh.length > 0 ?'),
   ].flat(),
 };
 

@@ -34,7 +34,7 @@ const CARELESS = {
       },
     ],
     reason: /^log\.ts:\d+ throws TypeError: .*'author'/,
-    input: /^offered in this order: wrong \w+#2 \(.*\) with previous null$/,
+    input: /^offered in this order: invalid \w+#2 with previous null$/,
   },
   'an answer for which nobody asked': {
     id: '07.11',
@@ -47,7 +47,8 @@ const CARELESS = {
       {
         file: 'gossip.ts',
         find: 'return fresh.length > 0 ? [...effects, ...pull(peer, question.digest)] : effects;',
-        replace: 'return digest && fresh.length > 0 ? [...effects, ...pull(peer, digest)] : effects;',
+        replace:
+          'return digest && fresh.length > 0 ? [...effects, ...pull(peer, digest)] : effects;',
       },
     ],
     reason: /^gossip\.ts:\d+ throws TypeError: .*'digest'/,

@@ -143,7 +143,7 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'open',
   },
   {
-    rule: 'ending',
+    rule: 'orphans',
     input:
       'mallory announces mallory#3 and an invented id. Whenever ben asks, she sends mallory#2 and reports all else as missing',
     isLater: true,
@@ -168,7 +168,7 @@ export const byzantineScenes: readonly Scene[] = [
     symbol: 'giveUp',
   },
   {
-    rule: 'ending',
+    rule: 'pulls',
     input:
       'mallory sends ben the digest {mallory 9}. Each of her answers is truncated, and has mallory#1, an altered mallory#2, and mallory#3',
     play({ world, peer, chain }) {

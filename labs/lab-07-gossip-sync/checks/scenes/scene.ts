@@ -116,8 +116,8 @@ export const counts =
     if (lacking === undefined) return undefined;
     return {
       diagnosis: 'refusal-not-counted',
-      headline: `ben did not count every ${lacking}`,
-      saw: `counted: ${listText(noted)}`,
+      headline: `ben does not return a \`note\` for each ${lacking}`,
+      saw: `notes: ${listText(noted)}`,
       expected: listText(expected),
     };
   };

@@ -153,7 +153,7 @@ export const followsCommit: Law = (turns) => {
     if (shared === own.length) return undefined;
     return {
       diagnosis: 'commits-another-entry',
-      headline: `${turn.node} takes its entry ${shared + 1} for committed, but no leader has committed that one`,
+      headline: `${turn.node} treats its entry ${shared + 1} as committed, but no leader has committed that one`,
       saw: `commitIndex ${turn.after.commitIndex} in the log ${logText(turn.after.log)}; committed is ${logText(committed)}`,
       expected: `commitIndex at most ${shared}`,
       because:

@@ -57,7 +57,7 @@ const votesPart = (logs: Logs, candidate: Name, votes: unknown): Part => {
   return {
     isRight: votes === states.filter(({ votedFor }) => votedFor === candidate).length,
     diagnosis: 'trace-votes-wrong',
-    headline: `${candidate} gets another number of votes`,
+    headline: `Your number of votes for ${candidate} is wrong`,
     saw: `votes.${candidate}: ${printed(votes)}`,
     expected: 'a number from 1 to 5, which includes its own vote',
     because: 'a server refuses its vote if its own log is more up-to-date (section 5.4.1)',
@@ -84,7 +84,7 @@ export const traceCheck: Check = comparing<TraceQuestion>({
       {
         isRight: deleted === beyond(logs[follower], after),
         diagnosis: 'trace-deleted-wrong',
-        headline: `${follower} deletes another number of entries`,
+        headline: `Your number of entries that ${follower} deletes is wrong`,
         saw: `deleted: ${printed(deleted)}`,
         expected: `the number of entries that ${follower} loses when ${leader} leads`,
         because:
@@ -93,7 +93,7 @@ export const traceCheck: Check = comparing<TraceQuestion>({
       {
         isRight: JSON.stringify(log) === JSON.stringify(after),
         diagnosis: 'trace-log-wrong',
-        headline: `${follower} ends with another log`,
+        headline: `Your final log for ${follower} is wrong`,
         saw: `log: ${printed(log)}`,
         expected: `a list of terms, the last for the new entry of ${leader}`,
         because:

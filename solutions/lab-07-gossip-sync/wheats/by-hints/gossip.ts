@@ -178,7 +178,9 @@ export const create: CreateGossip = (options) => {
 
   const serve = (peer: Did, request: PullRequest): readonly Effect[] => {
     const served = reconciliation.serve(log, request, request.maxBytes, read);
-    return [send(peer, { type: 'pull-response', topic, ...served, nonce: request.nonce, done: true })];
+    return [
+      send(peer, { type: 'pull-response', topic, ...served, nonce: request.nonce, done: true }),
+    ];
   };
 
   // pulled: if the last piece of an answer brought something into the log, compute the request again from the
@@ -241,7 +243,11 @@ export const create: CreateGossip = (options) => {
 
     elapsed(_now, timer) {
       if (timer === 'ask') return askAgain();
-      return [...few(listeners, random).map(sendDigest), ...askAgain(), later(pace.next(), 'digest')];
+      return [
+        ...few(listeners, random).map(sendDigest),
+        ...askAgain(),
+        later(pace.next(), 'digest'),
+      ];
     },
   };
 };
