@@ -59,6 +59,7 @@ const outermostFirst = (stack: string): string => stack.split('\n').reverse().jo
 
 export const judgeReply = (code: Code, check: Check, input: unknown, reply: Reply): Judgement => {
   const place = () => whereIs(code.subject, code.bundle.texts, check.place);
+  const symbol = () => place().symbol ?? check.place.symbol;
   const given = () => check.inputText && { input: check.inputText(input) };
   switch (reply.kind) {
     case 'observed': {
@@ -94,14 +95,14 @@ export const judgeReply = (code: Code, check: Check, input: unknown, reply: Repl
       // If the stack trace has no line of the code under test, `observe` failed on a value that the code returned.
       const nonsense = !at && words.startsWith('throws ');
       const reason = nonsense
-        ? wordsOfUnusable(check.place.symbol, reply.name, reply.message)
+        ? wordsOfUnusable(symbol(), reply.name, reply.message)
         : sentence(at, words);
       return { verdict: 'fail', reason: oneLine(reason), where: at ?? place(), ...given() };
     }
     case 'unmeasured':
       return { verdict: 'environment', reason: NEEDS_TERMINAL, where: place() };
     case 'unusable':
-      return { verdict: 'fail', reason: `${check.place.symbol} ${reply.reason}`, where: place() };
+      return { verdict: 'fail', reason: `${symbol()} ${reply.reason}`, where: place() };
     case 'died': {
       // A check may call several functions. The outermost one in the stack trace is the call that did not return.
       const { file, symbol } = code.bundle.locate(outermostFirst(reply.stack ?? '')) ?? {};

@@ -1,6 +1,6 @@
 /**
  * Counts the calls of every function in a learner's files, by the code coverage of V8. A wrapper would see only the
- * exported ones, and miss `settle` inside of `create`.
+ * exported ones, and miss `addReady` inside of `create`.
  */
 import type { Graft } from './guarding.ts';
 

@@ -47,7 +47,7 @@ describe('a lab of which one task is not written', () => {
     };
     const text = feedback(result, { ...context, all: true, paint: plain }).join('\n');
     expect(text).toMatch(/07\.8 +waits for 07\.7/);
-    expect(text).toContain('EXPECTED RED');
+    expect(text).toContain('In progress');
     expect(text).not.toContain('FAIL');
   });
 

@@ -22,11 +22,14 @@ export const unusable = ({
   call,
   saw,
   expected,
+  slip,
 }: Extract<Happening, { on: 'unusable' }>): Failure => ({
   headline: `${node} returns something that its host cannot use`,
   saw,
   expected,
-  because: 'a function returns one flat list of effects, with the fields that lookup.md lists',
+  because:
+    slip?.because ??
+    'a function returns one flat list of effects, with the fields that lookup.md lists',
   place: placeOf(call),
 });
 
