@@ -5,6 +5,15 @@ import type { JudgedInput } from './run.ts';
 import type { Runner } from './runner.ts';
 import { type ConsoleOutput, printedIn, type Reply } from './wire.ts';
 
+/** Counts the events of a replay. An exception in `describe` must not change a mark, so only the replay reports it. */
+const eventCountOf = (check: Check, input: unknown, reply: Reply): number => {
+  try {
+    return reply.kind === 'observed' ? (check.describe?.(input, reply.observation).length ?? 0) : 0;
+  } catch {
+    return 0;
+  }
+};
+
 /** Returns whether two inputs fail in the same way: with the same diagnosis, or with an error at the same line. */
 const isSame = (left: Failure, right: Judgement): boolean => {
   if (right.verdict !== 'fail') return false;
@@ -102,6 +111,11 @@ export const findSmallest = async (
     return false;
   };
   while (await step());
-  const events = reply.kind === 'observed' ? check.describe?.(input, reply.observation) : [];
-  return { failure, input, choices, printed: printedIn(reply), events: events?.length ?? 0 };
+  return {
+    failure,
+    input,
+    choices,
+    printed: printedIn(reply),
+    events: eventCountOf(check, input, reply),
+  };
 };

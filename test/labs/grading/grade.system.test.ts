@@ -144,6 +144,14 @@ export const count = (words: readonly string[]) =>
     expect(exitCodeOf(result)).toBe(5);
   });
 
+  it('of wrong code stays a failure if its run cannot be described', async () => {
+    const [first] = (await lab.checkpoint()).checks;
+    const checks = [{ ...first, describe: () => JSON.parse('{') }];
+    const broken = { ...lab, checkpoint: async () => ({ checks, notCovered: '', reference: {} }) };
+    const result = await grade({ ...targetOf(makeFolder(WRONG)), lab: broken, ...TERMS });
+    expect(checkOf(result, '01.1').verdict).toBe('fail');
+  });
+
   it('of a check that throws is a defect of the kit', async () => {
     const [first, ...others] = (await lab.checkpoint()).checks;
     const judge = () => {
