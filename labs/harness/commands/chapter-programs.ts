@@ -35,7 +35,7 @@ export const addPrograms = (places: Places, note: (line: string) => void): void 
     copyFiles(from, to, missing);
     note(
       there.length === 0
-        ? `${folder} has the programs of the chapters now. You can change them.`
+        ? `${folder} created with the example programs of the chapters, for you to run and change`
         : `added to ${folder}: ${missing.join(', ')}`,
     );
   } catch (error) {

@@ -157,7 +157,7 @@ export const undo = (lab: Lab, { places, state, say }: CommandContext): number =
   say(
     `${counted(back.length, 'file')} of lab ${lab.number} brought back; what was there is kept in ${shown(places, atticOf(places, lab, number))}`,
     ...(moved === undefined ? [] : [moved]),
-    'undo again swaps them back',
+    'a second undo reverses this one',
     nextLine(`npm run lab ${lab.number}`),
   );
   return 0;

@@ -92,7 +92,7 @@ const explainProblem = (problem: LoadProblem): ExplainedProblem => {
 
 const goalsOf = (checks: readonly CheckResult[]): readonly string[] =>
   checks.flatMap(({ id, goal }) =>
-    goal ? `${id} ${goal.isMet ? 'met' : 'not met (optional, no points)'}: ${goal.text}` : [],
+    goal ? `${goal.isMet ? 'met' : 'optional, not met yet'} (${id}): ${goal.text}` : [],
   );
 
 /** Returns the result with all that is decided about it, so a renderer needs nothing else. */

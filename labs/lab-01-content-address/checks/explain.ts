@@ -109,7 +109,7 @@ export const explainCheck: Check = comparing<Keys>({
       'Here are two faults that canonical can have:',
       ...Object.entries(FAULTS).map(([name, { does }]) => `  ${name}: it ${does}.`),
       `For each fault, write ${WANTED}.`,
-      `One of the two values must be an object with exactly the keys ${keys.join(' and ')}.`,
+      `In each pair, one value must be an object with exactly the keys ${keys.join(' and ')}.`,
     ],
   }),
   proves: 'two pairs of values, each serialized by a faulty canonical',

@@ -111,7 +111,7 @@ const partOf = (stream: Stream, answer: unknown, index: number): Part => {
     diagnosis: withLength ? 'trace-with-length' : 'trace-piece-wrong',
     headline: withLength
       ? `Chunk ${index + 1}: write each body without its length prefix`
-      : `The answer for chunk ${index + 1} is wrong`,
+      : `Your answer in answers.ts for chunk ${index + 1} is wrong`,
     saw: `chunk ${index + 1}: ${answer === undefined ? 'nothing' : printed(answer)}`,
     expected: `${countText(completed.length)} for chunk ${index + 1}`,
     because: placeText(stream, frame),

@@ -119,7 +119,7 @@ const linesAbout = (
 
 export const judgeOrders = (history: History, { answers, needs }: Seen): Located | undefined => {
   const { entries } = history;
-  const [first, last] = [answers[0], answers.at(-1)] as [readonly string[], readonly string[]];
+  const first = answers[0]!;
   const input = historyText(entries);
   const missing = entries.find(({ id }) => !first.includes(id));
   if (missing && rivalsIn(entries).size === 0) {

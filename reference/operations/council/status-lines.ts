@@ -109,7 +109,9 @@ export const printStatus = (council: Shown): readonly string[] => {
       next: broken
         ? null
         : `number ${next}${isDirect ? `, ${council.onTurn ?? ''} proposes first` : ''}`,
-      ...(isDirect && { 'own vote': voted === null ? 'not given' : short(voted) }),
+      ...(isDirect && {
+        'own vote': voted === null ? 'none yet for the next decision' : short(voted),
+      }),
     }),
     ...(council.obstacle ? [`nothing can be certified: ${council.obstacle}`] : []),
     ...(council.hindrance ? [hindranceLine(council.hindrance)] : []),

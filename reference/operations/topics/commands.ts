@@ -161,7 +161,7 @@ export const close = question({
 });
 
 export const publish = question({
-  summary: 'publishes a text in an open topic',
+  summary: 'publishes a text in a topic that you opened',
   usage: 'TOPIC TEXT',
   restMin: 2,
   restMax: 2,

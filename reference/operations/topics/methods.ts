@@ -270,7 +270,7 @@ export const topicMethods = {
   ),
   'gossip.open': change('opens a topic that is not a ledger', wish, open),
   'gossip.close': change('closes a topic on this node', ofTopic, close),
-  'gossip.publish': change('publishes a text in an open topic', note, publish),
+  'gossip.publish': change('publishes a text in a topic that you opened', note, publish),
   'gossip.said': method(
     'lists the records of an open topic, in causal order',
     z.strictObject({ topic, limit: z.int().min(1).max(NOTES_MAX).default(NOTES_MAX) }),

@@ -23,7 +23,7 @@ it('a course folder gets the programs that it lacks, and keeps those that it has
   const folder = join(course, 'modules/run');
   const all = readdirSync(join(ROOT, 'modules/run'));
   expect(notesIn(course)).toEqual([
-    'modules/run has the programs of the chapters now. You can change them.',
+    'modules/run created with the example programs of the chapters, for you to run and change',
   ]);
   expect(readdirSync(folder)).toEqual(all);
   expect(notesIn(course)).toEqual([]);

@@ -212,8 +212,8 @@ describe('feedback', () => {
   });
 
   it.each([
-    [true, '     goal      07.1 met: at most 9 messages'],
-    [false, '     goal      07.1 not met (optional, no points): at most 9 messages'],
+    [true, '     goal      met (07.1): at most 9 messages'],
+    [false, '     goal      optional, not met yet (07.1): at most 9 messages'],
   ])('shows a harder goal with the pass: met %s', (isMet, line) => {
     const check = { ...results['pass']!.checks[0]!, goal: { isMet, text: 'at most 9 messages' } };
     expect(feedback({ ...results['pass']!, checks: [check, check] }, context)).toContain(line);

@@ -17,20 +17,21 @@ const renamed = [...Object.values(places), ...checkpoint.checks.map(({ place }) 
   ({ symbol }) => ['addReady', 'sendDigest'].includes(symbol),
 );
 
-const expectFound = (text: string, names: readonly string[]) => {
+const releasedStub = (version: string) => {
+  const home = temporary();
+  unpack(join(RELEASED, version, 'stubs.tar.br'), home);
+  return readFileSync(join(home, STUB), 'utf8');
+};
+
+it.each([
+  ['this kit', ['addReady', 'sendDigest'], () => `const tell = () => [];\n${textOf(STUB)}`],
+  ['5a07bab', ['settle', 'tell'], releasedStub],
+  ['ca7307d', ['settle', 'tell'], releasedStub],
+])('finds in the stub of %s the names %j', (version, names, stubOf) => {
+  const text = stubOf(version);
   const found = renamed.map((place) => whereIs(subject, new Map([['gossip.ts', text]]), place));
   expect(new Set(found.map(({ symbol }) => symbol))).toEqual(new Set(names));
   for (const { line, symbol } of found) {
     expect(text.split('\n')[line - 1]).toContain(`const ${symbol} = `);
   }
-};
-
-it('prefers the names of the current stub', () => {
-  expectFound(`const tell = () => [];\n${textOf(STUB)}`, ['addReady', 'sendDigest']);
-});
-
-it.each(['5a07bab', 'ca7307d'])('finds the former names in the stub of %s', (version) => {
-  const home = temporary();
-  unpack(join(RELEASED, version, 'stubs.tar.br'), home);
-  expectFound(readFileSync(join(home, STUB), 'utf8'), ['settle', 'tell']);
 });

@@ -58,7 +58,7 @@ describe('a verdict', () => {
     });
     expect(verdictOf(result, lab)).toMatchObject({
       state: 'passed',
-      goals: ['07.1 met: few messages'],
+      goals: ['met (07.1): few messages'],
       figure: { text: '1 200 messages (less is better); the reference needs 900' },
     });
   });

@@ -13,7 +13,7 @@ export const NO_DEMAND = ts.TypeFlags.Void | ts.TypeFlags.Any | ts.TypeFlags.Unk
 export const membersOf = (type: ts.Type): readonly ts.Type[] =>
   type.isUnion() ? type.types : [type];
 
-export const mayBe = (type: ts.Type, flags: ts.TypeFlags): boolean =>
+export const mayBe = (type: ts.Type, flags: number): boolean =>
   membersOf(type).some((member) => (member.flags & flags) !== 0);
 
 /** Returns `map` for the call `list.map(...)`. */
