@@ -1,8 +1,8 @@
 /** Puts an exception of the code under test into words, and names the mistake where the exception shows it. */
 
-/** The other value can also be the `undefined` of a missing field or key. */
+/** The other value is mostly a number, or the `undefined` of a missing field or key. */
 const MIXED_BIGINT =
-  'mixes a bigint with a number or undefined: write 0n for 0, and ?? 0n for a value that can be missing';
+  'mixes a bigint with another type: write 0n for 0, and ?? 0n for a value that can be missing';
 
 /**
  * The error from assigning `constructor` after `X.prototype = Object.create(Array.prototype)`. That property is frozen

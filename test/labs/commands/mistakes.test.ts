@@ -71,7 +71,7 @@ it('names a mixed bigint by its exception, without the compiler', async () => {
   const error = await Promise.resolve(1)
     .then((one) => one + 1n)
     .catch((thrown) => thrown);
-  expect(wordsOfThrown(error.name, error.message)).toMatch(/^mixes a bigint with a number/);
+  expect(wordsOfThrown(error.name, error.message)).toMatch(/^mixes a bigint with another type/);
 });
 
 it.each([
