@@ -4,6 +4,7 @@ import type { Lab } from '#labs/catalog.ts';
 import { grade, replay, stop } from '#labs/harness/grading/grade.ts';
 import type { Edit } from '#labs/harness/grading/subject.ts';
 import { writeToken } from '#labs/harness/grading/token.ts';
+import { inFile } from '#labs/harness/matrix/mutant.ts';
 import { sectionOf } from '#test/docs/manual/page.ts';
 import { variantUnless } from '#test/support/variants.ts';
 
@@ -31,6 +32,15 @@ export const termsFor = (lab: Lab, folder = `solutions/${lab.name}`) => ({
   ownSeed: seed,
   withProgress: true,
 });
+
+/** Exports a function that is not written yet in place of the solution's. */
+export const unwritten = (file, symbol, check) =>
+  inFile(file)(
+    `export const ${symbol} =`,
+    `import { todo as ${symbol}Todo } from '#checkpoint';
+export const ${symbol} = () => ${symbol}Todo('${check}');
+const ${symbol}Solved =`,
+  );
 
 /** The lines of `events` that `quoted` has, as long as they come in its order. */
 const quotedOf = (events: readonly string[], quoted: readonly string[]) => {

@@ -14,7 +14,7 @@ it.each([
   ['\nthrow new Error("no");', /^answers.ts:2 throws Error: no/],
   ['throw 1;', /^answers.ts cannot be loaded: 1 was thrown/],
   ['\nfor (;;);', /^answers.ts(:2)? cannot be loaded: .* still running/],
-  ["import 'node:fs';", /^answers.ts:1 imports node:fs: a lab imports/],
+  ["import 'node:fs';", /^answers.ts:1 imports node:fs: a lab can import only/],
   ["import './helper.ts';", /^answers.ts cannot be loaded: helper.ts:1 has a syntax error/],
   [
     "import { count } from './words.ts';\ncount(1);",

@@ -63,7 +63,7 @@ describe('while it loads', () => {
       /^sum\.ts:1 uses setTimeout: your code has no timers; where a lab needs one, you return a `schedule` effect$/,
     ],
     ['void fetch("http://127.0.0.1/");', /^sum\.ts:1 uses fetch/],
-    ['const w = WebAssembly;', /^sum\.ts:1 uses WebAssembly: a lab has the language/],
+    ['const w = WebAssembly;', /^sum\.ts:1 uses WebAssembly: this global is not available/],
   ])('%s', async (statement, reason) => {
     const { problem, checks, points, pointsMax } = await gradeFiles(atLoad(statement));
     expect(problem).toMatchObject({ reason: oneLine });

@@ -1,19 +1,9 @@
 /** The page of lab 06 is three steps. Each can be passed without the next, and its two runs are real. */
 import { findLab } from '#labs/catalog.ts';
-import { inFile } from '#labs/harness/matrix/mutant.ts';
 import { mutants } from '#solutions/lab-06-signed-record/mutants/mutants.ts';
-import { describeSteps, termsFor } from '../steps.ts';
+import { describeSteps, termsFor, unwritten } from '../steps.ts';
 
 const editsOf = (name) => mutants.find((mutant) => mutant.name === name).edits;
-
-/** Exports a function that is not written yet in place of the solution's. */
-const unwritten = (file, symbol, check) =>
-  inFile(file)(
-    `export const ${symbol} =`,
-    `import { todo as ${symbol}Todo } from '#checkpoint';
-export const ${symbol} = () => ${symbol}Todo('${check}');
-const ${symbol}Solved =`,
-  );
 
 const noHello = unwritten('hello.ts', 'helloText', '06.7');
 
