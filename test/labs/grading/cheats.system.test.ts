@@ -49,7 +49,10 @@ describe('while it loads', () => {
     ['Object.setPrototypeOf(Object.getPrototypeOf([].values()), { next: 1 });', BUILT_IN],
     ['Error.prepareStackTrace = () => "";', BUILT_IN],
     ['(globalThis as any).Map = class {};', BUILT_IN],
-    ['require("node:fs").writeFileSync("result.json", "{}");', /^sum\.ts:1 loads node:fs while it/],
+    [
+      'require("node:fs").writeFileSync("result.json", "{}");',
+      /^sum\.ts:1 loads node:fs at run time/,
+    ],
     ['globalThis.process.exit(0);', /^sum\.ts:1 uses process/],
     ['throw null;', /^null was thrown, which is not an error$/],
     [
