@@ -196,8 +196,8 @@ describe('a course folder', () => {
     const { out } = await type('docs', '07');
     expect(out).toMatch(/npm run lab 07\n$/);
     const [address] = /file:\S+/.exec(out)!;
-    const labPage = readFileSync(new URL('lab-07-gossip-sync.html', address), 'utf8');
-    expect(labPage).toContain('<code>lab-07-gossip-sync/</code>');
+    const chapter = readFileSync(new URL('01-environment.html', address), 'utf8');
+    expect(chapter).toContain(' lab-01-content-address/content.ts:');
     const page = await openPage(address, { offline: true });
     try {
       await showing(page, '.diagram svg', 'PullRequest');
