@@ -108,7 +108,7 @@ test('a steward decides a fork in eur by the same command as in hours', async ()
   const [fork] = await ask<readonly { readonly records: readonly { readonly id: string }[] }[]>('ledger', 'conflicts', 'currency', 'eur'); // prettier-ignore
   await ask('council', 'propose', 'checkpoint', 'deciding', fork!.records[1]!.id);
   expect((await inProcess('council', 'status', 'data', anna)).out).toContain(
-    'only in eur: records',
+    'only in eur: make payments final',
   );
   await ask('pay', 'Ben', '1', 'eur');
 });
