@@ -130,7 +130,7 @@ describe('with mine', () => {
   });
 
   it.each([
-    ['no files', () => [], 3, /^layer_unfinished: lab 15 is not started/],
+    ['no files', () => [], 3, /^layer_unfinished: lab 15 is not begun/],
     [
       'the stub',
       () => [join(ROOT, 'labs', LAB.name, 'stub')],

@@ -222,7 +222,7 @@ describe('a gate before all is written', () => {
     const folder = join(home, 'lab-02-frames');
     rmSync(folder, { recursive: true });
     const { code, out } = await lab('gate 1');
-    expect(out).toMatch(/ {5}02 {2}Frames +not started\n/);
+    expect(out).toMatch(/ {5}02 {2}Frames +not begun\n/);
     expect(out).toContain('your node runs your code for content, and the reference for frames;');
     expect(out).toMatch(/\nIn progress: [^]* lab 02\n {5}next {6}npm run lab 02\n$/);
     expect(code).toBe(3);

@@ -82,7 +82,7 @@ const culpritOf = (scenario: CheckResult | undefined, graded: readonly GradedLab
 
 /** What a lab has, and the first thing that it lacks. */
 const stateOf = ({ result, isUnbegun = false }: GradedLab): string => {
-  if (isUnbegun) return 'not started';
+  if (isUnbegun) return 'not begun';
   const { problem, checks, points, pointsMax } = result;
   if (problem) return `cannot be loaded: ${problem.reason}`;
   const sum = `${points} of ${pointsMax} points`;

@@ -14,7 +14,7 @@ export const bundleMine = async (lab: Lab, places: Places): Promise<Grafted> => 
   if (!existsSync(subject.folder)) {
     throw new Fault(
       'layer_unfinished',
-      `lab ${lab.number} is not started in this folder: type "npm run lab ${lab.number}"`,
+      `lab ${lab.number} is not begun in this folder: type "npm run lab ${lab.number}"`,
     );
   }
   const bundled = await bundleOf(nodeHost, { lab, folder: subject.folder });
