@@ -41,6 +41,6 @@ export const helpOf = (
     ...fitted([`npm run node ${name} ${usage}`.trimEnd(), `  ${summary}`]),
     '',
     ...(verbs ? [...inRows(verbs), ''] : []),
-    'Options (no dashes needed), with defaults in brackets:',
+    ...fitted(['Options (no dashes needed), with defaults in brackets:']),
     ...describeWords(optionSpec),
   ].join('\n');
