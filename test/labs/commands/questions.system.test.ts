@@ -72,6 +72,8 @@ describe('the name of a student', () => {
     });
     expect((await type('json')) && (await perform(readRequest([]), context))).toBe(0);
     expect(context.said()).toMatch(/class +icn-2027; you are anna; due Mon, 1 Mar 2027/);
+    await perform(readRequest([]), context);
+    expect(context.said()).not.toContain('core path');
   });
 });
 
