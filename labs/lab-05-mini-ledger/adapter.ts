@@ -33,12 +33,22 @@ export const entryOf = (record: SignedRecord): Entry => ({
 
 type Balances = ReadonlyMap<Did, bigint>;
 
+export interface AdapterOptions extends LedgerOptions {
+  /**
+   * The caller asks `balances` when it needs the learner's balances, and ignores those in a change. Otherwise each change
+   * costs a call of the learner's `balances`, which may add up all entries.
+   */
+  readonly asksForBalances?: boolean;
+}
+
 /** Makes ledgers of the node with these two functions of a learner. */
 const ledgerBy =
   (create: CreateLedger, createPast: () => Past) =>
-  (options: LedgerOptions): Ledger => {
+  (options: AdapterOptions): Ledger => {
     const rules = new Map<Topic, Rules>();
     const ruledByCouncil = new Set<Topic>();
+    /** Topics in which a record did not continue its chain. A search for forks visits every author, so others get none. */
+    const mayBeForked = new Set<Topic>();
     /** The balances of each topic after the last change. */
     const shown = new Map<Topic, Balances>();
     /** The limit of the entry that is being judged. */
@@ -53,7 +63,8 @@ const ledgerBy =
     /** Whether no author has signed two entries with one number, this one included. */
     const hasNoFork = ({ topic, author, previous }: SignedRecord): boolean => {
       const [last = null] = whole.tips(topic, new Set([author])).get(author) ?? [];
-      return last === previous && whole.conflicts(topic).length === 0;
+      if (last !== previous) mayBeForked.add(topic);
+      return last === previous && !(mayBeForked.has(topic) && whole.conflicts(topic).length > 0);
     };
 
     /** Asks the learner's code, unless the reference refuses a record for a reason that lab 05 does not know. */
@@ -64,7 +75,7 @@ const ledgerBy =
         const given = referenceValidator.judge(context);
         if (missing !== undefined) return given;
         const isRuled =
-          RULED.includes(given.status) && record.kind === 'icn/entry/1' && hasNoFork(record);
+          hasNoFork(record) && RULED.includes(given.status) && record.kind === 'icn/entry/1';
         const { balance, limit: most } = context.credit();
         // If a grant has ended, an author may owe more than its limit. It can still sign what takes nothing from it.
         limit = most > -balance ? most : -balance;
@@ -97,6 +108,7 @@ const ledgerBy =
 
     /** The same change with the balances that are shown. */
     const withBalances = (change: LedgerChange): LedgerChange => {
+      if (options.asksForBalances) return change;
       const changed = [...rules.keys()].flatMap((topic) => {
         const before = shown.get(topic) ?? new Map<Did, bigint>();
         const after = balances(topic);

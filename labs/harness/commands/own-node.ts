@@ -3,6 +3,7 @@ import { Fault } from '#contracts/faults.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import { runNode } from '#reference/operations/daemon/commands.ts';
 import type { Home } from '#reference/operations/home/home.ts';
+import { acknowledgedCount } from '#reference/operations/home/lost-key.ts';
 import { dataWords } from '#reference/operations/network/link-advice.ts';
 import { advisingWith } from '#reference/terminal/commands-here.ts';
 import { reportFailure } from '#reference/terminal/exit.ts';
@@ -68,7 +69,8 @@ const run = async (home: Home, args: ParsedArgs): Promise<number> => {
   for (const lab of labs) grafts.push(await bundleMine(lab, context.places));
   await stopBundler();
   if (remark !== undefined) printWarning(remark);
-  return runNode(home, args, await loadLayers(grafts, args.values.has('json')));
+  const own = await loadLayers(grafts, args.values.has('json'), await acknowledgedCount(home));
+  return runNode(home, args, own);
 };
 
 /** Gives the exit code. It reports its own Faults, because its caller is another bundle with another class `Fault`. */

@@ -1,15 +1,19 @@
 /**
  * Loads a learner's labs into this process, for a node of their own.
  *
- *   bundling.ts  their files as one script
- *   layers.ts    their layers, each inside its guard
- *   guards/      what the reference checks, so that a mistake damages neither the home nor the account
- *   forks.ts     whether the learner's rule for forks is that of the reference
- *   reports.ts   names a layer that differs or fails
+ *   bundling.ts        their files as one script
+ *   layers.ts          their layers, each inside its guard
+ *   guards/            what the reference checks, so that a mistake damages neither the home nor the account
+ *   forks.ts           whether the learner's rule for forks is that of the reference
+ *   reports.ts         names a layer that differs or fails
+ *   start-progress.ts  names a function that makes the start slow
  */
+import type { Parts } from '#checkpoint';
+import type { CreateLedger } from '#contracts/ledger.ts';
 import type { Rule } from '#given/lab-09-merge-quarantine';
 import { reportOn } from '#reference/layers/layers.ts';
-import type { DaemonOptions } from '#reference/operations/daemon/daemon.ts';
+import type { OwnNode } from '#reference/operations/daemon/commands.ts';
+import { printError, printWarning } from '#reference/terminal/print.ts';
 import { watched, type Watch } from '../graft/guard.ts';
 import { partsOf, startWatchdog } from '../graft/guarding.ts';
 import { OWN_NODE } from '../graft/limits.ts';
@@ -18,9 +22,36 @@ import { differenceAtForks } from './forks.ts';
 import type { Culprit } from './guards/reporter.ts';
 import { ownLayers, type LoadedLab } from './layers.ts';
 import { createReports, type Reports } from './reports.ts';
+import { createStartProgress, type StartProgress } from './start-progress.ts';
+
+/**
+ * In lab 05, only the learner's ledger calls the learner's past. With this, the past's methods are named too. What they
+ * throw goes to that ledger, which may expect it.
+ */
+const withWatchedPast = (parts: Parts, { called, returned }: Watch): Parts => {
+  const createPast = parts['past']?.['createPast'] as (() => object) | undefined;
+  if (!createPast) return parts;
+  const get = (past: object, name: string): unknown => {
+    const value: unknown = Reflect.get(past, name);
+    if (typeof value !== 'function') return value;
+    return (...args: readonly unknown[]): unknown => {
+      called(name);
+      try {
+        return Reflect.apply(value, past, args);
+      } finally {
+        returned();
+      }
+    };
+  };
+  return { ...parts, past: { createPast: () => new Proxy(createPast(), { get }) } };
+};
 
 /** Runs the learner's scripts. From now on, a call that throws or hangs ends the node with its place. */
-const load = async (grafts: readonly Grafted[], reports: Reports): Promise<LoadedLab[]> => {
+const load = async (
+  grafts: readonly Grafted[],
+  reports: Reports,
+  progress: StartProgress,
+): Promise<LoadedLab[]> => {
   const calls: Culprit[] = [];
   /** Only the mailbox uses a result after the call of its layer has ended. */
   let returned: Culprit | undefined;
@@ -31,11 +62,13 @@ const load = async (grafts: readonly Grafted[], reports: Reports): Promise<Loade
   return grafts.map(({ lab, bundle: { script, filename } }) => {
     const watch: Watch = {
       called(name) {
+        progress.charge(calls.at(-1));
         calls.push([lab.layer, name]);
         watchdog.called(`${lab.layer} ${name}`);
       },
       returned() {
         const call = calls.pop();
+        progress.charge(call);
         returned = lab.layer === 'mailbox' ? call : undefined;
         watchdog.returned();
       },
@@ -44,7 +77,7 @@ const load = async (grafts: readonly Grafted[], reports: Reports): Promise<Loade
     const parts = watched(watch, 'create', () =>
       partsOf({ lab: lab.number, script, filename }, watch),
     );
-    return { lab, parts, watch };
+    return { lab, parts: withWatchedPast(parts, watch), watch };
   });
 };
 
@@ -61,17 +94,44 @@ const playForks = ({ lab, parts, watch }: LoadedLab, reports: Reports): void => 
   );
 };
 
-/** With `json`, a failure is printed as JSON. */
+const countingEntries =
+  (create: CreateLedger, { onEntry }: StartProgress): CreateLedger =>
+  (options) => {
+    const ledger = create(options);
+    return {
+      ...ledger,
+      add(record) {
+        onEntry();
+        return ledger.add(record);
+      },
+    };
+  };
+
+/** With `json`, a failure is printed as JSON. `storedRecords` is 0 if the home has not noted their number. */
 export const loadLayers = async (
   grafts: readonly Grafted[],
   json: boolean,
-): Promise<Pick<DaemonOptions, 'layers' | 'layerReport'>> => {
+  storedRecords: number,
+): Promise<OwnNode> => {
   const reports = await createReports(grafts, json);
-  const loaded = await load(grafts, reports);
+  const progress = createStartProgress({
+    nowMs: () => performance.now(),
+    onProgress(entries) {
+      const total = entries <= storedRecords ? ` of ${storedRecords}` : '';
+      printError(`starting: replayed ${entries}${total} records`);
+    },
+    onSlow(culprit, share) {
+      const what = `makes this start slow: one function takes ${Math.floor(share * 100)}% of the time`;
+      printWarning(reports.describe(culprit, what));
+    },
+  });
+  const loaded = await load(grafts, reports, progress);
   for (const each of loaded) playForks(each, reports);
   const yours = grafts.map(({ lab }) => lab.layer);
+  const layers = await ownLayers(loaded, reports);
   return {
-    layers: await ownLayers(loaded, reports),
+    layers: { ...layers, ledger: countingEntries(layers.ledger, progress) },
     layerReport: () => reportOn(yours, reports.warnings),
+    onRunning: progress.end,
   };
 };

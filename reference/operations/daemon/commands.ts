@@ -139,12 +139,14 @@ const createEventPrinter = (
   };
 };
 
-/** Runs a node until it is told to stop; gives the exit code. `own` has the layers of a learner. */
-export const runNode = async (
-  home: Home,
-  args: ParsedArgs,
-  own?: Pick<DaemonOptions, 'layers' | 'layerReport'>,
-): Promise<number> => {
+/** The layers of a learner. */
+export interface OwnNode extends Pick<DaemonOptions, 'layers' | 'layerReport'> {
+  /** Called when the start is over. */
+  readonly onRunning: () => void;
+}
+
+/** Runs a node until it is told to stop; gives the exit code. */
+export const runNode = async (home: Home, args: ParsedArgs, own?: OwnNode): Promise<number> => {
   const { values } = args;
   const links = linkOptionsOf(args);
   // Loaded here: a question to a running node passes through this file and needs none of it.
@@ -173,6 +175,7 @@ export const runNode = async (
     (daemon) => {
       // The daemon forgets its node while it closes, and the node has things to say until then.
       const { node } = daemon;
+      own?.onRunning();
       if (values.has('alone')) {
         node.searching({ places: [], reason: 'this node was started with "alone"' });
       }

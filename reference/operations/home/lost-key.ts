@@ -7,15 +7,20 @@ import { talliesIn } from '#reference/node/durable/acknowledging.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import type { Home } from './home.ts';
 
-/** Whether a home has a store, a snapshot or acknowledged records. A node with a new key could use none of them. */
-export const hasDataOfKey = async (home: Home): Promise<boolean> => {
-  const { directory, storePath, snapshotPath } = home;
-  if (await hasStore(storePath)) return true;
-  if ([snapshotPath, `${snapshotPath}.previous`].some(existsSync)) return true;
+/** How many records of ledgers and stewards the store must hold; 0 if the home has no such note. */
+export const acknowledgedCount = async ({ directory }: Home): Promise<number> => {
   const notes = await openAcknowledged(directory);
   const tallies = talliesIn(notes);
   await notes.close();
-  return tallies !== undefined && tallies.founding.records + tallies.added.records > 0;
+  return tallies ? tallies.founding.records + tallies.added.records : 0;
+};
+
+/** Whether a home has a store, a snapshot or acknowledged records. A node with a new key could use none of them. */
+export const hasDataOfKey = async (home: Home): Promise<boolean> => {
+  const { storePath, snapshotPath } = home;
+  if (await hasStore(storePath)) return true;
+  if ([snapshotPath, `${snapshotPath}.previous`].some(existsSync)) return true;
+  return (await acknowledgedCount(home)) > 0;
 };
 
 /** The refusal for such a home. `join` goes on with the command that a steward types. */

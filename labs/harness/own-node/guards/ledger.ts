@@ -1,17 +1,34 @@
 /**
  * The guard of the ledger. The learner's ledger and the reference's get the same entries. People see the balances of the
  * learner's. The reference's answers all other questions, so it decides what is signed, stored and voted for.
+ *
+ * Each verdict is compared at once. The learner's `balances` may add up all entries, so a call after each entry would
+ * make a start or a long pull quadratic. In a large ledger, balances are compared when somebody looks at them, and when
+ * the ledger has grown by a constant factor. The calls of a start then cost a constant multiple of the last one.
  */
 import type { Genesis } from '#contracts/genesis.ts';
 import { currencyIn, type Did, type Topic } from '#contracts/identifiers.ts';
-import type { CreateLedger, LedgerChange, Verdict } from '#contracts/ledger.ts';
+import type { CreateLedger, Verdict } from '#contracts/ledger.ts';
 import type { SignedRecord } from '#contracts/records.ts';
+import type { AdapterOptions } from '#labs/lab-05-mini-ledger/adapter.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
+import { copyRecord } from '#reference/library/copy.ts';
 import { formatAmount } from '#reference/operations/amounts.ts';
 import { nameOf } from '#reference/operations/people.ts';
 import type { Culprit, Reporter } from './reporter.ts';
 
 const BALANCES: Culprit = ['ledger', 'balances'];
+
+/** Up to so many changes of a topic, its balances are compared after each. */
+const SMALL_CHANGES_MAX = 100;
+const GROWTH_FACTOR = 1.5;
+
+/** The learner's balances of a topic, after `comparedAt` of its `changes`. */
+interface Shown {
+  balances: ReadonlyMap<Did, bigint>;
+  changes: number;
+  comparedAt: number;
+}
 
 /** The genesis does not have the decimals of a currency that was added later. */
 const amountText = ({ currencies }: Genesis, topic: Topic, amount: bigint): string => {
@@ -26,11 +43,11 @@ export const guardLedger =
   (create: CreateLedger, reporter: Reporter, yours: readonly string[]): CreateLedger =>
   (options) => {
     const { genesis } = options;
-    const own = create(options);
+    const ownOptions: AdapterOptions = { ...options, asksForBalances: true };
+    const own = create(ownOptions);
     // Without `packing`, each start gives every entry to both ledgers again.
     const { packing: _, ...reference } = referenceLayers.ledger(options);
-    const shown = new Map<Topic, Map<Did, bigint>>();
-    const shownOf = (topic: Topic, account: Did): bigint => shown.get(topic)?.get(account) ?? 0n;
+    const topics = new Map<Topic, Shown>();
     const hasFork = (topic: Topic): boolean => reference.conflicts(topic).length > 0;
 
     const compareVerdicts = (record: SignedRecord, gave?: Verdict, right?: Verdict): void => {
@@ -42,14 +59,15 @@ export const guardLedger =
       );
     };
 
-    const compareBalances = (gave: LedgerChange, right: LedgerChange): LedgerChange => {
-      for (const { topic, account, balance } of gave.balances) {
+    const compareBalances = (topic: Topic, shown: Shown): void => {
+      shown.balances = new Map(own.balances(topic));
+      shown.comparedAt = shown.changes;
+      for (const [account, balance] of shown.balances) {
         if (typeof account !== 'string' || typeof balance !== 'bigint')
           reporter.fail(BALANCES, 'does not return a Map from accounts to bigints');
-        shown.set(topic, (shown.get(topic) ?? new Map<Did, bigint>()).set(account, balance));
       }
-      for (const { topic, account } of [...gave.balances, ...right.balances]) {
-        const amounts = [shownOf(topic, account), reference.balance(topic, account)];
+      for (const account of accountsOf(topic, shown)) {
+        const amounts = [shown.balances.get(account) ?? 0n, reference.balance(topic, account)];
         if (amounts[0] === amounts[1]) continue;
         const [saw, expected] = amounts.map((amount) => amountText(genesis, topic, amount));
         reporter.warn(
@@ -57,7 +75,22 @@ export const guardLedger =
           `gave ${nameOf(account, genesis)} a balance of ${saw}, and the reference ${expected}; this node shows your balances`,
         );
       }
-      return right;
+    };
+
+    const accountsOf = (topic: Topic, { balances }: Shown): readonly Did[] =>
+      [...new Set([...reference.balances(topic).keys(), ...balances.keys()])].sort();
+
+    const shownIn = (topic: Topic): Shown => {
+      const shown = topics.get(topic) ?? { balances: new Map(), changes: 0, comparedAt: 0 };
+      topics.set(topic, shown);
+      return shown;
+    };
+
+    const onChange = (topic: Topic): void => {
+      const shown = shownIn(topic);
+      shown.changes += 1;
+      if (shown.changes <= SMALL_CHANGES_MAX || shown.changes >= shown.comparedAt * GROWTH_FACTOR)
+        compareBalances(topic, shown);
     };
 
     const noteTakeover = (topic: Topic): void => {
@@ -70,25 +103,37 @@ export const guardLedger =
     return {
       ...reference,
       shownBalances(topic) {
-        const accounts = [...reference.balances(topic).keys(), ...(shown.get(topic)?.keys() ?? [])];
-        return new Map(accounts.sort().map((account) => [account, shownOf(topic, account)]));
+        const shown = shownIn(topic);
+        if (shown.comparedAt < shown.changes) compareBalances(topic, shown);
+        return new Map(accountsOf(topic, shown).map((did) => [did, shown.balances.get(did) ?? 0n]));
       },
       judge(record) {
         const right = reference.judge(record);
-        compareVerdicts(record, own.judge(structuredClone(record)), right);
+        compareVerdicts(record, own.judge(copyRecord(record)), right);
         return right;
       },
       add(record) {
-        const [gave, right] = [own.add(structuredClone(record)), reference.add(record)];
+        own.add(copyRecord(record));
+        const right = reference.add(record);
         compareVerdicts(record, own.verdict(record.id), reference.verdict(record.id));
-        if (hasFork(record.topic)) noteTakeover(record.topic);
-        return compareBalances(gave, right);
+        const { topic, author } = record;
+        if (reference.conflicts(topic, new Set([author])).length > 0) noteTakeover(topic);
+        onChange(topic);
+        return right;
       },
-      learn: (certificate) => compareBalances(own.learn(certificate), reference.learn(certificate)),
+      learn(certificate) {
+        own.learn(certificate);
+        const right = reference.learn(certificate);
+        for (const topic of topics.keys()) onChange(topic);
+        return right;
+      },
       certify(certificate) {
+        own.certify(certificate);
         const right = reference.certify(certificate);
-        for (const { topic } of right.balances) noteTakeover(topic);
-        return compareBalances(own.certify(certificate), right);
+        const moved = right.balances.map(({ topic }) => topic);
+        for (const topic of moved) noteTakeover(topic);
+        for (const topic of new Set([...topics.keys(), ...moved])) onChange(topic);
+        return right;
       },
       forget(id) {
         own.forget(id);

@@ -1,0 +1,70 @@
+/** A slow start: shows how many entries the node has replayed, and names a function that takes most of the time. */
+import type { Culprit } from './guards/reporter.ts';
+
+const FIRST_LINE_MS = 2_000;
+const LINE_INTERVAL_MS = 4_000;
+/** The reference repeats the work of each layer, so code that is as fast as the reference stays below a half. */
+const SLOW_SHARE = 0.6;
+
+export interface StartProgressOptions {
+  readonly nowMs: () => number;
+  readonly onProgress: (entries: number) => void;
+  /** Called at most once. `share` is the function's part of the time since the last progress, from 0 to 1. */
+  readonly onSlow: (culprit: Culprit, share: number) => void;
+}
+
+export interface StartProgress {
+  /** The time since the last call of `charge` was spent in this function, or else in none of the learner's. */
+  charge(culprit: Culprit | undefined): void;
+  /** One more entry is replayed. The replay gives timers no turn, so this also reports the progress. */
+  onEntry(): void;
+  /** The node runs: nothing is measured or reported from now on. */
+  end(): void;
+}
+
+export const createStartProgress = ({
+  nowMs,
+  onProgress,
+  onSlow,
+}: StartProgressOptions): StartProgress => {
+  const spent = new Map<string, { readonly culprit: Culprit; readonly ms: number }>();
+  let entries = 0;
+  let chargedAtMs = 0;
+  let period = { fromMs: 0, lengthMs: 0 };
+  let isNamed = false;
+  let isOver = false;
+
+  const beginPeriod = (lengthMs: number): void => {
+    spent.clear();
+    chargedAtMs = nowMs();
+    period = { fromMs: chargedAtMs, lengthMs };
+  };
+
+  return {
+    charge(culprit) {
+      if (isOver) return;
+      const ms = nowMs() - chargedAtMs;
+      chargedAtMs += ms;
+      if (!culprit) return;
+      const key = culprit.join();
+      spent.set(key, { culprit, ms: ms + (spent.get(key)?.ms ?? 0) });
+    },
+    onEntry() {
+      if (isOver) return;
+      entries += 1;
+      if (entries === 1) beginPeriod(FIRST_LINE_MS);
+      const elapsedMs = nowMs() - period.fromMs;
+      if (elapsedMs < period.lengthMs) return;
+      onProgress(entries);
+      const slow = [...spent.values()].find(({ ms }) => ms > elapsedMs * SLOW_SHARE);
+      if (slow && !isNamed) {
+        isNamed = true;
+        onSlow(slow.culprit, slow.ms / elapsedMs);
+      }
+      beginPeriod(LINE_INTERVAL_MS);
+    },
+    end() {
+      isOver = true;
+    },
+  };
+};
