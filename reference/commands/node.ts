@@ -20,9 +20,11 @@ import { exportRecords, importRecords, verify } from '#reference/operations/book
 import { council } from '#reference/operations/council/commands.ts';
 import { currencies } from '#reference/operations/currencies/commands.ts';
 import { start } from '#reference/operations/daemon/commands.ts';
+import { stop } from '#reference/operations/daemon/stop-command.ts';
 import { sync } from '#reference/operations/daemon/sync-command.ts';
 import { dispute, disputes, freeze, refund } from '#reference/operations/disputes/commands.ts';
-import { claim, init, join } from '#reference/operations/home/commands.ts';
+import { claim, init } from '#reference/operations/home/commands.ts';
+import { invite, join } from '#reference/operations/joining/commands.ts';
 import { forgetLoss } from '#reference/operations/loss.ts';
 import { dial, fault, peers, status } from '#reference/operations/network/commands.ts';
 import { dataWords } from '#reference/operations/network/link-advice.ts';
@@ -55,7 +57,7 @@ import { readFlags, readWords, type Flags, type OptionSpec } from '../terminal/w
 
 /** The subcommands under their headings, as the help and the manual list them. */
 export const groups: Groups<Subcommand> = {
-  'Set up and run': { init, join, start, status },
+  'Set up and run': { init, invite, join, start, stop, status },
   Payments: { pay, balances, history, currencies, contract },
   Network: { sync, peers, dial, fault },
   'Topics and trust': { topics, invitations, open, close, publish, read, trust },

@@ -28,6 +28,8 @@ export const FAULT_CODES = [
   'environment',
   'layer_failed',
   'layer_unfinished',
+  'invitation_damaged',
+  'invitation_newer',
 ] as const;
 /** One of `FAULT_CODES`. */
 export type FaultCode = (typeof FAULT_CODES)[number];

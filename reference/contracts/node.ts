@@ -20,7 +20,14 @@ import type { QuarantineRecord } from './quarantine.ts';
 import type { EntryBody, SignedRecord } from './records.ts';
 import type { CoordinationState, SnapshotStore } from './snapshot.ts';
 import type { Invitation, TopicOpenStatus, TopicPolicy } from './topics.ts';
-import type { ClockView, DateCause, DialView, Foreigner, Search } from './surroundings.ts';
+import type {
+  AddressBook,
+  ClockView,
+  DateCause,
+  DialView,
+  Foreigner,
+  Search,
+} from './surroundings.ts';
 import type { Conduct, Grounds, TrustClass } from './trust.ts';
 import type { Telemetry } from './telemetry.ts';
 
@@ -285,7 +292,7 @@ export interface Node extends NodeCurrencies, NodeDelivery {
   topicName(topic: Topic): Topic;
   /** Publishes a note in an open topic. Resolves when its sequence is durably reserved. Rejects as `pay` does. */
   publish(topic: Topic, text: string): Promise<Outcome<RecordId, PublishStatus | HomeStatus>>;
-  /** The retained records of a topic that is not a ledger, in the order of its chronicle. */
+  /** The retained records of a topic that is not a ledger, in the order of its chronicle. None if it is closed. */
   said(topic: Topic): readonly SignedRecord[];
   /** The state that a snapshot saves. */
   coordination(): CoordinationState;
@@ -402,6 +409,8 @@ export interface Node extends NodeCurrencies, NodeDelivery {
    */
   claim(): Promise<void>;
 
+  /** Undefined if the program that starts the node gives it all addresses each time. */
+  readonly addressBook?: AddressBook | undefined;
   /** Adds an address to dial. */
   meet(candidate: Candidate): void;
   /**

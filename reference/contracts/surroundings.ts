@@ -40,6 +40,13 @@ export interface DialView {
   readonly foreigner: Foreigner | undefined;
 }
 
+/** The addresses that a node dials again after a restart. Each change resolves when it is durable, or rejects with a Fault. */
+export interface AddressBook {
+  add(address: string): Promise<void>;
+  /** Resolves with false if the address was not there. */
+  remove(address: string): Promise<boolean>;
+}
+
 /** The clock of this computer, compared with those of linked peers. */
 export interface ClockView {
   /**

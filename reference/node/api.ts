@@ -27,6 +27,7 @@ export interface ApiOptions {
   readonly self: Did;
   readonly network: Network;
   readonly telemetry: Telemetry;
+  readonly addressBook: Node['addressBook'];
   readonly layerReport: Node['layerReport'];
   readonly snapshots: SnapshotStore | undefined;
   readonly isDid: Node['isDid'];
@@ -171,6 +172,7 @@ export const createApi = (options: ApiOptions): Node => {
 
     // Monitoring.
     telemetry: options.telemetry,
+    addressBook: options.addressBook,
     layerReport: options.layerReport,
     watch: events.watch,
     counters: events.counts,

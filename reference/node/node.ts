@@ -264,6 +264,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     self,
     network,
     telemetry: host.telemetry,
+    addressBook: options.addressBook,
     layerReport: options.layerReport,
     snapshots,
     isDid: stack.isDid,

@@ -14,6 +14,7 @@ export interface NodeOptions {
   readonly signer: Signer;
   readonly layers: NodeLayers;
   readonly layerReport?: Node['layerReport'];
+  readonly addressBook?: Node['addressBook'];
   readonly settings: NodeSettings;
   /** The commands that refusals and warnings recommend to the operator. */
   readonly commandLines: CommandLines;

@@ -27,7 +27,7 @@ let ownLayers: string | undefined;
 
 /** The commands on the way to a running node, unless they name layers. */
 const TOWARDS_START =
-  /\bnpm run node (?:init|join (?:"[^"]*"|'[^']*'|\S+)|start)(?=[\s"]|$)(?! with )/g;
+  /\bnpm run node (?:init|invite|join (?:"[^"]*"|'[^']*'|\S+)|start)(?=[\s"]|$)(?! with )/g;
 
 const withOwnLayers = (text: string): string =>
   text.replaceAll(TOWARDS_START, (command) =>

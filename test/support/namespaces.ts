@@ -3,6 +3,7 @@
  * and root only. Names carry the process id, and all of it is removed by `remove`, whoever failed.
  */
 import { spawnSync } from 'node:child_process';
+import { onTestFinished } from 'vitest';
 import { launch, type Started } from './command.ts';
 
 /** One of the machines. */
@@ -54,7 +55,32 @@ export const whyNoCable = (...programs: readonly string[]): string | undefined =
   return problem;
 };
 
+const machineOf = (place: Pick<Machine, 'name' | 'address' | 'device'>): Machine => ({
+  ...place,
+  launch: (program, words) => launch('ip', ['netns', 'exec', place.name, program, ...words]),
+  ip: (words) => ip('-n', place.name, ...words.split(' ')),
+});
+
 let cables = 0;
+
+/** Makes machines on one switch, until the test is over. The switch is a bridge in a namespace of its own. */
+export const laySwitch = (count: number): readonly Machine[] => {
+  cables += 1;
+  const [hub, ...machines] = Array.from({ length: count + 1 }, (_, index) => {
+    const name = `murmur-${process.pid}-${cables}-${index}`;
+    ip('netns', 'add', name);
+    onTestFinished(() => ip('netns', 'delete', name));
+    return machineOf({ name, address: `10.77.0.${index}`, device: `eth${index}` });
+  });
+  hub!.ip('link add switch up type bridge');
+  for (const { name, address, device, ip: on } of machines) {
+    hub!.ip(`link add to-${device} up master switch type veth peer name ${device} netns ${name}`);
+    on(`address add ${address}/24 dev ${device}`);
+    on(`link set ${device} up`);
+    on('link set lo up');
+  }
+  return machines;
+};
 
 /**
  * Makes two machines. No gateway: multicast has a route of its own, which a cable alone gives none. `network` is the first
@@ -67,13 +93,7 @@ export const layCable = (network = '10.77.0'): Cable => {
     device: `mm${cables}${side}${process.pid}`,
     address: `${network}.${index + 1}`,
   }));
-  const [left, right] = sides.map(({ name, address, device }): Machine => ({
-    name,
-    address,
-    device,
-    launch: (program, words) => launch('ip', ['netns', 'exec', name, program, ...words]),
-    ip: (words) => ip('-n', name, ...words.split(' ')),
-  })) as [Machine, Machine];
+  const [left, right] = sides.map(machineOf) as [Machine, Machine];
   const remove = (): void => {
     for (const { name } of sides) run('ip', ['netns', 'delete', name]);
   };

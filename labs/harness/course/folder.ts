@@ -104,7 +104,7 @@ export const filesOf = (address: string): { readonly [name: string]: string } =>
   }),
   // Private keys are in a node's folder, and in its backups.
   '.gitignore':
-    'node_modules/\n.yarn/\nreports/\n.murmuration/\n.state/\nkey.json\n*.backup\n*.backup.*.tmp\n',
+    'node_modules/\n.yarn/\nreports/\n.murmuration/\n.state/\nkey.json\n*.backup\n*.backup.*.tmp\ninvitation.txt\n',
   'README.md': readme(address),
   'pnpm-workspace.yaml': PNPM,
   '.yarnrc.yml': `${FLAT}\nnodeLinker: node-modules\n`,

@@ -21,6 +21,7 @@ type Unfit =
   | 'days_out_of_range'
   | 'method_unknown'
   | 'name_malformed'
+  | 'name_needed'
   | 'params_invalid'
   | 'person_malformed'
   | 'person_replaced'

@@ -136,7 +136,8 @@ export const createQueries = (options: QueriesOptions): Queries => {
     judged: (id) => judgedBy(ledger, read(id)),
     chronicle,
 
-    said: (topic) => (isDurable(topic) ? [] : chronicle(topic).ids.map((id) => read(id))),
+    said: (topic) =>
+      isDurable(topic) || !gossips.has(topic) ? [] : chronicle(topic).ids.map((id) => read(id)),
     conflicts: (topic) =>
       ledger.conflicts(topic).map((conflict) => ({
         conflict,

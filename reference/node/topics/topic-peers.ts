@@ -19,6 +19,8 @@ export interface TopicPeersOptions {
   readonly send: (peer: Did, message: SubscriptionMessage) => void;
   /** Performs what a topic's gossip decided. */
   readonly perform: (topic: Topic, effects: readonly Effect[]) => void;
+  /** A peer has subscribed to these topics, open here or not. Called before the answer. */
+  readonly onAsked?: (topics: readonly Topic[]) => void;
   /** See SubscriptionsOptions. */
   readonly remembered?: { readonly [topic: Topic]: readonly Did[] } | undefined;
 }
@@ -72,7 +74,10 @@ export const createTopicPeers = (options: TopicPeersOptions): TopicPeers => {
       for (const topic of gossips.keys()) run(topic, (gossip, now) => gossip.left(now, peer));
     },
     isConnected: (peer) => peers.has(peer),
-    receive: subscriptions.receive,
+    receive(peer, message) {
+      if (message.type === 'subscribe') options.onAsked?.(message.topics);
+      subscriptions.receive(peer, message);
+    },
     onTopicOpened(topic) {
       run(topic, (gossip, now) => gossip.start(now));
       subscriptions.onTopicOpened(topic);

@@ -14,6 +14,7 @@ import type { Effect } from '#contracts/effects.ts';
 import type { Gossip } from '#contracts/gossip.ts';
 import type { Host } from '#contracts/host.ts';
 import { TRUST_TOPIC, type Did, type Topic } from '#contracts/identifiers.ts';
+import { WAITING_POLICY, WAITING_TOPIC } from '#contracts/joining.ts';
 import type { Node } from '#contracts/node.ts';
 import type { Records } from '#contracts/records.ts';
 import type { CoordinationState, SnapshotStore } from '#contracts/snapshot.ts';
@@ -88,6 +89,9 @@ export const createTopics = (options: TopicsOptions): Topics => {
     trust,
     send: sending.send,
     perform: performRemote,
+    onAsked(asked): void {
+      if (asked.includes(WAITING_TOPIC)) named.open(WAITING_POLICY, 'everybody');
+    },
     remembered: lastSnapshot && othersIn(lastSnapshot, self),
   });
 

@@ -9,6 +9,7 @@ import { wholeNumber, type ParsedArgs } from '#reference/terminal/words.ts';
 import { ask } from '../ask.ts';
 import { verify } from '../books/commands.ts';
 import type { Home } from '../home/home.ts';
+import { waiting } from '../joining/commands.ts';
 import type { ResultOf } from '../methods.ts';
 import { newer } from '../newer.ts';
 import { short, toldTo } from '../phrases.ts';
@@ -121,6 +122,7 @@ export const council = choice({
       summary: 'shows stewards, certificates, open proposals',
       run: async (home, args) => show(await ask(home, 'council.status'), args, printStatus),
     }),
+    waiting,
     propose,
     vote: subcommand({
       summary: 'votes for an open proposal',

@@ -16,7 +16,7 @@ import { nameOf, someOf } from '../people.ts';
 import { grantDecisionOf, grantGist, grantWish } from './grants.ts';
 import { currencyWish } from './currencies.ts';
 import { memberOf } from './member.ts';
-import { memberWish, membersWish } from './members.ts';
+import { memberWish, membersWish, newcomersWish } from './members.ts';
 import { noticeGist } from './notices.ts';
 import { replaceWish } from './replacements.ts';
 
@@ -48,12 +48,13 @@ export const wish = z.discriminatedUnion('kind', [
   replaceWish,
   memberWish,
   membersWish,
+  newcomersWish,
   currencyWish,
 ]);
 /** What one decision does. The others take a notice, and more decisions follow. */
 type Wish = Exclude<
   z.infer<typeof wish>,
-  { readonly kind: 'replace' | 'member' | 'members' | 'currency' }
+  { readonly kind: 'replace' | 'member' | 'members' | 'newcomers' | 'currency' }
 >;
 
 const ids = (node: Node, prefixes: readonly string[]) => {

@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import type { GivenName, PromisedCredit } from '#contracts/certificates.ts';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
+import { REQUESTS_MAX } from '#contracts/joining.ts';
 import type { Node } from '#contracts/node.ts';
 import { accepted, refused, type Refused } from '#contracts/outcome.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
@@ -10,6 +11,8 @@ import { counted, quoted } from '#reference/terminal/text.ts';
 import { newcomerTerms } from '../credit/defaults.ts';
 import { NO_CREDIT, termsOf } from '../credit/leases.ts';
 import { limitChanges, limitLines } from '../credit/limit-changes.ts';
+import { isFingerprint } from '../joining/fingerprint.ts';
+import { claimsOf, keyWith } from '../joining/waiting.ts';
 import { currency, currencyOf, ok, person } from '../method.ts';
 import { personNamed } from '../people.ts';
 import { creditOf, limits } from './grants.ts';
@@ -36,10 +39,28 @@ export const membersWish = z.strictObject({
   anyway: z.boolean().optional(),
 });
 
+/** Keys that wait, each with the name that it wishes. Otherwise it is like a list. */
+export const newcomersWish = z.strictObject({
+  kind: z.literal('newcomers'),
+  fingerprints: z.array(person).min(1, 'nobody is named').max(REQUESTS_MAX),
+  currency,
+  ...limits,
+  anyway: z.boolean().optional(),
+});
+
 type Claim = Omit<GivenName, 'look'>;
 
+/** A member, or a key that waits. */
+const accountOf = (node: Node, typed: string): ReturnType<typeof memberOf> => {
+  const found = memberOf(node, typed);
+  if (!isFingerprint(typed) || personNamed(typed, node.network.genesis)) return found;
+  const key = keyWith(node, typed);
+  if (key.ok || key.status === 'person_ambiguous') return key;
+  return found.ok ? found : refused(found.status, `${found.reason}; ${key.reason}`);
+};
+
 const claimOf = (node: Node, { account, name }: z.infer<typeof member>) => {
-  const found = memberOf(node, account);
+  const found = accountOf(node, account);
   if (!found.ok) return found;
   const fault = nameFault(name);
   return fault === undefined
@@ -143,6 +164,19 @@ export const nameMembers = async (
         : []),
     ],
   });
+};
+
+export const admitNewcomers = async (
+  node: Node,
+  { fingerprints, ...terms }: z.infer<typeof newcomersWish>,
+) => {
+  const found = currencyOf(node, terms.currency);
+  if (!found.ok)
+    return refused(found.status, `${found.reason}. Put commas between fingerprints, and no spaces`);
+  const claims = claimsOf(node, fingerprints);
+  return claims.ok
+    ? nameMembers(node, { ...terms, kind: 'members', members: [...claims.value] })
+    : claims;
 };
 
 /** Proposes as many names as a notice has room for, with credit if somebody has none. */

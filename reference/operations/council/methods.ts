@@ -7,12 +7,13 @@ import { refused } from '#contracts/outcome.ts';
 import { obstacleLines } from '../credit/advice.ts';
 import { obstaclesIn } from '../credit/shortfalls.ts';
 import { idPrefix, onlyOne } from '../entries.ts';
+import { waitingList } from '../joining/waiting.ts';
 import { change, method, none, notRunning, ok, type MethodAnswer } from '../method.ts';
 import { voteWanted } from './calls.ts';
 import { addCurrency } from './currencies.ts';
 import { decisionOf, gist, wish, withNamesIn } from './decisions.ts';
 import { grantLimitLines } from './grants.ts';
-import { nameMembers } from './members.ts';
+import { admitNewcomers, nameMembers } from './members.ts';
 import { reopen, reopenWish } from './reopen.ts';
 import { replace, unconfirmedList } from './replacements.ts';
 import { status } from './status.ts';
@@ -38,6 +39,7 @@ const propose = async (node: Node, asked: z.infer<typeof wish>) => {
   if (objection) return objection;
   if (asked.kind === 'replace') return replace(node, asked);
   if (asked.kind === 'member' || asked.kind === 'members') return nameMembers(node, asked);
+  if (asked.kind === 'newcomers') return admitNewcomers(node, asked);
   if (asked.kind === 'currency') return addCurrency(node, asked);
   const decision = decisionOf(node, asked);
   if (!decision.ok) return decision;
@@ -166,6 +168,9 @@ export const councilMethods = {
     'shows stewards, certificates, open proposals and evidence',
     none,
     status,
+  ),
+  'council.waiting': method('lists the newcomers who wait for admission', none, (node) =>
+    ok(waitingList(node)),
   ),
   'council.propose': change('proposes the next certificate', wish, async (node, asked) => {
     // Other refusals repeat a DID that was typed.

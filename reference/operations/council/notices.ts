@@ -10,6 +10,8 @@ import type {
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { accepted } from '#contracts/outcome.ts';
+import { fingerprintOf } from '../joining/fingerprint.ts';
+import { requestsIn } from '../joining/requests.ts';
 import { nameOf, someOf } from '../people.ts';
 import { creditWords } from './grants.ts';
 import { callToVote } from './votes.ts';
@@ -34,7 +36,12 @@ const namedGist = (node: Node, { names, credit }: Named): string => {
     return someOf(names.map((each) => `${calledElse(node, each)} is called ${each.name}`));
   }
   const [verb, each] = names.length === 1 ? ['joins', ''] : ['join', ' each'];
-  return `${someOf(names.map(({ name }) => name))} ${verb}, may owe ${creditWords(node, credit)}${each}`;
+  // A steward who votes must see which of two keys with one wish is meant.
+  const requests = requestsIn(node);
+  const people = names.map(({ account, name }) =>
+    requests.has(account) ? `${name} (${fingerprintOf(account)})` : name,
+  );
+  return `${someOf(people)} ${verb}, may owe ${creditWords(node, credit)}${each}`;
 };
 
 const currencyGist = (node: Node, { currency, credit }: CurrencyAdded): string => {

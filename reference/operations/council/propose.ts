@@ -9,8 +9,10 @@ import {
 } from '#reference/terminal/words.ts';
 import { listed, listedByCommas } from '#reference/terminal/lists.ts';
 import { ask } from '../ask.ts';
+import { isFingerprint } from '../joining/fingerprint.ts';
 import type { ParamsOf, ResultOf } from '../methods.ts';
 import { newer } from '../newer.ts';
+import { END_LENGTH } from '../people.ts';
 import { short } from '../phrases.ts';
 import { show, subcommand, type Older } from '../subcommand.ts';
 import { forRunningNode } from './older-limits.ts';
@@ -45,7 +47,7 @@ const proposalWords: OptionSpec = {
 
 /** Words of decisions that released versions do not know. */
 const noticeWords: OptionSpec = {
-  name: { value: 'NAME', summary: 'member: the name', isNewer: true },
+  name: { value: 'NAME', summary: 'member: the name', byDefault: 'the wished one', isNewer: true },
   decimals: {
     value: 'N',
     summary: 'currency: digits after the point',
@@ -62,9 +64,10 @@ const noticeWords: OptionSpec = {
 
 const REPLACE = 'propose replace OLD by NEW';
 const MEMBER = 'propose member WHO name NAME [CURRENCY] [baseline AMOUNT] [cap AMOUNT]';
+const NEWCOMERS = 'propose member FINGERPRINT,... [CURRENCY] [baseline AMOUNT] [cap AMOUNT]';
 const MEMBERS = 'propose members FILE [CURRENCY] [baseline AMOUNT] [cap AMOUNT]';
 const CURRENCY = 'propose currency NAME [decimals N] [shown TEXT] [baseline AMOUNT] [cap AMOUNT]';
-const PROPOSE = `${MEMBER} | ${MEMBERS} | ${CURRENCY} | propose checkpoint [CURRENCY] [deciding ID,...] | propose grant WHO,... [CURRENCY] [baseline AMOUNT] [cap AMOUNT] [until N] | propose ruling DISPUTE from WHO to WHO amount N reason TEXT | propose stewards WHO,... quorum N | ${REPLACE}`;
+const PROPOSE = `${MEMBER} | ${NEWCOMERS} | ${MEMBERS} | ${CURRENCY} | propose checkpoint [CURRENCY] [deciding ID,...] | propose grant WHO,... [CURRENCY] [baseline AMOUNT] [cap AMOUNT] [until N] | propose ruling DISPUTE from WHO to WHO amount N reason TEXT | propose stewards WHO,... quorum N | ${REPLACE}`;
 
 const usage = (expected: string): Fault =>
   new Fault('usage', `expected: npm run node council ${expected}`);
@@ -86,6 +89,15 @@ const membersIn = async (file: string) => {
   return rowsOf(await readMembersFile(file)).map(({ name, did }) => ({ account: did, name }));
 };
 
+/** Throws Fault `usage` for anything else, such as a wished name or "all". */
+const fingerprintsIn = (text: string): string[] => {
+  if (text.startsWith('did:')) throw usage(MEMBER);
+  const fingerprints = listed(text).filter((each) => each !== '');
+  const wrong = fingerprints.find((each) => !isFingerprint(each));
+  if (wrong === undefined) return fingerprints;
+  throw new Fault('usage', `expected a fingerprint of at least ${END_LENGTH} characters, got "${wrong}". Anybody can ask to join under any name, so ask each person for theirs. To rename a member, add "name NAME". To see who waits: npm run node council waiting`); // prettier-ignore
+};
+
 /** What a steward asks for, from the words for it. */
 const wishOf = async (args: ParsedArgs): Promise<ParamsOf<'council.propose'>> => {
   const {
@@ -94,7 +106,18 @@ const wishOf = async (args: ParsedArgs): Promise<ParamsOf<'council.propose'>> =>
   } = args;
   if (kind === 'member') {
     const name = values.get('name');
-    if (operand === undefined || name === undefined) throw usage(MEMBER);
+    if (operand === undefined) throw usage(`${MEMBER} | ${NEWCOMERS}`);
+    if (name === undefined) {
+      return {
+        kind: 'newcomers',
+        fingerprints: fingerprintsIn(operand),
+        currency,
+        ...limitsOf(args),
+      };
+    }
+    if (name === 'NAME' && isFingerprint(operand)) {
+      throw new Fault('usage', 'name: type the name of the member in place of NAME');
+    }
     return { kind, account: operand, name, currency, ...limitsOf(args) };
   }
   if (kind === 'members') {
@@ -156,7 +179,8 @@ const wishOf = async (args: ParsedArgs): Promise<ParamsOf<'council.propose'>> =>
   }
 };
 
-type Kind = ParamsOf<'council.propose'>['kind'];
+/** As it is typed. */
+type Kind = Exclude<ParamsOf<'council.propose'>['kind'], 'newcomers'>;
 
 /** The words that each kind of decision reads. */
 const TERMS: { readonly [kind in Kind]: readonly string[] } = {
@@ -207,7 +231,7 @@ export const propose = subcommand({
   words: { ...proposalWords, ...noticeWords },
   async run(home, args) {
     const wish = await wishOf(args);
-    checkTerms(wish.kind, args);
+    checkTerms(wish.kind === 'newcomers' ? 'member' : wish.kind, args);
     const complete = await forRunningNode(home, wish);
     if (!complete.ok) return show(complete, args);
     const asked = {

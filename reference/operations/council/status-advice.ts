@@ -9,6 +9,7 @@ export type Shown = Older<
   | 'replacements'
   | 'promised'
   | 'unnamed'
+  | 'requests'
   | 'waitsFor'
   | 'notChosen'
   | 'passedOver'

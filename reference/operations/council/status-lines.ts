@@ -2,6 +2,7 @@
 import { time } from '#reference/terminal/printable.ts';
 import { counted, pairs, table } from '#reference/terminal/text.ts';
 import { obstacleLines } from '../credit/advice.ts';
+import { requestLines } from '../joining/lines.ts';
 import type { ResultOf } from '../methods.ts';
 import { councilWaitLine, short } from '../phrases.ts';
 import { brokenLines } from './broken.ts';
@@ -69,7 +70,7 @@ const passedOverLines = ({
 /** What the stewards have to decide, and what that waits for. */
 const agendaLines = (council: Shown): readonly string[] => {
   const { stewards, quorum, open, isSteward, councilWait } = council;
-  const { replacements = [], promised = [], unnamed = [] } = council;
+  const { replacements = [], promised = [], unnamed = [], requests = 0 } = council;
   const wantsVote = open.some(
     (each) => isByHand(each) && each.votes.length < quorum && !each.isRefused,
   );
@@ -86,6 +87,7 @@ const agendaLines = (council: Shown): readonly string[] => {
           `${counted(unnamed.length, 'member has', 'members have')} no name. To give one: npm run node council propose member ${unnamed[0]} name NAME`,
         ]
       : []),
+    ...requestLines(requests),
     ...obstacleLines(council, isSteward),
     ...(open.length > 0 ? proposalTable(open, quorum) : ['no open proposal']),
     ...awaitedLines(council),

@@ -11,6 +11,7 @@ import type { Genesis } from '#contracts/genesis.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { obstaclesIn } from '../credit/shortfalls.ts';
+import { openRequestCount } from '../joining/requests.ts';
 import { ok } from '../method.ts';
 import { nameOf } from '../people.ts';
 import { gist, named, subjectOf, withNamesIn } from './decisions.ts';
@@ -162,6 +163,8 @@ export const status = (node: Node) => {
     promised: council.promised().map((decision) => gist(node, decision)),
     /** Founding members without a name. */
     unnamed: unnamedIn(genesis),
+    /** How many newcomers ask to join. */
+    requests: openRequestCount(node),
     ...obstaclesIn(node),
     undecidable: view.undecidable,
     broken: view.broken ? { ...view.broken } : null,

@@ -4,6 +4,7 @@ import { ledgerTopic, type Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
 import { formatAmount } from '../amounts.ts';
+import { newcomerView, requestsIn } from '../joining/requests.ts';
 import { nameOf } from '../people.ts';
 import { unitOf, unitText } from '../units.ts';
 import { shortfallText } from './advice.ts';
@@ -22,6 +23,10 @@ const undecidedTexts = (node: Node, { name }: Currency): readonly string[] =>
 
 /** For an account that may owe nothing. */
 const wayToCredit = (node: Node, { name }: Currency): string => {
+  const { newcomer } = newcomerView(node);
+  if (newcomer && requestsIn(node).has(node.did)) {
+    return `No admission has reached this node yet. Ask a steward to type "npm run node council propose member ${newcomer.fingerprint}"`;
+  }
   const isNamed = Object.values(node.network.genesis.names).includes(node.did);
   const wish = node.council.wasLent(node.did, name)
     ? `grant ${node.did} ${name} baseline AMOUNT`

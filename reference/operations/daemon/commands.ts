@@ -4,6 +4,7 @@ import { COUNCIL_TOPIC, type VoteBody } from '#contracts/certificates.ts';
 import { tagOf } from '#contracts/ordering.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import type { Cancel } from '#contracts/host.ts';
+import { WAITING_TOPIC } from '#contracts/joining.ts';
 import { accepted } from '#contracts/outcome.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
 import type { Search } from '#contracts/surroundings.ts';
@@ -13,15 +14,17 @@ import { printLine, printWarning } from '#reference/terminal/print.ts';
 import { printable, timeNow } from '#reference/terminal/text.ts';
 import { wholeNumber, type ParsedArgs, type OptionSpec } from '#reference/terminal/words.ts';
 import type { Home } from '../home/home.ts';
+import { admissionLines } from '../joining/lines.ts';
 import { importProgram } from '../course-program.ts';
 import { foreignView, joiningLines, searchLine } from '../network/link-advice.ts';
 import { warnIfNoPeers } from '../network/no-peers-warning.ts';
 import { isOffline, ownHosts, reachableAt } from '../network/reachable.ts';
+import { someOf } from '../people.ts';
 import { eventView } from '../serving/events.ts';
 import { createPrinter } from '../serving/printing.ts';
 import { show, subcommand, type Subcommand } from '../subcommand.ts';
 import type { Daemon, DaemonOptions } from './daemon.ts';
-import { linkOptionsOf, linkWords } from './link-words.ts';
+import { linkWords } from './link-words.ts';
 
 const startWords: OptionSpec = {
   with: {
@@ -71,7 +74,7 @@ const startedView = (
 
 /** Node.js and npm undo what `nohup` does to SIGHUP before any of this code runs, so a node cannot detect it. */
 const HANGUP =
-  'Closing the terminal stops the node, even under nohup. To keep it running, start it with setsid or as a service.';
+  'Closing the terminal stops the node, even under nohup. To keep it running, start it with setsid or as a service. To end it then: npm run node stop';
 
 /** Whether the node may run under `nohup`, which never leaves standard output at a terminal. */
 const mayBeUnderNohup = (): boolean => !process.stdout.isTTY && process.platform !== 'win32';
@@ -79,17 +82,22 @@ const mayBeUnderNohup = (): boolean => !process.stdout.isTTY && process.platform
 const printStarted = (
   { did, network, address, addresses, transport, control, layers }: ReturnType<typeof startedView>,
   search: Search,
+  node: Node,
 ): readonly string[] => [
   `${did} runs in ${network}`,
   ...(layers ? [`your layers: ${layers.yours.join(', ')}`] : []),
   `listening at ${addresses.join(' and ')} (${transport}), control server at ${control ?? ''}`,
   searchLine(search),
-  ...(search.reason === undefined || isOffline(address, addresses)
+  ...(node.dials().length > 0
+    ? [printable(`dials ${someOf(node.dials().map((each) => each.address))}`)]
+    : []),
+  ...(search.reason === undefined || isOffline(address, addresses) || node.dials().length > 0
     ? []
     : [
         'It cannot find other nodes by itself. The option "peers HOST:PORT" gives it their addresses.',
       ]),
   ...(mayBeUnderNohup() ? [HANGUP] : []),
+  ...admissionLines(node),
   'Ctrl-C stops it.',
 ];
 
@@ -134,7 +142,9 @@ const createEventPrinter = (
     const isOfCouncil = event.event === 'heard' && event.record.topic === COUNCIL_TOPIC;
     if ((isOfCouncil || event.event === 'certified') && printCalls() && isOfCouncil) return;
     if (isOfCouncil && isOfRounds(event.record)) return;
-    print(view, newsOf(node, event));
+    const news = newsOf(node, event);
+    if (event.event === 'heard' && event.record.topic === WAITING_TOPIC && !news) return;
+    print(view, news);
     if (event.event === 'foreign') advise();
   };
 };
@@ -148,8 +158,9 @@ export interface OwnNode extends Pick<DaemonOptions, 'layers' | 'layerReport'> {
 /** Runs a node until it is told to stop; gives the exit code. */
 export const runNode = async (home: Home, args: ParsedArgs, own?: OwnNode): Promise<number> => {
   const { values } = args;
-  const links = linkOptionsOf(args);
   // Loaded here: a question to a running node passes through this file and needs none of it.
+  const { rememberedLinks } = await import('./remembered-links.ts');
+  const links = rememberedLinks(home, args, 'start');
   const { readSettings, settingsSchema } = await import('#reference/config.ts');
   const isSetting = ([word]: readonly [string, string]) =>
     Object.hasOwn(settingsSchema.shape, word);
@@ -181,7 +192,7 @@ export const runNode = async (home: Home, args: ParsedArgs, own?: OwnNode): Prom
       }
       const { search = { places: [], reason: daemon.multicastUnavailable } } = node;
       show(accepted(startedView(daemon, hosts, args)), args, (started) =>
-        printStarted(started, search),
+        printStarted(started, search, node),
       );
       // JSON in a pipe is for a program that has started the node, and ends it.
       if (values.has('json') && mayBeUnderNohup() && fstatSync(1).isFile()) printWarning(HANGUP);
@@ -215,7 +226,7 @@ const runOwnNode: Subcommand['run'] = async (home, args) => {
 };
 
 export const start = subcommand({
-  summary: 'runs the node until Ctrl-C',
+  summary: 'runs the node until Ctrl-C or "stop"',
   words: startWords,
   moreWords: settingWords,
   run: (home, args) => (args.values.has('with') ? runOwnNode : runNode)(home, args),

@@ -12,6 +12,7 @@ import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Candidate, LogLevel } from '#contracts/host.ts';
 import type { LayerReport, NodeLayers } from '#contracts/layers.ts';
 import { PROTOCOL } from '#contracts/messages.ts';
+import type { Node } from '#contracts/node.ts';
 import type { NodeSettings } from '#contracts/settings.ts';
 import { startMdns } from '#reference/host/mdns/mdns.ts';
 import { diskAdvice } from '#reference/host/disk-advice.ts';
@@ -50,6 +51,9 @@ export interface DaemonOptions {
   readonly listen: string;
   /** Addresses to dial, whoever is there. */
   readonly peers: readonly Candidate[];
+  /** Starts the node in place of `listen` and `peers`, and gives the bound address. The store is locked by then. */
+  readonly connect?: (node: Node) => Promise<string>;
+  readonly addressBook?: Node['addressBook'];
   /** mDNS speaks on all interfaces, or on the one with this address; undefined leaves mDNS out. */
   readonly multicast: { readonly interface?: string } | undefined;
   readonly logLevel: LogLevel;
@@ -76,8 +80,8 @@ const writeControl = async (home: Home, control: ControlServer, token: string): 
   await writeFileDurably(home.controlPath, `${text}\n`, 0o600);
 };
 
-/** Declares everything and opens nothing. */
-export const componentsOf = (options: DaemonOptions) => {
+/** Declares everything and opens nothing. `stop` is called if the operator asks the control server for it. */
+export const componentsOf = (options: DaemonOptions, stop?: () => void) => {
   const { home, layers, settings, listen, multicast, controlPort = 0, changes } = options;
 
   const identity = createComponent({
@@ -137,6 +141,7 @@ export const componentsOf = (options: DaemonOptions) => {
         network,
         signer,
         layers,
+        addressBook: options.addressBook,
         layerReport: options.layerReport,
         settings,
         commandLines,
@@ -156,7 +161,7 @@ export const componentsOf = (options: DaemonOptions) => {
   const network = createComponent({
     name: 'network',
     needs: [node],
-    open: () => node.value.start(listen, options.peers),
+    open: () => options.connect?.(node.value) ?? node.value.start(listen, options.peers),
     close: () => node.value.stop(),
   });
 
@@ -200,6 +205,7 @@ export const componentsOf = (options: DaemonOptions) => {
       const token = randomBytes(32).toString('base64url');
       const control = await startControl(node.value, token, {
         died,
+        stop,
         mailbox: layers.mailbox,
         store: storage.value,
         dataWords: dataWords(home),

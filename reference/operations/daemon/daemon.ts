@@ -19,6 +19,7 @@ import { componentsOf, type DaemonOptions } from './components.ts';
 import type { Home } from '../home/home.ts';
 import { openNotes, peekNotes, readHomeNetwork, readIdentity } from '../home/key-and-genesis.ts';
 import { glance } from '../home/remembered.ts';
+import { addressBookOf } from '../home/start-file.ts';
 
 export type { DaemonOptions } from './components.ts';
 
@@ -79,6 +80,7 @@ export const openOffline = async (
       settings,
       commandLines,
       notes,
+      addressBook: addressBookOf(home),
       ...remembered,
     });
   } catch (error) {
@@ -104,7 +106,10 @@ const levelOf = (event: SupervisionEvent, hasRun: boolean): LogLevel => {
 
 /** A daemon that is not started yet; `start` resolves as Supervisor.start does. */
 const createDaemon = (options: DaemonOptions) => {
-  const { host, node, network, discovery, operations, all } = componentsOf(options);
+  const { host, node, network, discovery, operations, all } = componentsOf(
+    options,
+    (): void => void supervisor.stop(),
+  );
   let hasRun = false;
   const supervisor = createSupervisor({
     components: all,

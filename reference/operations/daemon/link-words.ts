@@ -15,7 +15,7 @@ export const linkWords: OptionSpec = {
   port: {
     value: 'N',
     summary: 'the port for peers: UDP for QUIC, TCP for WebTransport; 0 is any free port',
-    byDefault: '0',
+    byDefault: 'that of the last start',
   },
   host: { value: 'ADDRESS', summary: 'the address to listen at', byDefault: '0.0.0.0' },
   transport: {
@@ -25,7 +25,8 @@ export const linkWords: OptionSpec = {
   },
   peers: {
     value: 'HOST:PORT,...',
-    summary: 'peers to dial in addition to those that mDNS finds; HOST:PORT/HASH for WebTransport',
+    summary:
+      'peers to dial and remember, besides those that mDNS finds; HOST:PORT/HASH for WebTransport',
   },
   interface: { value: 'ADDRESS', summary: 'the IPv4 address of the interface for mDNS' },
   alone: { summary: 'turns mDNS off' },

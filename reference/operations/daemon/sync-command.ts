@@ -13,7 +13,7 @@ import { unconfirmedLines } from '../network/unconfirmed.ts';
 import { newer } from '../newer.ts';
 import { callNode, type Control } from '../serving/client.ts';
 import { show, subcommand } from '../subcommand.ts';
-import { linkOptionsOf, linkWords, peersOf } from './link-words.ts';
+import { linkWords, peersOf } from './link-words.ts';
 
 const TIMEOUT_SECONDS_DEFAULT = 15;
 const TIMEOUT_SECONDS_MAX = 3_600;
@@ -54,7 +54,8 @@ const inOwnNode = async (
   args: ParsedArgs,
   timeoutMs: number,
 ): Promise<Answer | undefined> => {
-  const links = linkOptionsOf(args);
+  const { rememberedLinks } = await import('./remembered-links.ts');
+  const links = rememberedLinks(home, args, 'sync');
   const { readSettings } = await import('#reference/config.ts');
   const { referenceLayers } = await import('#reference/layers/layers.ts');
   const { runMethod } = await import('../methods.ts');

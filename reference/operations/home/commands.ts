@@ -1,4 +1,4 @@
-/** A home at a terminal: `init`, `join`, `claim`. */
+/** A home at a terminal: `init` and `claim`. */
 import { Fault } from '#contracts/faults.ts';
 import { accepted } from '#contracts/outcome.ts';
 import { printWarning } from '#reference/terminal/print.ts';
@@ -7,14 +7,14 @@ import type { OptionSpec } from '#reference/terminal/words.ts';
 import { ask } from '../ask.ts';
 import { someOf } from '../people.ts';
 import { show, subcommand } from '../subcommand.ts';
-import type { Founded, Joined } from './membership.ts';
+import type { Founded } from './membership.ts';
 
-const sealedWord: OptionSpec = {
+export const sealedWord: OptionSpec = {
   sealed: { summary: 'encrypts the new key with a passphrase' },
 };
 
 /** It changes only the advice: see `advisingWith`. */
-const withWord: OptionSpec = {
+export const withWord: OptionSpec = {
   with: {
     value: 'mine|LAYER,...',
     summary: 'adds this option to the suggested "start" command',
@@ -45,10 +45,10 @@ const foundingWords: OptionSpec = {
 };
 
 /** What a steward types for somebody who joined later. */
-const proposing = (did: string, name = 'NAME'): string =>
+export const proposing = (did: string, name = 'NAME'): string =>
   `npm run node council propose member ${did} name ${quoted(name)}`;
 
-const copiedKeyLine = (directory: string): string =>
+export const copiedKeyLine = (directory: string): string =>
   `this key was not made in this directory, and may have signed before. So your node signs nothing until a peer has answered. If the key has signed nothing in this network: npm run node claim data ${quoted(directory)}`;
 
 const printFounded = ({
@@ -76,8 +76,8 @@ const printFounded = ({
         ]
       : []),
     ...(isKeyCopied ? [copiedKeyLine(made.directory)] : []),
-    `next: send ${made.networkFile} to the other members, then start your node: npm run node start data ${data}`,
-    `later: somebody else can join with the same file and send you a DID. You then type: ${proposing('DID')} data ${data}`,
+    `next: start your node: npm run node start data ${data}`,
+    `to let the others join, send them what this prints: npm run node invite data ${data}`,
   ];
 };
 
@@ -105,32 +105,6 @@ export const init = subcommand({
     }
     const membership = await import('./membership.ts');
     return show(accepted(await membership.init(home, values)), args, printFounded);
-  },
-});
-
-const printJoined = ({ isMember, isKeyCopied, ...joined }: Joined): readonly string[] => [
-  ...pairs(joined),
-  ...(isMember
-    ? []
-    : [
-        'you are not a member yet, unless a steward has admitted you already: others can pay you, and you can pay them only from what you were paid',
-        `to become a member, send your DID to a steward, who types: ${proposing(joined.did)}`,
-        `if you were a member and lost your key, the steward types: npm run node council propose replace NAME by ${joined.did}`,
-      ]),
-  ...(isKeyCopied ? [copiedKeyLine(joined.directory)] : []),
-  `next: npm run node start data ${quoted(joined.directory)}`,
-];
-
-export const join = subcommand({
-  usage: 'FILE',
-  summary: 'joins a cooperative with its network.json',
-  restMin: 1,
-  restMax: 1,
-  words: { ...sealedWord, ...withWord },
-  async run(home, args) {
-    const membership = await import('./membership.ts');
-    const joined = await membership.join(home, args.rest[0]!, args.values.has('sealed'));
-    return show(accepted(joined), args, printJoined);
   },
 });
 

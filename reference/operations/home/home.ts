@@ -7,6 +7,7 @@
  *   acknowledged.json, home-mark
  *                  how much the store has to hold, and where this directory stands
  *   snapshot       topics, subscriptions and clocks; snapshot.previous is the generation before
+ *   start.json     for the next start: its port, the addresses to dial, and the name that a newcomer wishes
  *   .gitignore     keeps git from taking any of it
  *   restoring      while a backup is being restored into it: then it is no home yet
  *   control.json   while it runs: where and with which token it may be asked, mode 0600

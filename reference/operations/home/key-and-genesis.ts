@@ -36,7 +36,7 @@ import { askSecret } from './prompt.ts';
 /** What to type next where there is no network. */
 const hintFor = ({ directory }: Home): string => {
   const data = `data ${quoted(directory)}`;
-  return `Join one with "npm run node join FILE ${data}", where FILE is the network.json of its founder. Or found one with "npm run node init ${data} network NAME"`;
+  return `Join one with "npm run node join INVITATION name NAME ${data}", with an invitation from a member, or its network.json. Or found one with "npm run node init ${data} network NAME"`;
 };
 
 /** Content and DIDs without a network: for reading a key or a genesis. */

@@ -1,23 +1,15 @@
-/** A key, and a cooperative to use it in: what `node init` and `node join` do. */
+/** A key, and a cooperative to use it in: what `node init` does. */
 import type { Spellings } from '#contracts/certificates.ts';
-import { CONTENT_BYTES_MAX } from '#contracts/content.ts';
-import { Fault, messageOf } from '#contracts/faults.ts';
+import { Fault } from '#contracts/faults.ts';
 import type { Did, NetworkId } from '#contracts/identifiers.ts';
 import { refused } from '#contracts/outcome.ts';
 import type { Records } from '#contracts/records.ts';
 import { isPossibleKey } from '../accounts.ts';
 import { ask } from '../ask.ts';
-import { readNamedText } from '../read-input.ts';
 import { foundNetwork } from './found.ts';
 import type { Home } from './home.ts';
 import { membersText } from './members.ts';
-import {
-  ensureIdentity,
-  isOldKey,
-  networkIn,
-  publicKeyOf,
-  writeNetwork,
-} from './key-and-genesis.ts';
+import { ensureIdentity, isOldKey, publicKeyOf, writeNetwork } from './key-and-genesis.ts';
 import { spelledPlainly } from './spelling.ts';
 
 export interface Founded {
@@ -84,42 +76,5 @@ export const init = async (home: Home, words: ReadonlyMap<string, string>): Prom
     ...(spelled.length > 0 && { spelled }),
     ...(unnamed.length > 0 && { unnamed }),
     ...((await isOldKey(home, made.did)) && { isKeyCopied: true }),
-  };
-};
-
-export interface Joined {
-  readonly did: Did;
-  readonly created: boolean;
-  readonly network: NetworkId;
-  readonly name: string;
-  /** The name in `network.json` of the owner of the key; null if there is none. */
-  readonly you: string | null;
-  readonly isMember: boolean;
-  /** See Founded. */
-  readonly isKeyCopied?: true;
-  readonly directory: string;
-}
-
-/** Makes a key where none is, and takes over the founding document in a file. */
-export const join = async (home: Home, file: string, sealed: boolean): Promise<Joined> => {
-  const bytes = await readNamedText(file, CONTENT_BYTES_MAX).catch((error: unknown) => {
-    throw new Fault(
-      'network_missing',
-      `${file}: ${messageOf(error)}. Expected the network.json of the founder`,
-    );
-  });
-  const network = networkIn(file, bytes);
-  const { did, created } = await ensureIdentity(home, { sealed });
-  await writeNetwork(home, network.genesis);
-  const [you = null] = Object.entries(network.genesis.names).find(([, each]) => each === did) ?? [];
-  return {
-    did,
-    created,
-    network: network.id,
-    name: network.genesis.name,
-    you,
-    isMember: you !== null || network.genesis.grants.some(({ account }) => account === did),
-    directory: home.directory,
-    ...((await isOldKey(home, did)) && { isKeyCopied: true }),
   };
 };

@@ -2,6 +2,7 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
+import { hasStore } from '#reference/host/store-folder.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import { readControl } from '../serving/client.ts';
 import { homeAt, notRunning, type Home } from './home.ts';
@@ -24,10 +25,10 @@ const hintAt = ([first, ...others]: readonly string[]): string => {
   return `One runs in ${first}: add "data ${quoted(first)}"${more}`;
 };
 
-/** That no node runs in this home, and what to type next. */
-export const nobodyRuns = async (home: Home): Promise<Fault> => {
+/** That no node runs in this home, and what to type next. Gives `plain` if no other node can be meant. */
+export const nobodyRuns = async (home: Home, plain = notRunning(home)): Promise<Fault> => {
   const hint = hintAt(await runningHere());
-  if (hint === '') return notRunning(home);
+  if (hint === '') return plain;
   return new Fault('node_not_running', `no node runs in ${home.directory}. ${hint}`);
 };
 
@@ -36,4 +37,22 @@ export const otherMeant = async (home: Home): Promise<string | undefined> => {
   if (home.directory !== homeAt(undefined).directory) return undefined;
   const hint = hintAt(await runningHere());
   return hint === '' ? undefined : `no node runs in ${home.directory}. ${hint}`;
+};
+
+/** Whether a process holds the lock of a home's store. A node holds it from before its control server until after it. */
+export const isInUse = async ({ storePath }: Home): Promise<boolean> => {
+  if (!(await hasStore(storePath))) return false;
+  const { openStore } = await import('#reference/host/level-store.ts');
+  try {
+    await (await openStore(storePath)).close();
+    return false;
+  } catch (error) {
+    return error instanceof Fault && error.code === 'store_locked';
+  }
+};
+
+/** For a home without a control server. Throws Fault `store_locked` if its node may run all the same. */
+export const refuseIfInUse = async (home: Home): Promise<void> => {
+  if (!(await isInUse(home))) return;
+  throw new Fault('store_locked', `a program has ${home.directory} open, but does not answer commands. If it is a node that is still starting, try again in a moment`); // prettier-ignore
 };

@@ -2,6 +2,7 @@
 import { quoted, allPrintable, pairs, printable } from '#reference/terminal/text.ts';
 import { ask } from '../ask.ts';
 import type { Home } from '../home/home.ts';
+import { newcomerLine } from '../joining/lines.ts';
 import { keyWarningLines } from '../credit/advice.ts';
 import { peopleTable } from '../people-table.ts';
 import type { ResultOf } from '../methods.ts';
@@ -43,6 +44,7 @@ const printStatus = ({
   layers,
   unconfirmed = [],
   keyWarning,
+  newcomer,
   ...facts
 }: Status): readonly string[] => [
   ...pairs({
@@ -57,6 +59,7 @@ const printStatus = ({
   ...foreignLines(foreign),
   ...unconfirmedLines(unconfirmed),
   ...keyWarningLines(keyWarning),
+  ...(newcomer ? [newcomerLine(newcomer)] : []),
   ...(home?.checking ? ['this node is still checking its older records'] : []),
   ...(home?.loss ? [home.loss.reason] : []),
   ...(home?.objection ? [`this node signs nothing for now: ${home.objection.reason}`] : []),
@@ -175,7 +178,7 @@ const dialLinesOf = async (home: Home, address: string): Promise<readonly string
 };
 
 export const dial = subcommand({
-  summary: 'connects to an address, and keeps trying',
+  summary: 'dials an address, also after a restart',
   usage: 'HOST:PORT',
   restMin: 1,
   restMax: 1,
@@ -183,11 +186,17 @@ export const dial = subcommand({
   async run(home, args) {
     const [address = ''] = args.rest;
     const forget = args.values.has('forget');
-    const answer = await ask(home, 'network.dial', { address, ...(forget && { forget }) }, true);
+    const answer = await ask(home, 'network.dial', { address, ...(forget && { forget }) }, !forget);
     if (!answer.ok || args.values.has('json')) return show(answer, args);
     if (forget) return show(answer, args, () => [`no longer dials ${printable(address)}`]);
     const lines = await dialLinesOf(home, address);
-    return show(answer, args, () => lines);
+    const isRemembered = 'remembered' in answer.value;
+    return show(answer, args, () => [
+      ...lines,
+      ...(isRemembered
+        ? []
+        : ['This node has not stored the address, and dials it only until it stops.']),
+    ]);
   },
 });
 

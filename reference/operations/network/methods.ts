@@ -12,6 +12,7 @@ import { ownHosts, reachableAt } from './reachable.ts';
 import { sync, syncParams } from './sync.ts';
 import { unconfirmedOf } from './unconfirmed.ts';
 import { homeView } from '../home/methods.ts';
+import { newcomerView } from '../joining/requests.ts';
 import { clockView } from '../serving/events.ts';
 import { conductView, hundredths } from '../trust/methods.ts';
 import { change, method, none, notRunning, ok, person, who } from '../method.ts';
@@ -45,6 +46,7 @@ const status = async (node: Node) =>
     records: node.topics().reduce((sum, { records }) => sum + records, 0),
     unconfirmed: unconfirmedOf(node),
     ...keyWarningOf(node),
+    ...newcomerView(node),
     home: homeView(node),
     clock: node.clock().aheadMs === undefined ? null : clockView(node, node.clock()),
     counters: Object.fromEntries(node.counters()),
@@ -94,9 +96,11 @@ const toDial = z.strictObject({
   forget: z.boolean().optional(),
 });
 
-const dial = (node: Node, { address, forget = false }: z.infer<typeof toDial>) => {
+const dial = async (node: Node, { address, forget = false }: z.infer<typeof toDial>) => {
   if (forget) {
-    const isKnown = node.dials().some((each) => each.address === address);
+    const isKnown =
+      (await node.addressBook?.remove(address)) ||
+      node.dials().some((each) => each.address === address);
     if (!isKnown)
       return refused(
         'address_unknown',
@@ -109,8 +113,13 @@ const dial = (node: Node, { address, forget = false }: z.infer<typeof toDial>) =
   if (hopeless !== undefined) return refused('params_invalid', `address: ${hopeless}`);
   const refusal = notRunning(node);
   if (refusal) return refusal;
+  // A full disk must not keep a node from its peers.
+  const isRemembered = await node.addressBook?.add(address).then(
+    () => true,
+    () => false,
+  );
   node.meet({ address, did: undefined } satisfies Candidate);
-  return ok({ dialling: address });
+  return ok({ dialling: address, ...(isRemembered && { remembered: true }) });
 };
 
 export const networkMethods = {

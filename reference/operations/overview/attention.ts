@@ -10,6 +10,8 @@ import { counted } from '#reference/terminal/printable.ts';
 import { leftToPerson } from '../council/votes.ts';
 import type { ForkedKey, ForkState } from '../credit/forks.ts';
 import { stateOf } from '../disputes/state.ts';
+import { requestsText } from '../joining/lines.ts';
+import { openRequestCount } from '../joining/requests.ts';
 import { nameOf } from '../people.ts';
 import { clockText } from '../phrases.ts';
 import { unitOf, unitText } from '../units.ts';
@@ -191,6 +193,11 @@ const votes: Check = (_node, { council }) => {
   );
 };
 
+const newcomers: Check = (node, { council }) => {
+  const count = council.isSteward ? openRequestCount(node) : 0;
+  return count > 0 ? notice(requestsText(count), 'council waiting') : undefined;
+};
+
 const quarantine: Check = (node, situation) => {
   // The notice about a fork already covers the records that it displaced.
   const forked = new Set([...keysIn(situation, 'undecided'), ...keysIn(situation, 'frozen')]);
@@ -233,6 +240,7 @@ const CHECKS = [
   clock,
   disputes,
   votes,
+  newcomers,
   quarantine,
   foreigners,
   lostLinks,

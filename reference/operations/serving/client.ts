@@ -46,7 +46,7 @@ const isControl = (value: unknown): value is Control => {
 };
 
 /** Whether a process of ours has this number. One of somebody else has taken a dead one's. */
-const isAlive = (pid: number): boolean => {
+export const isAlive = (pid: number): boolean => {
   try {
     return process.kill(pid, 0);
   } catch {
@@ -188,6 +188,12 @@ const readPath = async (
 /** The store of a running node (`host/store-lines.ts`). */
 export const readStore = (control: Control): Promise<AsyncIterable<Uint8Array>> =>
   readPath(control, '/store');
+
+/** Asks a running node to end, and does not wait for that. Throws the Faults of `callNode`. */
+export const requestStop = async (control: Control): Promise<void> => {
+  const signal = AbortSignal.timeout(ANSWER_TIMEOUT_MS);
+  (await reach(control, '/stop', { method: 'POST', signal })).destroy();
+};
 
 /** What a running node has counted, as Prometheus reads it. */
 export const readMetrics = async (control: Control): Promise<string> =>

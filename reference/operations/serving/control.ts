@@ -8,6 +8,7 @@
  *   GET  /store    the store as lines, for a backup; one reader at a time
  *   GET  /metrics  what was counted, as Prometheus reads it; HEAD too
  *   POST /overview what the live page shows (`scenes.ts`)
+ *   POST /stop     ends the node, as Ctrl-C does
  *   GET  /         the live page. It knows nothing by itself: it asks for the token, and with it the node
  *
  * Questions are answered as they come; changes go through a mailbox (`changes.ts`), and each stream of
@@ -49,6 +50,8 @@ export interface ControlOptions {
   readonly port?: number;
   /** Called when the server breaks while it serves; it is to be closed then. */
   readonly died?: (reason: Error) => void;
+  /** Ends the node. Without it, the server has no route for that. */
+  readonly stop?: (() => void) | undefined;
   /** The reference's own unless told. */
   readonly mailbox?: CreateMailbox;
   /** The caller that passes this queue also closes it. By default the server has a queue of its own. */
@@ -63,7 +66,7 @@ export interface ControlOptions {
 export const startControl = async (
   node: Node,
   token: string,
-  { port = 0, died, mailbox = createMailbox, store, ...given }: ControlOptions = {},
+  { port = 0, died, mailbox = createMailbox, store, stop, ...given }: ControlOptions = {},
 ): Promise<ControlServer> => {
   const { telemetry } = node;
   const changes = given.changes ?? createChanges({ createMailbox: mailbox });
@@ -131,6 +134,9 @@ export const startControl = async (
     },
     'POST /overview': jsonRoute(wishShape, scenes.of),
     'GET /': servePage,
+    ...(stop && {
+      'POST /stop': (_request, response) => void response.writeHead(202).end(stop),
+    }),
   };
 
   const server = await startGuarded({

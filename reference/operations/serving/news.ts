@@ -1,12 +1,14 @@
 /** What an event means to a member: who paid whom, and what the stewards decided. This needs the records of the node. */
 import { COUNCIL_TOPIC, type Certified, type VoteBody } from '#contracts/certificates.ts';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
+import { WAITING_TOPIC } from '#contracts/joining.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
 import { tagOf } from '#contracts/ordering.ts';
 import { netsOf, type EntryBody, type SignedRecord } from '#contracts/records.ts';
 import { allPrintable } from '#reference/terminal/text.ts';
 import { formatAmount } from '../amounts.ts';
 import { gist } from '../council/decisions.ts';
+import { requestNews } from '../joining/lines.ts';
 import { nameOf, someOf } from '../people.ts';
 import { brief, noteOf } from '../phrases.ts';
 import { unitOf, unitText } from '../units.ts';
@@ -66,6 +68,8 @@ export const newsOf = (node: Node, event: NodeEvent): string | undefined => {
   if (event.event === 'certified') return decisionNews(node, event.certified);
   if (event.event === 'heard' && event.record.topic === COUNCIL_TOPIC)
     return councilNews(node, event.record);
+  if (event.event === 'heard' && event.record.topic === WAITING_TOPIC)
+    return requestNews(node, event.record);
   const isEntry = event.event === 'delivered' && event.record.kind === 'icn/entry/1';
   return isEntry ? entryNews(node, event.record) : undefined;
 };

@@ -85,6 +85,7 @@ const RARE: { readonly [command: string]: readonly string[] } = {
   'ledger merge-report': typed<ResultOf<'ledger.merge.report'>>('id', 'status'),
   'quarantine release': typed<ResultOf<'ledger.quarantine.release'>>('key', 'released'),
   'council status': typed<ResultOf<'council.status'>>('missing', 'reason', 'by', 'state', 'votes', 'abstention', 'why', 'name', 'replaces', 'account', 'number', 'step', 'left', 'proposals', 'steward', 'records', 'isRecent', 'needed', 'timestamp', 'hiddenFrom', 'warning', 'isRefused', 'proposal'), // prettier-ignore
+  'council waiting': typed<ResultOf<'council.waiting'>>('did', 'fingerprint', 'name', 'flags'),
   'council vote': typed<ResultOf<'council.vote'>>('id', 'proposal', 'gist', 'peers', 'notes'),
   'council withdraw': typed<ResultOf<'council.withdraw'>>('id', 'proposal', 'gist', 'peers', 'notes'), // prettier-ignore
   'council reopen': typed<ResultOf<'council.reopen'>>('id', 'number', 'needed', 'agreed', 'risks'),
@@ -131,6 +132,8 @@ contract run GARDEN worked helper=bob time=1
 contract state GARDEN
 council propose checkpoint
 council status
+council waiting
+invite
 council export ./certificates.json
 council verify ./certificates.json
 export ./all.jsonl
@@ -160,6 +163,7 @@ spans otlp
 page
 fault cut bob
 fault heal
+stop
 freeze account
 `
   .trim()

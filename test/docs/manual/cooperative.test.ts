@@ -55,7 +55,7 @@ describe('in a new cooperative', () => {
 
   beforeAll(async () => {
     writeFileSync(join(root, 'members.csv'), `name,did\nbob,${didOf(1)}\nJörg,${didOf(2)}\n`);
-    await type(blocksUnder('cooperative', 'Found a cooperative')[0]![0]!);
+    await type(blocksUnder('cooperative', 'The members')[0]![0]!);
   });
 
   it('the list is paid as shown', async () => {

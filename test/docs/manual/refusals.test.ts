@@ -104,8 +104,10 @@ const NO_REFUSALS: Words = [
   ...PROPOSAL_STATES,
   ...REPLACEMENT_STEPS,
   ...RESOLUTIONS,
+  'asked_again',
   'good',
   'reached',
+  'same_name',
   'taken',
   'waiting',
   // The caller drops the status, or passes on only the reason.

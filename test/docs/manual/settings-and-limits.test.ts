@@ -1,6 +1,8 @@
 /** The page on settings and limits agrees with the code. */
 import { afterAll, expect, it } from 'vitest';
 import { END_MS_MAX } from '#reference/operations/daemon/daemon.ts';
+import { ADDRESSES_MAX } from '#reference/operations/home/start-file.ts';
+import { INVITATION_ADDRESSES_MAX } from '#reference/operations/joining/invitation.ts';
 import { readSettings, settingsSchema } from '#reference/config.ts';
 import { COUNCIL_GRANTS_MAX, HEADS_MAX, NAMES_MAX, STEWARDS_MAX } from '#contracts/certificates.ts';
 import { CONTENT_BYTES_MAX, DEPTH_MAX } from '#contracts/content.ts';
@@ -66,6 +68,7 @@ import { WEBTRANSPORT_SETTINGS } from '#reference/host/transport/webtransport/se
 import { WANTS_MAX } from '#reference/layers/gossip/want-list.ts';
 import { NOTE_BYTES_MAX } from '#contracts/bodies.ts';
 import type { Did } from '#contracts/identifiers.ts';
+import { REQUESTS_MAX } from '#contracts/joining.ts';
 import { ATTESTATION_DAYS_MAX } from '#contracts/node.ts';
 import { CURRENCIES_MAX } from '#reference/layers/council/currencies.ts';
 import { NOTICE_HEADS_MAX } from '#reference/layers/council/notices.ts';
@@ -183,6 +186,9 @@ const TABLES = {
     ["a currency's name", `${CURRENCY_LENGTH_MAX} characters`, 'refused'],
     ['stewards', count(STEWARDS_MAX), 'refused'],
     ['members in a grant', count(COUNCIL_GRANTS_MAX), '`params_invalid`'],
+    ['requests to join', count(REQUESTS_MAX), 'An earlier one is dropped.'],
+    ['remembered addresses', count(ADDRESSES_MAX), 'The oldest is dropped.'],
+    ['addresses in an invitation', count(INVITATION_ADDRESSES_MAX), 'refused'],
     ['names in a certificate', `${NAMES_MAX}, fewer if long`, 'further certificates'],
     [
       'chains in a checkpoint',

@@ -43,13 +43,16 @@ hasTables(PAGE, { 'a decision': () => decision, quorums });
 
 it('has every kind of decision', () => {
   const kinds = pageOf(PAGE).match(/(?<=npm run node council propose )\w+/g);
-  expect(new Set(kinds)).toEqual(new Set(wish.options.map(({ shape }) => shape.kind.value)));
+  // People type this kind as `member` without a name.
+  expect(new Set([...kinds!, 'newcomers'])).toEqual(
+    new Set(wish.options.map(({ shape }) => shape.kind.value)),
+  );
 });
 
 it('spells each proposal as the command does', async () => {
   const { err } = await coop.run('alice', 'council propose');
   const shown = [...pageOf(PAGE).matchAll(/^ {4}npm run node council (propose .*)$/gm)];
-  expect(shown).toHaveLength(6);
+  expect(shown).toHaveLength(7);
   for (const [, usage] of shown) expect(inOneLine(err)).toContain(`${usage} |`);
 });
 

@@ -212,6 +212,7 @@ describe('with real data directories', () => {
 
   it('has the versions that are written', async () => {
     resultOf(await run('council export certificates.json json data ./alice'));
+    const invited = await run('invite data ./alice');
     const field = (text: Buffer | string, name = 'kind'): string =>
       String((JSON.parse(text.toString()) as { [name: string]: string | number })[name]);
     const versions = rowsUnder(PAGE, 'Formats and their versions').flatMap(
@@ -227,6 +228,8 @@ describe('with real data directories', () => {
       backup: field(backupLines()[0]!),
       record: field([...stored()].find(([key]) => key.startsWith('record/'))![1]),
       contract: field(textOf('reference/operations/contract-language/examples/shared-garden.json')),
+      invitation: /^murmur(\d)/.exec(invited.out)![1],
+      '`start.json`': field(read('./alice', 'start.json')),
       'file of certificates': field(read('certificates.json')),
     });
   });

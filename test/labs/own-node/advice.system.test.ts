@@ -75,7 +75,13 @@ it('a key that waits for its network stays free to join, and the way there keeps
     'npm run node start with mine alone host 127.0.0.1',
     /Join one with "(.*?)"/,
   );
-  await expectOwnNode(here, await follow(here, joining.replace('FILE', 'practice/network.json')));
+  await expectOwnNode(
+    here,
+    await follow(
+      here,
+      joining.replace('INVITATION', 'practice/network.json').replace('NAME', 'ben'),
+    ),
+  );
 });
 
 it('"keep it" names chosen layers, and none that a node refuses', () => {

@@ -1,7 +1,7 @@
 /** ann and ben run different solutions in their course folders, and cleo runs the reference. They type what chapter 15 says. */
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest';
 import {
   cleanUp,
   inProcess,
@@ -26,7 +26,7 @@ const WHEATS = {
 const LEDGER = 'lab-05-mini-ledger/ledger.ts';
 
 const folders: Record<string, string> = {};
-const nodes = new Map<string, Started & { readonly address: string }>();
+const nodes = new Map<string, Started>();
 
 // --- The chapter --------------------------------------------------------------------------------------
 
@@ -53,10 +53,10 @@ const begin = (command: string): Started => {
   return launch(process.execPath, [program, 'node', ...command.split(' ')], { cwd });
 };
 
-/** `values` take the places of `DID` and `ID`. A file that the command reads comes from the player who has it. */
+/** `values` take the places of `INVITATION`, `FINGERPRINT` and `ID`. A file that the command reads comes from the player who has it. */
 const type = async (command: string, ...values: string[]): Promise<string> => {
   typed.add(command);
-  const file = /^(?:join|import) (\S+)/.exec(command)?.[1];
+  const file = /^import (\S+)/.exec(command)?.[1];
   if (file) {
     const source = PLAYERS.map((player) => join(folders[player], file)).find(existsSync)!;
     const target = join(folders[playerOf(command)], file);
@@ -64,7 +64,7 @@ const type = async (command: string, ...values: string[]): Promise<string> => {
   }
   const ran = await within(
     command,
-    begin(command.replace(/\bD?ID\b/g, () => values.shift()!)).ended,
+    begin(command.replace(/\b(?:INVITATION|FINGERPRINT|ID)\b/g, () => values.shift()!)).ended,
   );
   expect(ran.code, `${command}: ${ran.err}`).toBe(0);
   return ran.out;
@@ -78,12 +78,10 @@ const start = async (
   )!,
 ): Promise<Started> => {
   typed.add(command);
-  const peers = [...nodes.values()].map(({ address }) => address).join(',');
-  const node = begin(`${command} alone host 127.0.0.1${peers && ` peers ${peers}`}`);
-  const [, address] = await node.said(/listening at (\S+) [^]*Ctrl-C/);
-  const others = [...nodes.keys()];
-  nodes.set(player, { ...node, address });
-  for (const other of others) await node.said(new RegExp(`linked with ${other}`));
+  const node = begin(`${command} alone host 127.0.0.1`);
+  await node.said(/Ctrl-C/);
+  nodes.set(player, node);
+  if (player !== 'ann') await node.said(/linked with ann/);
   return node;
 };
 
@@ -137,14 +135,6 @@ beforeAll(async () => {
   await Promise.all(courses.map((course) => npmDone(course, 'run', 'grade', ...numbers)));
 });
 
-beforeEach(async () => {
-  typed.clear();
-  const dids: string[] = [];
-  for (const command of commandsIn(step('Found it')).filter((each) => !each.startsWith('start'))) {
-    dids.push(/did:key:\w+/.exec(await type(command, ...dids))![0]);
-  }
-});
-
 afterEach(async () => {
   for (const player of PLAYERS) await kill(player);
   for (const player of PLAYERS)
@@ -153,8 +143,29 @@ afterEach(async () => {
 
 afterAll(cleanUp);
 
+const found = async (): Promise<void> => {
+  typed.clear();
+  const commands = commandsIn(step('Found it')).filter((each) => !each.startsWith('start'));
+  const [init, invite, joinBen, joinCleo, waiting, propose] = commands;
+  await type(init);
+  // She starts first, so that the invitation has her address on loopback.
+  const ann = await start('ann');
+  const invitation = (await type(invite)).trim();
+  const fingerprints: string[] = [];
+  for (const command of [joinBen, joinCleo]) {
+    await type(command, invitation);
+    const [, fingerprint] = await (await start(playerOf(command))).said(/fingerprint: (\w+)/);
+    await ann.said(new RegExp(`${fingerprint} asks to join`));
+    fingerprints.push(fingerprint);
+  }
+  expect(await type(waiting)).toContain(`${fingerprints[1]}  cleo`);
+  await type(propose, ...fingerprints);
+  for (const node of nodes.values())
+    await node.said(new RegExp(/has printed `(.+?)`/.exec(step('Found it'))![1]));
+};
+
 const startTradeAndCut = async (): Promise<void> => {
-  for (const player of PLAYERS) await start(player);
+  await found();
   const [trade, ...cut] = commandsIn(step('Trade, and cut'));
   await type(trade);
   await expectBalances([-10, 10, 0], ['ben', 'cleo']);

@@ -180,6 +180,19 @@ itSampled(
   expect(await ann.type('verify')).toMatchObject({ code: 0, err: '' });
 });
 
+it('shows the progress of a slow start, and names the function', async () => {
+  // Each call moves the clock by an hour, so the test needs no time.
+  const slow = 'const now = performance.now() + 3.6e6; performance.now = () => now;';
+  const ann = await learner('05', 'past.ts', 'const past = new', `${slow} const past = new`);
+  for (const amount of [1, 2]) await ann.type(`pay ben ${amount}`);
+  const node = ann.start();
+  await node.said(/Ctrl-C/);
+  node.child.kill('SIGKILL');
+  const { err } = await node.ended;
+  expect(err).toContain('starting: replayed 2 of 2 records');
+  expect(err).toContain(`${ann.placeOf('balance(links')} (balance)`);
+});
+
 it('says at its start that its rule for forks differs', async () => {
   const ann = await learner('09', 'forks.ts', 'toSorted()[0]', 'toSorted().at(-1)');
   await ann.start().said(/Ctrl-C/);

@@ -1,0 +1,92 @@
+/** `start.json`: what a node needs at its next start, so that nobody has to type it again. */
+import { join } from 'node:path';
+import * as z from 'zod';
+import { Fault } from '#contracts/faults.ts';
+import type { AddressBook } from '#contracts/surroundings.ts';
+import { diskAdvice } from '#reference/host/disk-advice.ts';
+import { writeFileDurably } from '#reference/host/durable-file.ts';
+import { whyUnwritable } from '#reference/host/file-reason.ts';
+import { unmarked } from '#reference/host/plain-text.ts';
+import { readRegular } from '#reference/host/regular-file.ts';
+import { parseAddress } from '#reference/host/transport/address.ts';
+import { printWarning } from '#reference/terminal/print.ts';
+import { rename } from '#start/busy-files.mjs';
+import type { Home } from './home.ts';
+
+/** Maximum number of remembered addresses. A further one replaces the one that was given longest ago. */
+export const ADDRESSES_MAX = 256;
+const FILE_BYTES_MAX = 1_048_576;
+
+const KIND = 'murmuration/start/1';
+const hostAndPort = z.string().refine((text) => parseAddress(text) !== undefined);
+const schema = z.object({
+  kind: z.literal(KIND),
+  /** Where the node listened last, or where an invitation promises that it will. */
+  listening: hostAndPort.nullable(),
+  /** The addresses to dial, the oldest first. */
+  peers: z.array(hostAndPort).max(ADDRESSES_MAX),
+  wishedName: z.string().max(256).nullable(),
+});
+
+export type StartFile = Readonly<z.infer<typeof schema>>;
+
+const EMPTY: StartFile = { kind: KIND, listening: null, peers: [], wishedName: null };
+
+const pathIn = ({ directory }: Home): string => join(directory, 'start.json');
+
+/** A missing file is an empty one. One that cannot be read is set aside with a warning, because a node works without it. */
+export const readStartFile = async (home: Home): Promise<StartFile> => {
+  const path = pathIn(home);
+  try {
+    return schema.parse(JSON.parse(unmarked(await readRegular(path, FILE_BYTES_MAX)).toString()));
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return EMPTY;
+    const moved = await rename(path, `${path}.damaged`).then(
+      () => ' It is now start.json.damaged.',
+      () => '',
+    );
+    printWarning(`${path} cannot be read, so this node has forgotten its port and whom to dial.${moved} Use "join" or "dial" again`); // prettier-ignore
+    return EMPTY;
+  }
+};
+
+/**
+ * Replaces some fields durably, and gives the file as it was. Throws Fault `store_failed`. Calls for one home must not
+ * overlap: a running node makes them in its queue of changes.
+ */
+export const updateStartFile = async (
+  home: Home,
+  change: (file: StartFile) => Partial<StartFile>,
+): Promise<StartFile> => {
+  const path = pathIn(home);
+  const before = await readStartFile(home);
+  const text = textOf({ ...before, ...change(before) });
+  if (text === textOf(before)) return before;
+  await writeFileDurably(path, text, 0o600).catch((cause: unknown) => {
+    const reason = `${path} cannot be written (${whyUnwritable(cause)}): ${diskAdvice(cause)}`;
+    throw new Fault('store_failed', reason, { cause });
+  });
+  return before;
+};
+
+const textOf = (file: StartFile): string => `${JSON.stringify(file, null, 2)}\n`;
+
+/** A list of addresses with some more. Over WebTransport, a new certificate replaces the old one of its host and port. */
+export const withAddresses = (known: readonly string[], added: readonly string[]): string[] => {
+  const placeOf = (address: string): string => address.replace(/\/.*/, '/');
+  const places = new Set(added.map(placeOf));
+  const kept = known.filter((address) => !places.has(placeOf(address)));
+  return [...kept, ...new Set(added)].slice(-ADDRESSES_MAX);
+};
+
+export const addressBookOf = (home: Home): AddressBook => ({
+  async add(address) {
+    await updateStartFile(home, ({ peers }) => ({ peers: withAddresses(peers, [address]) }));
+  },
+  async remove(address) {
+    const before = await updateStartFile(home, ({ peers }) => ({
+      peers: peers.filter((each) => each !== address),
+    }));
+    return before.peers.includes(address);
+  },
+});

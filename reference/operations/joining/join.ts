@@ -1,0 +1,104 @@
+/** What `node join` does: makes a key, and takes over an invitation or a `network.json`. */
+import { existsSync } from 'node:fs';
+import { CONTENT_BYTES_MAX } from '#contracts/content.ts';
+import { Fault, messageOf } from '#contracts/faults.ts';
+import type { Did, NetworkId } from '#contracts/identifiers.ts';
+import type { Network } from '#contracts/node.ts';
+import { nameFault, normalName } from '#reference/layers/shared/names/names.ts';
+import { printWarning } from '#reference/terminal/print.ts';
+import type { Home } from '../home/home.ts';
+import { ensureIdentity, isOldKey, networkIn, writeNetwork } from '../home/key-and-genesis.ts';
+import { updateStartFile, withAddresses } from '../home/start-file.ts';
+import { personNamed } from '../people.ts';
+import { readNamedText } from '../read-input.ts';
+import { fingerprintOf } from './fingerprint.ts';
+import { decodeInvitation, looksLikeInvitation } from './invitation.ts';
+
+export interface Joined {
+  readonly did: Did;
+  /** Whether the key is new. */
+  readonly created: boolean;
+  readonly network: NetworkId;
+  readonly name: string;
+  /** The name in `network.json` of the owner of the key; null if there is none. */
+  readonly you: string | null;
+  readonly isMember: boolean;
+  /** The key was made in another directory, so the node asks a peer before it signs. */
+  readonly isKeyCopied?: true;
+  readonly directory: string;
+  readonly fingerprint: string;
+  readonly wishedName: string | null;
+  /** The addresses of the invitation. */
+  readonly addresses: readonly string[];
+}
+
+interface Source {
+  readonly network: Network;
+  readonly addresses: readonly string[];
+}
+
+const fromInvitation = (text: string): Source => {
+  const { addresses, document } = decodeInvitation(text);
+  return { network: networkIn('the invitation', document), addresses };
+};
+
+const readSource = async (typed: string): Promise<Source> => {
+  if (looksLikeInvitation(typed) && !existsSync(typed)) return fromInvitation(typed);
+  const bytes = await readNamedText(typed, CONTENT_BYTES_MAX).catch((error: unknown) => {
+    throw new Fault(
+      'network_missing',
+      `${typed}: ${messageOf(error)}. Expected the network.json of the founder, or an invitation`,
+    );
+  });
+  return looksLikeInvitation(bytes.toString())
+    ? fromInvitation(bytes.toString())
+    : { network: networkIn(typed, bytes), addresses: [] };
+};
+
+const checkedName = (typed: string): string => {
+  const fault = typed === 'NAME' ? 'type your name in place of NAME' : nameFault(typed);
+  if (fault !== undefined) throw new Fault('usage', `name: ${fault}`);
+  return normalName(typed);
+};
+
+/** Makes a key where none is. Nothing is written unless the source and the name are sound. */
+export const join = async (
+  home: Home,
+  source: string,
+  { name, sealed }: { readonly name: string | undefined; readonly sealed: boolean },
+): Promise<Joined> => {
+  const wish = name === undefined ? undefined : checkedName(name);
+  const { network, addresses } = await readSource(source);
+  const { genesis } = network;
+  const { did, created } = await ensureIdentity(home, { sealed });
+  await writeNetwork(home, genesis);
+
+  const [you = null] = Object.entries(genesis.names).find(([, each]) => each === did) ?? [];
+  const isMember = you !== null || genesis.grants.some(({ account }) => account === did);
+  const owner = wish === undefined ? undefined : personNamed(wish, genesis);
+  if (isMember && wish !== undefined && owner !== did) {
+    printWarning(`"name" has no effect, because the key in ${home.directory} is that of a founding member. For another person, add "data DIR" with a new directory`); // prettier-ignore
+  } else if (owner !== undefined && owner !== did) {
+    printWarning('a member has this name already. Unless you are that member and have lost your key, type this "join" again with another name'); // prettier-ignore
+  }
+  const wishAfter = (earlier: string | null): string | null =>
+    isMember ? null : (wish ?? earlier);
+  const before = await updateStartFile(home, (file) => ({
+    peers: withAddresses(file.peers, addresses),
+    wishedName: wishAfter(file.wishedName),
+  }));
+
+  return {
+    did,
+    created,
+    network: network.id,
+    name: genesis.name,
+    you,
+    isMember,
+    directory: home.directory,
+    fingerprint: fingerprintOf(did),
+    wishedName: wishAfter(before.wishedName),
+    addresses,
+    ...((await isOldKey(home, did)) && { isKeyCopied: true }),
+  };
+};

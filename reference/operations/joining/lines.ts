@@ -1,0 +1,75 @@
+/** What newcomers and stewards read about an admission. */
+import type { Node } from '#contracts/node.ts';
+import type { SignedRecord } from '#contracts/records.ts';
+import { allPrintable, counted, table } from '#reference/terminal/text.ts';
+import { membersOf } from '../people.ts';
+import { fingerprintOf } from './fingerprint.ts';
+import { isRecent, newcomerView, openRequestCount, wishIn, type Newcomer } from './requests.ts';
+import type { Flag, WaitingList } from './waiting.ts';
+
+const TO_LIST = 'To see who waits: npm run node council waiting';
+
+export const newcomerLine = ({ fingerprint }: Newcomer): string =>
+  `you are not a member yet, as far as this node knows. Tell a steward your fingerprint: ${fingerprint}`;
+
+export const requestsText = (count: number): string =>
+  `${counted(count, 'newcomer asks', 'newcomers ask')} to join.`;
+
+export const requestLines = (count: number): readonly string[] =>
+  count > 0 ? [`${requestsText(count)} ${TO_LIST}`] : [];
+
+/** For a node that has just started. */
+export const admissionLines = (node: Node): readonly string[] => {
+  const { newcomer } = newcomerView(node);
+  if (newcomer) return [newcomerLine(newcomer)];
+  return node.council.view().isSteward ? requestLines(openRequestCount(node)) : [];
+};
+
+/** A request is news only to a steward, and only while it is open. */
+export const requestNews = (node: Node, record: SignedRecord): string | undefined => {
+  const { author } = record;
+  if (!node.council.view().isSteward || !isRecent(node, record) || membersOf(node).has(author))
+    return undefined;
+  const name = wishIn(record);
+  const wish = name === null ? '' : ` as "${allPrintable(name)}"`;
+  return `${fingerprintOf(author)} asks to join${wish}. ${TO_LIST}`;
+};
+
+const FLAGS: { readonly [Each in Flag]: string } = {
+  same_name: 'same name as another key',
+  name_taken: 'a member has this name',
+  asked_again: 'asked more than once',
+};
+
+const howToAdmit = ({ waiting }: WaitingList): readonly string[] => [
+  'Anybody can wish for any name. Ask each person for their fingerprint, then propose one or several:',
+  '    npm run node council propose member FINGERPRINT,FINGERPRINT',
+  ...(waiting.some(({ name, flags }) => name === null || flags.length > 0)
+    ? [
+        'To choose the name yourself:',
+        '    npm run node council propose member FINGERPRINT name NAME',
+      ]
+    : []),
+];
+
+export const waitingLines = (list: WaitingList): readonly string[] => {
+  const { waiting, isFull, isSteward, running } = list;
+  const hasFlags = waiting.some(({ flags }) => flags.length > 0);
+  const rows = waiting.map(({ fingerprint, name, flags }) => [
+    fingerprint,
+    name ?? '(none)',
+    ...(hasFlags ? [flags.map((flag) => FLAGS[flag]).join('; ')] : []),
+  ]);
+  return [
+    ...(rows.length > 0
+      ? table(['fingerprint', 'wished name', ...(hasFlags ? ['warning'] : [])], rows)
+      : ['nobody waits']),
+    ...(running ? [] : ['New requests arrive only while this node runs: npm run node start']),
+    ...(isSteward && rows.length > 0 ? howToAdmit(list) : []),
+    ...(isFull
+      ? [
+          'The list is full, so requests may be missing. A steward can admit anybody by the whole DID: npm run node council propose member DID name NAME',
+        ]
+      : []),
+  ];
+};

@@ -1,0 +1,66 @@
+/** Requests to join (`contracts/joining.ts`): a newcomer's node publishes one, and any node reads them. */
+import type { Did } from '#contracts/identifiers.ts';
+import { REQUEST_DAYS, REQUESTS_MAX, WAITING_POLICY, WAITING_TOPIC } from '#contracts/joining.ts';
+import type { Node } from '#contracts/node.ts';
+import type { SignedRecord } from '#contracts/records.ts';
+import { nameFault, normalName } from '#reference/layers/shared/names/names.ts';
+import { membersOf } from '../people.ts';
+import { fingerprintOf } from './fingerprint.ts';
+
+const DAY_MS = 86_400_000;
+
+export interface JoinRequest {
+  /** Null if the text of the note is no name. */
+  readonly name: string | null;
+  /** The key has asked more than once, so a steward may have read another name than this one. */
+  readonly isRepeated: boolean;
+}
+
+/** The name that a record wishes for; null if its text is no name. */
+export const wishIn = ({ body }: SignedRecord): string | null =>
+  'text' in body && nameFault(body.text) === undefined ? normalName(body.text) : null;
+
+export const isRecent = (node: Node, { timestamp }: SignedRecord): boolean =>
+  node.now() - timestamp < REQUEST_DAYS * DAY_MS;
+
+/** The last request of each key, also of those that are members by now. The oldest comes first. */
+export const requestsIn = (node: Node): ReadonlyMap<Did, JoinRequest> => {
+  const requests = new Map<Did, JoinRequest>();
+  // An operator may have opened the topic by hand, with more room.
+  for (const record of node.said(WAITING_TOPIC).slice(-REQUESTS_MAX)) {
+    const isRepeated = record.sequence > 1 || requests.has(record.author);
+    if (isRecent(node, record)) requests.set(record.author, { name: wishIn(record), isRepeated });
+  }
+  return requests;
+};
+
+/** How many keys have asked, and are no members. */
+export const openRequestCount = (node: Node): number => {
+  const askers = [...requestsIn(node).keys()];
+  if (askers.length === 0) return 0;
+  const members = membersOf(node);
+  return askers.filter((did) => !members.has(did)).length;
+};
+
+/**
+ * Publishes the request of a running node, unless it is a member or its request is listed. A node that signs nothing for
+ * now asks when it signs again.
+ */
+export const requestToJoin = async (node: Node, name: string): Promise<void> => {
+  if (membersOf(node).has(node.did)) return;
+  node.open(WAITING_POLICY, 'everybody');
+  if (requestsIn(node).get(node.did)?.name === name) return;
+  if ((await node.publish(WAITING_TOPIC, name)).ok) return;
+  const unwatch = node.watch((event) => {
+    if (event.event !== 'signing' || event.status !== undefined) return;
+    unwatch();
+    // A node whose store fails reports that itself.
+    requestToJoin(node, name).catch(() => undefined);
+  });
+};
+
+export type Newcomer = { readonly fingerprint: string };
+
+/** A field of the node's status, if it knows of no admission of its key. */
+export const newcomerView = (node: Node): { readonly newcomer?: Newcomer } =>
+  membersOf(node).has(node.did) ? {} : { newcomer: { fingerprint: fingerprintOf(node.did) } };

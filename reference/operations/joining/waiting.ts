@@ -1,0 +1,122 @@
+/** Who waits for admission, and which key a steward means by a fingerprint. */
+import type { Did } from '#contracts/identifiers.ts';
+import { REQUESTS_MAX, WAITING_TOPIC } from '#contracts/joining.ts';
+import type { Node } from '#contracts/node.ts';
+import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
+import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
+import { looksOf } from '#reference/layers/shared/names/names.ts';
+import { knownTo } from '../accounts.ts';
+import { membersOf, nameOf, someOf } from '../people.ts';
+import { fingerprintOf, hasFingerprint } from './fingerprint.ts';
+import { requestsIn } from './requests.ts';
+
+/** Why a steward should look twice. */
+export type Flag = 'same_name' | 'name_taken' | 'asked_again';
+
+export type Waiting = {
+  readonly did: Did;
+  readonly fingerprint: string;
+  readonly name: string | null;
+  readonly flags: readonly Flag[];
+};
+
+export type WaitingList = {
+  readonly waiting: readonly Waiting[];
+  /** Requests may have been evicted. */
+  readonly isFull: boolean;
+  readonly isSteward: boolean;
+  readonly running: boolean;
+};
+
+/** The keys that have asked, then the linked keys that have not: a node of an earlier version sends no request. */
+export const waitingList = (node: Node): WaitingList => {
+  const members = membersOf(node);
+  const requests = requestsIn(node);
+  const keys = new Set([...requests.keys(), ...node.peers().map(({ did }) => did)]);
+  const wishes = [...keys]
+    .filter((did) => !members.has(did))
+    .map((did) => {
+      const { name = null, isRepeated = false } = requests.get(did) ?? {};
+      return { did, name, isRepeated, looks: name === null ? [] : looksOf(name) };
+    });
+
+  const taken = new Set(Object.keys(node.network.genesis.names).flatMap(looksOf));
+  const counts = new Map<string, number>();
+  for (const look of wishes.flatMap(({ looks }) => looks))
+    counts.set(look, (counts.get(look) ?? 0) + 1);
+
+  return {
+    waiting: wishes.map(({ did, name, isRepeated, looks }) => {
+      const flags: Flag[] = [];
+      if (looks.some((look) => counts.get(look)! > 1)) flags.push('same_name');
+      if (looks.some((look) => taken.has(look))) flags.push('name_taken');
+      if (isRepeated) flags.push('asked_again');
+      return { did, fingerprint: fingerprintOf(did), name, flags };
+    }),
+    isFull: node.said(WAITING_TOPIC).length >= REQUESTS_MAX,
+    isSteward: node.council.view().isSteward,
+    running: node.address !== undefined,
+  };
+};
+
+/** Members are among them, so that a steward can repeat a command that has admitted only a part of its list. */
+const candidatesOf = (node: Node): readonly Did[] => [
+  ...new Set([...knownTo(node), ...requestsIn(node).keys()]),
+];
+
+type KeyStatus = 'person_unknown' | 'person_ambiguous';
+
+/** The one key with this fingerprint. A wished name never finds a key. */
+export const keyWith = (
+  node: Node,
+  typed: string,
+  candidates = candidatesOf(node),
+): Outcome<Did, KeyStatus> => {
+  const found = candidates.filter((did) => hasFingerprint(did, typed));
+  if (found.length > 1) {
+    return refused('person_ambiguous', `${typed} fits several keys: ${someOf(found)}. Ask the newcomer for the whole DID`); // prettier-ignore
+  }
+  return found[0] === undefined
+    ? refused('person_unknown', `no key here has the fingerprint ${asTyped(typed)}. Capital letters matter, and a wished name is not enough. To see who waits: npm run node council waiting`) // prettier-ignore
+    : accepted(found[0]);
+};
+
+/** Why a key cannot get the name that it wishes, unless the steward types it. */
+const doubtAbout = ({ name, flags }: Pick<Waiting, 'name' | 'flags'>): string | undefined => {
+  if (name === null) return 'has sent no name so far';
+  // No advice to replace a key here: that would give the account of a member to an impostor.
+  if (flags.includes('name_taken'))
+    return `wishes ${asTyped(name)}, which looks like the name of a member`;
+  return flags.includes('asked_again')
+    ? `has asked more than once, now as ${asTyped(name)}`
+    : undefined;
+};
+
+type Claim = { readonly account: Did; readonly name: string };
+
+/** The keys with these fingerprints, and the names that they wish. If one is in doubt, all are refused. */
+export const claimsOf = (
+  node: Node,
+  fingerprints: readonly string[],
+): Outcome<readonly Claim[], KeyStatus | 'name_needed'> => {
+  const { genesis } = node.network;
+  const named = new Set(Object.values(genesis.names));
+  const candidates = candidatesOf(node);
+  const waiting = new Map(waitingList(node).waiting.map((each) => [each.did, each]));
+  const claims: Claim[] = [];
+  for (const typed of fingerprints) {
+    const key = keyWith(node, typed, candidates);
+    if (!key.ok) return key;
+    const account = key.value;
+    const wish = waiting.get(account) ?? {
+      name: named.has(account) ? nameOf(account, genesis) : null,
+      flags: [],
+    };
+    const doubt = doubtAbout(wish);
+    if (doubt !== undefined) {
+      return refused('name_needed', `${typed} ${doubt}, so nobody is proposed. If you know whose key it is, choose a name: npm run node council propose member ${typed} name NAME`); // prettier-ignore
+    }
+    claims.push({ account, name: wish.name! });
+  }
+  return accepted(claims);
+};

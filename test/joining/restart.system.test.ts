@@ -1,0 +1,138 @@
+/** What a node remembers for its next start, and how `stop` ends it. */
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { startNode } from '#reference/library/node.ts';
+import type { Home } from '#reference/operations/home/home.ts';
+import { ADDRESSES_MAX, withAddresses } from '#reference/operations/home/start-file.ts';
+import {
+  cleanUp,
+  inProcess,
+  refusal,
+  resultOf,
+  run,
+  start,
+  temporary,
+} from '#test/support/command.ts';
+import { foundCooperative } from '#test/support/cooperative.ts';
+import { releasedCommands, runIn } from '#test/support/released-commands.ts';
+import { twoHomes } from '#test/support/two-homes.ts';
+
+afterAll(cleanUp);
+
+type Place = Pick<Home, 'directory'>;
+const type = ({ directory }: Place, line: string) =>
+  inProcess(...line.split(' '), 'data', directory);
+const begin = ({ directory }: Place, ...words: string[]) =>
+  start(['node', 'start', 'alone', 'host', '127.0.0.1', ...words, 'data', directory]);
+const up = async (home: Place, ...words: string[]) => {
+  const node = begin(home, ...words);
+  const [, address] = await node.said(/listening at (\S+)[^]*Ctrl-C/);
+  return { ...node, address: address! };
+};
+const fileOf = ({ directory }: Place) => join(directory, 'start.json');
+
+it.each(['dial', 'peers'])('an address from "%s" is dialled until "forget"', async (word) => {
+  const [alice, bob] = await twoHomes();
+  const { address } = await up(alice);
+  const first = await up(bob, ...(word === 'peers' ? [word, address] : []));
+  if (word === 'dial') await type(bob, `dial ${address}`);
+  first.child.kill('SIGKILL');
+  await first.ended;
+  expect((await type(bob, 'sync alone host 127.0.0.1 timeout 300')).out).toContain(
+    'up to date with alice',
+  );
+
+  // Once on a running node, and once on a stopped one.
+  if (word === 'dial') await (await up(bob)).said(/linked with alice/);
+  expect(resultOf(await type(bob, `dial ${address} forget json`))).toEqual({ forgotten: address });
+  if (word === 'dial') await type(bob, 'stop');
+  await up(bob);
+  expect(resultOf(await type(bob, 'status json'))).toMatchObject({ dials: [] });
+});
+
+it('a remembered port that is taken is replaced, and a typed one is refused', async () => {
+  const [alice] = await twoHomes();
+  const socket = createSocket('udp4').bind(0, '127.0.0.1');
+  onTestFinished(() => void socket.close());
+  await once(socket, 'listening');
+  const { port } = socket.address();
+  // Version 1. Every later version of the kit must read it.
+  writeFileSync(
+    fileOf(alice),
+    `{"kind":"murmuration/start/1","listening":"127.0.0.1:${port}","peers":[],"wishedName":null}`,
+  );
+  expect(await begin(alice, 'port', `${port}`).ended).toEqual(refusal(4, 'port_in_use', /in use/));
+
+  const node = await up(alice);
+  await type(alice, 'pay bob 1');
+  expect((await type(alice, 'stop')).out).toMatch(/has stopped.*\nunconfirmed: /);
+  expect(await node.ended).toMatchObject({
+    code: 0,
+    err: expect.stringContaining(`port ${port} is in use`),
+  });
+  expect(JSON.parse(readFileSync(fileOf(alice), 'utf8')).listening).toBe(node.address);
+  expect(await type(alice, 'stop')).toEqual(refusal(1, 'node_not_running', /nothing to stop/));
+});
+
+it('a damaged file is set aside, and the node starts', async () => {
+  const [alice] = await twoHomes();
+  writeFileSync(fileOf(alice), '{"peers":');
+  const node = await up(alice);
+  await type(alice, 'stop');
+  expect((await node.ended).err).toMatch(/^warning: .*start.json cannot be read.*\n$/);
+  expect(readFileSync(`${fileOf(alice)}.damaged`, 'utf8')).toBe('{"peers":');
+});
+
+it('the list of addresses is bounded, and has one certificate for a port', () => {
+  const many = Array.from({ length: ADDRESSES_MAX }, (_, index) => `a:${index + 1}`);
+  expect(withAddresses(many, ['a:1', 'b:1'])).toEqual([...many.slice(2), 'a:1', 'b:1']);
+  expect(withAddresses(['a:1', 'a:1/old'], ['a:1/new'])).toEqual(['a:1', 'a:1/new']);
+});
+
+it('a long invitation is a file, and leads to a link over WebTransport', async () => {
+  const [cwd, ann, emil] = [temporary(), { directory: temporary() }, { directory: temporary() }];
+  const members = foundCooperative(12).members.map(({ signer }, at) => `member${at}=${signer.did}`);
+  await type(ann, `init network lane members ${members.join()}`);
+  const node = await up(ann, 'transport', 'webtransport');
+  expect((await run(['node', 'invite', 'data', ann.directory], { cwd })).out).toBe(
+    'invitation.txt\n',
+  );
+  const { out } = await inProcess(
+    'join',
+    join(cwd, 'invitation.txt'),
+    'name',
+    'emil',
+    'data',
+    emil.directory,
+  );
+  await up(emil, .../^next: npm run node start (.*?) data/m.exec(out)![1]!.split(' '));
+  await node.said(/asks to join as "emil"/);
+  for (const word of ['emil', 'all']) {
+    expect(await type(ann, `council propose member ${word}`)).toEqual(
+      refusal(64, 'usage', /fingerprint/),
+    );
+  }
+});
+
+it('stop ends the node of a program, and not the program', async () => {
+  const [alice] = await twoHomes();
+  const stop = () => run(['node', 'stop', 'data', alice.directory]);
+  const deaf = await startNode(alice.directory);
+  expect(await stop()).toEqual(refusal(1, 'store_locked', /does not answer commands/));
+  await deaf.stop();
+  const node = await startNode(alice.directory, { control: true });
+  expect(await stop()).toMatchObject({ code: 0 });
+  expect(await node.stopped).toBeUndefined();
+});
+
+it('beside a released node, stop and dial say what that cannot do', async () => {
+  const [alice, bob] = await twoHomes();
+  const released = await releasedCommands('80a13833');
+  await runIn(released, alice.directory);
+  const { address } = await runIn(released, bob.directory);
+  expect(await type(alice, 'stop')).toEqual(refusal(1, 'method_unknown', /Ctrl-C/));
+  expect((await type(alice, `dial ${address}`)).out).toContain('only until it stops');
+});
