@@ -126,6 +126,8 @@ export interface TopicWindow {
   readonly retention: Retention;
   /** The current time in milliseconds since 1970, to compare with the timestamps of records. */
   readonly now: () => number;
+  /** How far after `now` a record may be dated. By default, 10 minutes. */
+  readonly aheadMsMax?: number | undefined;
 }
 
 /** The dependencies and options of layer 7 for one topic. */

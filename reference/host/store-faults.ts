@@ -67,7 +67,7 @@ export const openingFault = async (directory: string, error: unknown): Promise<F
       ? await causeOfFailedLock(directory, reported)
       : causeOfFailedWrite(directory, reported);
   if (codeOf(cause) === 'LEVEL_LOCKED') {
-    const message = `another process has the store in ${directory} open. If a node runs there, use that node, or stop it with Ctrl-C in its terminal. If it was suspended with Ctrl-Z, type "fg" there first. If another command runs there, wait for its end`;
+    const message = `another process has the store in ${directory} open. If a node runs there, use that node, or stop it with Ctrl-C in its terminal or with the subcommand "stop". If it was suspended with Ctrl-Z, type "fg" there first. If another command runs there, wait for its end`;
     return new Fault('store_locked', message, { cause });
   }
   // LevelDB calls a missing manifest an error of input and output.

@@ -5,6 +5,7 @@ import type { AddedCurrencyRules, CouncilLayer } from '#contracts/council.ts';
 import type { Frames } from '#contracts/frames.ts';
 import type { Gossip } from '#contracts/gossip.ts';
 import { ledgerTopic } from '#contracts/identifiers.ts';
+import { WAITING_TOPIC } from '#contracts/joining.ts';
 import type { Node } from '#contracts/node.ts';
 import type { Quarantine } from '#contracts/quarantine.ts';
 import type { Reconciliation } from '#contracts/reconciliation.ts';
@@ -143,7 +144,10 @@ export const createStack = (options: StackOptions): Stack => {
       read,
       random: host.random,
       settings: settings.gossip,
-      ...(retention && { window: { retention, now } }),
+      // A newcomer signs its request before any peer could warn it of a wrong clock.
+      ...(retention && {
+        window: { retention, now, aheadMsMax: topic === WAITING_TOPIC ? Infinity : undefined },
+      }),
       ...(topic === COUNCIL_TOPIC && { isNamed: () => true }),
       ...(isLedger(topic) && {
         isNamed: council.isNamed,

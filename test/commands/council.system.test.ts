@@ -37,7 +37,7 @@ afterAll(async () => {
 
 describe('node council', () => {
   it.each([
-    [[], /expected: npm run node council status \| propose/],
+    [[], /expected: npm run node council status \| waiting \| propose/],
     [['ponder'], /expected: npm run node council status/],
     [['propose'], /propose checkpoint/],
     [['propose', 'everything'], /propose checkpoint/],

@@ -143,6 +143,9 @@ describe('two nodes', () => {
     expect(founded).toMatchObject({ did: ofAlice?.did, created: false });
     const { network } = founded!;
     expect(joined).toEqual({
+      fingerprint: ofBob?.did.slice(-12),
+      wishedName: null,
+      addresses: [],
       did: ofBob?.did,
       created: false,
       network,
@@ -385,7 +388,7 @@ describe('two nodes', () => {
       [['history', 'limit', '0'], 64, 'usage', /limit: expected a whole number from 1 to 1000/],
       [['history', 'limit', '1e2'], 64, 'usage', /limit: .*, got 1e2/],
       [['status', 'data'], 64, 'usage', /"data" needs a value \(DIR\)/],
-      [['join'], 64, 'usage', /expected: npm run node join FILE/],
+      [['join'], 64, 'usage', /expected: npm run node join INVITATION\|FILE/],
       [['blances'], 64, 'usage', /unknown command "blances"; did you mean "balances"\?/],
       [
         ['__proto__'],
@@ -684,7 +687,7 @@ describe('a home', () => {
       (home) => rmSync(join(home, 'network.json')),
       1,
       'network_missing',
-      /Join one with "npm run node join FILE data \/.*found one with "npm run node init data \/.* network NAME"/,
+      /Join one with "npm run node join INVITATION name NAME data \/.*found one with "npm run node init data \/.* network NAME"/,
     ],
     [
       'an empty network',

@@ -249,7 +249,7 @@ it('no other source file writes files, except where the kit chooses folder and n
   const writers = [
     /^reference\/host\/(output-file|acknowledged-file|key-file|snapshot-file|store-folder|host)\.ts$/,
     // The data directory. A backup calls the guard, and then writes a stream.
-    /^reference\/operations\/(backup\/(backup|restore)|daemon\/(components|transports)|home\/(home|key-and-genesis))\.ts$/,
+    /^reference\/operations\/(backup\/(backup|restore)|daemon\/(components|transports)|home\/(home|key-and-genesis|start-file))\.ts$/,
     // Temporary folders, and `.state/`.
     /^reference\/commands\/local-cluster\.ts$/,
     /^labs\/harness\/(class\/cohort\/unpack|class\/submissions\/(commit|submission)|graft\/(graft|cluster\/server)|matrix\/subjects|play\/opening)\.ts$/,

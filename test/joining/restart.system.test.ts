@@ -10,6 +10,7 @@ import { ADDRESSES_MAX, withAddresses } from '#reference/operations/home/start-f
 import {
   cleanUp,
   inProcess,
+  inProcessOf,
   refusal,
   resultOf,
   run,
@@ -17,6 +18,7 @@ import {
   temporary,
 } from '#test/support/command.ts';
 import { foundCooperative } from '#test/support/cooperative.ts';
+import { copyAll } from '#test/support/copy.ts';
 import { releasedCommands, runIn } from '#test/support/released-commands.ts';
 import { twoHomes } from '#test/support/two-homes.ts';
 
@@ -75,6 +77,28 @@ it('a remembered port that is taken is replaced, and a typed one is refused', as
   });
   expect(JSON.parse(readFileSync(fileOf(alice), 'utf8')).listening).toBe(node.address);
   expect(await type(alice, 'stop')).toEqual(refusal(1, 'node_not_running', /nothing to stop/));
+});
+
+it('a backup has port and peers, and a released version can still restore it', async () => {
+  const [alice, bob] = await twoHomes();
+  await up(alice, 'peers', (await up(bob)).address);
+  const [file, now, old] = [join(temporary(), 'alice.backup'), temporary(), temporary()];
+  await inProcess('backup', file, 'data', alice.directory);
+  await inProcess('restore', file, 'data', now);
+  expect(readFileSync(fileOf({ directory: now }))).toEqual(readFileSync(fileOf(alice)));
+  const released = inProcessOf(await releasedCommands('ca7307d'));
+  for (const words of [['restore', file], ['verify']]) {
+    expect(await released(...words, 'data', old)).toMatchObject({ code: 0 });
+  }
+});
+
+it('stop in a copy of a directory leaves the original running', async () => {
+  const [alice] = await twoHomes();
+  await up(alice);
+  const copy = { directory: join(temporary(), 'copy') };
+  copyAll(alice.directory, copy.directory);
+  expect(await type(copy, 'stop')).toEqual(refusal(1, 'node_not_running', /nothing to stop/));
+  expect(resultOf(await type(alice, 'status json'))).toMatchObject({ running: true });
 });
 
 it('a damaged file is set aside, and the node starts', async () => {

@@ -123,6 +123,23 @@ it('a request is listed while its node is off, but not after 30 days', async () 
   }
 });
 
+it.each([-1, 1])('a request arrives from a clock that is off by %i day', async (days) => {
+  const { cluster, wish, wait, flags } = await gather([null]);
+  cluster.crash(2);
+  cluster.setClock(2, days * 86_400_000);
+  await cluster.start(2);
+  await wish(2, 'emil');
+  await wait();
+  expect(flags()).toEqual({ emil: [] });
+});
+
+it('a steward who votes sees that the proposed key is not the one that asked', async () => {
+  const { at, propose, lines, print, wait } = await gather(['emil', null], 2);
+  await propose(ann, { kind: 'member', account: at(3).did, name: 'emil' });
+  await wait();
+  expect(await lines(ben)).toContain(`emil (${print(3)}) joins`);
+});
+
 it('two stewards admit a class of 24 by one command twice, and see the fingerprints', async () => {
   const places = Array.from({ length: 24 }, (_, index) => 2 + index);
   const { propose, vote, lines, accepted, print, wait, limit } = await gather(

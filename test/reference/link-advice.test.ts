@@ -55,7 +55,7 @@ describe('two networks', () => {
         who === 'high',
       ]);
       for (const lines of [low, high]) {
-        expect(lines.length).toBeLessThan(8);
+        expect(lines.length).toBeLessThan(9);
         expect(lines.filter(isWide)).toEqual([]);
       }
     },

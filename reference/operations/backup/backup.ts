@@ -17,6 +17,7 @@ import { counted } from '#reference/terminal/text.ts';
 import { openNode, runningOr } from '../ask.ts';
 import type { Home } from '../home/home.ts';
 import { newPassphrase } from '../home/key-and-genesis.ts';
+import { START_FILE } from '../home/start-file.ts';
 import {
   BACKUP,
   FILES,
@@ -64,14 +65,16 @@ const plainSeed = async ({ keyPath }: Home): Promise<Uint8Array | undefined> =>
     throw error;
   });
 
+const readIfThere = (path: string): Promise<Buffer | undefined> =>
+  readRegular(path, SNAPSHOT_BYTES_MAX).catch((error: unknown) => {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+    throw new Fault('store_failed', `${path} cannot be read: ${messageOf(error)}`);
+  });
+
 const readFiles = async ({ directory }: Home) => {
   const files = new Map<FileName, Uint8Array>();
   for (const name of Object.keys(FILES) as FileName[]) {
-    const path = join(directory, name);
-    const bytes = await readRegular(path, SNAPSHOT_BYTES_MAX).catch((error: unknown) => {
-      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-      throw new Fault('store_failed', `${path} cannot be read: ${messageOf(error)}`);
-    });
+    const bytes = await readIfThere(join(directory, name));
     if (bytes) files.set(name, bytes);
   }
   return files;
@@ -162,6 +165,7 @@ export const backup = async (
   if (doubt) throw new Fault('usage', `${file} ${doubt}`);
   // Before the store: what was acknowledged by then is in it.
   const files = await readFiles(home);
+  const startFile = await readIfThere(join(home.directory, START_FILE));
   const isSealed = seed === undefined || sealed;
   if (seed && isSealed) {
     const passphrase = await newPassphrase('the key in the backup');
@@ -182,7 +186,7 @@ export const backup = async (
     if (older?.owner && header.owner && older.owner !== header.owner) {
       throw new Fault('usage', `${file} is the backup of another key, ${older.owner}: choose another name`); // prettier-ignore
     }
-    const bytes = packBackup(header, [...files], source.lines);
+    const bytes = packBackup(header, [...files], source.lines, startFile?.toString());
     const beforeNamed = async (newer: string): Promise<void> => {
       // Without a store, the owner of a sealed key is unknown.
       const isSameOwner = header.owner !== null && header.owner === older?.owner;

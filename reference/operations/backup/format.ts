@@ -18,6 +18,7 @@ import { Fault, messageOf } from '#contracts/faults.ts';
 import { SNAPSHOT_BYTES_MAX } from '#contracts/snapshot.ts';
 import type { OutputKind } from '#reference/host/output-file.ts';
 import { plainText } from '#reference/host/plain-text.ts';
+import { START_FILE } from '../home/start-file.ts';
 import { whyUnreadable } from '#reference/host/file-reason.ts';
 import { readLines } from '../read-input.ts';
 
@@ -62,6 +63,7 @@ export const packBackup = (
   header: Header,
   files: readonly (readonly [FileName, Uint8Array])[],
   store: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  startFile?: string,
 ): AsyncIterable<Uint8Array> => {
   async function* lines(): AsyncGenerator<Uint8Array> {
     yield lineOf({ kind: `${KIND}${VERSION}`, ...header });
@@ -69,6 +71,8 @@ export const packBackup = (
       yield lineOf({ file, base64: Buffer.from(bytes).toString('base64') });
     }
     yield* store;
+    // Earlier versions refuse an unknown file, but ignore an unknown key of the store.
+    if (startFile !== undefined) yield lineOf([START_FILE, startFile]);
   }
   async function* closed(): AsyncGenerator<Uint8Array> {
     const hash = createHash('sha256');

@@ -19,6 +19,7 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import { commandLines } from '../command-lines.ts';
 import { openOffline } from '../daemon/daemon.ts';
 import { GIT_IGNORE, hideFromGit, makeDirectory, type Home } from '../home/home.ts';
+import { START_FILE } from '../home/start-file.ts';
 import { councilWaitLine } from '../phrases.ts';
 import { FILES, readBackup, type FileName, type Header } from './format.ts';
 
@@ -34,7 +35,9 @@ const unwritable =
 
 /** What a restore writes, and its halves that a crash left. */
 const isOurs = (name: string): boolean =>
-  name === 'store' || Object.hasOwn(FILES, name.replace(/\.[0-9a-f]{12}\.tmp$/, ''));
+  name === 'store' ||
+  name.startsWith(START_FILE) ||
+  Object.hasOwn(FILES, name.replace(/\.[0-9a-f]{12}\.tmp$/, ''));
 
 /** Makes room in a new directory, or in one that an interrupted restore left. Refuses any other. */
 const prepare = async (home: Home): Promise<void> => {
@@ -68,6 +71,8 @@ const unpack = async (file: string, home: Home): Promise<Header> => {
     writeFileDurably(join(home.directory, name), Buffer.from(base64, 'base64'), FILES[name]).catch(
       unwritable(home),
     );
+  const writeStartFile = (text: string): Promise<void> =>
+    writeFileDurably(join(home.directory, START_FILE), text, 0o600).catch(unwritable(home));
   // A home that had noted nothing yet may have signed since: a note that says nothing makes this one ask a peer.
   await write('acknowledged.json', '');
   let key = '';
@@ -76,8 +81,10 @@ const unpack = async (file: string, home: Home): Promise<Header> => {
   let header: Header;
   try {
     header = await readBackup(file, async (item) => {
-      if (!('file' in item)) writes.push({ key: item[0], value: item[1] });
-      else if (item.file === 'key.json') key = item.base64;
+      if (!('file' in item)) {
+        if (item[0] === START_FILE) await writeStartFile(item[1]);
+        else writes.push({ key: item[0], value: item[1] });
+      } else if (item.file === 'key.json') key = item.base64;
       else await write(item.file, item.base64);
       if (writes.length < WRITES_MAX) return;
       await commit(store, writes);

@@ -12,6 +12,7 @@ import { newcomerTerms } from '../credit/defaults.ts';
 import { NO_CREDIT, termsOf } from '../credit/leases.ts';
 import { limitChanges, limitLines } from '../credit/limit-changes.ts';
 import { isFingerprint } from '../joining/fingerprint.ts';
+import { requestsIn } from '../joining/requests.ts';
 import { claimsOf, keyWith } from '../joining/waiting.ts';
 import { currency, currencyOf, ok, person } from '../method.ts';
 import { personNamed } from '../people.ts';
@@ -172,11 +173,15 @@ export const admitNewcomers = async (
 ) => {
   const found = currencyOf(node, terms.currency);
   if (!found.ok)
-    return refused(found.status, `${found.reason}. Put commas between fingerprints, and no spaces`);
+    return refused(
+      found.status,
+      `put commas between fingerprints, and no spaces. A word after them is the currency: ${found.reason}`,
+    );
   const claims = claimsOf(node, fingerprints);
-  return claims.ok
-    ? nameMembers(node, { ...terms, kind: 'members', members: [...claims.value] })
-    : claims;
+  if (!claims.ok) return claims;
+  const twin = twinIn(claims.value);
+  if (twin) return refused('person_twice', `${twin}, so nobody is proposed. Propose one of them first. "npm run node council waiting" shows their fingerprints`); // prettier-ignore
+  return nameMembers(node, { ...terms, kind: 'members', members: [...claims.value] });
 };
 
 /** Proposes as many names as a notice has room for, with credit if somebody has none. */
@@ -197,7 +202,8 @@ const withReplacement = <Status extends string>(
   const { genesis } = node.network;
   const known = names.find(({ account, name }) => {
     const owner = personNamed(name, genesis);
-    return owner !== undefined && owner !== account;
+    // Anybody can ask to join, so this advice could hand an account to an impostor.
+    return owner !== undefined && owner !== account && !requestsIn(node).has(account);
   });
   return known
     ? refused(refusal.status, `${refusal.reason}. If ${known.name} lost the old key: npm run node council propose replace ${quoted(known.name)} by ${known.account}`) // prettier-ignore

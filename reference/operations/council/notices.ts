@@ -36,10 +36,10 @@ const namedGist = (node: Node, { names, credit }: Named): string => {
     return someOf(names.map((each) => `${calledElse(node, each)} is called ${each.name}`));
   }
   const [verb, each] = names.length === 1 ? ['joins', ''] : ['join', ' each'];
-  // A steward who votes must see which of two keys with one wish is meant.
-  const requests = requestsIn(node);
+  // A steward who votes must see the key, because another one may have asked for this name.
+  const hasRequests = requestsIn(node).size > 0;
   const people = names.map(({ account, name }) =>
-    requests.has(account) ? `${name} (${fingerprintOf(account)})` : name,
+    hasRequests ? `${name} (${fingerprintOf(account)})` : name,
   );
   return `${someOf(people)} ${verb}, may owe ${creditWords(node, credit)}${each}`;
 };

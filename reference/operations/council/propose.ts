@@ -115,6 +115,12 @@ const wishOf = async (args: ParsedArgs): Promise<ParamsOf<'council.propose'>> =>
         ...limitsOf(args),
       };
     }
+    if (operand.includes(',') && listed(operand).every(isFingerprint)) {
+      throw new Fault(
+        'usage',
+        '"name" is for one fingerprint. Without it, each key gets the name that it wishes',
+      );
+    }
     if (name === 'NAME' && isFingerprint(operand)) {
       throw new Fault('usage', 'name: type the name of the member in place of NAME');
     }

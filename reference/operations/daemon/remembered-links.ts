@@ -16,6 +16,7 @@ import { requestToJoin } from '../joining/requests.ts';
 import { whyHopeless } from '../network/hopeless-address.ts';
 import type { DaemonOptions } from './daemon.ts';
 import { linkOptionsOf, peersOf } from './link-words.ts';
+import { transportOf } from './transports.ts';
 
 const AFTER_MOVE =
   'Without mDNS, earlier invitations and peers that dial the old address may not reach this node. Send them a new invitation: npm run node invite';
@@ -29,18 +30,30 @@ const hasMoved = (before: string, now: string): boolean => {
   return formatAddress({ ...place, host }) !== before;
 };
 
-/** Listens at this port, or at `listen` if the port is taken. Gives the bound address. */
+/** Listens at this port, or at `listen` if the port is taken or forbidden. Gives the bound address. */
 const listenAt = (node: Node, listen: string, port: number): Promise<string> =>
   node.start(formatAddress({ ...parseAddress(listen)!, port }), []).catch((error: unknown) => {
-    if (!(error instanceof Fault && error.code === 'port_in_use')) throw error;
+    if (!(error instanceof Fault)) throw error;
     return node.start(listen, []);
   });
 
+/** What the owner must know if peers may not find the node where it was. */
+const moveWarning = (before: string, now: string): string | undefined => {
+  if (transportOf(before) !== transportOf(now)) {
+    return `this node had another transport before. If its peers still have that, start it with "transport ${transportOf(before)}"`;
+  }
+  const what = portOf(before) === portOf(now) ? 'another address' : `port ${portOf(before)}`;
+  return hasMoved(before, now) ? `this node had ${what} before. ${AFTER_MOVE}` : undefined;
+};
+
 /** An address may be of the other transport, or be this node's own by now. */
 const dialRemembered = (node: Node, address: string): void => {
-  const obstacle = whyHopeless(address, node.address);
+  const obstacle =
+    transportOf(address) === transportOf(node.address!)
+      ? whyHopeless(address, node.address)
+      : `to dial it, add "transport ${transportOf(address)}" to this command`;
   if (obstacle === undefined) node.meet({ address, did: undefined });
-  else printWarning(printable(`the remembered address ${address} is not dialled: ${obstacle}. To remove it: npm run node dial ${quoted(address)} forget`)); // prettier-ignore
+  else printWarning(printable(`the remembered address ${address} is not dialled: ${obstacle}. If you no longer need it: npm run node dial ${quoted(address)} forget`)); // prettier-ignore
 };
 
 /**
@@ -63,11 +76,10 @@ export const rememberedLinks = (
       : node.start(typed.listen, []));
 
     if (command === 'start' && listening !== null) {
+      const warning = moveWarning(listening, address);
       if (keepsPort && portOf(address) !== portOf(listening)) {
-        printWarning(`port ${portOf(listening)} is in use by another program, so this node uses port ${portOf(address)} from now on. ${AFTER_MOVE}`); // prettier-ignore
-      } else if (hasMoved(listening, address) && !args.values.has('json')) {
-        printWarning(`this node's address was ${listening} before. ${AFTER_MOVE}`);
-      }
+        printWarning(`port ${portOf(listening)} is in use or not allowed, so this node uses port ${portOf(address)} from now on. ${AFTER_MOVE}`); // prettier-ignore
+      } else if (warning !== undefined && !args.values.has('json')) printWarning(warning);
     }
     await updateStartFile(home, (file) => ({
       peers: withAddresses(file.peers, typedPeers),
@@ -76,7 +88,11 @@ export const rememberedLinks = (
       printWarning(`this node cannot remember its port and its peers: ${messageOf(error)}`);
     });
 
-    if (wishedName !== null) await requestToJoin(node, wishedName);
+    if (wishedName !== null) {
+      await requestToJoin(node, wishedName).catch((error: unknown) => {
+        printWarning(`your wished name was not sent (${messageOf(error)}): tell it to a steward`);
+      });
+    }
     for (const candidate of typed.peers) node.meet(candidate);
     for (const each of withAddresses(peers, typedPeers)) {
       if (!typedPeers.includes(each)) dialRemembered(node, each);

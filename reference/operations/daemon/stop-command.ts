@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Fault } from '#contracts/faults.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
 import { runningOr } from '../ask.ts';
-import type { Home } from '../home/home.ts';
+import { notRunning, type Home } from '../home/home.ts';
 import { isInUse, nobodyRuns, refuseIfInUse } from '../home/running-nodes.ts';
 import type { MethodAnswer } from '../method.ts';
 import { unconfirmedLines, type Unconfirmed } from '../network/unconfirmed.ts';
@@ -39,6 +39,8 @@ const untilEnded = async (home: Home, pid: number): Promise<void> => {
 
 const stopRunning = async (home: Home, control: Control): Promise<MethodAnswer<Stopped>> => {
   const { pid } = control;
+  // A copy of a directory has the `control.json` of the original.
+  if (!(await isInUse(home))) throw notRunning(home);
   const status = await callNode(control, 'network.status');
   try {
     await requestStop(control);

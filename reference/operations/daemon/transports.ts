@@ -16,6 +16,10 @@ export type TransportKind = (typeof TRANSPORTS)[number];
 /** As people write them. */
 export const TRANSPORT_NAMES = { quic: 'QUIC', webtransport: 'WebTransport' } as const;
 
+/** Only an address of WebTransport has the hash of a certificate. */
+export const transportOf = (address: string): TransportKind =>
+  parseAddress(address)?.certificate === undefined ? 'quic' : 'webtransport';
+
 /** Keeps the certificate beside the key: its hash is part of the address that others have noted. */
 const keeperIn = (home: Home): CertificateKeeper => {
   const path = join(home.directory, 'certificate.pem');

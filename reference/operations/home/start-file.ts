@@ -5,7 +5,7 @@ import { Fault } from '#contracts/faults.ts';
 import type { AddressBook } from '#contracts/surroundings.ts';
 import { diskAdvice } from '#reference/host/disk-advice.ts';
 import { writeFileDurably } from '#reference/host/durable-file.ts';
-import { whyUnwritable } from '#reference/host/file-reason.ts';
+import { whyUnreadable, whyUnwritable } from '#reference/host/file-reason.ts';
 import { unmarked } from '#reference/host/plain-text.ts';
 import { readRegular } from '#reference/host/regular-file.ts';
 import { parseAddress } from '#reference/host/transport/address.ts';
@@ -32,15 +32,27 @@ export type StartFile = Readonly<z.infer<typeof schema>>;
 
 const EMPTY: StartFile = { kind: KIND, listening: null, peers: [], wishedName: null };
 
-const pathIn = ({ directory }: Home): string => join(directory, 'start.json');
+export const START_FILE = 'start.json';
 
-/** A missing file is an empty one. One that cannot be read is set aside with a warning, because a node works without it. */
+const pathIn = ({ directory }: Home): string => join(directory, START_FILE);
+
+/**
+ * A missing file is an empty one. A damaged one is set aside with a warning, because a node works without it. Throws Fault
+ * `store_failed` if the system cannot read it.
+ */
 export const readStartFile = async (home: Home): Promise<StartFile> => {
   const path = pathIn(home);
   try {
     return schema.parse(JSON.parse(unmarked(await readRegular(path, FILE_BYTES_MAX)).toString()));
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return EMPTY;
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'ENOENT') return EMPTY;
+    if (code !== undefined) {
+      throw new Fault(
+        'store_failed',
+        `${path} cannot be read (${whyUnreadable(error)}): repair or delete it`,
+      );
+    }
     const moved = await rename(path, `${path}.damaged`).then(
       () => ' It is now start.json.damaged.',
       () => '',
@@ -51,8 +63,8 @@ export const readStartFile = async (home: Home): Promise<StartFile> => {
 };
 
 /**
- * Replaces some fields durably, and gives the file as it was. Throws Fault `store_failed`. Calls for one home must not
- * overlap: a running node makes them in its queue of changes.
+ * Replaces some fields durably, and gives the file as it was. Throws Fault `store_failed`. Of two calls at once, one
+ * change can be lost, so a running node makes them in its queue of changes.
  */
 export const updateStartFile = async (
   home: Home,

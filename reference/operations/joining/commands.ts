@@ -6,12 +6,14 @@
  *   requests.ts    at its start, the new node publishes the wished name
  *   waiting.ts     a steward sees it, and proposes the key by its fingerprint (`fingerprint.ts`)
  */
+import { Fault } from '#contracts/faults.ts';
 import { accepted } from '#contracts/outcome.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { printError, printWarning } from '#reference/terminal/print.ts';
 import { replacedLinesOf } from '#reference/terminal/replaced.ts';
 import { pairs, printable, quoted } from '#reference/terminal/text.ts';
-import { listed, readWords } from '#reference/terminal/words.ts';
+import { listed, nearest } from '#reference/terminal/words.ts';
+import { transportOf } from '../daemon/transports.ts';
 import { copiedKeyLine, proposing, sealedWord, withWord } from '../home/commands.ts';
 import { readControl } from '../serving/client.ts';
 import { question, show, showJson, subcommand, type Subcommand } from '../subcommand.ts';
@@ -19,9 +21,12 @@ import type { Invited } from './invite.ts';
 import type { Joined } from './join.ts';
 import { waitingLines } from './lines.ts';
 
-/** All nodes of a network use one transport, and only an address of WebTransport has a slash. */
+const isWebTransport = (addresses: readonly string[]): boolean =>
+  addresses.some((address) => transportOf(address) === 'webtransport');
+
+/** All nodes of a network use one transport. */
 const starting = (addresses: readonly string[]): string =>
-  `npm run node start${addresses.some((each) => each.includes('/')) ? ' transport webtransport' : ''}`;
+  `npm run node start${isWebTransport(addresses) ? ' transport webtransport' : ''}`;
 
 const invitedLines = ({ file, replaced, addresses, running }: Invited): readonly string[] => [
   ...(file === null ? [] : replacedLinesOf({ file, replaced })),
@@ -30,6 +35,11 @@ const invitedLines = ({ file, replaced, addresses, running }: Invited): readonly
     : 'The invitation is in this file. Send it to the newcomers. Each types: npm run node join FILE name NAME',
   'It holds no key and gives no credit. But anybody who gets it can read the books, with all payments and memos, for good: you cannot take it back.',
   `Their nodes will dial ${addresses.join(' and ')}.`,
+  ...(isWebTransport(addresses)
+    ? [
+        'Over WebTransport, the address changes when the node renews its certificate, about once a week. Without mDNS, everybody then needs a new invitation.',
+      ]
+    : []),
   running ? 'next: npm run node council waiting' : `next: ${starting(addresses)}`,
 ];
 
@@ -68,6 +78,7 @@ const newcomerLines = ({ did, fingerprint, wishedName }: Joined): readonly strin
     ? [
         'you are not a member yet, unless a steward has admitted you already: others can pay you, and you can pay them only from what you were paid',
         `to become a member, send your DID to a steward, who types: ${proposing(did)}`,
+        'or let your node ask the stewards: type this "join" again, and add "name NAME"',
       ]
     : [
         `Until you are a member, your running node asks the stewards to admit you as ${wishedName}. Tell one of them your fingerprint: ${fingerprint}`,
@@ -81,17 +92,25 @@ const joinedLines = (joined: Joined, isRunning: boolean): readonly string[] => {
     ...pairs({ did, created, network, name, you, directory, dials: addresses.join(', ') || null }),
     ...(joined.isMember ? [] : newcomerLines(joined)),
     ...(joined.isKeyCopied ? [copiedKeyLine(directory)] : []),
-    ...(isRunning
+    ...(isRunning && (addresses.length > 0 || joined.wishedName !== null)
       ? ['your node uses this from its next start on. To end it first: npm run node stop']
       : []),
     `next: ${starting(addresses)} data ${quoted(directory)}`,
   ];
 };
 
-/** A chat may have broken an invitation into several words. Any other further word is refused as usual. */
+/** A chat may have broken an invitation into several words. Any other further word is refused. */
 const sourceIn = (rest: readonly string[]): string => {
-  const isUnfinished = /^murmur\d[a-z2-7]+$/i.test(rest.slice(0, -1).join(''));
-  return isUnfinished ? rest.join('') : readWords(rest, join.words, 1).rest[0]!;
+  const [, further] = rest;
+  const isBroken = /^murmur\d[a-z2-7]+$/i.test(rest.slice(0, -1).join(''));
+  if (further === undefined || isBroken) return rest.join('');
+  const meant = nearest(further, Object.keys(join.words));
+  throw new Fault(
+    'usage',
+    meant === undefined
+      ? `unexpected argument "${further}". Your name follows the word "name", in quotes if it has spaces`
+      : `unknown option "${further}"; did you mean "${meant}"?`,
+  );
 };
 
 export const join: Subcommand = subcommand({

@@ -8,7 +8,8 @@ import { nameFault, normalName } from '#reference/layers/shared/names/names.ts';
 import { printWarning } from '#reference/terminal/print.ts';
 import type { Home } from '../home/home.ts';
 import { ensureIdentity, isOldKey, networkIn, writeNetwork } from '../home/key-and-genesis.ts';
-import { updateStartFile, withAddresses } from '../home/start-file.ts';
+import { readStartFile, updateStartFile, withAddresses } from '../home/start-file.ts';
+import { ownHosts, reachableAt } from '../network/reachable.ts';
 import { personNamed } from '../people.ts';
 import { readNamedText } from '../read-input.ts';
 import { fingerprintOf } from './fingerprint.ts';
@@ -28,7 +29,7 @@ export interface Joined {
   readonly directory: string;
   readonly fingerprint: string;
   readonly wishedName: string | null;
-  /** The addresses of the invitation. */
+  /** The addresses of the invitation, without those of this node itself. */
   readonly addresses: readonly string[];
 }
 
@@ -68,7 +69,7 @@ export const join = async (
   { name, sealed }: { readonly name: string | undefined; readonly sealed: boolean },
 ): Promise<Joined> => {
   const wish = name === undefined ? undefined : checkedName(name);
-  const { network, addresses } = await readSource(source);
+  const { network, addresses: invited } = await readSource(source);
   const { genesis } = network;
   const { did, created } = await ensureIdentity(home, { sealed });
   await writeNetwork(home, genesis);
@@ -81,11 +82,13 @@ export const join = async (
   } else if (owner !== undefined && owner !== did) {
     printWarning('a member has this name already. Unless you are that member and have lost your key, type this "join" again with another name'); // prettier-ignore
   }
-  const wishAfter = (earlier: string | null): string | null =>
-    isMember ? null : (wish ?? earlier);
-  const before = await updateStartFile(home, (file) => ({
-    peers: withAddresses(file.peers, addresses),
-    wishedName: wishAfter(file.wishedName),
+  const before = await readStartFile(home);
+  const own = before.listening === null ? [] : reachableAt(before.listening, await ownHosts());
+  const addresses = invited.filter((address) => !own.includes(address));
+  const wishedName = isMember ? null : (wish ?? before.wishedName);
+  await updateStartFile(home, ({ peers }) => ({
+    peers: withAddresses(peers, addresses),
+    wishedName,
   }));
 
   return {
@@ -97,7 +100,7 @@ export const join = async (
     isMember,
     directory: home.directory,
     fingerprint: fingerprintOf(did),
-    wishedName: wishAfter(before.wishedName),
+    wishedName,
     addresses,
     ...((await isOldKey(home, did)) && { isKeyCopied: true }),
   };

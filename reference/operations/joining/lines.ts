@@ -1,19 +1,23 @@
 /** What newcomers and stewards read about an admission. */
 import type { Node } from '#contracts/node.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { allPrintable, counted, table } from '#reference/terminal/text.ts';
+import { allPrintable, table } from '#reference/terminal/text.ts';
 import { membersOf } from '../people.ts';
 import { fingerprintOf } from './fingerprint.ts';
-import { isRecent, newcomerView, openRequestCount, wishIn, type Newcomer } from './requests.ts';
+import {
+  isRecent,
+  newcomerView,
+  openRequestCount,
+  requestsText,
+  wishIn,
+  type Newcomer,
+} from './requests.ts';
 import type { Flag, WaitingList } from './waiting.ts';
 
 const TO_LIST = 'To see who waits: npm run node council waiting';
 
 export const newcomerLine = ({ fingerprint }: Newcomer): string =>
   `you are not a member yet, as far as this node knows. Tell a steward your fingerprint: ${fingerprint}`;
-
-export const requestsText = (count: number): string =>
-  `${counted(count, 'newcomer asks', 'newcomers ask')} to join.`;
 
 export const requestLines = (count: number): readonly string[] =>
   count > 0 ? [`${requestsText(count)} ${TO_LIST}`] : [];
@@ -54,16 +58,13 @@ const howToAdmit = ({ waiting }: WaitingList): readonly string[] => [
 
 export const waitingLines = (list: WaitingList): readonly string[] => {
   const { waiting, isFull, isSteward, running } = list;
-  const hasFlags = waiting.some(({ flags }) => flags.length > 0);
   const rows = waiting.map(({ fingerprint, name, flags }) => [
     fingerprint,
     name ?? '(none)',
-    ...(hasFlags ? [flags.map((flag) => FLAGS[flag]).join('; ')] : []),
+    flags.length > 0 ? `WARNING: ${flags.map((flag) => FLAGS[flag]).join('; ')}` : null,
   ]);
   return [
-    ...(rows.length > 0
-      ? table(['fingerprint', 'wished name', ...(hasFlags ? ['warning'] : [])], rows)
-      : ['nobody waits']),
+    ...(rows.length > 0 ? table(['fingerprint', 'wished name', ''], rows) : ['nobody waits']),
     ...(running ? [] : ['New requests arrive only while this node runs: npm run node start']),
     ...(isSteward && rows.length > 0 ? howToAdmit(list) : []),
     ...(isFull

@@ -4,6 +4,7 @@ import { REQUEST_DAYS, REQUESTS_MAX, WAITING_POLICY, WAITING_TOPIC } from '#cont
 import type { Node } from '#contracts/node.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { nameFault, normalName } from '#reference/layers/shared/names/names.ts';
+import { counted } from '#reference/terminal/printable.ts';
 import { membersOf } from '../people.ts';
 import { fingerprintOf } from './fingerprint.ts';
 
@@ -20,8 +21,9 @@ export interface JoinRequest {
 export const wishIn = ({ body }: SignedRecord): string | null =>
   'text' in body && nameFault(body.text) === undefined ? normalName(body.text) : null;
 
+/** A request with a date far in the future would stay in the list for good. */
 export const isRecent = (node: Node, { timestamp }: SignedRecord): boolean =>
-  node.now() - timestamp < REQUEST_DAYS * DAY_MS;
+  Math.abs(node.now() - timestamp) < REQUEST_DAYS * DAY_MS;
 
 /** The last request of each key, also of those that are members by now. The oldest comes first. */
 export const requestsIn = (node: Node): ReadonlyMap<Did, JoinRequest> => {
@@ -41,6 +43,9 @@ export const openRequestCount = (node: Node): number => {
   const members = membersOf(node);
   return askers.filter((did) => !members.has(did)).length;
 };
+
+export const requestsText = (count: number): string =>
+  `${counted(count, 'newcomer asks', 'newcomers ask')} to join.`;
 
 /**
  * Publishes the request of a running node, unless it is a member or its request is listed. A node that signs nothing for

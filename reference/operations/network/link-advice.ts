@@ -70,6 +70,8 @@ const freeFolder = (): string => {
   }
 };
 
+const IF_MEANT = '  If these are meant to be two cooperatives, ignore the next lines.';
+
 /**
  * What the owner of this node does about nodes of other networks; nothing if there are none.
  *
@@ -91,6 +93,7 @@ export const joiningLines = (
   if (!isLower && !isOurs) {
     const folder = freeFolder();
     return [
+      IF_MEANT,
       '  Nodes link only within one network. The lower id stays, and that is theirs.',
       `  So everybody in ${ours} joins theirs. Stop this node,`,
       '  put their network.json into this folder, and type:',
@@ -105,6 +108,7 @@ export const joiningLines = (
     ...(isOurs
       ? [`  ${peer} is a member of your network, ${ours}.`, `  So you stay, and ${peer} joins it.`]
       : [
+          IF_MEANT,
           '  Nodes link only within one network. The lower id stays, and that is yours.',
           `  So you stay, and they join ${ours}.`,
         ]),

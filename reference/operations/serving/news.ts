@@ -5,10 +5,12 @@ import { WAITING_TOPIC } from '#contracts/joining.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
 import { tagOf } from '#contracts/ordering.ts';
 import { netsOf, type EntryBody, type SignedRecord } from '#contracts/records.ts';
+import { lookOf } from '#reference/layers/shared/names/names.ts';
 import { allPrintable } from '#reference/terminal/text.ts';
 import { formatAmount } from '../amounts.ts';
 import { gist } from '../council/decisions.ts';
 import { requestNews } from '../joining/lines.ts';
+import { requestsIn } from '../joining/requests.ts';
 import { nameOf, someOf } from '../people.ts';
 import { brief, noteOf } from '../phrases.ts';
 import { unitOf, unitText } from '../units.ts';
@@ -57,7 +59,11 @@ const decisionNews = (node: Node, { number, decision }: Certified): string | und
   if (notice?.fault !== undefined) return undefined;
   const fact = notice?.fact;
   if (fact && 'names' in fact && fact.credit) {
-    const names = fact.names.map(({ name }) => allPrintable(name));
+    const wished = lookOf(requestsIn(node).get(node.did)?.name ?? '');
+    const names = fact.names.map(({ account, name }) => {
+      const isNamesake = account !== node.did && lookOf(name) === wished;
+      return `${allPrintable(name)}${isNamesake ? ' (another key, not yours)' : ''}`;
+    });
     return `${someOf(names)} ${names.length === 1 ? 'is a member' : 'are members'} now (certificate ${number})`;
   }
   return `the stewards decided (certificate ${number}): ${allPrintable(gist(node, decision))}`;

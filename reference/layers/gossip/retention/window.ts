@@ -48,7 +48,8 @@ export interface Window extends Pick<WindowLog, 'restoreMark' | 'marks'> {
 /** The maximum number of ranges in one query. */
 const GAP_RANGES_MAX = 256;
 
-export const createWindow = ({ retention, now }: TopicWindow, log: WindowLog): Window => {
+export const createWindow = (options: TopicWindow, log: WindowLog): Window => {
+  const { retention, now, aheadMsMax = AHEAD_MS_MAX } = options;
   /** Missing links, and since when. */
   let since = new Map<RecordId, number>();
   /** When the owner was warned of overdue records, in monotonic time. Undefined while there are none. */
@@ -83,7 +84,7 @@ export const createWindow = ({ retention, now }: TopicWindow, log: WindowLog): W
         log.skip(record);
         return 'record_behind';
       }
-      return record.timestamp > now() + AHEAD_MS_MAX ? 'record_dated_ahead' : undefined;
+      return record.timestamp > now() + aheadMsMax ? 'record_dated_ahead' : undefined;
     },
     trim: () => [...(hasOverdue() ? [] : log.expire(oldest())), ...log.evict(retention.recordsMax)],
     review,
