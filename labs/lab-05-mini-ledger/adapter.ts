@@ -47,8 +47,9 @@ const ledgerBy =
   (options: AdapterOptions): Ledger => {
     const rules = new Map<Topic, Rules>();
     const ruledByCouncil = new Set<Topic>();
-    /** Topics in which a record did not continue its chain. A search for forks visits every author, so others get none. */
-    const mayBeForked = new Set<Topic>();
+    /** Records that no other one has as its `previous`. To continue one of them makes no fork. */
+    const ends = new Set<string>();
+    let mayBeForked = false;
     /** The balances of each topic after the last change. */
     const shown = new Map<Topic, Balances>();
     /** The limit of the entry that is being judged. */
@@ -62,9 +63,11 @@ const ledgerBy =
 
     /** Whether no author has signed two entries with one number, this one included. */
     const hasNoFork = ({ topic, author, previous }: SignedRecord): boolean => {
+      // A search for forks visits every author.
+      if (!mayBeForked && previous !== null && ends.has(previous)) return true;
       const [last = null] = whole.tips(topic, new Set([author])).get(author) ?? [];
-      if (last !== previous) mayBeForked.add(topic);
-      return last === previous && !(mayBeForked.has(topic) && whole.conflicts(topic).length > 0);
+      mayBeForked ||= last !== previous;
+      return last === previous && !(mayBeForked && whole.conflicts(topic).length > 0);
     };
 
     /** Asks the learner's code, unless the reference refuses a record for a reason that lab 05 does not know. */
@@ -90,9 +93,16 @@ const ledgerBy =
         throw new Error(`lab 05 gives ${String(status)} as the verdict of an entry`);
       };
 
+    const add = judgeBy((own, entry) => own.add(entry).find(({ id }) => id === entry.id)?.verdict);
     const whole = ledgerWith({
       judge: judgeBy((own, entry) => own.verdictOf(entry)),
-      add: judgeBy((own, entry) => own.add(entry).find(({ id }) => id === entry.id)?.verdict),
+      add(context) {
+        const verdict = add(context);
+        const { id, previous } = context.record;
+        if (previous !== null) ends.delete(previous);
+        ends.add(id);
+        return verdict;
+      },
     })(options);
 
     /** Balances by the learner's code; undefined where the reference has taken over. */

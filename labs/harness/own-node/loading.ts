@@ -60,11 +60,15 @@ const load = async (
   process.on('uncaughtException', failed);
   const watchdog = await startWatchdog(OWN_NODE, (what) => reports.lastWords(calls.at(-1)!, what));
   return grafts.map(({ lab, bundle: { script, filename } }) => {
+    const functions = new Map<string, { readonly culprit: Culprit; readonly label: string }>();
     const watch: Watch = {
       called(name) {
+        if (!functions.has(name))
+          functions.set(name, { culprit: [lab.layer, name], label: `${lab.layer} ${name}` });
+        const { culprit, label } = functions.get(name)!;
         progress.charge(calls.at(-1));
-        calls.push([lab.layer, name]);
-        watchdog.called(`${lab.layer} ${name}`);
+        calls.push(culprit);
+        watchdog.called(label);
       },
       returned() {
         const call = calls.pop();

@@ -14,7 +14,10 @@ export interface StartProgressOptions {
 }
 
 export interface StartProgress {
-  /** The time since the last call of `charge` was spent in this function, or else in none of the learner's. */
+  /**
+   * The time since the last call of `charge` was spent in this function, or else in none of the learner's. Give the same
+   * array for a function each time.
+   */
   charge(culprit: Culprit | undefined): void;
   /** One more entry is replayed. The replay gives timers no turn, so this also reports the progress. */
   onEntry(): void;
@@ -27,7 +30,7 @@ export const createStartProgress = ({
   onProgress,
   onSlow,
 }: StartProgressOptions): StartProgress => {
-  const spent = new Map<string, { readonly culprit: Culprit; readonly ms: number }>();
+  const spentMs = new Map<Culprit, number>();
   let entries = 0;
   let chargedAtMs = 0;
   let period = { fromMs: 0, lengthMs: 0 };
@@ -35,7 +38,7 @@ export const createStartProgress = ({
   let isOver = false;
 
   const beginPeriod = (lengthMs: number): void => {
-    spent.clear();
+    spentMs.clear();
     chargedAtMs = nowMs();
     period = { fromMs: chargedAtMs, lengthMs };
   };
@@ -45,9 +48,7 @@ export const createStartProgress = ({
       if (isOver) return;
       const ms = nowMs() - chargedAtMs;
       chargedAtMs += ms;
-      if (!culprit) return;
-      const key = culprit.join();
-      spent.set(key, { culprit, ms: ms + (spent.get(key)?.ms ?? 0) });
+      if (culprit) spentMs.set(culprit, ms + (spentMs.get(culprit) ?? 0));
     },
     onEntry() {
       if (isOver) return;
@@ -56,10 +57,10 @@ export const createStartProgress = ({
       const elapsedMs = nowMs() - period.fromMs;
       if (elapsedMs < period.lengthMs) return;
       onProgress(entries);
-      const slow = [...spent.values()].find(({ ms }) => ms > elapsedMs * SLOW_SHARE);
+      const slow = [...spentMs].find(([, ms]) => ms > elapsedMs * SLOW_SHARE);
       if (slow && !isNamed) {
         isNamed = true;
-        onSlow(slow.culprit, slow.ms / elapsedMs);
+        onSlow(slow[0], slow[1] / elapsedMs);
       }
       beginPeriod(LINE_INTERVAL_MS);
     },

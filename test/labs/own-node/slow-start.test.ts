@@ -49,6 +49,7 @@ it.each([
   ['a slow function is named once', 9, 1, [201, 'balance 0.9', 601]],
   ['a slow node blames no function', 4, 6, [201, 601]],
 ])('%s', (_title, learnerMs, nodeMs, expected) => {
+  const culprit = ['ledger', 'balance'] as const;
   let nowMs = 0;
   const printed: unknown[] = [];
   const progress = createStartProgress({
@@ -62,7 +63,7 @@ it.each([
     nowMs += nodeMs;
     progress.charge(undefined);
     nowMs += learnerMs;
-    progress.charge(['ledger', 'balance']);
+    progress.charge(culprit);
   }
   expect(printed).toEqual(expected);
 });

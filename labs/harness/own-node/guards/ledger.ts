@@ -4,7 +4,7 @@
  *
  * Each verdict is compared at once. The learner's `balances` may add up all entries, so a call after each entry would
  * make a start or a long pull quadratic. In a large ledger, balances are compared when somebody looks at them, and when
- * the ledger has grown by a constant factor. The calls of a start then cost a constant multiple of the last one.
+ * the ledger has doubled. All calls of a start then cost about twice as much as the last one.
  */
 import type { Genesis } from '#contracts/genesis.ts';
 import { currencyIn, type Did, type Topic } from '#contracts/identifiers.ts';
@@ -21,7 +21,7 @@ const BALANCES: Culprit = ['ledger', 'balances'];
 
 /** Up to so many changes of a topic, its balances are compared after each. */
 const SMALL_CHANGES_MAX = 100;
-const GROWTH_FACTOR = 1.5;
+const GROWTH_FACTOR = 2;
 
 /** The learner's balances of a topic, after `comparedAt` of its `changes`. */
 interface Shown {
@@ -60,6 +60,7 @@ export const guardLedger =
     };
 
     const compareBalances = (topic: Topic, shown: Shown): void => {
+      if (hasFork(topic)) noteTakeover(topic);
       shown.balances = new Map(own.balances(topic));
       shown.comparedAt = shown.changes;
       for (const [account, balance] of shown.balances) {
@@ -113,12 +114,9 @@ export const guardLedger =
         return right;
       },
       add(record) {
-        own.add(copyRecord(record));
-        const right = reference.add(record);
-        compareVerdicts(record, own.verdict(record.id), reference.verdict(record.id));
-        const { topic, author } = record;
-        if (reference.conflicts(topic, new Set([author])).length > 0) noteTakeover(topic);
-        onChange(topic);
+        const [gave, right] = [own.add(copyRecord(record)), reference.add(record)];
+        compareVerdicts(record, gave.verdicts[0]?.verdict, right.verdicts[0]?.verdict);
+        onChange(record.topic);
         return right;
       },
       learn(certificate) {
