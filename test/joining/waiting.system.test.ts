@@ -95,6 +95,14 @@ it('a fingerprint that fits two keys means neither', async () => {
   expect(keyWith(at(ann), 'Babcdefgh', keys)).toMatchObject({ value: keys[1] });
 });
 
+it('a name that is the fingerprint of another key means neither', async () => {
+  const { ask, propose, print } = await gather(['emil', 'zoe']);
+  await propose(ann, { kind: 'member', account: print(2), name: print(3) });
+  expect(
+    await ask(ann, 'propose', { kind: 'member', account: print(3), name: 'zoe' }),
+  ).toMatchObject({ status: 'person_ambiguous' });
+});
+
 it('a changed wish, or a text that is no name, needs a name from the steward', async () => {
   const { wish, wait, flags, admit, propose, print, limit } = await gather(['emil', '\u001B[2J']);
   await wish(2, 'emil');

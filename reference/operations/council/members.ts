@@ -54,8 +54,11 @@ type Claim = Omit<GivenName, 'look'>;
 /** A member, or a key that waits. */
 const accountOf = (node: Node, typed: string): ReturnType<typeof memberOf> => {
   const found = memberOf(node, typed);
-  if (!isFingerprint(typed) || personNamed(typed, node.network.genesis)) return found;
+  if (!isFingerprint(typed)) return found;
   const key = keyWith(node, typed);
+  if (found.ok && key.ok && found.value !== key.value) {
+    return refused('person_ambiguous', `${typed} is the name of one key and the fingerprint of another: type the whole DID`); // prettier-ignore
+  }
   if (key.ok || key.status === 'person_ambiguous') return key;
   return found.ok ? found : refused(found.status, `${found.reason}; ${key.reason}`);
 };
