@@ -57,7 +57,10 @@ const accountOf = (node: Node, typed: string): ReturnType<typeof memberOf> => {
   if (!isFingerprint(typed)) return found;
   const key = keyWith(node, typed);
   if (found.ok && key.ok && found.value !== key.value) {
-    return refused('person_ambiguous', `${typed} is the name of one key and the fingerprint of another: type the whole DID`); // prettier-ignore
+    return refused(
+      'person_ambiguous',
+      `${typed} is the name of one key and the fingerprint of another: type the whole DID`,
+    );
   }
   if (key.ok || key.status === 'person_ambiguous') return key;
   return found.ok ? found : refused(found.status, `${found.reason}; ${key.reason}`);
@@ -183,7 +186,11 @@ export const admitNewcomers = async (
   const claims = claimsOf(node, fingerprints);
   if (!claims.ok) return claims;
   const twin = twinIn(claims.value);
-  if (twin) return refused('person_twice', `${twin}, so nobody is proposed. Propose one of them first. "npm run node council waiting" shows their fingerprints`); // prettier-ignore
+  if (twin)
+    return refused(
+      'person_twice',
+      `${twin}, so nobody is proposed. Propose one of them first. "npm run node council waiting" shows their fingerprints`,
+    );
   return nameMembers(node, { ...terms, kind: 'members', members: [...claims.value] });
 };
 

@@ -95,7 +95,10 @@ const fingerprintsIn = (text: string): string[] => {
   const fingerprints = listed(text).filter((each) => each !== '');
   const wrong = fingerprints.find((each) => !isFingerprint(each));
   if (wrong === undefined) return fingerprints;
-  throw new Fault('usage', `expected a fingerprint of at least ${END_LENGTH} characters, got "${wrong}". Anybody can ask to join under any name, so ask each person for theirs. To rename a member, add "name NAME". To see who waits: npm run node council waiting`); // prettier-ignore
+  throw new Fault(
+    'usage',
+    `expected a fingerprint of at least ${END_LENGTH} characters, got "${wrong}". Anybody can ask to join under any name, so ask each person for theirs. To rename a member, add "name NAME". To see who waits: npm run node council waiting`,
+  );
 };
 
 /** What a steward asks for, from the words for it. */

@@ -53,7 +53,12 @@ const dialRemembered = (node: Node, address: string): void => {
       ? whyHopeless(address, node.address)
       : `to dial it, add "transport ${transportOf(address)}" to this command`;
   if (obstacle === undefined) node.meet({ address, did: undefined });
-  else printWarning(printable(`the remembered address ${address} is not dialled: ${obstacle}. If you no longer need it: npm run node dial ${quoted(address)} forget`)); // prettier-ignore
+  else
+    printWarning(
+      printable(
+        `the remembered address ${address} is not dialled: ${obstacle}. If you no longer need it: npm run node dial ${quoted(address)} forget`,
+      ),
+    );
 };
 
 /**
@@ -78,7 +83,9 @@ export const rememberedLinks = (
     if (command === 'start' && listening !== null) {
       const warning = moveWarning(listening, address);
       if (keepsPort && portOf(address) !== portOf(listening)) {
-        printWarning(`port ${portOf(listening)} is in use or not allowed, so this node uses port ${portOf(address)} from now on. ${AFTER_MOVE}`); // prettier-ignore
+        printWarning(
+          `port ${portOf(listening)} is in use or not allowed, so this node uses port ${portOf(address)} from now on. ${AFTER_MOVE}`,
+        );
       } else if (warning !== undefined && !args.values.has('json')) printWarning(warning);
     }
     await updateStartFile(home, (file) => ({

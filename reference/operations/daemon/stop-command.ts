@@ -34,7 +34,10 @@ const untilEnded = async (home: Home, pid: number): Promise<void> => {
     await sleep(POLL_MS);
     if (!isAlive(pid) || (waitedMs % LOCK_POLL_MS === 0 && !(await isInUse(home)))) return;
   }
-  throw new Fault('deadline_exceeded', `the node (process ${pid}) has not ended after ${WAIT_MS_MAX / 1_000} s: look at its log`); // prettier-ignore
+  throw new Fault(
+    'deadline_exceeded',
+    `the node (process ${pid}) has not ended after ${WAIT_MS_MAX / 1_000} s: look at its log`,
+  );
 };
 
 const stopRunning = async (home: Home, control: Control): Promise<MethodAnswer<Stopped>> => {
@@ -47,7 +50,10 @@ const stopRunning = async (home: Home, control: Control): Promise<MethodAnswer<S
   } catch (error) {
     // Without a cause, the server has answered that it knows no such route.
     if (!(error instanceof Fault) || error.cause !== undefined) throw error;
-    return refused('method_unknown', `the running node is of an earlier version, which has no "stop". Press Ctrl-C in its terminal, or type "${killing(pid)}"`); // prettier-ignore
+    return refused(
+      'method_unknown',
+      `the running node is of an earlier version, which has no "stop". Press Ctrl-C in its terminal, or type "${killing(pid)}"`,
+    );
   }
   await untilEnded(home, pid);
   return accepted({ pid, unconfirmed: status.ok ? status.value.unconfirmed : [] });

@@ -137,7 +137,8 @@ export const newPassphrase = async (what: string): Promise<string> => {
   return first;
 };
 
-const unwritable = (path: string, cause: unknown): Fault =>
+/** The Fault for a file of a home that the system cannot write. */
+export const unwritable = (path: string, cause: unknown): Fault =>
   new Fault(
     'store_failed',
     `${path} cannot be written (${whyUnwritable(cause)}): ${diskAdvice(cause)}`,

@@ -54,5 +54,8 @@ export const isInUse = async ({ storePath }: Home): Promise<boolean> => {
 /** For a home without a control server. Throws Fault `store_locked` if its node may run all the same. */
 export const refuseIfInUse = async (home: Home): Promise<void> => {
   if (!(await isInUse(home))) return;
-  throw new Fault('store_locked', `a program has ${home.directory} open, but does not answer commands. If it is a node that is still starting, try again in a moment`); // prettier-ignore
+  throw new Fault(
+    'store_locked',
+    `a program has ${home.directory} open, but does not answer commands. If it is a node that is still starting, try again in a moment`,
+  );
 };

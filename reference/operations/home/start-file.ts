@@ -3,15 +3,15 @@ import { join } from 'node:path';
 import * as z from 'zod';
 import { Fault } from '#contracts/faults.ts';
 import type { AddressBook } from '#contracts/surroundings.ts';
-import { diskAdvice } from '#reference/host/disk-advice.ts';
 import { writeFileDurably } from '#reference/host/durable-file.ts';
-import { whyUnreadable, whyUnwritable } from '#reference/host/file-reason.ts';
+import { whyUnreadable } from '#reference/host/file-reason.ts';
 import { unmarked } from '#reference/host/plain-text.ts';
 import { readRegular } from '#reference/host/regular-file.ts';
 import { parseAddress } from '#reference/host/transport/address.ts';
 import { printWarning } from '#reference/terminal/print.ts';
 import { rename } from '#start/busy-files.mjs';
 import type { Home } from './home.ts';
+import { unwritable } from './key-and-genesis.ts';
 
 /** Maximum number of remembered addresses. A further one replaces the one that was given longest ago. */
 export const ADDRESSES_MAX = 256;
@@ -57,7 +57,9 @@ export const readStartFile = async (home: Home): Promise<StartFile> => {
       () => ' It is now start.json.damaged.',
       () => '',
     );
-    printWarning(`${path} cannot be read, so this node has forgotten its port and whom to dial.${moved} Use "join" or "dial" again`); // prettier-ignore
+    printWarning(
+      `${path} cannot be read, so this node has forgotten its port and whom to dial.${moved} Use "join" or "dial" again`,
+    );
     return EMPTY;
   }
 };
@@ -75,8 +77,7 @@ export const updateStartFile = async (
   const text = textOf({ ...before, ...change(before) });
   if (text === textOf(before)) return before;
   await writeFileDurably(path, text, 0o600).catch((cause: unknown) => {
-    const reason = `${path} cannot be written (${whyUnwritable(cause)}): ${diskAdvice(cause)}`;
-    throw new Fault('store_failed', reason, { cause });
+    throw unwritable(path, cause);
   });
   return before;
 };

@@ -50,7 +50,10 @@ export const looksLikeInvitation = (text: string): boolean =>
   (/murmur\d[a-z2-7]{8}/.test(unwrapped(text)) || /[a-z2-7]{64}/.test(text));
 
 const damaged = (cause: string): Fault =>
-  new Fault('invitation_damaged', `the invitation is damaged: ${cause}. Copy it again, from "murmur" to its last character, or ask for it as a file`); // prettier-ignore
+  new Fault(
+    'invitation_damaged',
+    `the invitation is damaged: ${cause}. Copy it again, from "murmur" to its last character, or ask for it as a file`,
+  );
 
 const unpack = (packed: Uint8Array): InvitationContent => {
   let bytes: Buffer;
@@ -83,7 +86,10 @@ export const decodeInvitation = (text: string): InvitationContent => {
     throw damaged('a character is wrong or missing');
   }
   if (version !== VERSION) {
-    throw new Fault('invitation_newer', 'a newer version of the kit made this invitation: upgrade yours, or ask for the file network.json'); // prettier-ignore
+    throw new Fault(
+      'invitation_newer',
+      'a newer version of the kit made this invitation: upgrade yours, or ask for the file network.json',
+    );
   }
   return unpack(packed);
 };

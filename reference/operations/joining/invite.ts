@@ -59,7 +59,10 @@ const placeOfStopped = async (home: Home): Promise<Place> => {
 const typedAddresses = (typed: readonly string[], listening: string): readonly string[] => {
   const wrong = typed.find((address) => !isInvitable(address) || address.includes('/'));
   if (wrong !== undefined || typed.length > INVITATION_ADDRESSES_MAX) {
-    throw new Fault('usage', `address: expected up to ${INVITATION_ADDRESSES_MAX} of HOST:PORT, such as coop.example.org:7001, got ${wrong ?? typed.length}`); // prettier-ignore
+    throw new Fault(
+      'usage',
+      `address: expected up to ${INVITATION_ADDRESSES_MAX} of HOST:PORT, such as coop.example.org:7001, got ${wrong ?? typed.length}`,
+    );
   }
   const [hash = ''] = /\/.*/.exec(listening) ?? [];
   return typed.map((address) => `${address}${hash}`);

@@ -78,9 +78,13 @@ export const join = async (
   const isMember = you !== null || genesis.grants.some(({ account }) => account === did);
   const owner = wish === undefined ? undefined : personNamed(wish, genesis);
   if (isMember && wish !== undefined && owner !== did) {
-    printWarning(`"name" has no effect, because the key in ${home.directory} is that of a founding member. For another person, add "data DIR" with a new directory`); // prettier-ignore
+    printWarning(
+      `"name" has no effect, because the key in ${home.directory} is that of a founding member. For another person, add "data DIR" with a new directory`,
+    );
   } else if (owner !== undefined && owner !== did) {
-    printWarning('a member has this name already. Unless you are that member and have lost your key, type this "join" again with another name'); // prettier-ignore
+    printWarning(
+      'a member has this name already. Unless you are that member and have lost your key, type this "join" again with another name',
+    );
   }
   const before = await readStartFile(home);
   const own = before.listening === null ? [] : reachableAt(before.listening, await ownHosts());

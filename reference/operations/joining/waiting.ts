@@ -74,10 +74,16 @@ export const keyWith = (
 ): Outcome<Did, KeyStatus> => {
   const found = candidates.filter((did) => hasFingerprint(did, typed));
   if (found.length > 1) {
-    return refused('person_ambiguous', `${typed} fits several keys: ${someOf(found)}. Ask the newcomer for the whole DID`); // prettier-ignore
+    return refused(
+      'person_ambiguous',
+      `${typed} fits several keys: ${someOf(found)}. Ask the newcomer for the whole DID`,
+    );
   }
   return found[0] === undefined
-    ? refused('person_unknown', `no key here has the fingerprint ${asTyped(typed)}. Capital letters matter, and a wished name is not enough. To see who waits: npm run node council waiting`) // prettier-ignore
+    ? refused(
+        'person_unknown',
+        `no key here has the fingerprint ${asTyped(typed)}. Capital letters matter, and a wished name is not enough. To see who waits: npm run node council waiting`,
+      )
     : accepted(found[0]);
 };
 
@@ -114,7 +120,10 @@ export const claimsOf = (
     };
     const doubt = doubtAbout(wish);
     if (doubt !== undefined) {
-      return refused('name_needed', `${typed} ${doubt}, so nobody is proposed. If you know whose key it is, choose a name: npm run node council propose member ${typed} name NAME`); // prettier-ignore
+      return refused(
+        'name_needed',
+        `${typed} ${doubt}, so nobody is proposed. If you know whose key it is, choose a name: npm run node council propose member ${typed} name NAME`,
+      );
     }
     claims.push({ account, name: wish.name! });
   }
