@@ -330,8 +330,8 @@ export interface Node extends NodeCurrencies, NodeDelivery {
   credit(topic: Topic, account: Did): Credit;
   /** What others have paid to an account, as `credit` counts it. 0 if the ledger does not report that. */
   provided(topic: Topic, account: Did): bigint;
-  /** The entries that name an account, oldest first. With `since`, only the entries dated at or after that time. */
-  history(topic: Topic, account: Did, since?: number): readonly HistoryRow[];
+  /** The entries that name an account, oldest first: those dated at or after `since`, and of them the last `count`. */
+  history(topic: Topic, account: Did, since?: number, count?: number): readonly HistoryRow[];
   /** The entries, disputes and notes of a topic in reading order. The cost grows with the size of the topic. */
   chronicle(topic: Topic): Chronicle;
   verdict(id: RecordId): Verdict | undefined;

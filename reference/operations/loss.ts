@@ -33,8 +33,11 @@ export const noteLoss = (loss: Loss | undefined, isNamed: boolean): void => {
 export const lossField = (): { readonly loss?: Loss } => (latest ? { loss: latest } : {});
 
 /** The last row of a table with these headings; none if no record is missing. A file outlives the warning. */
-export const lossRows = (headings: readonly string[]): readonly (readonly string[])[] => {
-  if (!latest) return [];
-  const text = `records_missing: the store lacks ${counted(latest.records, 'record', 'records')}. This table may be wrong`;
+export const lossRows = (
+  headings: readonly string[],
+  loss = latest,
+): readonly (readonly string[])[] => {
+  if (!loss) return [];
+  const text = `records_missing: the store lacks ${counted(loss.records, 'record', 'records')}. This table may be wrong`;
   return [headings.map((_, column) => (column === 0 ? text : ''))];
 };

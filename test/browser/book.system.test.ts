@@ -1,10 +1,9 @@
 /** The site in a real browser: opened as files, with the network off. */
 import { pathToFileURL } from 'node:url';
-import axe from 'axe-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
 import { cleanUp, until } from '#test/support/command.ts';
-import { overflowPx, showing, textsOf } from '#test/support/live-page.ts';
+import { overflowPx, seriousFindingsOn, showing, textsOf } from '#test/support/live-page.ts';
 import { API, writtenSite } from '#test/docs/site.ts';
 
 const CHAPTER = 'course/09-pull-protocol.html';
@@ -108,11 +107,7 @@ describe.skipIf(browserMissing)('the site', () => {
       await visit(url, widthPx);
       await showing(page, 'main', words);
       await waitFor(`!document.querySelector('.travel, .live h1:not([data-tone=good])')`);
-      await page.evaluate(axe.source);
-      const findings = await page.evaluate(`axe.run({ preload: false, resultTypes: ['violations'] })
-        .then(({ violations }) => violations.filter(({ impact }) => ['serious', 'critical'].includes(impact))
-        .map(({ id, nodes }) => id + ': ' + nodes[0].html))`);
-      expect(findings).toEqual([]);
+      expect(await seriousFindingsOn(page)).toEqual([]);
       expect(await overflowPx(page)).toBe(0);
     });
   });

@@ -113,7 +113,7 @@ describe.skipIf(browserMissing)('the page of a node', () => {
     await showing(page, '.details', '10.0.0.2');
     expect(await shown()).not.toMatch(/hasIssues|\d{13}\s|[{}]/);
     expect(await textsOf(page, '.layers')).toEqual([]);
-    // The page of a node only reads.
+    // Only the demo has buttons that cut and heal.
     expect(await textsOf(page, '.controls')).toEqual([]);
     expect(page.complaints).toEqual([]);
   });
@@ -210,10 +210,12 @@ describe.skipIf(browserMissing)('the page of a node', () => {
     await run(cluster, 200);
     await showing(page, '.attention', 'dispute');
     await page.click(`Show ${NAUGHTY.length - 8} more`);
+    await page.click(`Show ${NAUGHTY.length - 5} more`);
     await page.click('Details');
     await showing(page, '.details', NAUGHTY[1]!);
     const memos = await textsOf(page, '.payments q');
     expect(memos).toEqual(expect.arrayContaining(NAUGHTY.filter((text) => /^[ -~]+$/.test(text))));
+    expect(await textsOf(page, '.own-payments q')).toEqual(memos);
     expect(memos.join('')).not.toContain('\u202e');
     expect(await page.evaluate('window.hacked ?? null')).toBeNull();
     expect(await textsOf(page, 'main :is(img, script, iframe, svg svg), q *')).toEqual([]);

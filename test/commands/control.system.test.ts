@@ -209,7 +209,7 @@ describe('who may ask', () => {
     const reply = await send({ method, path, body: method === 'GET' ? '' : status });
     expect(reply.status).toBe(404);
     const error =
-      'expected POST /rpc, GET /events, GET /store, GET /metrics, HEAD /metrics, POST /overview, GET /';
+      'expected POST /rpc, GET /events, GET /store, GET /metrics, HEAD /metrics, POST /overview, POST /review, POST /sign, POST /statement, GET /';
     expect(reply.body).toBe(method === 'HEAD' ? '' : JSON.stringify({ error }));
   });
 });

@@ -3,6 +3,7 @@
  * protocol, which take no port and no package.
  */
 import { spawn, spawnSync } from 'node:child_process';
+import { EventEmitter, once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -53,6 +54,10 @@ export interface Page {
   resize(width: number, height: number): Promise<void>;
   /** What a person prefers: `prefers-color-scheme` to `dark`. */
   prefer(preferences: { readonly [feature: string]: string }): Promise<void>;
+  /** Calls a method of the DevTools protocol for this page. */
+  devtools<Result>(method: string, params?: object): Promise<Result>;
+  /** The parameters of the next event of that protocol with this name. */
+  next<Params>(event: string): Promise<Params>;
   close(): Promise<void>;
 }
 
@@ -143,13 +148,14 @@ export const openPage = async (
   const [input, output] = [child.stdio[3] as Writable, child.stdio[4] as Readable];
   const waiting = new Map<number, (answer: Answer) => void>();
   const complaints: string[] = [];
+  const events = new EventEmitter();
   let last = 0;
 
   const heard = (answer: Answer): void => {
     if (answer.id !== undefined) waiting.get(answer.id)?.(answer);
     else if (/^(?:Log\.entryAdded|Runtime\.exceptionThrown)$/.test(answer.method ?? '')) {
       complaints.push(JSON.stringify(answer.params));
-    }
+    } else events.emit(answer.method!, answer.params);
   };
   let text = '';
   output.setEncoding('utf8').on('data', (more: string) => {
@@ -190,6 +196,8 @@ export const openPage = async (
   return {
     complaints,
     evaluate,
+    devtools: (method, params) => ask(method, params, session) as Promise<never>,
+    next: async (event) => (await within(event, once(events, event)))[0],
     async click(target) {
       await until(`a click to reach ${target}`, async () => {
         const place = await evaluate<{ readonly x: number; readonly y: number } | undefined>(

@@ -1,4 +1,5 @@
 /** Reads the live page in a browser, and plays a partition on it. */
+import axe from 'axe-core';
 import { expect } from 'vitest';
 import type { Page } from './browser.ts';
 import { until } from './command.ts';
@@ -30,6 +31,33 @@ export const balancesOn = (page: Page): Promise<string[]> =>
 /** How much wider than the window the page is. */
 export const overflowPx = (page: Page): Promise<number> =>
   page.evaluate('document.documentElement.scrollWidth - document.documentElement.clientWidth');
+
+/** What axe finds against the accessibility of the page. */
+export const seriousFindingsOn = async (page: Page): Promise<string[]> => {
+  await page.evaluate(axe.source);
+  return page.evaluate(`axe.run({ preload: false, resultTypes: ['violations'] })
+    .then(({ violations }) => violations.filter(({ impact }) => ['serious', 'critical'].includes(impact))
+    .map(({ id, nodes }) => id + ': ' + nodes[0].html))`);
+};
+
+/** Fills the form on the page of a node, and asks for the review. */
+export const reviewOn = async (
+  page: Page,
+  to: string,
+  amount: string,
+  memo = '',
+): Promise<void> => {
+  await showing(page, '.pay form:not([hidden]) button:not([aria-disabled])', 'Review payment');
+  for (const [name, text] of Object.entries({ to, amount, memo }))
+    await page.type(`.pay [name=${name}]`, text);
+  await page.click('Review payment');
+};
+
+/** Signs the payment under review. */
+export const signOn = async (page: Page): Promise<void> => {
+  await showing(page, '.panel button:not([aria-disabled])', 'Sign and pay');
+  await page.click('Sign and pay');
+};
 
 /** Notes each block that travels from now on. Returns a function that waits until one of these entries has travelled. */
 export const travelsOn = async (page: Page) => {

@@ -35,11 +35,11 @@ export const createHistory = (
     const counts = verdict.status === 'accepted' && standing === 'stands';
     return { record, verdict, standing, settled, change: counts ? changeOf(record, account) : 0n };
   };
-  return (topic, account, since = -Infinity) => {
+  return (topic, account, since = -Infinity, count = Infinity) => {
     const ids = ledger.history(topic, account, since);
     // From the end, because most queries are about the last days of many years.
     const before =
       since === -Infinity ? -1 : ids.findLastIndex((id) => stored(id).timestamp < since);
-    return ids.slice(before + 1).map((id) => row(account, id));
+    return ids.slice(Math.max(before + 1, ids.length - count)).map((id) => row(account, id));
   };
 };

@@ -103,3 +103,10 @@ export const paysUnspendably = (node: Node, topic: Topic): boolean => {
   const own = node.conflicts(topic).filter(({ conflict }) => conflict.author === node.did);
   return own.length > 0 && own.every(({ decided }) => decided !== undefined);
 };
+
+/** Whether this node's key signs no payments, because one of its forks is not decided. */
+export const isStoppedByFork = (node: Node, topic: Topic): boolean =>
+  node.knowledge(topic).forked().includes(node.did) &&
+  node
+    .conflicts(topic)
+    .some(({ conflict, decided }) => conflict.author === node.did && decided === undefined);

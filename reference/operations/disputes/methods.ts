@@ -4,7 +4,7 @@ import type { Currency } from '#contracts/genesis.ts';
 import { HASH_PATTERN, ledgerTopic, type RecordId, type Topic } from '#contracts/identifiers.ts';
 import type { Chronicle, DisputeView, HistoryRow, Node } from '#contracts/node.ts';
 import { isObjection, meaningOf } from '#contracts/objections.ts';
-import { refused, type Refused } from '#contracts/outcome.ts';
+import { accepted, refused, type Refused } from '#contracts/outcome.ts';
 import type { DisputeBody, EntryBody, SignedRecord } from '#contracts/records.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import { formatAmount } from '../amounts.ts';
@@ -17,6 +17,7 @@ import { replacedAlready } from '../council/replacements.ts';
 import { keyWarningOf } from '../credit/forks.ts';
 import { explainFork, explainRefusal } from '../credit/refusals.ts';
 import { rulingsIn } from '../payments/journal.ts';
+import { previewOf } from '../payments/preview.ts';
 import { short } from '../phrases.ts';
 import { notFollowed, unitOf, unitText } from '../units.ts';
 import { effectOf, stateOf } from './state.ts';
@@ -130,8 +131,8 @@ const giving = z.strictObject({
   anyway: z.boolean().optional(),
 });
 
-/** Gives back what an entry gave this node, to whoever signed it. */
-const refund = async (node: Node, asked: z.infer<typeof giving>) => {
+/** The payment that gives back what an entry gave this node, to whoever signed it. */
+const readRefund = (node: Node, asked: z.infer<typeof giving>) => {
   const found = refundableOf(node, asked.entry);
   if (!found.ok) return found;
   const { record, change } = found.value;
@@ -167,19 +168,32 @@ const refund = async (node: Node, asked: z.infer<typeof giving>) => {
   }
   const ruled = asked.anyway ? undefined : ruledAlready(node, record);
   if (ruled) return ruled;
-  const paid = await node.pay({
+  const draft = {
     currency: name,
     to: record.author,
     amount: change,
     refunds: record.id,
     ...(asked.memo === undefined ? {} : { memo: asked.memo }),
-  });
-  if (!paid.ok) return explainRefusal(node, currency, change, paid);
+  };
+  return accepted({ currency, record, draft });
+};
+
+const previewRefund = async (node: Node, asked: z.infer<typeof giving>) => {
+  const read = readRefund(node, asked);
+  return read.ok ? previewOf(node, read.value.currency, read.value.draft) : read;
+};
+
+const refund = async (node: Node, asked: z.infer<typeof giving>) => {
+  const read = readRefund(node, asked);
+  if (!read.ok) return read;
+  const { currency, record, draft } = read.value;
+  const paid = await node.pay(draft);
+  if (!paid.ok) return explainRefusal(node, currency, draft.amount, paid);
   return ok({
     id: paid.value,
     refunds: record.id,
     to: nameOf(record.author, node.network.genesis),
-    amount: formatAmount(change, decimals),
+    amount: formatAmount(draft.amount, currency.decimals),
     ...unitOf(currency),
     peers: node.peers().length,
     isRunning: node.address !== undefined,
@@ -208,4 +222,5 @@ export const disputeMethods = {
   ),
   'ledger.disputes': method('lists the disputes and their refunds', where, list),
   'ledger.refund': change('pays back the amount that an entry gave this account', giving, refund),
+  'ledger.refund.preview': method('checks a refund, and pays nothing', giving, previewRefund),
 };

@@ -29,8 +29,10 @@ interface Placed {
 const oldestFirst = (left: Placed, right: Placed): number =>
   left.placeMs - right.placeMs || left.depth - right.depth || (left.id < right.id ? -1 : 1);
 
-/** Makes a function that returns the newest `count` entries of a ledger, oldest first. */
-export const createNewest = (node: Node, topic: Topic): ((count: number) => readonly Booking[]) => {
+/** The newest `count` entries of a ledger, oldest first. With `among`, only these records are looked at. */
+export type Newest = (count: number, among?: readonly RecordId[]) => readonly Booking[];
+
+export const createNewest = (node: Node, topic: Topic): Newest => {
   /** The records that the current search and the one before it have read. */
   let [current, earlier] = [new Map<RecordId, Dated>(), new Map<RecordId, Dated>()];
   /** For each record with a date in the future: the date of the newest record that it cites. */
@@ -64,7 +66,7 @@ export const createNewest = (node: Node, topic: Topic): ((count: number) => read
     return known(first)!;
   };
 
-  return (count) => {
+  return (count, among) => {
     [current, earlier] = [new Map(), current];
     const held = node.knowledge(topic);
     const nowMs = node.now();
@@ -76,7 +78,7 @@ export const createNewest = (node: Node, topic: Topic): ((count: number) => read
       placeMs: Math.max(dateOf(id), ...dated(id).links.map(dateOf)),
       depth: held.depth(id),
     });
-    const found = new Set(held.heads());
+    const found = new Set(among ?? held.heads());
     const waiting = [...found].map(place).sort(oldestFirst).slice(-STEPS_MAX);
     const entries: Booking[] = [];
     for (let step = 0; step < STEPS_MAX && entries.length < count; step += 1) {
@@ -85,7 +87,7 @@ export const createNewest = (node: Node, topic: Topic): ((count: number) => read
       const row = node.judged(id);
       const estimate = dateOf(id) === row.record.timestamp ? null : dateOf(id);
       if ('accounts' in row.record.body) entries.push(bookingOf(row, estimate));
-      for (const link of dated(id).links) {
+      for (const link of among ? [] : dated(id).links) {
         if (!found.has(link)) waiting.push(place(link));
         found.add(link);
       }

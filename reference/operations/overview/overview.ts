@@ -7,7 +7,6 @@
 import type { Currency } from '#contracts/genesis.ts';
 import { ledgerTopic, type Did, type RecordId, type Topic } from '#contracts/identifiers.ts';
 import type { Node, Traffic } from '#contracts/node.ts';
-import type { EntryBody } from '#contracts/records.ts';
 import type {
   Carried,
   Link,
@@ -16,74 +15,27 @@ import type {
   Some,
   Wish,
 } from '#reference/picture/live/scene.ts';
-import { printable } from '#reference/terminal/printable.ts';
 import { formatAmount, limitOf } from '../amounts.ts';
-import { frozenKeys, keysToReplace } from '../credit/forks.ts';
+import { keysToReplace } from '../credit/forks.ts';
 import { unconfirmedOf, unconfirmedText } from '../network/unconfirmed.ts';
-import {
-  disputedIn,
-  inOrder,
-  isCounting,
-  rulingsOf,
-  timeOf,
-  transferOf,
-  type Booking,
-} from '../payments/journal.ts';
+import { inOrder, rulingsOf, type Booking } from '../payments/journal.ts';
 import { membersOf, nameOf } from '../people.ts';
-import { noteOf } from '../phrases.ts';
 import { unitOf, unitText } from '../units.ts';
 import { attentionOf } from './attention.ts';
 import { createNewest } from './newest.ts';
+import { bounded, createShow, PAYMENTS_MAX } from './shown.ts';
 
 /** The limits of the lists of an overview. */
 const PEOPLE_MAX = 200;
-const PAYMENTS_MAX = 100;
 const LINKS_MAX = 128;
 const WARNINGS_MAX = 20;
-/** A longer text is shortened. */
-const CHARACTERS_MAX = 500;
 /** A link that does not open again in this time is forgotten. */
 export const LOST_MS = 600_000;
 const CLOCK_AUTHORS_MAX = 7;
 
-/** A text that may be a stranger's, without control characters and with at most `CHARACTERS_MAX` characters. */
-export const bounded = (text: string): string =>
-  printable(
-    text.length > CHARACTERS_MAX
-      ? `${text.slice(0, CHARACTERS_MAX - 3).replace(/\p{Surrogate}$/u, '')}...`
-      : text,
-  );
-
 const collator = new Intl.Collator('en', { numeric: true });
 const byName = (left: { readonly name: string }, right: { readonly name: string }): number =>
   collator.compare(left.name, right.name);
-
-const paymentOf = (
-  node: Node,
-  decimals: number,
-  booking: Booking,
-  marks: { readonly disputed: boolean; readonly frozen: boolean },
-): ShownPayment => {
-  const { record, verdict, standing, nets, memo, estimate, isRuling } = booking;
-  const lines = [...nets].map(([did, amount]) => ({ did, amount }));
-  const { from, to, amount } = transferOf(node, decimals, lines);
-  const author = nameOf(record.author, node.network.genesis);
-  const { refunds } = record.body as EntryBody;
-  const kind = isRuling ? 'ruling' : 'entry';
-  const note = noteOf({ kind, ...verdict, standing, author, refunds, ...marks, estimate });
-  return {
-    id: record.id,
-    ...(!isRuling && { entry: `${author}#${record.sequence}` }),
-    from: bounded(from),
-    to: bounded(to),
-    amount,
-    atMs: timeOf(booking),
-    ...(memo && { memo: bounded(memo) }),
-    counts: isCounting(booking),
-    isFinal: booking.settled,
-    ...(note && { note }),
-  };
-};
 
 interface Account {
   readonly name: string;
@@ -105,18 +57,16 @@ const accountsOf = (
 /** Everything that depends only on one ledger and on the certificates. */
 const readBook = (
   node: Node,
-  { name, decimals }: Currency,
+  currency: Currency,
   newest: readonly Booking[],
   before: readonly Account[] = [],
 ) => {
-  const topic = ledgerTopic(name);
+  const topic = ledgerTopic(currency.name);
   const { genesis } = node.network;
   const held = node.knowledge(topic);
   const booked = node.balances(topic);
   const balances = node.shownBalances?.(topic) ?? booked;
   const rulings = rulingsOf(node, topic);
-  const disputed = disputedIn(node, topic);
-  const frozen = frozenKeys(node);
   const entries =
     newest.length < PAYMENTS_MAX ? newest.length : held.count - node.disputes(topic).length;
   const clock = held.clock().size > CLOCK_AUTHORS_MAX ? [] : [...held.clock()];
@@ -125,16 +75,11 @@ const readBook = (
     booked,
     balances,
     accounts: accountsOf(node, balances.keys(), before),
-    sum: formatAmount(sum, decimals),
+    sum: formatAmount(sum, currency.decimals),
     payments: {
       items: inOrder(newest, rulings)
         .slice(-PAYMENTS_MAX)
-        .map((each) =>
-          paymentOf(node, decimals, each, {
-            disputed: disputed.has(each.record.id),
-            frozen: frozen.has(each.record.author),
-          }),
-        )
+        .map(createShow(node, currency))
         .reverse(),
       count: entries + rulings.length,
     },
@@ -266,6 +211,7 @@ export const createOverview = (node: Node): Overviews => {
       currencies: currencies.map((each) => ({ code: each.name, unit: unitText(unitOf(each)) })),
       currency: currency.name,
       people: peopleOf(node, currency, book, wish.find),
+      balance: formatAmount(book.balances.get(node.did) ?? 0n, currency.decimals, true),
       peopleCount: book.accounts.length,
       sum: book.sum,
       ...paymentsOf(node, topic, book),

@@ -24,7 +24,7 @@ const dayAfter = (word: string, text: string): number => {
 /** The period that was typed: from its first moment until the one after its end. Throws Fault `usage`. */
 export const periodOf = ({
   values,
-}: ParsedArgs): { readonly from?: number; readonly until?: number } => {
+}: Pick<ParsedArgs, 'values'>): { readonly from?: number; readonly until?: number } => {
   const [from, to] = ['from', 'to'].map((word) => {
     const text = values.get(word);
     return text === undefined ? undefined : dayAfter(word, text);

@@ -2,7 +2,6 @@
 import { Fault } from '#contracts/faults.ts';
 import { counted, quoted, table } from '#reference/terminal/text.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
-import type { Cell } from '#reference/terminal/sheet.ts';
 import { capital, wholeNumber, type ParsedArgs } from '#reference/terminal/words.ts';
 import { ask } from '../ask.ts';
 import type { Home } from '../home/home.ts';
@@ -16,6 +15,7 @@ import { unitText } from '../units.ts';
 import { periodOf, periodText, periodWords } from './days.ts';
 import { askInEach, withOthers } from './others.ts';
 import { sheetWords, showSheet, wantsSheet } from './sheet.ts';
+import { STATEMENT_HEADINGS, statementRows } from './statement.ts';
 
 type Journal = ResultOf<'ledger.journal'>;
 /** A node of an earlier version only has `ledger.history`. */
@@ -125,48 +125,6 @@ const print = (
   ];
 };
 
-const SHEET_HEADINGS = [
-  'date',
-  'time (UTC)',
-  'account',
-  'change',
-  'balance',
-  'currency',
-  'from',
-  'to',
-  'memo',
-  'note',
-  'entry',
-  'DID',
-];
-
-/** A row for each account of an entry, so that the changes of an account add up to its balance. */
-const sheetRows = ({ entries, ...unit }: History): readonly (readonly Cell[])[] =>
-  entries.flatMap((entry) => {
-    const [date = '', time = ''] = signedAt(entry).replace('*', '').split(' ');
-    return entry.lines.flatMap(({ name, did, change, balance }) =>
-      balance === null
-        ? []
-        : [
-            [
-              date,
-              time,
-              name,
-              { amount: change },
-              { amount: balance },
-              unitText(unit),
-              entry.from,
-              entry.to,
-              entry.memo ?? '',
-              // Every node exports the same sheet.
-              noteOf({ ...entry, unconfirmed: false }),
-              entry.id,
-              did,
-            ],
-          ],
-    );
-  });
-
 /** A member may have the name of a word. In capitals it is the name. */
 const hintsAbout = ({ values }: ParsedArgs, { entries }: History): readonly string[] => {
   const names = new Set(entries.flatMap(({ lines = [] }: Entry) => lines.map(({ name }) => name)));
@@ -177,7 +135,7 @@ const hintsAbout = ({ values }: ParsedArgs, { entries }: History): readonly stri
 
 const run = async (home: Home, args: ParsedArgs): Promise<number> => {
   const { values, rest } = args;
-  const isSheet = wantsSheet(args, SHEET_HEADINGS);
+  const isSheet = wantsSheet(args, STATEMENT_HEADINGS);
   if (values.has('all') && rest[0] !== undefined) {
     throw new Fault('usage', `history: "all" is everybody, and "${rest[0]}" is one account: type one of them`); // prettier-ignore
   }
@@ -203,7 +161,7 @@ const run = async (home: Home, args: ParsedArgs): Promise<number> => {
     const all = await askInEach(journal, typed);
     if (!all.ok) return show(all, args);
     all.value.forEach(hint);
-    return showSheet(args, SHEET_HEADINGS, all.value.flatMap(sheetRows));
+    return showSheet(args, STATEMENT_HEADINGS, all.value.flatMap(statementRows));
   }
   // People see rulings among the entries. Programs of earlier versions expect only entries there.
   const isJson = values.has('json');

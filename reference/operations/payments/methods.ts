@@ -11,7 +11,7 @@ import { checkList, paymentList } from './list/check.ts';
 import { payBatch, paymentBatch } from './list/pay.ts';
 import { settle, settlement } from './list/settle.ts';
 import { othersThan } from './others.ts';
-import { pay, payment } from './pay.ts';
+import { pay, payment, previewPayment } from './pay.ts';
 
 const balancesIn = (node: Node, asked: InCurrency) => {
   const found = currencyOf(node, asked.currency);
@@ -43,6 +43,11 @@ const balancesIn = (node: Node, asked: InCurrency) => {
 
 export const paymentMethods = {
   'ledger.pay': change('pays an account for a service', payment, pay),
+  'ledger.pay.preview': method(
+    'checks a payment, pays nothing, and gives its `once`',
+    payment,
+    previewPayment,
+  ),
   'ledger.pay.check': method('checks a list of payments, and pays nothing', paymentList, checkList),
   'ledger.pay.list': change('pays a part of a checked list', paymentBatch, payBatch),
   'ledger.pay.settle': change('stores that doubtful lines are paid', settlement, settle),

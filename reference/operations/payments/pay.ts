@@ -1,7 +1,8 @@
 /** One payment: this node acknowledges a debt. */
 import * as z from 'zod';
-import type { Node } from '#contracts/node.ts';
-import { refused } from '#contracts/outcome.ts';
+import type { Topic } from '#contracts/identifiers.ts';
+import type { Node, Payment } from '#contracts/node.ts';
+import { accepted, refused } from '#contracts/outcome.ts';
 import { counted } from '#reference/terminal/text.ts';
 import { formatAmount, parseAmount } from '../amounts.ts';
 import { keyWarningOf, paysUnspendably } from '../credit/forks.ts';
@@ -14,6 +15,7 @@ import { short } from '../phrases.ts';
 import { unitOf } from '../units.ts';
 import { earlierPayments, transfersOf, type Earlier } from './earlier.ts';
 import { createFindPayee } from './payee.ts';
+import { previewOf } from './preview.ts';
 
 export const payment = z.strictObject({
   to: person,
@@ -32,14 +34,15 @@ export const payment = z.strictObject({
 /** A payment that is made twice within this time may be a mistake. */
 const TWICE_MS = 5 * 60_000;
 
-type Signed = Pick<Earlier, 'id' | 'timestamp'>;
+type Asked = z.infer<typeof payment>;
 
-const twiceText = (payee: string, before: Signed, entry: Signed): string => {
-  const seconds = Math.ceil((entry.timestamp - before.timestamp) / 1_000);
-  return `you paid ${payee} the same ${counted(seconds, 'second', 'seconds')} ago: entry ${short(before.id)}. If one of the two is a mistake, ask ${payee} to type: npm run node refund ${short(entry.id)}`;
+const twiceText = (payee: string, before: Earlier, nowMs: number): string => {
+  const seconds = Math.max(0, Math.ceil((nowMs - before.timestamp) / 1_000));
+  return `you paid ${payee} the same ${counted(seconds, 'second', 'seconds')} ago: entry ${short(before.id)}`;
 };
 
-export const pay = async (node: Node, asked: z.infer<typeof payment>) => {
+/** Reads what was typed. `recentTwin` finds an equal payment that may make this one a mistake. */
+const readPayment = (node: Node, asked: Asked) => {
   const found = currencyOf(node, asked.currency);
   if (!found.ok) return found;
   const { name, decimals, topic } = found.value;
@@ -56,13 +59,12 @@ export const pay = async (node: Node, asked: z.infer<typeof payment>) => {
     transfers.includes(earlier.transfer) && earlier.memo === (asked.memo ?? '');
   const equalSince = (since: number): readonly Earlier[] =>
     refunds ? [] : earlierPayments(node, since, [name]).filter(isEqual);
-  const before = once
-    ? undefined
-    : equalSince(node.now() - TWICE_MS).findLast(({ isGivenBack }) => !isGivenBack);
+  const recentTwin = (): Earlier | undefined =>
+    equalSince(node.now() - TWICE_MS).findLast(({ isGivenBack }) => !isGivenBack);
   if (asked.spendable && paysUnspendably(node, topic)) {
     return refused('key_forked', keyWarningOf(node, topic).keyWarning!);
   }
-  const paid = await node.pay({
+  const draft: Payment = {
     currency: name,
     to: did,
     amount: amount.value,
@@ -70,28 +72,61 @@ export const pay = async (node: Node, asked: z.infer<typeof payment>) => {
     ...(refunds && { refunds: refunds.value.record.id }),
     ...(once && {
       objection() {
-        const found = equalSince(once.since)[once.nth - 1];
+        const byDate = equalSince(once.since).toSorted((a, b) => a.timestamp - b.timestamp);
+        const found = byDate[once.nth - 1];
         return found && refused('paid_already', `entry ${found.id} has paid it`);
       },
     }),
+  };
+  return accepted({ currency: found.value, draft, note: to.value.note, equalSince, recentTwin });
+};
+
+export const pay = async (node: Node, asked: Asked) => {
+  const read = readPayment(node, asked);
+  if (!read.ok) return read;
+  const { currency, draft, recentTwin } = read.value;
+  const before = asked.once ? undefined : recentTwin();
+  const paid = await node.pay(draft);
+  if (!paid.ok) return explainRefusal(node, currency, draft.amount, paid);
+  const payee = nameOf(draft.to, node.network.genesis);
+  const dated = dateOf(node, paid.value);
+  const note =
+    read.value.note ??
+    (before &&
+      `${twiceText(payee, before, dated.timestamp)}. If one of the two is a mistake, ask ${payee} to type: npm run node refund ${short(paid.value)}`);
+  return ok({
+    id: paid.value,
+    to: payee,
+    amount: formatAmount(draft.amount, currency.decimals),
+    ...unitOf(currency),
+    peers: node.peers().length,
+    isRunning: node.address !== undefined,
+    ...dated,
+    ...(note !== undefined && { note }),
+    ...keyWarningOf(node, currency.topic),
   });
-  if (paid.ok) {
-    const payee = nameOf(did, node.network.genesis);
-    const dated = dateOf(node, paid.value);
-    const note =
-      to.value.note ??
-      (before && twiceText(payee, before, { id: paid.value, timestamp: dated.timestamp }));
-    return ok({
-      id: paid.value,
-      to: payee,
-      amount: formatAmount(amount.value, decimals),
-      ...unitOf(found.value),
-      peers: node.peers().length,
-      isRunning: node.address !== undefined,
-      ...dated,
-      ...(note !== undefined && { note }),
-      ...keyWarningOf(node, topic),
-    });
-  }
-  return explainRefusal(node, found.value, amount.value, paid);
+};
+
+/** The next own entry cannot have an earlier date, whatever the clock does, because the dates of a chain never fall. */
+const earliestNextDate = (node: Node, topic: Topic): number => {
+  const tips = node
+    .knowledge(topic)
+    .tips()
+    .filter(({ author }) => author === node.did);
+  return tips.length === 1 ? node.judged(tips[0]!.id).record.timestamp : 0;
+};
+
+/** With the `once` of its answer, `pay` signs only if no equal payment was signed after this preview. */
+export const previewPayment = async (node: Node, asked: Asked) => {
+  const read = readPayment(node, asked);
+  if (!read.ok) return read;
+  const { currency, draft, equalSince, recentTwin } = read.value;
+  const since = earliestNextDate(node, currency.topic);
+  // A payment that is signed while the preview waits must count as a later one.
+  const once = { since, nth: equalSince(since).length + 1 };
+  const preview = await previewOf(node, currency, draft);
+  if (!preview.ok) return preview;
+  const before = recentTwin();
+  const note = read.value.note ?? (before && twiceText(preview.value.to, before, node.now()));
+  return ok({ ...preview.value, once, ...(note !== undefined && { note }) });
 };

@@ -8,6 +8,7 @@
  *   GET  /store    the store as lines, for a backup; one reader at a time
  *   GET  /metrics  what was counted, as Prometheus reads it; HEAD too
  *   POST /overview what the live page shows (`scenes.ts`)
+ *   POST /review, /sign, /statement   what a member does on that page (`orders.ts`, `download.ts`)
  *   POST /stop     ends the node, as Ctrl-C does
  *   GET  /         the live page. It knows nothing by itself: it asks for the token, and with it the node
  *
@@ -25,6 +26,7 @@ import { create as createMailbox } from '#reference/layers/mailbox/mailbox.ts';
 import { createExposition, EXPOSITION_TYPE } from '#reference/host/telemetry/exposition.ts';
 import { bindFault } from '#reference/host/transport/parts.ts';
 import { createChanges, type Changes } from './changes.ts';
+import { statementOf, statementShape } from './download.ts';
 import {
   type GuardedServer,
   jsonRoute,
@@ -34,6 +36,7 @@ import {
   startGuarded,
 } from './guard.ts';
 import { answerBody, type RunMethod } from './json-rpc.ts';
+import { createOrders, orderShape } from './orders.ts';
 import { methodNamed, methods, runMethod } from '../methods.ts';
 import { servePage } from './page/page.ts';
 import { createScenes, wishShape } from './scenes.ts';
@@ -96,6 +99,8 @@ export const startControl = async (
     }
   };
 
+  const orders = createOrders(run, changes, given.dataWords ?? '');
+
   const routes: { readonly [route: string]: Route } = {
     'POST /rpc': async (request, response) => {
       const body = await readBody(request, response, BODY_BYTES_MAX);
@@ -133,6 +138,9 @@ export const startControl = async (
       response.writeHead(200, { 'content-type': EXPOSITION_TYPE }).end();
     },
     'POST /overview': jsonRoute(wishShape, scenes.of),
+    'POST /review': jsonRoute(orderShape, orders.review, BODY_BYTES_MAX),
+    'POST /sign': jsonRoute(orderShape, orders.sign, BODY_BYTES_MAX),
+    'POST /statement': jsonRoute(statementShape, (request) => statementOf(node, request)),
     'GET /': servePage,
     ...(stop && {
       'POST /stop': (_request, response) => void response.writeHead(202).end(stop),

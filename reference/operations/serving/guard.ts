@@ -93,14 +93,18 @@ export const readBody = async (
   return Buffer.concat(chunks);
 };
 
-/** The limit for the body of a `jsonRoute`. */
+/** The default limit for the body of a `jsonRoute`. */
 const JSON_BYTES_MAX = 4_096;
 
-/** A route that answers a small JSON body of this shape with JSON. Another body gets status 400. */
+/** A route that answers a JSON body of this shape with JSON. Another body gets status 400. */
 export const jsonRoute =
-  <Body>(shape: ZodType<Body>, answer: (body: Body) => Promise<unknown>): Route =>
+  <Body>(
+    shape: ZodType<Body>,
+    answer: (body: Body) => Promise<unknown>,
+    bytesMax = JSON_BYTES_MAX,
+  ): Route =>
   async (request, response) => {
-    const body = await readBody(request, response, JSON_BYTES_MAX);
+    const body = await readBody(request, response, bytesMax);
     if (body === undefined) return;
     let value: unknown;
     try {
@@ -127,6 +131,8 @@ export const pageHeaders = (nonce: string): { readonly [name: string]: string } 
     "frame-ancestors 'none'",
     "require-trusted-types-for 'script'",
   ].join('; '),
+  // A site that opens this page in a window keeps no handle on that window.
+  'cross-origin-opener-policy': 'same-origin',
   'cache-control': 'no-store',
   'referrer-policy': 'no-referrer',
   'x-content-type-options': 'nosniff',

@@ -5,7 +5,9 @@ import type { SceneCell, Scene, Table, Wish } from '#reference/picture/live/scen
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { dialledAt } from '../network/link-advice.ts';
 import { ownHosts, reachableAt } from '../network/reachable.ts';
-import { bounded, createOverview } from '../overview/overview.ts';
+import { createAccount } from '../overview/account.ts';
+import { createOverview } from '../overview/overview.ts';
+import { bounded } from '../overview/shown.ts';
 import { nameOf } from '../people.ts';
 import { short } from '../phrases.ts';
 import { eventLine, eventView } from './events.ts';
@@ -109,6 +111,7 @@ export interface Scenes {
 /** Watches a node from now on. `dataWords` select its data directory in a command. */
 export const createScenes = (node: Node, dataWords: string): Scenes => {
   const overviews = createOverview(node);
+  const accountOf = createAccount(node);
   const events: KeptEvent[] = [];
   const unwatch = node.watch((event) => {
     if (events.push({ atMs: Date.now(), event }) > EVENTS_MAX) events.shift();
@@ -139,6 +142,7 @@ export const createScenes = (node: Node, dataWords: string): Scenes => {
   return {
     async of(wish) {
       const overview = overviews.of(wish);
+      const account = accountOf(overview);
       const { currency, currencies } = overview;
       const isFirst = currency === currencies[0]?.code;
       const attention = overview.attention.map(({ text, command }) => ({
@@ -156,6 +160,7 @@ export const createScenes = (node: Node, dataWords: string): Scenes => {
       return {
         nodes: [{ ...overview, attention, commands, ...unconfirmed, ...more }],
         canAct: false,
+        account,
       };
     },
     close() {

@@ -18,7 +18,7 @@ import { Network } from './network.tsx';
 import { Time } from './parts.tsx';
 import { Payments } from './payments.tsx';
 import { People } from './people.tsx';
-import type { Overview, Wish } from './scene.ts';
+import type { Overview, OwnAccount, Wish } from './scene.ts';
 import { headlineOf, namesOf, sidesOf } from './sides.ts';
 import { useScene, type SceneSource } from './source.ts';
 // oxlint-disable-next-line import/no-unassigned-import -- the bundler makes a style sheet of it
@@ -30,6 +30,8 @@ interface LiveProps {
   readonly introduction?: string;
   /** What to do if the source does not answer. */
   readonly advice: ComponentChildren;
+  /** Draws the account of a scene that has one, and what needs attention. */
+  readonly member?: (node: Overview, account: OwnAccount, unit: string) => ComponentChildren;
   /** Below the sections. By default the details of the nodes. */
   readonly children?: ComponentChildren;
 }
@@ -54,7 +56,7 @@ const Announcement = ({ headline }: { readonly headline: string | undefined }) =
   );
 };
 
-export const Live = ({ source, introduction, advice, children }: LiveProps) => {
+export const Live = ({ source, introduction, advice, member, children }: LiveProps) => {
   const [wish, setWish] = useState<Wish>({});
   const { scene, failedAtMs } = useScene(source, wish);
   const [node] = scene?.nodes ?? [];
@@ -85,7 +87,7 @@ export const Live = ({ source, introduction, advice, children }: LiveProps) => {
       </main>
     );
 
-  const { nodes, canAct } = scene;
+  const { nodes, canAct, account } = scene;
   const { currencies, currency } = node;
   const { tone, title, text } = headlineOf(nodes);
   const chosen = currencies.findIndex(({ code }) => code === currency);
@@ -100,7 +102,6 @@ export const Live = ({ source, introduction, advice, children }: LiveProps) => {
       <Announcement headline={nodes.length === 1 ? text : tone === 'plain' ? undefined : title} />
       {canAct && <Controls {...shared} act={(act) => source.act(act)} />}
       {trouble}
-      {!canAct && <Attention nodes={nodes} />}
       {currencies.length > 1 && (
         <Choice
           label="Currency"
@@ -109,6 +110,7 @@ export const Live = ({ source, introduction, advice, children }: LiveProps) => {
           choose={(place) => setWish({ ...wish, currency: currencies[place]!.code })}
         />
       )}
+      {account && member?.(node, account, shared.unit)}
       <div class="sections">
         <People {...shared} sides={sidesOf(nodes)} find={(find) => setWish({ ...wish, find })} />
         <div class="beside">

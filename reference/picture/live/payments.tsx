@@ -41,7 +41,8 @@ export const Payments = ({ nodes, unit, look }: PaymentsProps) => {
   return (
     <section class="payments" aria-labelledby="payments">
       <h2 id="payments">
-        Payments {count > 0 && <small>{count.toLocaleString()}, newest first</small>}
+        {nodes.length === 1 ? 'All payments' : 'Payments'}{' '}
+        {count > 0 && <small>{count.toLocaleString()}, newest first</small>}
       </h2>
       {count === 0 && <p class="legend">There is no payment in {unit}.</p>}
       <ol>

@@ -51,6 +51,24 @@ export interface ShownPayment {
   readonly note?: string;
 }
 
+/** A payment by or to the member whose page it is. */
+export interface OwnPayment extends ShownPayment {
+  /** What it adds to her balance if it counts, with its sign. */
+  readonly change: string;
+  /** Only for a payment that she has received. */
+  readonly refund?: 'possible' | 'made';
+}
+
+/** The account of the member whose page it is, in the currency of the overview. */
+export interface OwnAccount {
+  /** Differs for each key and each cooperative. */
+  readonly id: string;
+  /** The largest amount that her node would sign now. */
+  readonly spendable: string;
+  /** Newest first. */
+  readonly payments: readonly OwnPayment[];
+}
+
 /** The records of ledgers that an open link has carried in one direction. */
 export interface Carried {
   readonly count: number;
@@ -90,8 +108,10 @@ export interface Overview {
   readonly network: string;
   /** The currencies that the node follows: the code, and how people write it. */
   readonly currencies: readonly { readonly code: string; readonly unit: string }[];
-  /** The code of the currency of `people`, `sum`, `payments`, `clock` and `fingerprint`. */
+  /** The code of the currency of `balance`, `people`, `sum`, `payments`, `clock` and `fingerprint`. */
   readonly currency: string;
+  /** The balance of the member, with its sign. */
+  readonly balance: string;
   /** Members and accounts by name, so that a payment does not change the order. */
   readonly people: Some<Person>;
   /** The number of people before `find` chose among them. */
@@ -119,8 +139,10 @@ export interface Overview {
 /** Everything on a page. The page of a node has one overview. The demo and the playground have one for each node. */
 export interface Scene {
   readonly nodes: readonly Overview[];
-  /** Whether the page may ask for an `Act`. The page of a node only reads. */
+  /** Whether the page may ask for an `Act`. */
   readonly canAct: boolean;
+  /** Only on the page of a node. */
+  readonly account?: OwnAccount;
 }
 
 /** What a visitor does to the nodes of the demo or of the playground. `cut` parts `side` from all other nodes. */

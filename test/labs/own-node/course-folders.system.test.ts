@@ -2,6 +2,7 @@
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
 import {
   cleanUp,
   inProcess,
@@ -12,6 +13,7 @@ import {
   type Started,
 } from '#test/support/command.ts';
 import { copyOf, KIT, newCourse, npmDone } from '#test/support/installed.ts';
+import { reviewOn, showing, signOn } from '#test/support/live-page.ts';
 import { textOf } from '#test/support/text.ts';
 import { VARIANT } from '#test/support/variants.ts';
 
@@ -164,12 +166,18 @@ const found = async (): Promise<void> => {
     await node.said(new RegExp(/has printed `(.+?)`/.exec(step('Found it'))![1]));
 };
 
-const startTradeAndCut = async (): Promise<void> => {
+/** By default, the players pay by command. */
+const startTradeAndCut = async (
+  pay = (from: string, to: string, amount: string): Promise<unknown> =>
+    type(`pay ${to} ${amount} data game/${from}`),
+): Promise<void> => {
   await found();
-  const [trade, ...cut] = commandsIn(step('Trade, and cut'));
-  await type(trade);
+  const lesson = step('Trade, and cut');
+  const [first, second] = lesson.matchAll(/(\w+) pays (\w+) (\d+) hours/g);
+  await pay(first[1], first[2], first[3]);
   await expectBalances([-10, 10, 0], ['ben', 'cleo']);
-  for (const command of cut) await type(command);
+  await type(commandsIn(lesson).at(-1)!);
+  await pay(second[1], second[2], second[3]);
 };
 
 it('the nodes trade, are cut, are killed, and agree', VARIANT, async () => {
@@ -194,8 +202,18 @@ it('the nodes trade, are cut, are killed, and agree', VARIANT, async () => {
   expect(nodes.get('ann')!.err()).not.toContain('warning');
 });
 
-it('the game of chapter 15 has the results that the chapter shows', async () => {
-  await startTradeAndCut();
+it.skipIf(browserMissing)('the game of chapter 15 has the results that it shows', async () => {
+  const pages: { [player: string]: Page } = {};
+  await startTradeAndCut(async (from, to, amount) => {
+    const page = await openPage((await type(`page data game/${from}`)).trim());
+    onTestFinished(() => page.close());
+    pages[from] = page;
+    await reviewOn(page, to, amount);
+    await signOn(page);
+    await showing(page, '#step', 'Paid');
+  });
+  await showing(pages.ann, '.own-payments li', '−10.00 with peers');
+  await showing(pages.cleo, '.own-payments li', '−5.00 only on this computer');
   for (const command of commandsIn(step('Spend twice'))) await type(command);
   for (const player of ['ann', 'cleo']) await expectBalances(row('Spend twice', player), [player]);
 
@@ -203,6 +221,7 @@ it('the game of chapter 15 has the results that the chapter shows', async () => 
   await type(heal);
   for (const node of nodes.values())
     await node.said(new RegExp(/printed `(.+?)`/.exec(step('Heal'))![1]));
+  await showing(pages.cleo, '.own-payments li', '−5.00 with peers');
   expect(await type(conflicts)).toMatch(/^ben in ledger:hours.*undecided/);
   const entries = await type(history);
   const [toAnn, toCleo] = [/to ann +(\w+)/, /to cleo +(\w+)/].map((id) => id.exec(entries)![1]);
@@ -224,6 +243,7 @@ it('the game of chapter 15 has the results that the chapter shows', async () => 
   const [settle, ...repay] = commandsIn(step('Settle it'));
   await type(settle, toCleo);
   await expectBalances(row('Settle it', 'all three'));
+  await showing(pages.cleo, '.own-payments li', '−5.00 final');
   for (const command of repay) await type(command);
   await expectBalances([35, -100, 65]);
   expect(typed).toEqual(new Set(commandsIn(LESSON)));

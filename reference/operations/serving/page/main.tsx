@@ -1,9 +1,16 @@
-/** The script of the live page: it gets the token, and asks its own server for scenes. */
+/**
+ * The script of the live page: it gets the token, and asks its own server for scenes. It takes nothing else from its
+ * address or from other windows, so nobody can fill the form of `member/pay.tsx` for the member.
+ */
 import { render } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { Live } from '#reference/picture/live/live.tsx';
 import { Command } from '#reference/picture/live/parts.tsx';
 import type { SceneSource } from '#reference/picture/live/source.ts';
+import { Account } from './member/account.tsx';
+import { Doubt } from './member/pay.tsx';
+import { storedPending } from './member/paying.ts';
+import type { Post } from './messages.ts';
 
 const KEY = 'murmuration-token';
 const PAUSE_MS_MIN = 400;
@@ -25,24 +32,42 @@ const takeToken = (): string => {
   return given || sessionStorage.getItem(KEY) || '';
 };
 
-const sourceOf = (token: string, refused: () => void): SceneSource => {
-  const post = async <Answer,>(path: string, body: object): Promise<Answer> => {
+const noAnswer = (): never => {
+  throw new Error('the node does not answer');
+};
+
+const postWith =
+  (token: string, refused: () => void): Post =>
+  async <Answer,>(path: string, body: object, timeoutMs = ANSWER_MS_MAX): Promise<Answer> => {
     const response = await fetch(path, {
       method: 'POST',
       // A typed token can have letters that no header may have.
       headers: { authorization: `Bearer ${token.replaceAll(/[^!-~]/g, '?')}` },
       body: JSON.stringify(body),
-      signal: AbortSignal.timeout(ANSWER_MS_MAX),
-    });
+      signal: AbortSignal.timeout(timeoutMs),
+    }).catch(noAnswer);
     if (response.status === 401) refused();
-    if (!response.ok) throw new Error(`the server answered ${response.status}`);
-    return (await response.json()) as Answer;
+    const answer = (await response.json().catch(noAnswer)) as Answer & { readonly error?: string };
+    if (!response.ok) throw new Error(`the node reports an error: ${answer.error}`);
+    return answer;
   };
-  return {
-    scene: (wish) => post('/overview', wish),
-    act: (act) => post('/act', act),
-    pauseMs: (tookMs) => Math.min(PAUSE_MS_MAX, Math.max(PAUSE_MS_MIN, PAUSE_FACTOR * tookMs)),
-  };
+
+const sourceOf = (post: Post): SceneSource => ({
+  scene: (wish) => post('/overview', wish),
+  act: (act) => post('/act', act),
+  pauseMs: (tookMs) => Math.min(PAUSE_MS_MAX, Math.max(PAUSE_MS_MIN, PAUSE_FACTOR * tookMs)),
+});
+
+/** A pending order stays in sight while the page cannot ask about it. */
+const PendingOrder = () => {
+  const pending = storedPending();
+  return (
+    pending && (
+      <div class="panel" data-step="unknown">
+        <Doubt {...pending} />
+      </div>
+    )
+  );
 };
 
 interface AskProps {
@@ -58,6 +83,7 @@ const AskForToken = ({ isRefused, use }: AskProps) => (
         {isRefused && 'The token was refused. A node makes a new one at each start.'}
       </p>
     </header>
+    <PendingOrder />
     <p>For the demo, open the last address that it has printed.</p>
     <p>
       For a node, this command prints an address with the token. Add “data DIR” if the node was
@@ -91,18 +117,29 @@ const Page = () => {
   // A new address with the same port does not load the page again.
   useEffect(() => addEventListener('hashchange', () => use(takeToken())), []);
   useEffect(() => sessionStorage.setItem(KEY, token), [token]);
-  const source = useMemo(
-    () => sourceOf(token, () => setState({ token: '', isRefused: true })),
+  const post = useMemo(
+    // The refusal of an earlier token may arrive late.
+    () =>
+      postWith(token, () =>
+        setState((now) => (now.token === token ? { token: '', isRefused: true } : now)),
+      ),
     [token],
   );
+  const source = useMemo(() => sourceOf(post), [post]);
   if (token === '') return <AskForToken isRefused={isRefused} use={use} />;
   const advice = (
     <p>
       After a new start, the page can have another address. <code>{command}</code> prints it for a
-      node, and the demo prints its own.
+      node: add “data DIR” if you started it so. The demo prints its own.
     </p>
   );
-  return <Live source={source} advice={advice} />;
+  return (
+    <Live
+      key={token}
+      {...{ source, advice }}
+      member={(node, account, unit) => <Account {...{ node, account, unit, post }} />}
+    />
+  );
 };
 
 render(<Page />, document.getElementById('page')!);
