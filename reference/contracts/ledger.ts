@@ -256,9 +256,9 @@ export interface Ledger {
 
   /**
    * The records that name the account and have a verdict, sorted by timestamp, then by id. A ledger may leave out those
-   * whose timestamp is before `since`.
+   * whose timestamp is before `since`, and all but the last `count`.
    */
-  history(topic: Topic, account: Did, since?: number): readonly RecordId[];
+  history(topic: Topic, account: Did, since?: number, count?: number): readonly RecordId[];
 }
 
 /**

@@ -128,7 +128,7 @@ export interface Payment {
   readonly refunds?: RecordId;
   /**
    * A last check: if it returns a refusal, the payment is not signed. The node calls it directly before signing, when
-   * it holds all its own records.
+   * it holds all its own records. It reports the refusal when they are durable.
    */
   readonly objection?: () => Refused<'paid_already'> | undefined;
   /** The first of its `NodeTags`. If the payment survives a crash, so does the tag. */

@@ -116,10 +116,11 @@ describe.skipIf(browserMissing)('the page of a member', () => {
     await type('ben', 'join', (await type('ann', 'invite')).out.trim(), 'name', 'ben');
     const ben = await startNode('ben');
     const [, fingerprint] = await ann.said(/(\w+) asks to join/);
+    page = await openPage((await type('ben', 'page')).out.trim());
+    await showing(page, '.attention', `fingerprint to a steward: ${fingerprint}`);
     await type('ann', 'council', 'propose', 'member', fingerprint);
     await ben.said(/may owe/);
-    page = await openPage(address.href);
-    await showing(page, 'h2', 'Your account');
+    await showing(page, '.figures', '100.00');
   });
   beforeEach(async () => {
     await page.devtools('Fetch.disable');
@@ -143,7 +144,7 @@ describe.skipIf(browserMissing)('the page of a member', () => {
     }
     await type('ann', 'fault', 'cut', 'ben');
     await page.press('Enter');
-    await atStep('review', 'You pay ben 2.50 hours. eggsYour balance will be −2.50.');
+    await atStep('review', 'You pay ben 2.50 hours. eggs');
     await page.press('Enter', 5);
     expect(await timesPaid('eggs')).toBe(0);
     await page.press('Tab');
@@ -251,6 +252,11 @@ describe.skipIf(browserMissing)('the page of a member', () => {
     await showing(page, '.own-payments li', 'from ben by mistake  +4.00 with peers');
     const { id } = (await entries()).find(({ memo }) => memo === 'by mistake')!;
     await page.click('Refund');
+    await atStep('review');
+    // Cancel returns the focus to the button of the payment.
+    for (const key of ['Tab', 'Tab', 'Enter']) await page.press(key);
+    await showing(page, 'button:focus', 'Refund');
+    await page.press('Enter');
     await atStep('review', `You pay ben 4.00 hours back, for entry ${id.slice(0, 8)}.`);
     await (
       await signAndHold('Response')

@@ -9,11 +9,19 @@ import { asJson } from '#contracts/records.ts';
 import { reportOn } from '#reference/layers/layers.ts';
 import { startControl, type ControlServer } from '#reference/operations/serving/control.ts';
 import { CURRENCY, TOPIC } from '#reference/sim/cluster.ts';
+import { village } from '#test/commands/overview-village.ts';
 import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
 import { answerOf, nodeOf, run, runUntil, startCluster } from '#test/support/clusters.ts';
 import { cleanUp, temporary } from '#test/support/command.ts';
 import { foundCooperative, signEntries } from '#test/support/cooperative.ts';
-import { balancesOn, overflowPx, showing, textsOf, travelsOn } from '#test/support/live-page.ts';
+import {
+  balancesOn,
+  overflowPx,
+  showing,
+  signOn,
+  textsOf,
+  travelsOn,
+} from '#test/support/live-page.ts';
 import { openNode } from '#test/support/rig.ts';
 
 const TOKEN = 't'.repeat(43);
@@ -147,6 +155,21 @@ describe.skipIf(browserMissing)('the page of a node', () => {
       `[...document.querySelectorAll('.axis, .track')].map((each) => each.offsetWidth)`,
     );
     expect(new Set(widths).size).toBe(1);
+  });
+
+  it('signs no refund before it has shown a warning that came after the review', async () => {
+    const { nodes, pay, fork } = await village();
+    const [ann, ben] = nodes;
+    await pay(ben, ann);
+    const { page } = await open(ann);
+    await showing(page, '.own-payments', 'Refund');
+    await page.click('Refund');
+    await showing(page, '#step', 'Check before you sign');
+    await fork(1, false);
+    await signOn(page);
+    await showing(page, '.warning', 'you lose it and your refund too');
+    expect(await textsOf(page, '#step')).toEqual(['Nothing is paid yet']);
+    expect(ann.balances(TOPIC).get(ann.did)).toBe(10n);
   });
 
   it('lists the links of a node that has many', async () => {

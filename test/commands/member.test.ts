@@ -2,8 +2,9 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Node } from '#contracts/node.ts';
 import { create as createMailbox } from '#reference/layers/mailbox/mailbox.ts';
+import { createSigner } from '#reference/layers/records/signer.ts';
 import { runMethod } from '#reference/operations/methods.ts';
-import { createAccount } from '#reference/operations/overview/account.ts';
+import { createAccount } from '#reference/operations/serving/account.ts';
 import { createChanges } from '#reference/operations/serving/changes.ts';
 import { statementOf } from '#reference/operations/serving/download.ts';
 import { createOrders } from '#reference/operations/serving/orders.ts';
@@ -91,24 +92,62 @@ describe('a reviewed order', () => {
     expect(await review(payment())).toMatchObject({ state: 'unknown' });
   });
 
-  it('is paid with a forked key only after that warning', async () => {
+  it('is refused during an own fork, and has a warning after the decision', async () => {
     const { ann, cleo, pay, done, fork, decide, account, ready, review, sign } = await member();
     await pay(cleo, ann);
-    const unwarned = await ready(payment());
     const twin = await fork(2);
     expect(await review(payment())).toEqual(await sign(payment()));
     await done(runMethod(cleo, 'home.claim', { anyway: true }));
-    expect(await review(payment())).toEqual({
+    expect(await review(payment())).toMatchObject({
       state: 'refused',
       reason: expect.stringMatching(/ledger conflicts data \.\/cleo$/),
     });
     expect(account().spendable).toBe('0.00');
     await decide(await done(Promise.resolve(ann.council.checkpoint([twin]))));
-    expect(await sign(unwarned.order)).toMatchObject({ state: 'refused' });
     const { order, warnings } = await ready(payment());
     expect(warnings).toEqual([expect.stringContaining('this key has a fork')]);
     expect(await sign(order)).toMatchObject({ state: 'paid' });
     expect(await sign(order)).toMatchObject({ state: 'duplicate' });
+  });
+
+  it('is found after the key of its payee was replaced, and another one is known to be unpaid', async () => {
+    const { cluster, ann, done, ready, review, sign } = await member();
+    const [paid, unpaid] = [await ready(payment('1')), await ready(payment('2'))];
+    await sign(paid.order);
+    await runUntil(cluster, () => allAgree(cluster));
+    const account = createSigner(new Uint8Array(32)).did;
+    await done(runMethod(ann, 'council.propose', { kind: 'replace', replaces: 'ben', account }));
+    await run(cluster, 3_000);
+    expect(await review(paid.order)).toMatchObject({ state: 'duplicate' });
+    expect(await review(unpaid.order)).toMatchObject({ state: 'refused', isUnpaid: true });
+  });
+
+  it('is not called paid if the commit of its entry fails', async () => {
+    const { cluster, cleo, ready } = await member();
+    const { order } = await ready(payment());
+    cluster.places[2].disk.fail(new Error('ENOSPC'), false);
+    const both = [
+      runMethod(cleo, order.method, order.params),
+      runMethod(cleo, 'ledger.pay.preview', order.params),
+    ];
+    expect(await answerOf(cluster, Promise.allSettled(both))).toMatchObject([
+      { status: 'rejected' },
+      { status: 'rejected' },
+    ]);
+  });
+
+  it('does not take a partial refund for the whole', async () => {
+    const { ben, cleo, pay, account, ready, review, sign } = await member();
+    const entry = await pay(ben, cleo);
+    const whole = await ready({ method: 'ledger.refund', params: { entry } });
+    const part = await ready({
+      ...payment(),
+      params: { to: 'ben', amount: '0.01', refunds: entry },
+    });
+    expect(await sign(part.order)).toMatchObject({ state: 'paid' });
+    expect(await sign(part.order)).toMatchObject({ state: 'duplicate' });
+    expect(await review(whole.order)).toMatchObject({ state: 'refused', isUnpaid: true });
+    expect(account().payments[1].refund).toBe('partial');
   });
 
   it('refunds after a ruling only "anyway", and only once', async () => {
@@ -123,7 +162,7 @@ describe('a reviewed order', () => {
       reason: 'a part',
     });
     const anyway: Order = { method: 'ledger.refund', params: { entry, anyway: true } };
-    expect(await review({ ...anyway, params: { entry } })).toEqual({
+    expect(await review({ ...anyway, params: { entry } })).toMatchObject({
       state: 'refused',
       reason: expect.stringMatching(/choose "Review anyway"$/),
       anyway,
@@ -154,6 +193,15 @@ it('an account has its own last 100 payments, however many others came later', a
     104n,
     105n,
   ]);
+});
+
+it('an account says why a part of its balance cannot be spent', async () => {
+  const { ben, cleo, pay, done, decide, account } = await member();
+  const dispute = await done(cleo.dispute(TOPIC, await pay(cleo, ben), 'stale'));
+  expect(account().shortfall).toBeUndefined();
+  const accounts = lines(ben.did, cleo.did, 6);
+  await decide({ kind: 'ruling', topic: TOPIC, dispute, accounts, reason: 'a part' });
+  expect(account().shortfall).toMatch(/^You are 0\.06 hours short of credit, .* a ruling/);
 });
 
 it('a statement has the own payments of its days', async () => {

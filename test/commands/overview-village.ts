@@ -31,8 +31,8 @@ export const village = async (options: Partial<ClusterOptions> = {}) => {
   };
   const pay = (from: Node, to: Pick<Node, 'did'>, more = {}) =>
     done(from.pay({ currency: CURRENCY, to: to.did, amount: 10n, ...more }));
-  /** The member signs their first entry again with other memos, until the new entry displaces the first. */
-  const fork = async (index: number) => {
+  /** The member signs their first entry again with other memos, until the new entry displaces the first, or does not. */
+  const fork = async (index: number, displaces = true) => {
     const { signer } = cluster.places[index]!;
     const records = referenceLayers.records({
       content: referenceLayers.content(),
@@ -45,7 +45,7 @@ export const village = async (options: Partial<ClusterOptions> = {}) => {
     } = recordsOf(cluster.places[0]!).find(({ author }) => author === signer.did)!;
     for (let count = 0; ; count += 1) {
       const twin = records.sign({ ...draft, body: { ...draft.body, memo: `${count}` } }, signer);
-      if (twin.id > id) continue;
+      if (displaces ? twin.id > id : twin.id < id) continue;
       await answerOf(cluster, nodes[0].imported(TOPIC, [asJson(twin)]));
       await agree();
       return twin.id;

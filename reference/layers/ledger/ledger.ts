@@ -211,11 +211,12 @@ export const ledgerWith =
       tips: (topic, authors) => tipsIn(rows, stateOf(topic), authors),
       conflicts: (topic, authors) => conflictsIn(rows, stateOf(topic), authors),
       disputes: disputes.inTopic,
-      history(topic, account, since = -Infinity) {
+      history(topic, account, since = -Infinity, count = Infinity) {
         const history = stateOf(topic).accounts.get(account)?.history ?? [];
         return history
           .filter((row) => timestamps.at(row) >= since)
           .sort(byTime)
+          .slice(-count)
           .map((row) => ids.at(row));
       },
     };

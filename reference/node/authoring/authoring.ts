@@ -164,7 +164,15 @@ export const createAuthoring = (options: AuthoringOptions): Authoring => {
   const { keysOf } = council.succession;
   const { contest, dispute } = createContests({ self, author, publish, ledger, keysOf });
   const tags = createTags(host.store, effectRunner.write);
-  const statements = createStatements({ author, attestations, publish, tags, dispute });
+  const whenDurable = (): Promise<void> => effectRunner.write([]);
+  const statements = createStatements({
+    author,
+    attestations,
+    publish,
+    tags,
+    whenDurable,
+    dispute,
+  });
   const freeze = createFreezing({
     host,
     timestampFor,

@@ -13,6 +13,8 @@ export interface StatementsOptions {
   readonly attestations: Pick<Attestations, 'objection' | 'body'>;
   readonly publish: Publish;
   readonly tags: Node['tags'];
+  /** Resolves when all earlier commits are durable, and rejects if one has failed. */
+  readonly whenDurable: () => Promise<void>;
   readonly dispute: Contests['dispute'];
 }
 
@@ -21,16 +23,24 @@ export const createStatements = ({
   attestations,
   publish,
   tags,
+  whenDurable,
   dispute,
 }: StatementsOptions): Statements => ({
-  pay: (payment) =>
-    publish<PaymentStatus | 'paid_already'>(ledgerTopic(payment.currency), () => {
+  pay(payment) {
+    const paying = publish<PaymentStatus | 'paid_already'>(ledgerTopic(payment.currency), () => {
       const signed = payment.objection?.() ?? author.pay(payment);
       // Commits keep their order, so the tag is durable first. If its commit fails, so does that of the payment.
       if (signed.ok && payment.tag)
         tags.set(signed.value.record.id, [payment.tag]).catch(() => undefined);
       return signed;
-    }),
+    });
+    if (!payment.objection) return paying;
+    // The entry that an objection has found may still be lost with its commit.
+    return paying.then(async (paid) => {
+      if (!paid.ok && paid.status === 'paid_already') await whenDurable();
+      return paid;
+    });
+  },
   tags,
   enter: (currency, body) => publish(ledgerTopic(currency), () => author.enter(currency, body)),
   publish: (topic, text) => publish<PublishStatus>(topic, () => author.note(topic, text)),

@@ -121,7 +121,7 @@ export const createLedgers = (options: LedgersOptions): Ledgers => {
     tips: (topic, authors) => of(topic).tips(topic, authors),
     conflicts: (topic, authors) => of(topic).conflicts(topic, authors),
     disputes: (topic) => of(topic).disputes(topic),
-    history: (topic, account, since) => of(topic).history(topic, account, since),
+    history: (topic, account, since, count) => of(topic).history(topic, account, since, count),
 
     open(topic) {
       followed.add(topic);

@@ -36,7 +36,7 @@ export const createHistory = (
     return { record, verdict, standing, settled, change: counts ? changeOf(record, account) : 0n };
   };
   return (topic, account, since = -Infinity, count = Infinity) => {
-    const ids = ledger.history(topic, account, since);
+    const ids = ledger.history(topic, account, since, count);
     // From the end, because most queries are about the last days of many years.
     const before =
       since === -Infinity ? -1 : ids.findLastIndex((id) => stored(id).timestamp < since);

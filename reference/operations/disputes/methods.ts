@@ -2,46 +2,17 @@
 import * as z from 'zod';
 import type { Currency } from '#contracts/genesis.ts';
 import { HASH_PATTERN, ledgerTopic, type RecordId, type Topic } from '#contracts/identifiers.ts';
-import type { Chronicle, DisputeView, HistoryRow, Node } from '#contracts/node.ts';
+import type { Chronicle, DisputeView, Node } from '#contracts/node.ts';
 import { isObjection, meaningOf } from '#contracts/objections.ts';
-import { accepted, refused, type Refused } from '#contracts/outcome.ts';
-import type { DisputeBody, EntryBody, SignedRecord } from '#contracts/records.ts';
-import { quoted } from '#reference/terminal/text.ts';
+import type { DisputeBody } from '#contracts/records.ts';
 import { formatAmount } from '../amounts.ts';
 import { nameOf } from '../people.ts';
-import { dateOf } from '../entry-date.ts';
-import { entryOf, idPrefix, refundableOf } from '../entries.ts';
+import { entryOf, idPrefix } from '../entries.ts';
 import { change, currencyOf, currency, memo, method, none, ok } from '../method.ts';
-import { gist } from '../council/decisions.ts';
-import { replacedAlready } from '../council/replacements.ts';
-import { keyWarningOf } from '../credit/forks.ts';
-import { explainFork, explainRefusal } from '../credit/refusals.ts';
-import { rulingsIn } from '../payments/journal.ts';
-import { previewOf } from '../payments/preview.ts';
-import { short } from '../phrases.ts';
-import { notFollowed, unitOf, unitText } from '../units.ts';
+import { explainFork } from '../credit/refusals.ts';
+import { notFollowed, unitOf } from '../units.ts';
+import { giving, previewRefund, refund } from './refund.ts';
 import { effectOf, stateOf } from './state.ts';
-
-/** Refuses an entry about which the stewards have ruled, because to give it back as well moves the amount twice. */
-const ruledAlready = (
-  node: Node,
-  { id, topic }: SignedRecord,
-): Refused<'ruled_already'> | undefined => {
-  const disputes = new Set(
-    node
-      .disputes(topic)
-      .filter(({ dispute }) => dispute.entry === id && dispute.state === 'ruled')
-      .map(({ dispute }) => dispute.id),
-  );
-  const found = rulingsIn(node, topic).find(({ ruling }) => disputes.has(ruling.dispute));
-  return (
-    found &&
-    refused(
-      'ruled_already',
-      `the stewards have decided about this entry (${gist(node, found.ruling)}). To give it back as well, add the word "anyway"`,
-    )
-  );
-};
 
 const objection = z.strictObject({
   entry: idPrefix,
@@ -114,92 +85,6 @@ const list = (node: Node, asked: z.infer<typeof where>) => {
   if (!found.ok) return found;
   const currencies = asked.everywhere ? node.network.genesis.currencies : [found.value];
   return ok(currencies.flatMap((each) => disputesIn(node, each)));
-};
-
-/** The own entries that gave an entry back, in whole or in part: nobody gives twice by a slip of the hand. */
-const refundsOf = (node: Node, { id, topic }: SignedRecord): readonly HistoryRow[] =>
-  node.history(topic, node.did).filter(({ record, verdict, standing }) => {
-    const counts = verdict.status === 'accepted' && standing === 'stands';
-    const { refunds } = record.body as EntryBody;
-    return counts && record.author === node.did && refunds === id;
-  });
-
-const giving = z.strictObject({
-  entry: idPrefix,
-  memo: memo.optional(),
-  /** Also an entry about which the stewards have ruled. */
-  anyway: z.boolean().optional(),
-});
-
-/** The payment that gives back what an entry gave this node, to whoever signed it. */
-const readRefund = (node: Node, asked: z.infer<typeof giving>) => {
-  const found = refundableOf(node, asked.entry);
-  if (!found.ok) return found;
-  const { record, change } = found.value;
-  const currencies = node.network.genesis.currencies;
-  const currency = currencies.find((each) => record.topic === ledgerTopic(each.name))!;
-  const { name, decimals } = currency;
-  if (record.author === node.did || change <= 0n) {
-    const gave = formatAmount(change, decimals, true);
-    return refused(
-      'nothing_to_refund',
-      `entry ${record.id} changed your balance by ${gave} ${unitText(unitOf(currency))}`,
-    );
-  }
-  const replaced = replacedAlready(node, record.author);
-  if (replaced) {
-    return refused(
-      replaced.status,
-      `${replaced.reason}. Pay that one with "npm run node pay TO AMOUNT"`,
-    );
-  }
-  const [before, ...others] = refundsOf(node, record);
-  if (before) {
-    const given = others.reduce((sum, each) => sum - each.change, -before.change);
-    if (given >= change) {
-      return refused('refunded_already', `entry ${before.record.id} gave it back: see "npm run node history"`); // prettier-ignore
-    }
-    const [part, whole, rest] = [given, change, change - given].map((each) => formatAmount(each, decimals)); // prettier-ignore
-    const to = quoted(nameOf(record.author, node.network.genesis));
-    return refused(
-      'refunded_already',
-      `${part} of ${whole} ${unitText(unitOf(currency))} is given back. To give back the rest: npm run node pay ${to} ${rest} ${name} refunds ${short(record.id)}`,
-    );
-  }
-  const ruled = asked.anyway ? undefined : ruledAlready(node, record);
-  if (ruled) return ruled;
-  const draft = {
-    currency: name,
-    to: record.author,
-    amount: change,
-    refunds: record.id,
-    ...(asked.memo === undefined ? {} : { memo: asked.memo }),
-  };
-  return accepted({ currency, record, draft });
-};
-
-const previewRefund = async (node: Node, asked: z.infer<typeof giving>) => {
-  const read = readRefund(node, asked);
-  return read.ok ? previewOf(node, read.value.currency, read.value.draft) : read;
-};
-
-const refund = async (node: Node, asked: z.infer<typeof giving>) => {
-  const read = readRefund(node, asked);
-  if (!read.ok) return read;
-  const { currency, record, draft } = read.value;
-  const paid = await node.pay(draft);
-  if (!paid.ok) return explainRefusal(node, currency, draft.amount, paid);
-  return ok({
-    id: paid.value,
-    refunds: record.id,
-    to: nameOf(record.author, node.network.genesis),
-    amount: formatAmount(draft.amount, currency.decimals),
-    ...unitOf(currency),
-    peers: node.peers().length,
-    isRunning: node.address !== undefined,
-    ...dateOf(node, paid.value),
-    ...keyWarningOf(node, record.topic),
-  });
 };
 
 const freeze = async (node: Node) => {

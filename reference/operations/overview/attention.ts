@@ -10,7 +10,7 @@ import { counted } from '#reference/terminal/printable.ts';
 import { leftToPerson } from '../council/votes.ts';
 import type { ForkedKey, ForkState } from '../credit/forks.ts';
 import { stateOf } from '../disputes/state.ts';
-import { openRequestCount, requestsText } from '../joining/requests.ts';
+import { newcomerView, openRequestCount, requestsIn, requestsText } from '../joining/requests.ts';
 import { nameOf } from '../people.ts';
 import { clockText } from '../phrases.ts';
 import { unitOf, unitText } from '../units.ts';
@@ -197,6 +197,15 @@ const newcomers: Check = (node, { council }) => {
   return count > 0 ? notice(requestsText(count), 'council waiting') : undefined;
 };
 
+const admission: Check = (node) => {
+  const { newcomer } = newcomerView(node);
+  return newcomer && requestsIn(node).has(node.did)
+    ? {
+        text: `You wait for admission. Read out your fingerprint to a steward: ${newcomer.fingerprint}`,
+      }
+    : undefined;
+};
+
 const quarantine: Check = (node, situation) => {
   // The notice about a fork already covers the records that it displaced.
   const forked = new Set([...keysIn(situation, 'undecided'), ...keysIn(situation, 'frozen')]);
@@ -236,6 +245,7 @@ const CHECKS = [
   restoredSteward,
   splitVotes,
   links,
+  admission,
   clock,
   disputes,
   votes,

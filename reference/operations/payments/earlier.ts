@@ -1,7 +1,8 @@
 /** The payments that this member has signed, for the guards against paying twice. */
-import { ledgerTopic, type Did, type RecordId } from '#contracts/identifiers.ts';
-import type { Node } from '#contracts/node.ts';
-import { netsOf, type EntryBody } from '#contracts/records.ts';
+import { ledgerTopic, type Did, type RecordId, type Topic } from '#contracts/identifiers.ts';
+import type { Node, Payment } from '#contracts/node.ts';
+import { netsOf, type EntryBody, type SignedRecord } from '#contracts/records.ts';
+import { isCounting } from './journal.ts';
 
 export interface Earlier {
   readonly id: RecordId;
@@ -25,6 +26,57 @@ export const transfersOf = (
   amount: bigint,
 ): readonly string[] => node.council.keysOf(payee).map((key) => transferOf(currency, key, amount));
 
+/** The `transfer` of an own entry, if it has exactly one payee. */
+const transferIn = (
+  { body }: SignedRecord,
+  currency: string,
+  own: readonly Did[],
+): string | undefined => {
+  const [payee, ...others] = [...netsOf((body as EntryBody).accounts)].filter(
+    ([did]) => !own.includes(did),
+  );
+  return payee && others.length === 0 ? transferOf(currency, ...payee) : undefined;
+};
+
+/** The records of an author since a time that count, oldest first. The dates of a chain never fall. */
+const chainSince = (
+  node: Node,
+  topic: Topic,
+  author: Did,
+  since: number,
+): readonly SignedRecord[] => {
+  const held = node.knowledge(topic);
+  const records: SignedRecord[] = [];
+  for (let sequence = held.clock().get(author) ?? 0; sequence > 0; sequence -= 1) {
+    const rows = held.run(author, sequence, sequence).map((id) => node.judged(id));
+    const counting = rows.filter(isCounting).map(({ record }) => record);
+    const recent = counting.filter(({ timestamp }) => timestamp >= since);
+    if (counting.length > 0 && recent.length === 0) break;
+    records.push(...recent);
+  }
+  return records.reverse();
+};
+
+/**
+ * The entries since a time with which this member has made exactly this payment, oldest first. It reads only her own
+ * chains, because she may have received thousands of payments since then.
+ */
+export const equalEntries = (node: Node, payment: Payment, since: number): readonly RecordId[] => {
+  const { currency, to, amount, memo = '', refunds } = payment;
+  const own = node.council.keysOf(node.did);
+  const transfers = new Set<string | undefined>(transfersOf(node, currency, to, amount));
+  const isEqual = (record: SignedRecord): boolean => {
+    if (record.kind !== 'icn/entry/1') return false;
+    const body = record.body as EntryBody;
+    const isAlike = (body.memo ?? '') === memo && body.refunds === refunds;
+    return isAlike && transfers.has(transferIn(record, currency, own));
+  };
+  return own
+    .flatMap((key) => chainSince(node, ledgerTopic(currency), key, since).filter(isEqual))
+    .sort((one, other) => one.timestamp - other.timestamp)
+    .map(({ id }) => id);
+};
+
 /**
  * The payments that this member has signed since a time, also under a replaced key: the oldest first, and those that
  * were given back last.
@@ -43,12 +95,11 @@ export const earlierPayments = (
     const refunded = new Set(records.map(({ body }) => (body as EntryBody).refunds));
     // An entry may name two of the own keys.
     const distinct = [...new Map(records.map((each) => [each.id, each])).values()];
-    return distinct.flatMap(({ id, timestamp, author, body }) => {
-      const { accounts, memo = '', refunds } = body as EntryBody;
-      const [payee, ...others] = [...netsOf(accounts)].filter(([did]) => !own.includes(did));
-      if (!own.includes(author) || refunds || !payee || others.length > 0) return [];
-      const transfer = transferOf(currency, ...payee);
-      return [{ id, timestamp, transfer, memo, isGivenBack: refunded.has(id) }];
+    return distinct.flatMap((record) => {
+      const { id, timestamp, author, body } = record;
+      const { memo = '', refunds } = body as EntryBody;
+      const transfer = own.includes(author) && !refunds && transferIn(record, currency, own);
+      return transfer ? [{ id, timestamp, transfer, memo, isGivenBack: refunded.has(id) }] : [];
     });
   };
   return currencies

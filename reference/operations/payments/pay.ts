@@ -13,9 +13,9 @@ import { currency, currencyOf, memo, ok, person } from '../method.ts';
 import { nameOf } from '../people.ts';
 import { short } from '../phrases.ts';
 import { unitOf } from '../units.ts';
-import { earlierPayments, transfersOf, type Earlier } from './earlier.ts';
+import { earlierPayments, equalEntries, transfersOf, type Earlier } from './earlier.ts';
 import { createFindPayee } from './payee.ts';
-import { previewOf } from './preview.ts';
+import { awaitTurn, previewOf } from './preview.ts';
 
 export const payment = z.strictObject({
   to: person,
@@ -41,7 +41,18 @@ const twiceText = (payee: string, before: Earlier, nowMs: number): string => {
   return `you paid ${payee} the same ${counted(seconds, 'second', 'seconds')} ago: entry ${short(before.id)}`;
 };
 
-/** Reads what was typed. `recentTwin` finds an equal payment that may make this one a mistake. */
+/** An equal payment of the last minutes that was not given back. */
+const recentTwin = (
+  node: Node,
+  { currency, to, amount, memo = '', refunds }: Payment,
+): Earlier | undefined => {
+  if (refunds) return undefined;
+  const transfers = transfersOf(node, currency, to, amount);
+  return earlierPayments(node, node.now() - TWICE_MS, [currency]).findLast(
+    (each) => transfers.includes(each.transfer) && each.memo === memo && !each.isGivenBack,
+  );
+};
+
 const readPayment = (node: Node, asked: Asked) => {
   const found = currencyOf(node, asked.currency);
   if (!found.ok) return found;
@@ -54,13 +65,6 @@ const readPayment = (node: Node, asked: Asked) => {
   if (refunds && !refunds.ok) return refunds;
   const { did } = to.value;
   const { once } = asked;
-  const transfers = transfersOf(node, name, did, amount.value);
-  const isEqual = (earlier: Earlier): boolean =>
-    transfers.includes(earlier.transfer) && earlier.memo === (asked.memo ?? '');
-  const equalSince = (since: number): readonly Earlier[] =>
-    refunds ? [] : earlierPayments(node, since, [name]).filter(isEqual);
-  const recentTwin = (): Earlier | undefined =>
-    equalSince(node.now() - TWICE_MS).findLast(({ isGivenBack }) => !isGivenBack);
   if (asked.spendable && paysUnspendably(node, topic)) {
     return refused('key_forked', keyWarningOf(node, topic).keyWarning!);
   }
@@ -72,20 +76,19 @@ const readPayment = (node: Node, asked: Asked) => {
     ...(refunds && { refunds: refunds.value.record.id }),
     ...(once && {
       objection() {
-        const byDate = equalSince(once.since).toSorted((a, b) => a.timestamp - b.timestamp);
-        const found = byDate[once.nth - 1];
-        return found && refused('paid_already', `entry ${found.id} has paid it`);
+        const found = equalEntries(node, draft, once.since)[once.nth - 1];
+        return found && refused('paid_already', `entry ${found} has paid it`);
       },
     }),
   };
-  return accepted({ currency: found.value, draft, note: to.value.note, equalSince, recentTwin });
+  return accepted({ currency: found.value, draft, note: to.value.note });
 };
 
 export const pay = async (node: Node, asked: Asked) => {
   const read = readPayment(node, asked);
   if (!read.ok) return read;
-  const { currency, draft, recentTwin } = read.value;
-  const before = asked.once ? undefined : recentTwin();
+  const { currency, draft } = read.value;
+  const before = asked.once ? undefined : recentTwin(node, draft);
   const paid = await node.pay(draft);
   if (!paid.ok) return explainRefusal(node, currency, draft.amount, paid);
   const payee = nameOf(draft.to, node.network.genesis);
@@ -116,17 +119,22 @@ const earliestNextDate = (node: Node, topic: Topic): number => {
   return tips.length === 1 ? node.judged(tips[0]!.id).record.timestamp : 0;
 };
 
-/** With the `once` of its answer, `pay` signs only if no equal payment was signed after this preview. */
+/**
+ * With the `once` of its answer, `pay` signs only if no equal payment was signed after this preview. If it is given
+ * a `once`, it reports `paid_already` even where the same payment would be refused by now.
+ */
 export const previewPayment = async (node: Node, asked: Asked) => {
-  const read = readPayment(node, asked);
-  if (!read.ok) return read;
-  const { currency, draft, equalSince, recentTwin } = read.value;
+  const lenient = readPayment(node, { ...asked, anyway: true, spendable: false });
+  if (!lenient.ok) return lenient;
+  const { currency, draft } = lenient.value;
   const since = earliestNextDate(node, currency.topic);
   // A payment that is signed while the preview waits must count as a later one.
-  const once = { since, nth: equalSince(since).length + 1 };
-  const preview = await previewOf(node, currency, draft);
+  const once = { since, nth: equalEntries(node, draft, since).length + 1 };
+  const read = (await awaitTurn(node, currency.name, draft.objection)) ?? readPayment(node, asked);
+  if (!read.ok) return read;
+  const preview = previewOf(node, currency, draft);
   if (!preview.ok) return preview;
-  const before = recentTwin();
+  const before = recentTwin(node, draft);
   const note = read.value.note ?? (before && twiceText(preview.value.to, before, node.now()));
   return ok({ ...preview.value, once, ...(note !== undefined && { note }) });
 };

@@ -14,28 +14,27 @@ import { unitOf } from '../units.ts';
 const ONLY_A_PREVIEW = refused('paid_already', 'a preview signs nothing');
 
 /**
- * Signs nothing. It waits, as a payment does, until the node holds all its own records and has signed the payments
- * that waited before it. So the objection of the payment sees them.
+ * Waits, as a payment does, until the node holds all its own records, and earlier payments are durable. Returns a
+ * refusal if the node may not sign, or if `objection` has one.
  */
-export const previewOf = async (node: Node, currency: Currency, payment: Payment) => {
-  const objection = () => payment.objection?.() ?? ONLY_A_PREVIEW;
-  const stopped = await node.pay({ ...payment, objection });
-  if (!stopped.ok && stopped !== ONLY_A_PREVIEW) return stopped;
+export const awaitTurn = async (node: Node, currency: string, objection?: Payment['objection']) => {
+  const stop = () => objection?.() ?? ONLY_A_PREVIEW;
+  const stopped = await node.pay({ currency, to: node.did, amount: 0n, objection: stop });
+  return stopped.ok || stopped === ONLY_A_PREVIEW ? undefined : stopped;
+};
 
-  const { to, amount } = payment;
+/** The ledger judges only signed entries, so it may still refuse a payment that passes here. */
+export const previewOf = (node: Node, currency: Currency, { to, amount }: Payment) => {
   const topic = ledgerTopic(currency.name);
   const warning = keyWarningOf(node, topic);
   if (isStoppedByFork(node, topic)) return refused('sequence_conflict', warning.keyWarning!);
   const { balance, limit } = node.credit(topic, node.did);
   if (amount > balance + limit) return refused('over_limit', overLimit(node, currency, amount));
-  const after = (node.balances(topic).get(node.did) ?? 0n) - amount;
   return ok({
     to: nameOf(to, node.network.genesis),
     did: to,
     amount: formatAmount(amount, currency.decimals),
     ...unitOf(currency),
-    /** The balance of the payer after it. */
-    after: formatAmount(after, currency.decimals, true),
     ...warning,
   });
 };

@@ -29,21 +29,18 @@ const STATES: { readonly [status: string]: Failure['state'] } = {
   node_not_running: 'unknown',
 };
 
+/** A preview has these refusals only after it has looked for an entry that pays the order. */
+const UNPAID = new Set(['over_limit', 'person_replaced', 'refunded_in_part', 'ruled_already']);
+
 /** The end of a refusal that a person can override. */
 const ANYWAY = /add the word "anyway"$/;
 
 type Preview = ResultOf<'ledger.refund.preview'> & Partial<ResultOf<'ledger.pay.preview'>>;
 
-/**
- * A name may come to mean another key, so the order has the DID that the person has seen. It pays with a forked key
- * only if she has seen that warning.
- */
-const pinned = (
-  { method, params }: Order,
-  { did, currency, once, keyWarning }: Preview,
-): Order => ({
+/** A name may come to mean another key, so the order has the DID that the person has seen. */
+const pinned = ({ method, params }: Order, { did, currency, once }: Preview): Order => ({
   method,
-  params: once ? { ...params, to: did, currency, once, spendable: !keyWarning } : params,
+  params: once ? { ...params, to: did, currency, once } : params,
 });
 
 export interface Orders {
@@ -59,7 +56,10 @@ export const createOrders = (run: RunMethod, changes: Changes, dataWords: string
 
   const failureOf = ({ method, params }: Order, { status, reason }: Refused<string>): Failure => ({
     state: STATES[status] ?? 'refused',
-    reason: here(reason.replace(ANYWAY, 'choose "Review anyway"')),
+    isUnpaid: UNPAID.has(status),
+    reason: here(
+      reason.replace(ANYWAY, 'choose "Review anyway"').replace(/(?<=^entry )\w{64}/, brief),
+    ),
     ...(ANYWAY.test(reason) && { anyway: { method, params: { ...params, anyway: true } } }),
   });
 
@@ -69,18 +69,18 @@ export const createOrders = (run: RunMethod, changes: Changes, dataWords: string
       const answer = await changes.ask(() => run(`${order.method}.preview`, order.params));
       if (!answer.ok) return failureOf(order, answer);
       const preview = answer.value as Preview;
-      const { to, did, amount, after, note, keyWarning } = preview;
+      const { to, did, amount, note, keyWarning, forkWarning } = preview;
       const { memo, entry } = order.params;
       const review = {
         order: pinned(order, preview),
         to,
         did,
         amount,
-        after,
         unit: unitText(preview),
         ...(typeof memo === 'string' && { memo: printable(memo) }),
         ...(typeof entry === 'string' && { refunds: brief(entry) }),
-        warnings: warningsOf(note, keyWarning, answer.loss?.reason),
+        notes: warningsOf(note),
+        warnings: warningsOf(keyWarning, forkWarning, answer.loss?.reason),
       };
       return { state: 'ready', review };
     },

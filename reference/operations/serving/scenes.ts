@@ -5,11 +5,11 @@ import type { SceneCell, Scene, Table, Wish } from '#reference/picture/live/scen
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { dialledAt } from '../network/link-advice.ts';
 import { ownHosts, reachableAt } from '../network/reachable.ts';
-import { createAccount } from '../overview/account.ts';
 import { createOverview } from '../overview/overview.ts';
 import { bounded } from '../overview/shown.ts';
 import { nameOf } from '../people.ts';
 import { short } from '../phrases.ts';
+import { createAccount } from './account.ts';
 import { eventLine, eventView } from './events.ts';
 import { newsOf } from './news.ts';
 

@@ -55,8 +55,8 @@ export interface ShownPayment {
 export interface OwnPayment extends ShownPayment {
   /** What it adds to her balance if it counts, with its sign. */
   readonly change: string;
-  /** Only for a payment that she has received. */
-  readonly refund?: 'possible' | 'made';
+  /** Only for a payment that she has received, and that is no refund itself. */
+  readonly refund?: 'possible' | 'partial' | 'made';
 }
 
 /** The account of the member whose page it is, in the currency of the overview. */
@@ -65,6 +65,8 @@ export interface OwnAccount {
   readonly id: string;
   /** The largest amount that her node would sign now. */
   readonly spendable: string;
+  /** Why that is less than her balance and her grants promise, if it is. */
+  readonly shortfall?: string;
   /** Newest first. */
   readonly payments: readonly OwnPayment[];
 }

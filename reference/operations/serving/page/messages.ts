@@ -18,8 +18,9 @@ export interface Review {
   readonly memo?: string;
   /** The beginning of the id of the entry that it gives back. */
   readonly refunds?: string;
-  /** The balance of the payer after it. */
-  readonly after: string;
+  /** About a new payee, or an equal payment some seconds ago. */
+  readonly notes: readonly string[];
+  /** About forks and lost records. The member must have seen each one before she signs. */
   readonly warnings: readonly string[];
 }
 
@@ -31,6 +32,8 @@ export interface Review {
 export interface Failure {
   readonly state: 'refused' | 'duplicate' | 'unknown';
   readonly reason: string;
+  /** Whether a refused review shows that no earlier request has paid the order. */
+  readonly isUnpaid?: boolean;
   readonly anyway?: Order;
 }
 

@@ -44,6 +44,7 @@ const Row = ({ payment, paying }: { readonly payment: OwnPayment; readonly payin
         {counts && <span data-reach={reachOf(payment)}>{reachOf(payment)}</span>}{' '}
         <Time atMs={atMs} /> <code>{id.slice(0, 8)}</code>
       </small>{' '}
+      {refund === 'partial' && <small>partly refunded</small>}
       {refund === 'made' && <small>refunded</small>}
       {refund === 'possible' && (
         <span class="buttons">
@@ -69,7 +70,7 @@ interface AccountProps {
 }
 
 export const Account = ({ node, account, unit, post }: AccountProps) => {
-  const { id, spendable, payments } = account;
+  const { id, spendable, shortfall, payments } = account;
   const paying = usePaying(post, id);
   const [isLong, setLong] = useState(false);
   const shown = isLong ? payments : payments.slice(0, FEW);
@@ -91,6 +92,7 @@ export const Account = ({ node, account, unit, post }: AccountProps) => {
           </dd>
         </div>
       </dl>
+      {shortfall !== undefined && <p class="legend">{shortfall}</p>}
       <Attention nodes={[node]} />
       <div class="daily">
         <Pay {...{ paying, node, unit }} />

@@ -6,7 +6,7 @@ import type { Overview } from '#reference/picture/live/scene.ts';
 import type { Review } from '../messages.ts';
 import type { Paying, Pending } from './paying.ts';
 
-const FIRST_WORD = /^(?:the|this|there|your?|it|entry|expected) /;
+const FIRST_WORD = /^(?:the|this|another|there|your?|it|entry|expected) /;
 /** People copy a command, a DID or an amount from the end of a text. */
 const OPEN_END = /npm run|npx |did:key:|: type |\?$/;
 
@@ -30,7 +30,7 @@ const Transfer = ({ verb, review }: { readonly verb: string; readonly review: Re
   </p>
 );
 
-const Warnings = ({ warnings }: Review) => (
+const Warnings = ({ warnings }: Pick<Review, 'warnings'>) => (
   <>
     {warnings.map((text) => (
       <p class="warning" key={text}>
@@ -69,7 +69,7 @@ const contentOf = ({ step, review, sign, close }: Paying): Content | undefined =
       return {
         title: 'Nothing is paid',
         body: <Reason text={reason} />,
-        ...(anyway && { buttons: { 'Review anyway': () => review(anyway) } }),
+        buttons: { Close: close, ...(anyway && { 'Review anyway': () => review(anyway) }) },
       };
     }
     case 'review':
@@ -79,11 +79,8 @@ const contentOf = ({ step, review, sign, close }: Paying): Content | undefined =
           <>
             {step.unpaid !== undefined && <Reason text={step.unpaid} />}
             <Transfer verb="You pay" review={step.review} />
-            <Warnings {...step.review} />
-            <p>
-              Your balance will be {step.review.after.replace('-', '−')}. You cannot take a signed
-              payment back.
-            </p>
+            <Warnings warnings={[...step.review.notes, ...step.review.warnings]} />
+            <p>You cannot take a signed payment back.</p>
             <p class="legend">
               The payee’s DID is <code>{step.review.did}</code>
             </p>
@@ -100,7 +97,10 @@ const contentOf = ({ step, review, sign, close }: Paying): Content | undefined =
           <>
             <Reason text={step.reason} />
             <Doubt {...step} />
-            <p>This page keeps asking the node. That pays nothing.</p>
+            <p>
+              This page keeps asking. A question pays nothing. If you start the node again, keep
+              this tab, and open its new address in another one.
+            </p>
           </>
         ),
         buttons: { 'Stop asking': close },
@@ -124,9 +124,7 @@ const contentOf = ({ step, review, sign, close }: Paying): Content | undefined =
         body: (
           <>
             <Transfer verb="You paid" review={step.review} />
-            <p>
-              Your node has signed that after this review, perhaps for another tab or a command.
-            </p>
+            <p>That happened while this review was open, perhaps in another tab or a terminal.</p>
             <Reason text={step.reason} />
           </>
         ),
@@ -155,12 +153,18 @@ export const Pay = ({ paying, node, unit }: PayProps) => {
   const panel = useRef<HTMLDivElement>(null);
   const form = useRef<HTMLFormElement>(null);
   const first = useRef(step);
+  /** The field or button with which she has begun. */
+  const opener = useRef<HTMLElement>(null);
 
   // The panel gets the focus, and not its button, so that a held Enter key signs nothing.
   useLayoutEffect(() => {
     const isPaid = step.name === 'paid' || step.name === 'duplicate';
     if (isPaid && step.review.refunds === undefined) form.current!.reset();
-    if (step !== first.current) (panel.current ?? form.current!.querySelector('input')!).focus();
+    if (step === first.current) return;
+    const { activeElement } = document;
+    if (activeElement?.closest('.pay form, .own-payments'))
+      opener.current = activeElement as HTMLElement;
+    (panel.current ?? opener.current)?.focus();
   }, [step.name === 'unknown' || step]);
 
   const submit = (event: Event): void => {

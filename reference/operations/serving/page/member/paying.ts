@@ -59,11 +59,12 @@ const unsigned = (review: Review, failure: Failure): Step => {
       };
 };
 
-/** The step after a new review of a pending order. A refusal does not show whether an earlier request has paid. */
+/** The step after a new review of a pending order. */
 const resolved = ({ review, sentAtMs }: Pending, answer: ReviewAnswer): Step => {
   if (answer.state === 'ready') {
     return { name: 'review', review: answer.review, unpaid: 'the node has not signed it' };
   }
+  if (answer.isUnpaid) return { name: 'refused', failure: answer };
   return answer.state === 'duplicate'
     ? { name: 'paid', review: { ...review, warnings: [] }, proof: answer.reason }
     : { name: 'unknown', review, sentAtMs, reason: answer.reason };
@@ -119,6 +120,9 @@ export const usePaying = (post: Post, accountId: string): Paying => {
     // A browser reports a refused connection like a lost answer. If this question fails, nothing is paid for sure.
     const probe = await ask<ReviewAnswer>('/review', shown.order);
     if (probe.state !== 'ready') return unsigned(shown, probe);
+    if (probe.review.warnings.some((text) => !shown.warnings.includes(text))) {
+      return { name: 'review', review: probe.review, unpaid: 'there is a new warning' };
+    }
 
     const pending = remember(probe.review);
     const answer = await ask<SignAnswer>('/sign', probe.review.order);

@@ -6,9 +6,11 @@ import type { EntryBody } from '#contracts/records.ts';
 import type { Overview, OwnAccount, OwnPayment } from '#reference/picture/live/scene.ts';
 import { formatAmount } from '../amounts.ts';
 import { isStoppedByFork } from '../credit/forks.ts';
+import { shortfallsIn } from '../credit/shortfalls.ts';
+import { createNewest } from '../overview/newest.ts';
+import { createShow, PAYMENTS_MAX } from '../overview/shown.ts';
 import { bookingOf, inOrder, isCounting, rulingsOf, type Booking } from '../payments/journal.ts';
-import { createNewest } from './newest.ts';
-import { createShow, PAYMENTS_MAX } from './shown.ts';
+import { unitText } from '../units.ts';
 
 /** The newest bookings that name the member, also under a replaced key, oldest first. */
 const bookingsOf = (node: Node, topic: Topic, { payments }: Overview): readonly Booking[] => {
@@ -39,12 +41,16 @@ const paymentsOf = (node: Node, currency: Currency, overview: Overview): readonl
     const change = changeOf(booking);
     // Such a ruling only moves the balance of a replaced key to the new one.
     if (booking.isRuling && change === 0n) return [];
-    const isReceived = change > 0n && isCounting(booking) && !booking.isRuling;
+    const { refunds } = booking.record.body as EntryBody;
+    const isReceived = change > 0n && isCounting(booking) && !booking.isRuling && !refunds;
+    const given = givenBack(booking);
     return [
       {
         ...show(booking),
         change: formatAmount(change, currency.decimals, true),
-        ...(isReceived && { refund: givenBack(booking) < change ? 'possible' : 'made' }),
+        ...(isReceived && {
+          refund: given === 0n ? 'possible' : given < change ? 'partial' : 'made',
+        }),
       },
     ];
   });
@@ -56,12 +62,23 @@ const spendableIn = (node: Node, topic: Topic): bigint => {
   return isStopped || balance + limit < 0n ? 0n : balance + limit;
 };
 
+const shortfallIn = (node: Node, currency: Currency): string | undefined => {
+  const own = shortfallsIn(node, currency).find(({ did }) => did === node.did);
+  return (
+    own &&
+    `You are ${own.amount} ${unitText(own)} short of credit, because the credit check ignores ${own.cause}. Ask a steward to make up for it.`
+  );
+};
+
+interface Cached {
+  readonly version: string;
+  readonly payments: readonly OwnPayment[];
+  readonly shortfall: string | undefined;
+}
+
 /** Makes a function that returns the account in the currency of an overview. It reads payments only after a change. */
 export const createAccount = (node: Node): ((overview: Overview) => OwnAccount) => {
-  const cache = new Map<
-    Topic,
-    { readonly version: string; readonly payments: readonly OwnPayment[] }
-  >();
+  const cache = new Map<Topic, Cached>();
   return (overview) => {
     const currency = node.network.genesis.currencies.find(
       ({ name }) => name === overview.currency,
@@ -70,17 +87,21 @@ export const createAccount = (node: Node): ((overview: Overview) => OwnAccount) 
     const { certified, accepted } = node.council.view();
     const version = [certified, accepted, overview.fingerprint].join();
     if (cache.get(topic)?.version !== version) {
-      cache.set(topic, { version, payments: paymentsOf(node, currency, overview) });
+      cache.set(topic, {
+        version,
+        payments: paymentsOf(node, currency, overview),
+        shortfall: shortfallIn(node, currency),
+      });
     }
+    const { payments, shortfall } = cache.get(topic)!;
     const unconfirmed = node.unconfirmed(topic);
     return {
       id: `${node.network.id} ${node.did}`,
       spendable: formatAmount(spendableIn(node, topic), currency.decimals),
-      payments: cache
-        .get(topic)!
-        .payments.map((each) =>
-          unconfirmed.has(each.id as RecordId) ? { ...each, isUnconfirmed: true } : each,
-        ),
+      ...(shortfall && { shortfall }),
+      payments: payments.map((each) =>
+        unconfirmed.has(each.id as RecordId) ? { ...each, isUnconfirmed: true } : each,
+      ),
     };
   };
 };

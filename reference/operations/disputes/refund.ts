@@ -1,0 +1,151 @@
+/** A refund: this node gives back what an entry gave it. */
+import * as z from 'zod';
+import { currencyIn, ledgerTopic } from '#contracts/identifiers.ts';
+import type { HistoryRow, Node } from '#contracts/node.ts';
+import { accepted, refused, type Refused } from '#contracts/outcome.ts';
+import type { EntryBody, SignedRecord } from '#contracts/records.ts';
+import { quoted } from '#reference/terminal/text.ts';
+import { formatAmount } from '../amounts.ts';
+import { gist } from '../council/decisions.ts';
+import { replacedAlready } from '../council/replacements.ts';
+import { keyWarningOf } from '../credit/forks.ts';
+import { explainRefusal } from '../credit/refusals.ts';
+import { idPrefix, refundableOf } from '../entries.ts';
+import { dateOf } from '../entry-date.ts';
+import { memo, ok } from '../method.ts';
+import { rulingsIn } from '../payments/journal.ts';
+import { awaitTurn, previewOf } from '../payments/preview.ts';
+import { nameOf } from '../people.ts';
+import { short } from '../phrases.ts';
+import { unitOf, unitText } from '../units.ts';
+
+/** Refuses an entry about which the stewards have ruled, because to give it back as well moves the amount twice. */
+const ruledAlready = (
+  node: Node,
+  { id, topic }: SignedRecord,
+): Refused<'ruled_already'> | undefined => {
+  const disputes = new Set(
+    node
+      .disputes(topic)
+      .filter(({ dispute }) => dispute.entry === id && dispute.state === 'ruled')
+      .map(({ dispute }) => dispute.id),
+  );
+  const found = rulingsIn(node, topic).find(({ ruling }) => disputes.has(ruling.dispute));
+  return (
+    found &&
+    refused(
+      'ruled_already',
+      `the stewards have decided about this entry (${gist(node, found.ruling)}). To give it back as well, add the word "anyway"`,
+    )
+  );
+};
+
+/** The own entries that gave an entry back, in whole or in part: nobody gives twice by a slip of the hand. */
+const refundsOf = (node: Node, { id, topic }: SignedRecord): readonly HistoryRow[] =>
+  node.history(topic, node.did).filter(({ record, verdict, standing }) => {
+    const counts = verdict.status === 'accepted' && standing === 'stands';
+    const { refunds } = record.body as EntryBody;
+    return counts && record.author === node.did && refunds === id;
+  });
+
+export const giving = z.strictObject({
+  entry: idPrefix,
+  memo: memo.optional(),
+  /** Also an entry about which the stewards have ruled. */
+  anyway: z.boolean().optional(),
+});
+
+/** The payment that gives back what an entry gave this node, to whoever signed it. */
+const readRefund = (node: Node, { record, change }: HistoryRow, asked: z.infer<typeof giving>) => {
+  const currencies = node.network.genesis.currencies;
+  const currency = currencies.find((each) => record.topic === ledgerTopic(each.name))!;
+  const { name, decimals } = currency;
+  if (record.author === node.did || change <= 0n) {
+    const gave = formatAmount(change, decimals, true);
+    return refused(
+      'nothing_to_refund',
+      `entry ${record.id} changed your balance by ${gave} ${unitText(unitOf(currency))}`,
+    );
+  }
+  const before = refundsOf(node, record);
+  const given = before.reduce((sum, each) => sum - each.change, 0n);
+  if (given >= change) {
+    const reason = `entry ${before[0]!.record.id} gave it back: see "npm run node history"`;
+    return refused('refunded_already', reason);
+  }
+  const replaced = replacedAlready(node, record.author);
+  if (replaced) {
+    return refused(
+      replaced.status,
+      `${replaced.reason}. Pay that one with "npm run node pay TO AMOUNT"`,
+    );
+  }
+  if (before.length > 0) {
+    const [part, whole, rest] = [given, change, change - given].map((each) => formatAmount(each, decimals)); // prettier-ignore
+    const to = quoted(nameOf(record.author, node.network.genesis));
+    return refused(
+      'refunded_in_part',
+      `${part} of ${whole} ${unitText(unitOf(currency))} is given back. To give back the rest: npm run node pay ${to} ${rest} ${name} refunds ${short(record.id)}`,
+    );
+  }
+  const ruled = asked.anyway ? undefined : ruledAlready(node, record);
+  if (ruled) return ruled;
+  const draft = {
+    currency: name,
+    to: record.author,
+    amount: change,
+    refunds: record.id,
+    ...(asked.memo === undefined ? {} : { memo: asked.memo }),
+  };
+  return accepted({ currency, record, draft });
+};
+
+/** A refund counts even if the stewards decide a fork against the entry that it gives back. */
+const forkWarningOf = (node: Node, { record, settled }: HistoryRow): { forkWarning?: string } => {
+  const { author, topic, sequence } = record;
+  const isAtRisk = node
+    .conflicts(topic)
+    .some(
+      ({ conflict, decided, records }) =>
+        conflict.author === author && !decided && records[0]!.sequence <= sequence,
+    );
+  if (settled || !isAtRisk) return {};
+  const payer = nameOf(author, node.network.genesis);
+  return {
+    forkWarning: `${payer} signed two entries with the same number. If the stewards decide against this payment, you lose it and your refund too. Wait until it is final`,
+  };
+};
+
+export const previewRefund = async (node: Node, asked: z.infer<typeof giving>) => {
+  const found = refundableOf(node, asked.entry);
+  if (!found.ok) return found;
+  const entry = found.value;
+  const read =
+    (await awaitTurn(node, currencyIn(entry.record.topic))) ?? readRefund(node, entry, asked);
+  if (!read.ok) return read;
+  const preview = previewOf(node, read.value.currency, read.value.draft);
+  return preview.ok ? ok({ ...preview.value, ...forkWarningOf(node, entry) }) : preview;
+};
+
+export const refund = async (node: Node, asked: z.infer<typeof giving>) => {
+  const found = refundableOf(node, asked.entry);
+  if (!found.ok) return found;
+  const read = readRefund(node, found.value, asked);
+  // Programs know one status for both.
+  if (!read.ok)
+    return read.status === 'refunded_in_part' ? refused('refunded_already', read.reason) : read;
+  const { currency, record, draft } = read.value;
+  const paid = await node.pay(draft);
+  if (!paid.ok) return explainRefusal(node, currency, draft.amount, paid);
+  return ok({
+    id: paid.value,
+    refunds: record.id,
+    to: nameOf(record.author, node.network.genesis),
+    amount: formatAmount(draft.amount, currency.decimals),
+    ...unitOf(currency),
+    peers: node.peers().length,
+    isRunning: node.address !== undefined,
+    ...dateOf(node, paid.value),
+    ...keyWarningOf(node, record.topic),
+  });
+};
