@@ -195,6 +195,20 @@ it('an account has its own last 100 payments, however many others came later', a
   ]);
 });
 
+it('an account begins with a new payment, also if 100 older ones have later dates', async () => {
+  const { cluster, ben, cleo, pay, account } = await member();
+  for (const index of [0, 1, 2]) cluster.setClock(index, YEAR_MS);
+  await run(cluster, 120_000);
+  for (let count = 0; count < 100; count += 1) cluster.pay(0, 2, 1n);
+  await run(cluster, 1_000);
+  await runUntil(cluster, () => allAgree(cluster));
+  for (const index of [0, 1, 2]) cluster.setClock(index, 0);
+  await run(cluster, 120_000);
+  const id = await pay(ben, cleo);
+  expect(cleo.history(TOPIC, cleo.did)[0].record.id).toBe(id);
+  expect(account().payments[0].id).toBe(id);
+});
+
 it('an account says why a part of its balance cannot be spent', async () => {
   const { ben, cleo, pay, done, decide, account } = await member();
   const dispute = await done(cleo.dispute(TOPIC, await pay(cleo, ben), 'stale'));
