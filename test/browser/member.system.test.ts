@@ -266,6 +266,17 @@ describe.skipIf(browserMissing)('the page of a member', () => {
     expect((await entries()).filter(({ refunds }) => refunds === id)).toHaveLength(1);
   });
 
+  it('names the command for the rest of a partial refund', async () => {
+    await type('ben', 'pay', 'ann', '3', 'memo', 'in part');
+    await showing(page, '.own-payments li', 'in part');
+    const { id } = (await entries()).find(({ memo }) => memo === 'in part')!;
+    await type('ann', 'pay', 'ben', '1', 'refunds', id);
+    await showing(page, '.own-payments li', 'partly refunded');
+    await page.click('Refund');
+    await atStep('refused', `npm run node pay ben 2.00 hours refunds ${id.slice(0, 16)} data `);
+    expect((await entries()).filter(({ refunds }) => refunds === id)).toHaveLength(1);
+  });
+
   it.each([
     [320, 'dark'],
     [1280, 'light'],

@@ -43,10 +43,10 @@ const Row = ({ payment, paying }: { readonly payment: OwnPayment; readonly payin
       <small>
         {counts && <span data-reach={reachOf(payment)}>{reachOf(payment)}</span>}{' '}
         <Time atMs={atMs} /> <code>{id.slice(0, 8)}</code>
+        {refund === 'partial' && ' partly refunded'}
       </small>{' '}
-      {refund === 'partial' && <small>partly refunded</small>}
       {refund === 'made' && <small>refunded</small>}
-      {refund === 'possible' && (
+      {refund && refund !== 'made' && (
         <span class="buttons">
           <button
             type="button"

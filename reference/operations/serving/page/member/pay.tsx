@@ -3,17 +3,17 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Time } from '#reference/picture/live/parts.tsx';
 import type { Overview } from '#reference/picture/live/scene.ts';
+import { capital } from '#reference/picture/sentences.ts';
 import type { Review } from '../messages.ts';
 import type { Paying, Pending } from './paying.ts';
 
-const FIRST_WORD = /^(?:the|this|another|there|your?|it|entry|expected) /;
 /** People copy a command, a DID or an amount from the end of a text. */
 const OPEN_END = /npm run|npx |did:key:|: type |\?$/;
 
-/** A text of a command as a sentence. A name at its beginning stays as it is. */
+/** A text of a command as a sentence. A DID at its beginning stays as it is. */
 const Reason = ({ text }: { readonly text: string }) => (
   <p>
-    {FIRST_WORD.test(text) ? text[0]!.toUpperCase() + text.slice(1) : text}
+    {text.startsWith('did:') ? text : capital(text, [])}
     {!OPEN_END.test(text) && '.'}
   </p>
 );
