@@ -1,5 +1,6 @@
 /** What the build gives to the workbench's page. All of it is JSON. */
 import type { Check, HintsByDiagnosis } from '../../labs/checkpoint.ts';
+import type { Penalty, ScheduledLab } from '../../labs/harness/context/schedule-text.ts';
 import type { Texts } from '../grader/protocol.ts';
 
 /** The names of the scripts that carry some bytes, in order. `build/assets.ts` writes them. */
@@ -8,11 +9,12 @@ export type Asset = readonly string[];
 /** This stands in the page itself. */
 export interface Course {
   readonly labs: readonly LabEntry[];
-  /** The class of a handout, and the numbers of the labs that count in it. */
+  /** The class of a handout, and the labs that count in it. */
   readonly class?: {
     readonly name: string;
     readonly seed: string;
-    readonly labs?: readonly string[] | undefined;
+    readonly schedule: readonly ScheduledLab[];
+    readonly penalty?: Penalty | undefined;
   };
   readonly esbuildWasm: Asset;
   /** It holds `TypesAssets`. */

@@ -15,6 +15,7 @@ import { allLabs, type Lab } from '../../labs/catalog.ts';
 import { hrefFrom, readContents, type Page } from '../../labs/harness/book/contents.ts';
 import { stubText } from '../../labs/harness/class/submissions/sources.ts';
 import { readClassFile, type ClassFile } from '../../labs/harness/context/class-file.ts';
+import { scheduleOf } from '../../labs/harness/context/schedule.ts';
 import { messageOf } from '../../reference/contracts/faults.ts';
 import { bundlePage, documentOf, MAIN } from '../../reference/picture/document.ts';
 import { buildAssets, ESBUILD_WASM, POLICY } from '../grader/build.ts';
@@ -84,7 +85,12 @@ export const makeWorkbench = async (
   const body = await bodyOf({
     labs,
     ...(classFile && {
-      class: { name: classFile.class, seed: classFile.seed, labs: classFile.labs },
+      class: {
+        name: classFile.class,
+        seed: classFile.seed,
+        schedule: scheduleOf(classFile),
+        penalty: classFile.penalty,
+      },
     }),
     esbuildWasm: pack('esbuild', readFileSync(ESBUILD_WASM)),
     types: pack('types', await buildTypes()),

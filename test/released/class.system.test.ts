@@ -1,5 +1,5 @@
 /** A teacher upgrades the kit, and grades a class again into the folder with the marks of a release. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -88,5 +88,34 @@ describe.each(releasesWith('class.tgz'))('a class that %s has graded', (version)
       expect(fresh.kit.version).not.toBe(old.kit.version);
       expect(lost(namesIn(old), namesIn(fresh))).toEqual([]);
     }
+  });
+
+  it('goes on with dates, weights and a penalty', async () => {
+    const folder = unpacked();
+    const file = join(folder, 'class.json');
+    const added = {
+      dates: { '01': '2027-02-22T23:59:00+01:00' },
+      weights: { '02': 0.5 },
+      penalty: { percentPerDay: 10, percentMax: 50 },
+    };
+    writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), ...added }));
+    const { out } = await npm(
+      ROOT,
+      'run',
+      '-s',
+      'grade',
+      'cohort',
+      join(folder, 'submissions'),
+      join(folder, 'marks'),
+      'json',
+    );
+    expect(JSON.parse(out).result.students).toMatchObject(
+      rowsIn(then, 'marks.csv').map((row) => ({
+        rawPoints: Number(row['points']),
+        points: Number(row['lab 01']) + Number(row['lab 02']) / 2,
+        pointsMax: 150,
+      })),
+    );
+    expect(out).toContain('weights: now 0.5 for lab 02, before none');
   });
 });

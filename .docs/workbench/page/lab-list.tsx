@@ -1,5 +1,6 @@
 /** The page without a lab: the list of labs, and the learner's work as a whole. */
 import type { JSX } from 'preact';
+import { penaltyText, scheduleTexts } from '../../../labs/harness/context/schedule-text.ts';
 import type { LabEntry } from '../data.ts';
 import { isBegun } from '../work/work.ts';
 import { Notices } from './keeping/notices.tsx';
@@ -24,10 +25,16 @@ export const LabList = ({ site }: { readonly site: Site }): JSX.Element => {
         </div>
       </header>
       <Notices site={site} />
-      {course.class?.labs && (
-        <p>
-          In {course.class.name}, marks come from lab {course.class.labs.join(', ')}.
-        </p>
+      {course.class && (
+        <section class="schedule">
+          <p>In {course.class.name}, marks come from:</p>
+          <ul>
+            {scheduleTexts(course.class.schedule).map((text) => (
+              <li key={text}>{text}</li>
+            ))}
+          </ul>
+          {course.class.penalty && <p>{penaltyText(course.class.penalty)}</p>}
+        </section>
       )}
       <ul class="labs">
         {course.labs.map((lab) => (

@@ -19,7 +19,7 @@ const submission = z
     }),
     lateMinutes: count.exactOptional().meta({
       description:
-        'Minutes after the class was due; absent if it was in time, or if nothing was due.',
+        'Whole minutes after its date, for the lab with the most; absent if no lab is known to be late.',
     }),
     files: z.record(z.string(), z.string()).readonly().meta({
       description:

@@ -3,7 +3,7 @@ import { Fault } from '#contracts/faults.ts';
 import { listed } from '#reference/terminal/words.ts';
 import { allLabs, ownNumberOf, type Lab } from '#labs/catalog.ts';
 import { labOf } from '../context/lab-name.ts';
-import type { ClassFile } from '../context/class-file.ts';
+import { CLASS_FILE, type ClassFile } from '../context/class-file.ts';
 
 /** Reports and platforms tell checks apart by their ids alone. */
 const refuseSharedIds = (labs: readonly Lab[]): void => {
@@ -37,3 +37,36 @@ export const labsNamed = (...typed: readonly string[]): readonly Lab[] => {
 /** The labs that count in a class; undefined if its teacher named none. Throws Fault `usage` if the kit lacks one. */
 export const labsOfClass = (classFile: ClassFile | undefined): readonly Lab[] | undefined =>
   classFile?.labs && labsNamed(...classFile.labs);
+
+/**
+ * Dates or weights by the numbers of their labs. Throws Fault `usage` for a lab that is unknown or named twice.
+ *
+ * @param source the word or field that a message names
+ */
+export const byLabNumber = <Value>(
+  source: string,
+  entries: readonly (readonly [lab: string, Value])[],
+): { readonly [lab: string]: Value } => {
+  const values = new Map<string, Value>();
+  for (const [name, value] of entries) {
+    const number = labOf(name)?.number;
+    if (!number)
+      throw new Fault(
+        'usage',
+        `${source}: expected one lab of this kit, such as 07, got "${name}"`,
+      );
+    if (values.has(number)) throw new Fault('usage', `${source}: lab ${number} is there twice`);
+    values.set(number, value);
+  }
+  return Object.fromEntries(values);
+};
+
+/** The same class, with dates and weights by the numbers of labs. Throws Fault `usage` if one of them would be ignored. */
+export const withLabNumbers = (classFile: ClassFile): ClassFile => {
+  const { dates, weights } = classFile;
+  return {
+    ...classFile,
+    ...(dates && { dates: byLabNumber(`${CLASS_FILE}: dates`, Object.entries(dates)) }),
+    ...(weights && { weights: byLabNumber(`${CLASS_FILE}: weights`, Object.entries(weights)) }),
+  };
+};

@@ -168,7 +168,10 @@ const run = async (args: ParsedArgs, context: CommandContext): Promise<number> =
   } else {
     const page = reports.find(({ format }) => format === FORMATS.html) ?? reports[0];
     const report = page && problem === undefined ? shown(context.places, page.path) : undefined;
-    context.say(...linesOf(grade, { of, as: asked.as, report, replaced, paint: context.paint }));
+    const { weights, penalty } = classOf(context) ?? {};
+    const raw = 'these are raw points, before any weight or penalty of your class';
+    const notes = [...((weights ?? penalty) ? [raw] : []), ...replaced];
+    context.say(...linesOf(grade, { of, as: asked.as, report, notes, paint: context.paint }));
   }
   if (problem === undefined) return code;
   for (const line of field('no report', unwritten(problem))) context.note(line);

@@ -56,13 +56,13 @@ export interface SummaryOptions {
   readonly as?: string | undefined;
   /** The file to open, as the person can type it. */
   readonly report: string | undefined;
-  /** Lines about the files that were replaced. */
-  readonly replaced?: readonly string[];
+  /** Further notes, such as which files were replaced. */
+  readonly notes?: readonly string[];
   readonly paint: Paint;
 }
 
 export const linesOf = (grade: Grade, options: SummaryOptions): readonly string[] => {
-  const { of, report, replaced = [], paint } = options;
+  const { of, report, notes = [], paint } = options;
   const unbegun = grade.labs.filter(isUnbegun).map(({ lab }) => lab);
   const begun = verdictsOf(grade.labs).filter((result) => !isUnbegun(result));
   const whose = of === undefined ? 'your code' : `the code in ${of}`;
@@ -73,7 +73,7 @@ export const linesOf = (grade: Grade, options: SummaryOptions): readonly string[
       .flatMap(({ remarks = [] }) => remarks)
       .flatMap(({ check, text }) => field('remark', `${check} ${text}`)),
     ...(unbegun.length > 0 ? field('not begun', `lab ${listed(unbegun)}`) : []),
-    ...[...grade.submission.notes, ...replaced].flatMap((note) => field('note', note)),
+    ...[...grade.submission.notes, ...notes].flatMap((note) => field('note', note)),
     ...(report === undefined ? [] : [fieldLine('open', report)]),
     nextLine(nextFor(grade, options)),
   ];

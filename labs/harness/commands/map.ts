@@ -14,6 +14,8 @@ import {
   type Paint,
 } from '../context/layout.ts';
 import { classNotes, classOf } from '../context/questions.ts';
+import { timeText } from '../context/schedule-text.ts';
+import { scheduleLines, scheduleOf } from '../context/schedule.ts';
 import { CAPSTONE, knownOf, labsIn, stepOf, type Known } from './next-step.ts';
 import { statusOf, type Progress } from '../learner/progress.ts';
 import { editionOfCapstone, isEarlierPass, keptOf } from '../learner/upgrade.ts';
@@ -121,25 +123,13 @@ const corePathLines = ({ labs, progressOf }: Known): string[] => {
   ];
 };
 
-const TIME: Intl.DateTimeFormatOptions = {
-  weekday: 'short',
-  day: 'numeric',
-  month: 'short',
-  year: 'numeric',
-  hour: '2-digit',
-  minute: '2-digit',
-  timeZoneName: 'short',
-};
-
-/** The class, the name in it, and when the work is due: in the time of this computer. */
-const classLines = (context: CommandContext, { class: name, due }: ClassFile): string[] => {
+/** The class, the name in it, and the date if all labs share it. */
+const classLines = (context: CommandContext, { class: name, due, dates }: ClassFile): string[] => {
   const { student } = context.state.read();
   const facts = [
     name,
     ...(student === undefined ? [] : [`you are ${student}`]),
-    ...(due === undefined
-      ? []
-      : [`due ${new Intl.DateTimeFormat('en-GB', TIME).format(new Date(due))}`]),
+    ...(due === undefined || dates ? [] : [`due ${timeText(due)}`]),
   ];
   return field('class', facts.join('; '));
 };
@@ -188,6 +178,8 @@ export const map = async (
     const member = classFile && {
       class: classFile.class,
       ...(classFile.due !== undefined && { due: classFile.due }),
+      schedule: scheduleOf(classFile),
+      ...(classFile.penalty && { penalty: classFile.penalty }),
     };
     const more = { ...member, ...(student !== undefined && { student }) };
     const [rows, extra] = [labs.map(rowOf), electives.map(rowOf)];
@@ -218,7 +210,7 @@ export const map = async (
     ...(hasCapstone ? capstone.map(paint.good) : capstone),
     ...electiveLines(known, paint),
     // In a class, the teacher has chosen the labs.
-    ...(classFile ? [] : corePathLines(known)),
+    ...(classFile ? ['', ...scheduleLines(classFile)] : corePathLines(known)),
   );
   const hasStar =
     hasEarlierCapstone ||

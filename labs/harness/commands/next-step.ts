@@ -4,6 +4,7 @@ import { allLabs, ELECTIVES, ownNumberOf, PHASES, type Lab, type Phase } from '#
 import type { CommandContext } from '../context/context.ts';
 import { shown, type Places } from '../context/places.ts';
 import { classOf } from '../context/questions.ts';
+import { byDate, namedIn } from '../context/schedule.ts';
 import type { LabProgress } from '../context/state.ts';
 import { hasGraft } from '../graft/layer-labs.ts';
 import { progressOf, statusOf, type LabStatus, type Progress } from '../learner/progress.ts';
@@ -19,7 +20,7 @@ export const CAPSTONE = 'capstone';
 export interface Known {
   readonly labs: readonly Lab[];
   readonly electives: readonly Lab[];
-  /** The labs to lead through: in a class, those that count. */
+  /** The labs to lead through: in a class, those that count, in the order of their dates. */
   readonly assigned: readonly Lab[];
   readonly progressOf: (lab: Lab) => Progress;
   readonly hasPassed: (phase: Phase) => boolean;
@@ -37,12 +38,11 @@ export const knownOf = (context: CommandContext, all = allLabs()): Known => {
   const hasPassed = (phase: Phase): boolean => remembered[gateName(phase)]?.passed === true;
   const electives = all.filter((lab) => ELECTIVES.includes(lab));
   const labs = all.filter((lab) => !electives.includes(lab));
-  const { labs: named = [] } = classOf(context) ?? {};
-  const counting = all.filter(({ number, name }) => named.includes(number) || named.includes(name));
+  const classFile = classOf(context);
   return {
     labs,
     electives,
-    assigned: counting.length > 0 ? counting : labs,
+    assigned: byDate(classFile, namedIn(classFile, all) ?? labs),
     progressOf: (lab) => progress.get(lab)!,
     hasPassed,
     hasPassedEarlier: (phase) =>

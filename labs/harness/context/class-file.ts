@@ -1,12 +1,13 @@
 /**
  * `class.json`: what the members of a class share. Questions in `answers.ts` follow from its seed and a student's name,
- * so a student and a teacher see the same ones on different computers.
+ * so a student and a teacher see the same ones on different computers. `schedule.ts` reads its dates and weights.
  */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { unmarked } from '#reference/host/plain-text.ts';
+import type { Penalty } from './schedule-text.ts';
 
 export { isOfClass, normalName, questionsSeed } from './seed-rules.ts';
 
@@ -16,15 +17,32 @@ export interface ClassFile {
   readonly class: string;
   /** 32 hexadecimal digits. A new class gets a new seed, so answers of an earlier class are worth nothing. */
   readonly seed: string;
-  /** When the work is due: ISO 8601. */
+  /** When each lab without a date of its own is due: ISO 8601. */
   readonly due?: string;
   /** Numbers of the labs that count: `07`. Without them, all count. */
   readonly labs?: readonly string[];
+  /** When single labs are due, by their numbers: ISO 8601. */
+  readonly dates?: { readonly [lab: string]: string };
+  /** What the points of single labs are multiplied by. */
+  readonly weights?: { readonly [lab: string]: number };
+  readonly penalty?: Penalty;
 }
 
 export const CLASS_FILE = 'class.json';
 
 const BYTES_MAX = 10_000;
+
+export const WEIGHT_RANGE = [0.01, 100] as const;
+export const PERCENT_RANGE = [0, 100] as const;
+
+const numberIn = ([min, max]: readonly [number, number]) =>
+  z.number(`expected a number from ${min} to ${max}, without quotation marks`).min(min).max(max);
+
+const time = () =>
+  z.iso.datetime({
+    offset: true,
+    error: 'expected a time with its zone, such as 2027-03-01T23:59:00+01:00',
+  });
 
 /** Fields of later versions are no mistake. Made only if there is a class file: the first schema costs 20 ms. */
 const createSchema = () =>
@@ -42,17 +60,30 @@ const createSchema = () =>
       .trim()
       .toLowerCase()
       .regex(/^[0-9a-f]{32}$/, 'expected 32 hexadecimal digits'),
-    due: z.iso
-      .datetime({
-        offset: true,
-        error: 'expected a time with its zone, such as 2027-03-01T23:59:00+01:00',
-      })
-      .optional(),
-    labs: z.array(z.string(), 'expected numbers of labs, such as ["07"]').nonempty().optional(),
+    due: time().exactOptional(),
+    labs: z
+      .array(z.string(), 'expected numbers of labs, such as ["07"]')
+      .nonempty()
+      .exactOptional(),
+    dates: z
+      .record(z.string(), time(), 'expected a time for each lab: { "07": TIME }')
+      .exactOptional(),
+    weights: z
+      .record(z.string(), numberIn(WEIGHT_RANGE), 'expected a number for each lab: { "07": 2 }')
+      .exactOptional(),
+    penalty: z
+      .object(
+        {
+          percentPerDay: numberIn(PERCENT_RANGE),
+          percentMax: numberIn(PERCENT_RANGE).exactOptional(),
+        },
+        'expected an object such as { "percentPerDay": 10 }',
+      )
+      .exactOptional(),
   });
 
 const damaged = (file: string, reason: string): Fault =>
-  new Fault('usage', `${file}: ${reason}. Ask your teacher for a good copy`);
+  new Fault('usage', `${file}: ${reason}. Correct it, or ask your teacher for a good copy`);
 
 const parse = (file: string, text: string): unknown => {
   if (text.trim() === '') throw damaged(file, 'the file is empty');
@@ -86,10 +117,7 @@ export const readClassFile = (folder: string): ClassFile | undefined => {
   const { data, error } = createSchema().safeParse(
     parse(file, unmarked(readFileSync(path)).toString()),
   );
-  if (data) {
-    const { due, labs, ...rest } = data;
-    return { ...rest, ...(due !== undefined && { due }), ...(labs && { labs }) };
-  }
+  if (data) return data;
   const [issue] = error.issues;
   const field = issue!.path.join('.');
   throw damaged(file, field === '' ? 'expected an object' : `${field}: ${issue!.message}`);

@@ -68,11 +68,23 @@ const printedBy = (file: string): string[] => {
 /** @typeTest */
 describe('its tables of fields', () => {
   const ofMap = printedBy('map.ts').flatMap((name) =>
-    name === '...more' ? ['class', 'due', 'student'] : name,
+    name === '...more' ? ['class', 'due', 'schedule', 'penalty', 'student'] : name,
   );
   it.each([
     ['Fields of a grade report', Object.keys(gradeSchema.unwrap().shape)],
-    ['The class file', namesOf<ClassFile>({ schema: 0, class: 0, seed: 0, due: 0, labs: 0 })],
+    [
+      'The class file',
+      namesOf<ClassFile>({
+        schema: 0,
+        class: 0,
+        seed: 0,
+        due: 0,
+        labs: 0,
+        dates: 0,
+        weights: 0,
+        penalty: 0,
+      }),
+    ],
     ['Fields of a lab', Object.keys(resultSchema.shape)],
     ['Fields of a check', Object.keys(check.shape)],
     [

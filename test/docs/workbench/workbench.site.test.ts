@@ -17,6 +17,8 @@ const CLASS = {
   schema: 'murmuration/class/1',
   class: '</script><i>icn',
   seed: 'ab'.repeat(16),
+  dates: { '02': '2027-03-15T12:00:00Z' },
+  weights: { '02': 2 },
 } as const;
 const ONE = findLab('01')!;
 
@@ -30,7 +32,7 @@ describe.skipIf(browserMissing)('the workbench', () => {
     site = await makeSite([], new Map(), workbench);
     // One build serves both kinds of site, because they differ only in this field.
     const ofClass = site.files['workbench/index.html'];
-    const plain = ofClass.replace(/"class":\{.*?\},/, '');
+    const plain = ofClass.replace(/"class":\{.*?\]\},/, '');
     writeFiles(folder, {
       ...site.files,
       'workbench/class.html': ofClass,
@@ -238,5 +240,8 @@ describe.skipIf(browserMissing)('the workbench', () => {
     writeFiles(downloads, { 'class.json': JSON.stringify(CLASS) });
     await expectSameQuestions(bench, 'of', zip, 'as', 'zoë.k');
     await expectSameQuestions(bench, 'of', zip);
+
+    const list = await open('workbench/class.html');
+    await list.shows('.schedule', 'lab 02, weight 2, due');
   });
 });

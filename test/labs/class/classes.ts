@@ -79,9 +79,8 @@ export const zipped = (
   return buffer(zip.outputStream);
 };
 
-/** Makes a repository with one commit of that time. */
-export const commit = (folder: string, files: Files, time: string): void => {
-  writeFiles(folder, files);
+/** Runs git as a student does at that time. */
+export const gitAt = (time: string, folder: string, ...words: string[]): string => {
   const { PATH } = process.env;
   const who = { NAME: 'A student', EMAIL: 'student@example.org', DATE: time };
   const identity = Object.entries(who).flatMap(([name, value]) => [
@@ -94,13 +93,13 @@ export const commit = (folder: string, files: Files, time: string): void => {
     GIT_CONFIG_GLOBAL: devNull,
     ...Object.fromEntries(identity),
   };
-  for (const words of [
-    ['init', '--quiet'],
-    ['add', '.'],
-    ['commit', '--quiet', '-m', 'work'],
-  ]) {
-    execFileSync('git', words, { cwd: folder, env });
-  }
+  return execFileSync('git', words, { cwd: folder, env, encoding: 'utf8', stdio: 'pipe' }).trim();
+};
+
+/** Commits these files at that time, in a new repository if the folder has none. */
+export const commit = (folder: string, files: Files, time: string): void => {
+  writeFiles(folder, files);
+  for (const words of ['init', 'add .', 'commit -m work']) gitAt(time, folder, ...words.split(' '));
 };
 
 /** How a submission comes to the teacher. */

@@ -53,6 +53,32 @@ describe('the class of a handout', () => {
     expect(classOf(few, { out: '/third' })).toEqual(few);
   });
 
+  it('keeps the dates, weights and penalty that are not typed again', () => {
+    const penalty = { percentPerDay: 5, percentMax: 30 };
+    const known = { ...CLASS, weights: { 2: 3, 'lab-07-gossip-sync': 2 }, penalty };
+    const dates = '1=2027-03-22 12:00 UTC 2=2027-03-29T23:59+02:00';
+    const next = classOf(known, { out: '/x', dates, weights: '02=0.5', penalty: '10%' });
+    expect(next).toEqual({
+      ...CLASS,
+      dates: { '01': '2027-03-22T12:00:00Z', '02': '2027-03-29T21:59:00Z' },
+      weights: { '02': 0.5, '07': 2 },
+      penalty: { percentPerDay: 10, percentMax: 30 },
+    });
+    expect(classOf(next, { out: '/x', penalty: '0' })).toEqual({ ...next, penalty: undefined });
+  });
+
+  it.each([
+    [{ dates: '2027-03-22' }, 'dates: expected a list such as'],
+    [{ dates: '02=22.3.2027' }, 'dates: expected a day'],
+    [{ dates: '99=2027-03-22' }, 'dates: expected one lab of this kit'],
+    [{ weights: '02=1,5' }, 'weights: expected a list such as'],
+    [{ weights: '02=0' }, 'from 0.01 to 100'],
+    [{ weights: '02=1,2=3' }, 'lab 02 is there twice'],
+    [{ penalty: '101' }, 'from 0 to 100'],
+  ])('cannot have %j', (wanted, reason) => {
+    expect(() => classOf(CLASS, { out: '/x', ...wanted })).toThrow(reason);
+  });
+
   it('does not replace the file of another class', () => {
     expect(() => classOf(CLASS, { out: '/x', name: 'icn-2028' })).toThrow('whose marks need it');
   });
@@ -101,8 +127,8 @@ describe('a handout', () => {
   it('has the class file that stays with the teacher', () => {
     expect(read('class.json')).toBe(readFileSync(join(clone, 'class.json'), 'utf8'));
     expect(JSON.parse(read('class.json'))).toMatchObject({ due: '2027-03-01T23:59:00Z' });
-    expect(read('README.md')).toContain('**Monday, 1 March 2027 at 23:59 UTC**');
-    expect(read('README.md')).toContain('    git push\n\n## ');
+    expect(read('README.md')).toContain('and 13, due Mon, 1 Mar 2027, 23:59 UTC');
+    expect(read('README.md')).toContain('    npm ci\n\n## ');
   });
 
   it('has the pictures of the README byte for byte, and no code of a lab on that page', () => {
@@ -143,7 +169,7 @@ describe('a handout', () => {
   });
 
   it.each([
-    [['icn-2027'], 'is not empty'],
+    [['icn-2027/labs'], 'is not empty'],
     [['clone/out'], 'is in this clone'],
     [['clone'], 'is in this clone'],
     [['third', 'class', 'icn-2028'], 'belongs to the class icn-2027'],
@@ -157,5 +183,7 @@ describe('a handout', () => {
     expect(said).not.toContain('replaced');
     const later = await make(clone, 'later', 'due', '2027-03-08T23:59Z');
     expect(later).toMatch(/replaced the earlier file\s+\S*class\.json/);
+    expect(later).toContain('cannot pull this one');
+    expect(later).toContain('"due" has also moved lab 01');
   });
 });

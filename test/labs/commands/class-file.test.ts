@@ -41,6 +41,12 @@ describe('a class file', () => {
     [TEXT.replace('class/1', 'class/2'), 'a newer kit may have written'],
     [TEXT.replace('cdef",', '",'), 'seed: expected 32 hexadecimal digits'],
     [TEXT.replace('T23:59:00+01:00', ''), 'due: expected a time with its zone'],
+    [
+      TEXT.replace('{', '{ "dates": { "02": "2027-03-29" },'),
+      'dates.02: expected a time with its zone',
+    ],
+    [TEXT.replace('{', '{ "weights": { "02": -1 },'), 'weights.02: expected a number from 0.01'],
+    [TEXT.replace('{', '{ "penalty": 10,'), 'penalty: expected an object such as'],
     [TEXT.replace('icn-2027', ' '), 'class: expected the name'],
     [`${TEXT}${' '.repeat(10_000)}`, 'at most 10000'],
   ])('%j is refused with the cause', (text, cause) => {

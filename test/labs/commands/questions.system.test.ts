@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { LABS } from '#labs/catalog.ts';
 import { questionsSeed } from '#labs/harness/context/class-file.ts';
 import { gradingOf, refuseOthersToken } from '#labs/harness/commands/asked.ts';
 import { questionsOf } from '#labs/harness/context/questions.ts';
@@ -68,6 +69,7 @@ describe('the name of a student', () => {
       ...before,
       class: 'icn-2027',
       due: CLASS.due,
+      schedule: LABS.map(({ number }) => ({ lab: number, due: CLASS.due, weight: 1 })),
       student: 'anna',
     });
     expect((await type('json')) && (await perform(readRequest([]), context))).toBe(0);

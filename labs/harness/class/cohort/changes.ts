@@ -1,5 +1,6 @@
 /** Which marks differ from those of the last run, and why. */
 import { listed } from '../../context/layout.ts';
+import { penaltiesText, weightsText } from './adjustments.ts';
 import { DECISIONS_FILE } from './decisions.ts';
 import { type Change, type GradedStudent, markOf, whyEmpty } from './graded.ts';
 import type { History, Standing } from './history.ts';
@@ -12,13 +13,21 @@ const standingOf = (graded: GradedStudent): Required<Standing> => ({
   mark: markOf(graded) ?? null,
   result: resultOf(graded.grade),
   decisions: (graded.decisions ?? []).map(({ text }) => text),
+  weights: weightsText(graded.adjustments),
+  penalties: penaltiesText(graded.adjustments),
 });
 
-/** The decisions that these marks follow, for the next run to compare with. */
+/** The decisions, weights and penalties that these marks follow, for the next run to compare with. */
 export const decidedOf = (students: readonly GradedStudent[]): History['decided'] =>
   students
     .map(standingOf)
-    .flatMap(({ student, decisions }) => (decisions.length > 0 ? [{ student, decisions }] : []));
+    .filter(({ decisions, weights, penalties }) => decisions.length > 0 || weights || penalties)
+    .map(({ student, decisions, weights, penalties }) => ({
+      student,
+      decisions,
+      weights,
+      penalties,
+    }));
 
 const labsOf = ({ labs }: Result): string => listed(labs.map(({ lab }) => lab));
 
@@ -45,12 +54,18 @@ const decisionCauses = ({ decisions: last }: Standing, { decisions: now }: Stand
   ...last.filter((text) => !now.includes(text)).map((text) => `a decision is gone: ${text}`),
 ];
 
+const adjustmentCauses = (last: Standing, now: Standing): string[] =>
+  (['weights', 'penalties'] as const).flatMap((kind) => {
+    const [before, after] = [last[kind] || 'none', now[kind] || 'none'];
+    return before === after ? [] : `${kind}: now ${after}, before ${before}`;
+  });
+
 /** None if nothing has changed. New work behind an override is listed too, so that the teacher can decide again. */
 const causesOf = (last: Standing, graded: GradedStudent): readonly string[] => {
   const now = standingOf(graded);
   if (now.mark === null) return last.mark === null ? [] : whyEmpty(graded);
   const result = last.result ?? now.result;
-  const decided = decisionCauses(last, now);
+  const decided = [...decisionCauses(last, now), ...adjustmentCauses(last, now)];
   const hasOtherPoints = result.points !== now.result.points;
   const hasOtherLabs = labsOf(result) !== labsOf(now.result);
   if (last.mark === now.mark && !hasOtherPoints && !hasOtherLabs) return decided;

@@ -14,7 +14,14 @@ import { changesSince, decidedOf } from './changes.ts';
 import { DECISIONS_FILE, offerDecisions, readDecisions } from './decisions.ts';
 import { takeAll } from './entrants.ts';
 import { type Flag, strayText } from './flags.ts';
-import { type Cohort, type GradedStudent, markOf, notesOf } from './graded.ts';
+import {
+  type Cohort,
+  type GradedStudent,
+  markMaxOf,
+  markOf,
+  notesOf,
+  rawPointsOf,
+} from './graded.ts';
 import { readHistory, writeHistory } from './history.ts';
 import { checkDecisionsFit, readLastRun } from './last-run.ts';
 import { beginningLines, changeLines, openLines, progressLine, unusedLines } from './lines.ts';
@@ -34,12 +41,13 @@ import {
 const marksOf = (out: string, { students, strays = [], changes = [] }: Cohort) => ({
   report: path.join(out, 'index.html'),
   students: students.map((graded) => {
-    const { student, pointsMax, complete } = graded.grade;
+    const { student, complete } = graded.grade;
     const points = markOf(graded) ?? null;
     return {
       student,
       points,
-      pointsMax,
+      pointsMax: markMaxOf(graded),
+      rawPoints: rawPointsOf(graded) ?? null,
       complete: complete && points !== null,
       notes: notesOf(graded),
     };
@@ -54,7 +62,7 @@ const readClass = async (request: CohortRequest) => {
   const taken = await takeAll(request, temporaryFolder());
   const students = taken.entrants.map(({ student }) => student);
   const names = students.map(({ name }) => name);
-  const decisions = await readDecisions(out, students, taken.labs);
+  const decisions = await readDecisions(out, students, taken.labs, taken.classFile);
   const entrants = {
     ...taken,
     entrants: taken.entrants.map((each) => ({

@@ -9,8 +9,9 @@ import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { cellOf, readTable, readTableText, visible } from '#reference/operations/read-table.ts';
 import { MARK, sheetOf, tableKind } from '#reference/terminal/sheet.ts';
 import type { Lab } from '#labs/catalog.ts';
-import { normalName } from '../../context/class-file.ts';
+import { type ClassFile, normalName } from '../../context/class-file.ts';
 import { listed } from '../../context/layout.ts';
+import { weightOf } from '../../context/schedule.ts';
 import { readDue } from '../handout/due.ts';
 import { labsNamed } from '../labs.ts';
 import { grouped } from '../report/grouped.ts';
@@ -28,9 +29,11 @@ export interface Decision {
   readonly line: number;
   /** Those that the row names, or else all that count. */
   readonly labs: readonly Lab[];
-  /** An override: the points of these labs together. */
+  /** An override: the points of these labs together, or the whole weighted mark if the row names no lab. */
   readonly points?: number;
-  /** An extension for the whole submission: ISO 8601. */
+  /** The row gives the maximum too, as in `12 of 15`. */
+  readonly hasScale: boolean;
+  /** An extension for these labs: ISO 8601. */
   readonly due?: string;
   /** The row in words. Only the teacher reads it, because the reason may name other students. */
   readonly text: string;
@@ -46,9 +49,17 @@ export interface Decisions {
 /** To two decimals, as platforms show grades. */
 export const rounded = (points: number): number => Math.round(100 * points) / 100;
 
-const pointsMaxOf = async (labs: readonly Lab[]): Promise<number> => {
-  const checkpoints = await Promise.all(labs.map((lab) => lab.checkpoint()));
-  return checkpoints.flatMap(({ checks }) => checks).reduce((sum, { points }) => sum + points, 0);
+/** @param classFile has the weights, if they apply */
+const pointsMaxOf = async (
+  labs: readonly Lab[],
+  classFile: ClassFile | undefined,
+): Promise<number> => {
+  let sum = 0;
+  for (const lab of labs) {
+    for (const { points } of (await lab.checkpoint()).checks)
+      sum += weightOf(classFile, lab) * points;
+  }
+  return rounded(sum);
 };
 
 /** `80`, or a grade of the platform such as `12 of 15`. */
@@ -65,6 +76,7 @@ const decisionIn = async (
   line: number,
   [lab = '', points = '', day = '', reason = '']: readonly string[],
   counting: readonly Lab[],
+  classFile: ClassFile | undefined,
 ): Promise<Decision> => {
   if (points === '' && day === '') throw new Error('fill in "points" or "due", or delete the line');
   if (reason === '') throw new Error('the reason is missing');
@@ -75,13 +87,15 @@ const decisionIn = async (
       .filter(Boolean),
   );
   const labs = named.length > 0 ? named : counting;
+  const pointsMax = await pointsMaxOf(labs, named.length > 0 ? undefined : classFile);
   const due = day && readDue(day);
   const what = listed([points && `${points} points`, due && `due ${day}`].filter(Boolean));
   const where = named.length > 0 ? ` for lab ${listed(named.map(({ number }) => number))}` : '';
   return {
     line,
     labs,
-    ...(points && { points: pointsIn(points, await pointsMaxOf(labs)) }),
+    ...(points && { points: pointsIn(points, pointsMax) }),
+    hasScale: / of /i.test(points),
     ...(due && { due }),
     text: `${what}${where} (${reason})`,
     namesLabs: named.length > 0,
@@ -120,6 +134,7 @@ const decisionsIn = async (
   text: string,
   students: readonly Listed[],
   labs: readonly Lab[],
+  classFile?: ClassFile,
 ): Promise<Decisions> => {
   const of = new Map<Listed, readonly Decision[]>();
   if (visible(text) === '') return { of, unused: [] };
@@ -138,7 +153,7 @@ const decisionsIn = async (
       const [name = '', ...rest] = COLUMNS.map((column) =>
         visible(cellOf({ ...table, columns }, cells, column)),
       );
-      const decision = await decisionIn(line, rest, labs);
+      const decision = await decisionIn(line, rest, labs, classFile);
       const other = decision.labs.find((lab) => !labs.includes(lab));
       if (other) {
         unused.push(`line ${line} of ${DECISIONS_FILE}: lab ${other.number} does not count`);
@@ -166,11 +181,12 @@ export const readDecisions = async (
   out: string,
   students: readonly Listed[],
   labs: readonly Lab[],
+  classFile?: ClassFile,
 ): Promise<Decisions> => {
   const file = path.join(out, DECISIONS_FILE);
   try {
     const text = existsSync(file) ? await readTableText(file) : '';
-    const { of, unused } = await decisionsIn(text, students, labs);
+    const { of, unused } = await decisionsIn(text, students, labs, classFile);
     const copies = (existsSync(out) ? readdirSync(out) : [])
       .filter((name) => name !== DECISIONS_FILE && SAVED_AS.test(name))
       .map((name) => `${name}. Save it as ${DECISIONS_FILE}, in the format "CSV UTF-8"`);

@@ -2,13 +2,15 @@
 import type { Lab } from '#labs/catalog.ts';
 import { isOfClass } from '#labs/harness/context/class-file.ts';
 import { listed } from '../../context/layout.ts';
+import { hasMarkingRules } from '../../context/schedule.ts';
 import { hasBrokenAnswers, needsNewerNode } from '../../grading/result.ts';
 import type { Grade } from '../document.ts';
-import { lateText } from '../formats/told.ts';
 import { grouped } from '../report/grouped.ts';
+import { isWritten } from '../submissions/submission.ts';
+import { adjustmentsOf, doubtTexts, lateTexts } from './adjustments.ts';
 import { labsOverridden } from './decisions.ts';
 import type { Entrant, Entrants } from './entrants.ts';
-import { extensionOf, latenessOf } from './lateness.ts';
+import { extensionOf } from './lateness.ts';
 import { namesToType } from './owners/download.ts';
 import type { Claim } from './owners/owners.ts';
 import { askedOtherwise, otherQuestionsNote, REOPENED } from './terms.ts';
@@ -23,6 +25,7 @@ export interface Flag {
     | 'questions'
     | 'same seed'
     | 'late'
+    | 'time'
     | 'status'
     | 'decision'
     | 'platform';
@@ -142,24 +145,34 @@ const questionFlags = (entrant: Entrant, entrants: Entrants, grade: Grade): Flag
   ].map((text) => ({ kind: 'questions', text }));
 };
 
-const lateFlags = (entrant: Entrant, { classFile }: Entrants): Flag[] => {
+/** What a platform says about late work without giving a time. */
+const markedLate = (entrant: Entrant, labs: readonly Lab[]): string[] => {
   const { student, own } = entrant;
-  const { lateMinutes, isOverruled } = latenessOf(entrant, classFile);
-  if (lateMinutes) return [{ kind: 'late', text: lateText(lateMinutes) }];
   const marked = own.find(({ delivery }) => delivery.isLate);
-  if (isOverruled || !(student.late ?? marked)) return [];
+  if (!(student.late ?? marked)) return [];
   const where = student.late
     ? `in the list: ${student.late}`
     : `by ${marked?.sender.platform ?? 'the platform'}`;
-  const doubt =
-    (extensionOf(entrant) ?? student.due)
-      ? ', and no time shows whether the extension covers that'
-      : '';
-  return [{ kind: 'late', text: `marked as late ${where}${doubt}` }];
+  const isExtended = student.due ?? labs.some((lab) => extensionOf(entrant, lab));
+  const doubt = isExtended ? ', and no time shows whether the extension covers that' : '';
+  return [`marked as late ${where}${doubt}`];
+};
+
+const lateFlags = (entrant: Entrant, entrants: Entrants): Flag[] => {
+  const adjustments = adjustmentsOf(entrant, entrants);
+  const late = lateTexts(adjustments, "the student's");
+  const isKnown = late.length > 0 || adjustments.every(({ isOverruled }) => isOverruled);
+  return [
+    ...(isKnown ? late : markedLate(entrant, entrants.labs)).map((text): Flag => ({
+      kind: 'late',
+      text,
+    })),
+    ...doubtTexts(adjustments).map((text): Flag => ({ kind: 'time', text })),
+  ];
 };
 
 /** What Moodle's status and an extension mean for a mark. Work that may still come is not a 0. */
-const statusFlags = (entrant: Entrant, labs: readonly Lab[]): Flag[] => {
+const statusFlags = (entrant: Entrant, { labs, classFile }: Entrants): Flag[] => {
   const { status, state, extension, isOverdue } = entrant.student.worksheet ?? {};
   const hasWork = entrant.own.length > 0;
   const flags: Flag[] = [];
@@ -173,8 +186,13 @@ const statusFlags = (entrant: Entrant, labs: readonly Lab[]): Flag[] => {
   if (state === 'none' && hasWork) flag('the worksheet shows no submission, but files are graded');
   if (status && !state) flag(`the kit does not know Moodle's status "${status}"`);
   if (extension) flag(extension, !isOverdue);
-  const due = extensionOf(entrant);
-  if (due && !hasWork && Date.parse(due) > Date.now()) flag('the extension has not ended');
+  // During a term, a student's repository is there before the work on a lab is.
+  const isMissing = (lab: Lab): boolean =>
+    hasMarkingRules(classFile) && !isWritten(entrant.taken.submission, lab);
+  const extended = labs.filter((lab) => Date.parse(extensionOf(entrant, lab) ?? '') > Date.now());
+  const empties = hasWork ? extended.filter(isMissing) : labs;
+  if (extended.length > 0 && empties.length > 0)
+    flags.push({ kind: 'status', text: 'the extension has not ended', empties });
   return flags;
 };
 
@@ -210,7 +228,7 @@ export const flagsIn = (
   };
   return (entrant, grade) =>
     decided(entrant, [
-      ...statusFlags(entrant, labs),
+      ...statusFlags(entrant, entrants),
       ...ownerFlags(entrant, labs),
       ...fileFlags(entrant, labs),
       ...graderFlags(grade, labs),

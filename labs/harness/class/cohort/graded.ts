@@ -6,12 +6,16 @@ import { listed } from '../../context/layout.ts';
 import type { Grade } from '../document.ts';
 import type { PageOptions } from '../formats/html.ts';
 import type { Taken } from '../submissions/submission.ts';
+import { type Adjustment, lateTexts } from './adjustments.ts';
 import { labsOverridden, rounded } from './decisions.ts';
 import type { Entrant } from './entrants.ts';
 import type { Flag } from './flags.ts';
 
 export interface GradedStudent extends Entrant, Pick<Taken, 'folderOf' | 'reported'> {
+  /** It has the raw points. */
   readonly grade: Grade;
+  /** One for each lab of the grade. */
+  readonly adjustments: readonly Adjustment[];
   readonly flags: readonly Flag[];
 }
 
@@ -19,39 +23,83 @@ export interface GradedStudent extends Entrant, Pick<Taken, 'folderOf' | 'report
 export const isOverridden = ({ decisions = [] }: GradedStudent): boolean =>
   decisions.some(({ points }) => points !== undefined);
 
-/** An override of several labs is shared equally among them, so that the labs add up to the mark. */
-const pointsOf = (
-  { decisions = [] }: GradedStudent,
-  { lab, points }: Grade['labs'][number],
-): number => {
-  const override = decisions.find((each) =>
-    labsOverridden(each).some(({ number }) => number === lab),
+const weightedSum = ({ adjustments }: GradedStudent, valueAt: (place: number) => number): number =>
+  adjustments.reduce((sum, { weight }, place) => sum + weight * valueAt(place), 0);
+
+/** A lab's points before its weight. An override of several labs gives each of them the same. */
+const pointsAt = (graded: GradedStudent, place: number): number => {
+  const { lab, penaltyPercent } = graded.adjustments[place]!;
+  const override = graded.decisions?.find((each) => labsOverridden(each).includes(lab));
+  if (!override) return rounded((graded.grade.labs[place]!.points * (100 - penaltyPercent)) / 100);
+  return (
+    override.points! / (override.namesLabs ? override.labs.length : weightedSum(graded, () => 1))
   );
-  return override ? override.points! / override.labs.length : points;
 };
 
 /**
- * A student's mark for a lab, or for all of them, with the teacher's overrides. It is empty, and not 0, while a flag
- * leaves the points in doubt.
+ * A student's mark for a lab, with its penalty or the teacher's override, or the weighted sum of all labs. It is empty,
+ * and not 0, while a flag leaves the points in doubt.
  */
 export const markOf = (graded: GradedStudent, lab?: Lab): number | undefined => {
   const empty = graded.flags.flatMap(({ empties = [] }) => empties);
   if (lab ? empty.includes(lab) : empty.length > 0) return undefined;
-  const results = graded.grade.labs.filter((result) => !lab || result.lab === lab.number);
-  return rounded(results.reduce((sum, result) => sum + pointsOf(graded, result), 0));
+  if (!lab) return rounded(weightedSum(graded, (place) => pointsAt(graded, place)));
+  return rounded(
+    pointsAt(
+      graded,
+      graded.adjustments.findIndex((each) => each.lab === lab),
+    ),
+  );
 };
 
-/** What a student's page says if the mark is not the sum of the checks. It never gives the teacher's reason. */
+/** The highest mark. */
+export const markMaxOf = (graded: GradedStudent): number =>
+  rounded(weightedSum(graded, (place) => graded.grade.labs[place]!.pointsMax));
+
+/** The points of the checks, for a lab or for all. They are in doubt whenever the mark is. */
+export const rawPointsOf = (graded: GradedStudent, lab?: Lab): number | undefined => {
+  if (markOf(graded, lab) === undefined) return undefined;
+  return (graded.grade.labs.find((result) => result.lab === lab?.number) ?? graded.grade).points;
+};
+
+/** What a student reads about late labs. */
+export const lateSentences = ({ adjustments }: GradedStudent): string[] =>
+  lateTexts(adjustments, 'your').map((text) => `Handed in ${text}.`);
+
+/** The calculation of a mark with weights or penalties, for the student. None if the teacher has set the whole mark. */
+export const sumSentences = (graded: GradedStudent): string[] => {
+  const { adjustments, decisions = [], grade } = graded;
+  const isSet = decisions.some(({ points, namesLabs }) => points !== undefined && !namesLabs);
+  if (
+    isSet ||
+    adjustments.every(({ weight, penaltyPercent }) => weight === 1 && penaltyPercent === 0)
+  )
+    return [];
+  const parts = adjustments.map(
+    ({ lab, weight }) =>
+      `${weight === 1 ? '' : `${weight} × `}${markOf(graded, lab)} for lab ${lab.number}`,
+  );
+  return [
+    `Raw points: ${grade.points} of ${grade.pointsMax}. Mark: ${parts.join(' + ')} = ${markOf(graded)} of ${markMaxOf(graded)}.`,
+  ];
+};
+
+/** What a student's page says about the mark. It never gives the teacher's reason. */
 export const pageOptionsOf = (graded: GradedStudent): PageOptions => {
-  const mark = markOf(graded);
-  if (mark === undefined) {
-    return {
-      mark: null,
-      note: 'A teacher has to look at this. The points below may be incomplete.',
-    };
+  const points = markOf(graded);
+  if (points === undefined) {
+    const note = 'A teacher has to look at this. The points below may be incomplete.';
+    return { mark: null, notes: [note, ...lateSentences(graded)] };
   }
   const note = 'Your teacher has set this mark. The points below are those of the checks.';
-  return isOverridden(graded) ? { mark, note } : {};
+  return {
+    mark: { points, pointsMax: markMaxOf(graded) },
+    notes: [
+      ...(isOverridden(graded) ? [note] : []),
+      ...lateSentences(graded),
+      ...sumSentences(graded),
+    ],
+  };
 };
 
 /** The reasons for an empty mark. */

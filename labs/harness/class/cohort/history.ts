@@ -35,13 +35,16 @@ const standing = z.object({
     })
     .exactOptional(),
   decisions: z.array(z.string()),
+  /** In words. Each is missing or empty if there were none. */
+  weights: z.string().exactOptional(),
+  penalties: z.string().exactOptional(),
 });
 
 const history = z.object({
   schema: z.literal(HISTORY_SCHEMA),
   written: z.array(written),
-  /** The decisions that the last run applied. */
-  decided: z.array(standing.pick({ student: true, decisions: true })),
+  /** The decisions, weights and penalties that the last run applied. */
+  decided: z.array(standing.omit({ mark: true, result: true })),
   /** The marks of the last run, while this one replaces their files. A run that is stopped leaves them here. */
   lastRun: z.array(standing).exactOptional(),
 });

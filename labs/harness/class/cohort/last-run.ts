@@ -6,6 +6,7 @@ import { cellOf, readTable, readTableText } from '#reference/operations/read-tab
 import { findLab } from '#labs/catalog.ts';
 import { listed } from '../../context/layout.ts';
 import { type Grade, readGrade } from '../document.ts';
+import { adjustmentsOf, weightsText } from './adjustments.ts';
 import { DECISIONS_FILE } from './decisions.ts';
 import type { Entrants } from './entrants.ts';
 import { folderNameOf } from './graded.ts';
@@ -66,33 +67,45 @@ export const readLastRun = async (
 ): Promise<Standing[]> => {
   if (history?.lastRun) return history.lastRun;
   const marks = await marksIn(out).catch(() => undefined);
-  const decided = new Map(history?.decided.map(({ student, decisions }) => [student, decisions]));
+  const decided = new Map(history?.decided.map((each) => [each.student, each]));
   return [...(marks?.keys() ?? students)].flatMap((student) => {
     const grade = storedGrade(gradeFileOf(out, student));
     const mark = marks ? marks.get(student) : grade?.points;
     if (mark === undefined) return [];
-    const decisions = decided.get(student) ?? [];
-    return [{ student, mark, ...(grade && { result: resultOf(grade) }), decisions }];
+    const applied = decided.get(student) ?? { student, decisions: [] };
+    return [{ ...applied, mark, ...(grade && { result: resultOf(grade) }) }];
   });
 };
 
-/** Throws Fault `usage` if a decision about "all labs" would now apply to other labs than it was made for. */
+/** Throws Fault `usage` if a decision about "all labs" would now apply to other labs or weights than it was made for. */
 export const checkDecisionsFit = (
   lastRun: readonly Standing[],
-  { entrants, labs }: Entrants,
+  { entrants, labs, classFile }: Entrants,
 ): void => {
   const standings = new Map(lastRun.map((standing) => [standing.student, standing]));
   const now = labs.map(({ number }) => number);
-  for (const { student, decisions = [] } of entrants) {
+  for (const entrant of entrants) {
+    const { student, decisions = [] } = entrant;
     const last = standings.get(student.name);
     const before = last?.result?.labs.map(({ lab }) => lab) ?? now;
-    const old = decisions.find(
+    const old = decisions.filter(
       ({ namesLabs, text }) => !namesLabs && last?.decisions.includes(text),
     );
-    if (!old || before.join() === now.join()) continue;
-    throw new Fault(
-      'usage',
-      `${DECISIONS_FILE}: line ${old.line} was about lab ${listed(before)}, and this run counts lab ${listed(now)}. Write the labs that you mean into its column "lab". For another assignment, name a new folder`,
-    );
+    if (old[0] && before.join() !== now.join()) {
+      throw new Fault(
+        'usage',
+        `${DECISIONS_FILE}: line ${old[0].line} was about lab ${listed(before)}, and this run counts lab ${listed(now)}. Write the labs that you mean into its column "lab". For another assignment, name a new folder`,
+      );
+    }
+    const bare = old.find(({ points, hasScale }) => points && !hasScale);
+    if (
+      bare &&
+      (last?.weights ?? '') !== weightsText(adjustmentsOf(entrant, { labs, classFile }))
+    ) {
+      throw new Fault(
+        'usage',
+        `${DECISIONS_FILE}: line ${bare.line} gave ${bare.points} points under other weights. Add the maximum that you meant, from "points max" in marks.csv: ${bare.points} of MAXIMUM`,
+      );
+    }
   }
 };

@@ -1,49 +1,157 @@
-/** When a student handed in, and how late that was. A date that the teacher has given wins over the platform's. */
+/**
+ * How late each lab of a student is, and what that costs. The first of these times counts: the one in the teacher's
+ * list, the platform's, and that of the commits of the lab's own files. What is in doubt costs nothing.
+ */
+import type { Lab } from '#labs/catalog.ts';
 import type { ClassFile } from '../../context/class-file.ts';
-import type { Entrant } from './entrants.ts';
-import { moodleTime } from './worksheet.ts';
+import type { Penalty } from '../../context/schedule-text.ts';
+import { dueOf, hasMarkingRules } from '../../context/schedule.ts';
+import { lateText } from '../formats/told.ts';
+import type { FilesTime } from '../submissions/commit.ts';
+import { isWritten } from '../submissions/submission.ts';
+import type { Entrant, Entrants } from './entrants.ts';
+import { moodleMinutesLate, moodleTime } from './worksheet.ts';
 
 const MINUTE_MS = 60_000;
-const MINUTES_IN = { year: 525_600, day: 1440, hour: 60, min: 1, sec: 1 / 60 };
+const DAY_MINUTES = 1440;
+
+type Setting = Pick<Entrants, 'labs' | 'classFile'>;
 
 export interface Lateness {
-  /** ISO 8601. Never from Moodle's worksheet, whose times have no zone. */
-  readonly handedIn: string | undefined;
-  /** 0 if the work was in time, or if nothing shows how late it was. */
+  /** 0 if the lab was in time, or if nothing shows how late it was. */
   readonly lateMinutes: number;
-  /** The teacher's dates decide, so the platform's mark for late work does not count. */
-  readonly isOverruled: boolean;
+  /** The time of a commit, if that decided: ISO 8601. */
+  readonly commitTime?: string;
+  /** Why the lab may be later than this. */
+  readonly doubt?: string;
+  /** The times are known, so the platform's mark for late work adds nothing. */
+  readonly isOverruled?: boolean;
 }
 
-/** The minutes in Moodle's `2 hours 5 mins late`; 0 in other languages. */
-const minutesIn = (text: string): number =>
-  [...(text.endsWith(' late') ? text : '').matchAll(/(\d+) (year|day|hour|min|sec)/g)].reduce(
-    (sum, [, count, unit]) => sum + Number(count) * MINUTES_IN[unit as keyof typeof MINUTES_IN],
-    0,
-  );
+const IN_TIME: Lateness = { lateMinutes: 0 };
 
-const latest = (times: readonly string[]): string | undefined => times.toSorted().at(-1);
+const unknown = (reason: string): Lateness => ({
+  lateMinutes: 0,
+  doubt: `the time is not known: ${reason}`,
+});
 
-/** The end of a student's longest extension in the table of decisions. */
-export const extensionOf = ({ decisions = [] }: Entrant): string | undefined =>
-  latest(decisions.flatMap(({ due }) => due ?? []));
+const latest = (times: readonly (string | undefined)[]): string | undefined =>
+  times
+    .filter((time) => time !== undefined)
+    .sort((left, right) => Date.parse(right) - Date.parse(left))[0];
 
-export const latenessOf = (entrant: Entrant, classFile: ClassFile | undefined): Lateness => {
-  const { student, own, taken } = entrant;
-  const { worksheet } = student;
-  const received =
-    student.handedIn ?? latest(own.flatMap(({ delivery }) => delivery.handedIn ?? []));
-  const handedIn = received ?? taken.submission.handedIn;
-  // Moodle gives a reopened attempt the time at which the teacher reopened it.
-  if (worksheet?.state === 'reopened') return { handedIn, lateMinutes: 0, isOverruled: true };
-
-  const ownDue = extensionOf(entrant) ?? student.due;
-  const due = ownDue ?? moodleTime(worksheet?.extension) ?? classFile?.due;
-  const minutesAfterDue = (time: string | undefined): number =>
-    time && due ? (Date.parse(time) - Date.parse(due)) / MINUTE_MS : 0;
-  const time = received ?? (own.length > 0 ? moodleTime(worksheet?.submitted) : undefined);
-  const isOverruled = Boolean((ownDue ?? student.handedIn) && time && due);
-  const reported = ownDue ? 0 : minutesIn(student.late ?? '');
-  const minutes = isOverruled ? minutesAfterDue(time) : reported || minutesAfterDue(handedIn);
-  return { handedIn, lateMinutes: Math.max(0, Math.ceil(minutes)), isOverruled };
+/** Seconds are ignored, so the whole minute of the deadline is in time. */
+const minutesAfter = (due: string | undefined, time: string): number => {
+  const minuteOf = (text: string): number => Math.floor(Date.parse(text) / MINUTE_MS);
+  return due ? Math.max(0, minuteOf(time) - minuteOf(due)) : 0;
 };
+
+/** The share of its points that a lab loses, in percent. */
+export const penaltyPercentOf = (
+  lateMinutes: number,
+  { percentPerDay, percentMax = 100 }: Penalty,
+): number => Math.min(percentMax, percentPerDay * Math.ceil(lateMinutes / DAY_MINUTES));
+
+/** The end of a student's longest extension for a lab in the table of decisions. */
+export const extensionOf = ({ decisions = [] }: Entrant, lab: Lab): string | undefined =>
+  latest(decisions.filter(({ labs }) => labs.includes(lab)).map(({ due }) => due));
+
+/** A student's own date for a lab. An extension that names no lab does not shorten the time for a later lab. */
+const deadlineOf = (
+  entrant: Entrant,
+  classFile: ClassFile | undefined,
+  lab: Lab,
+): string | undefined => {
+  const { student, decisions = [] } = entrant;
+  const own = extensionOf(entrant, lab) ?? student.due ?? moodleTime(student.worksheet?.extension);
+  const isNamed = decisions.some(
+    ({ due, namesLabs, labs }) => due && namesLabs && labs.includes(lab),
+  );
+  const ofClass = dueOf(classFile, lab);
+  return classFile?.dates && !isNamed ? latest([own, ofClass]) : (own ?? ofClass);
+};
+
+const receivedOf = ({ own }: Entrant): string | undefined =>
+  latest(own.map(({ delivery }) => delivery.handedIn));
+
+const byCommits = (time: FilesTime, due: string | undefined): Lateness => {
+  if ('whyUnknown' in time) return due ? unknown(time.whyUnknown) : IN_TIME;
+  const lateMinutes = minutesAfter(due, time.authored);
+  const rewritten = minutesAfter(due, time.committed);
+  const doubt = `a commit was rebased or amended ${lateText(rewritten)}, and its first time counts`;
+  return { lateMinutes, commitTime: time.authored, ...(rewritten > lateMinutes && { doubt }) };
+};
+
+/**
+ * Moodle's times have no zone, and it may have another date for a student than the class file. So a lab is only as late
+ * as both the time and Moodle's status say.
+ *
+ * @param measured the minutes from the lab's date to Moodle's time
+ */
+const byMoodle = (measured: number, status: string | undefined): Lateness => {
+  const reported = status === undefined ? 0 : (moodleMinutesLate(status) ?? measured);
+  // After one day, the status leaves out the minutes.
+  const slackMinutes = reported >= DAY_MINUTES ? 59 : 0;
+  if (measured >= reported && measured <= reported + slackMinutes) {
+    return { lateMinutes: measured, isOverruled: moodleMinutesLate(status) !== undefined };
+  }
+  const [ours, theirs] = [measured, reported].map((minutes) =>
+    minutes > 0 ? lateText(minutes) : 'in time',
+  );
+  return {
+    lateMinutes: Math.min(measured, reported),
+    doubt: `${ours} by the class's date, but ${theirs} by Moodle's, so the milder counts`,
+    isOverruled: true,
+  };
+};
+
+/** What the platform knows; undefined if it has no time. */
+const byPlatform = (entrant: Entrant, { classFile }: Setting, lab: Lab): Lateness | undefined => {
+  const { student, own } = entrant;
+  const due = deadlineOf(entrant, classFile, lab);
+  const isExtended = Boolean(extensionOf(entrant, lab) ?? student.due);
+  const received = receivedOf(entrant);
+  const time = received ?? (own.length > 0 ? moodleTime(student.worksheet?.submitted) : undefined);
+  if (time && (received || isExtended))
+    return { lateMinutes: minutesAfter(due, time), isOverruled: isExtended };
+  if (time && due && hasMarkingRules(classFile))
+    return byMoodle(minutesAfter(due, time), student.late);
+  const reported = isExtended ? undefined : moodleMinutesLate(student.late);
+  if (reported !== undefined) return { lateMinutes: reported, isOverruled: true };
+  return time ? IN_TIME : undefined;
+};
+
+export const latenessOf = (entrant: Entrant, setting: Setting, lab: Lab): Lateness => {
+  const { student, taken } = entrant;
+  const { classFile, labs } = setting;
+  const written = labs.filter((each) => isWritten(taken.submission, each));
+  const isLeftOut = written.length > 0 && !written.includes(lab);
+  // Moodle gives a reopened attempt the time at which the teacher reopened it.
+  if (isLeftOut || student.worksheet?.state === 'reopened')
+    return { ...IN_TIME, isOverruled: true };
+  const due = deadlineOf(entrant, classFile, lab);
+  if (student.handedIn && due)
+    return { lateMinutes: minutesAfter(due, student.handedIn), isOverruled: true };
+
+  const uploaded = byPlatform(entrant, setting, lab);
+  if (uploaded) {
+    // An upload has one time. If it was made for a later lab, it does not show when this one was finished.
+    const later = written.find(
+      (each) => minutesAfter(due, deadlineOf(entrant, classFile, each) ?? due ?? '') > 0,
+    );
+    if (!later || (uploaded.lateMinutes === 0 && !uploaded.doubt)) return uploaded;
+    const reason = `the upload also has lab ${later.number}, which is due later. Mark each date's own download with "labs"`;
+    return { ...unknown(reason), isOverruled: true };
+  }
+  const committed = taken.commitTimes?.get(lab);
+  if (committed) return byCommits(committed, due);
+  const isNeeded = due && written.length > 0 && (classFile?.penalty ?? classFile?.dates);
+  return isNeeded ? unknown('write it into the column "handedIn" of the list') : IN_TIME;
+};
+
+/** When the graded labs were handed in: ISO 8601. Never from Moodle's worksheet, whose times have no zone. */
+export const handedInOf = (entrant: Entrant, labs: readonly Lateness[]): string | undefined =>
+  entrant.student.handedIn ??
+  receivedOf(entrant) ??
+  latest(labs.map(({ commitTime }) => commitTime)) ??
+  entrant.taken.submission.handedIn;

@@ -2,12 +2,13 @@
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { printable } from '#reference/terminal/printable.ts';
 import { counted, field, hanging, listed } from '../../context/layout.ts';
+import { hasMarkingRules, scheduleLines } from '../../context/schedule.ts';
 import { grouped } from '../report/grouped.ts';
 import { changeText } from './changes.ts';
 import type { Decisions } from './decisions.ts';
 import type { Entrants } from './entrants.ts';
-import { TO_ASSIGN } from './flags.ts';
-import { type Cohort, markOf, whyEmpty } from './graded.ts';
+import { type Flag, TO_ASSIGN } from './flags.ts';
+import { type Cohort, markMaxOf, markOf, whyEmpty } from './graded.ts';
 import { OWN_COLUMNS } from './list.ts';
 import type { CohortRequest } from './request.ts';
 import type { CohortProgress } from './run.ts';
@@ -24,17 +25,21 @@ export const beginningLines = (
   const numbers = listed(labs.map(({ number }) => number));
   const all = named ? '' : ': all that somebody worked on';
   const of = classFile ? ` of ${printable(classFile.class)}` : '';
-  return [
+  const lines = [
     `${counted(entrants.length, 'student')}${of}, lab${labs.length === 1 ? '' : 's'} ${numbers}${all}`,
     !list && 'There is no class list, so the names of the submissions are the students.',
     !classFile &&
       'There is no class.json, so each student is asked the questions of the seed.txt that was handed in.',
   ].flatMap((text) => (text === false ? [] : hanging('', text)));
+  return classFile && hasMarkingRules(classFile)
+    ? [...lines, ...scheduleLines(classFile, labs)]
+    : lines;
 };
 
 /** `12/40   95 of 100  Anna Kovács  about 2 minutes left`. */
 export const progressLine = ({ graded, done, total, leftMs }: CohortProgress): string => {
-  const { student, pointsMax } = graded.grade;
+  const { student } = graded.grade;
+  const pointsMax = markMaxOf(graded);
   const [count, sum] = [String(total).length, String(pointsMax).length];
   const head = `${String(done).padStart(count)}/${total}  ${String(markOf(graded) ?? '?').padStart(sum)} of ${pointsMax}`;
   const minutes = Math.round((leftMs ?? 0) / MINUTE_MS);
@@ -42,7 +47,17 @@ export const progressLine = ({ graded, done, total, leftMs }: CohortProgress): s
   return `${head}  ${printable(student)}${left}`;
 };
 
-/** Every empty mark, every submission without a student, and every student without a submission. */
+/** Each flag of a kind once, with its students. */
+const flagLines = (students: Cohort['students'], kind: Flag['kind']): string[] => {
+  const byText = grouped(students, ({ flags }) =>
+    flags.filter((flag) => flag.kind === kind).map(({ text }) => text),
+  );
+  return [...byText].flatMap(([text, same]) =>
+    line(kind, `${listed(same.map(({ student }) => student.name))}: ${text}`),
+  );
+};
+
+/** Every late lab, every empty mark, every submission without a student, and every student without a submission. */
 export const openLines = ({ students, strays = [] }: Cohort): readonly string[] => {
   const empty = students.filter((graded) => markOf(graded) === undefined);
   const marked = students.filter((graded) => markOf(graded) !== undefined);
@@ -60,6 +75,8 @@ export const openLines = ({ students, strays = [] }: Cohort): readonly string[] 
         kind === 'status' ? line('status', `${student.name}: ${text}`) : [],
       ),
     ),
+    ...flagLines(marked, 'late'),
+    ...flagLines(marked, 'time'),
     ...empty.flatMap((each) =>
       line('no mark', `${each.student.name}: ${whyEmpty(each).join('; ')}`),
     ),

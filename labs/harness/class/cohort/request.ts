@@ -6,7 +6,7 @@ import { envelope, wantsJson } from '#reference/terminal/envelope.ts';
 import { typedPath } from '#reference/terminal/path.ts';
 import { type ParsedArgs, type OptionSpec, readWords } from '#reference/terminal/words.ts';
 import { classFileIn } from '#labs/harness/context/class-file.ts';
-import { labsNamed, labsOfClass } from '../labs.ts';
+import { labsNamed, labsOfClass, withLabNumbers } from '../labs.ts';
 import { DECISIONS_FILE } from './decisions.ts';
 import type { Download } from './entrants.ts';
 import { type Platform, PLATFORMS } from './upload/layouts.ts';
@@ -129,7 +129,7 @@ export const readRequest = async (
       .filter((place) => place !== out)
       .map((place) => path.relative(here, path.join(place, DECISIONS_FILE)))
       .filter((file) => existsSync(path.resolve(here, file))),
-    classFile,
+    classFile: classFile && withLabNumbers(classFile),
     platform,
     withSemicolon: values.has('semicolon'),
     json: wantsJson({ values, rest }),

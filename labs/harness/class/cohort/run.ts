@@ -11,6 +11,7 @@ import type { Sandbox } from '../../grading/node/sandbox.ts';
 import { FORMATS } from '../formats/formats.ts';
 import { kitHere } from '../kit.ts';
 import { writeReportFile } from '../reports.ts';
+import { adjustmentsOf } from './adjustments.ts';
 import type { Entrant, Entrants } from './entrants.ts';
 import { flagsIn } from './flags.ts';
 import type { GradedStudent } from './graded.ts';
@@ -88,6 +89,7 @@ export const gradeAll = async (
     ...entrant,
     ...entrant.taken,
     grade,
+    adjustments: adjustmentsOf(entrant, entrants),
     flags: flagsOf(entrant, grade),
   });
   const jobs = entrants.entrants.map((entrant) => {

@@ -6,7 +6,7 @@ import { seedFor } from '../../context/seed.ts';
 import { type Grade, type Submission, totalsOf } from '../document.ts';
 import { gradeStudent, type StudentTerms } from '../grade-student.ts';
 import type { Entrant, Entrants } from './entrants.ts';
-import { latenessOf } from './lateness.ts';
+import { handedInOf, latenessOf } from './lateness.ts';
 
 type Setting = Pick<Entrants, 'labs' | 'roster' | 'classFile'>;
 
@@ -75,7 +75,9 @@ const questionNotes = (entrant: Entrant, setting: Setting): readonly string[] =>
 const submissionOf = (entrant: Entrant, setting: Setting): Submission => {
   const { student, own, disputed, taken } = entrant;
   const { kind, files, notes } = taken.submission;
-  const { handedIn, lateMinutes } = latenessOf(entrant, setting.classFile);
+  const ofLabs = setting.labs.map((lab) => latenessOf(entrant, setting, lab));
+  const handedIn = handedInOf(entrant, ofLabs);
+  const lateMinutes = Math.max(...ofLabs.map((each) => each.lateMinutes));
   const isEmpty = own.length === 0 && Object.keys(files).length === 0;
   const state = student.worksheet?.state;
   const mayBeLost = disputed.length > 0 || state === 'submitted';

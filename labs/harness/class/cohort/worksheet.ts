@@ -85,6 +85,18 @@ const statusIn = (cells: Cells): readonly string[] =>
 export const lateStatusIn = (cells: Cells): string | undefined =>
   statusIn(cells).find((part) => LATE.test(part) && !OVERDUE.test(part));
 
+const MINUTES_IN = { year: 525_600, day: 1440, hour: 60, min: 1, sec: 0 };
+
+/** The whole minutes in `2 hours 5 mins late`; undefined in other languages. */
+export const moodleMinutesLate = (status = ''): number | undefined => {
+  const parts = [...status.matchAll(/(\d+) (year|day|hour|min|sec)/g)];
+  if (parts.length === 0 || !status.endsWith(' late')) return undefined;
+  return parts.reduce(
+    (sum, [, count, unit]) => sum + Number(count) * MINUTES_IN[unit as keyof typeof MINUTES_IN],
+    0,
+  );
+};
+
 /**
  * The row of a worksheet; undefined for a row of another list.
  *

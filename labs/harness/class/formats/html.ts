@@ -12,7 +12,6 @@ import {
   fieldsOf,
   isPass,
   labelOf,
-  lateText,
   messageOf,
   reasonOfAll,
   remarkText,
@@ -120,25 +119,23 @@ const beginning = (labs: readonly Verdict[]): string => {
 
 export interface PageOptions {
   /** The mark, if it is not the sum of the checks; null: there is none. */
-  readonly mark?: number | null;
-  /** A sentence below it. */
-  readonly note?: string;
+  readonly mark?: Totals | null;
+  /** Sentences below it. */
+  readonly notes?: readonly string[];
 }
 
-export const html = (grade: Grade, { mark = grade.points, note }: PageOptions = {}): string => {
+export const html = (grade: Grade, { mark, notes: aboutMark = [] }: PageOptions = {}): string => {
   const { student, labs, submission, complete, ...rest } = plain(grade);
   const verdicts = verdictsOf(labs);
-  const { lateMinutes = 0 } = submission;
   const notes = [
-    ...(note === undefined ? [] : [note]),
+    ...aboutMark,
     ...(complete ? [] : ['Some checks are not graded. Their points are missing in the sum.']),
-    ...(lateMinutes > 0 ? [`Handed in ${lateText(lateMinutes)}.`] : []),
     ...submission.notes,
   ];
   const about = [student, rest.class].flatMap((text) =>
     text === undefined ? [] : [escaped(text)],
   );
-  const total = `${sum({ ...rest, points: mark ?? rest.points })} points`;
+  const total = `${sum(mark ?? rest)} points`;
   const body = `<h1>${mark === null ? 'No mark' : total}</h1>
 <p class="faint">${about.join(', ')}</p>
 ${notes.map((note) => `<p class="open">${escaped(note)}</p>`).join('\n')}

@@ -2,7 +2,14 @@
 import { randomBytes } from 'node:crypto';
 import { basename } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
-import { CLASS_FILE, normalName, type ClassFile } from '#labs/harness/context/class-file.ts';
+import {
+  CLASS_FILE,
+  normalName,
+  PERCENT_RANGE,
+  WEIGHT_RANGE,
+  type ClassFile,
+} from '#labs/harness/context/class-file.ts';
+import { byLabNumber, withLabNumbers } from '../labs.ts';
 import { readDue } from './due.ts';
 
 const SEED_BYTES = 16;
@@ -14,13 +21,61 @@ export interface Wanted {
   readonly due?: string | undefined;
   /** Numbers of the labs that count. */
   readonly labs?: readonly string[] | undefined;
+  /** `02=2027-03-22,07=2027-04-05`. */
+  readonly dates?: string | undefined;
+  /** `07=2`. */
+  readonly weights?: string | undefined;
+  /** Percent for each day. 0 removes the penalty. */
+  readonly penalty?: string | undefined;
   /** The new folder. */
   readonly out: string;
 }
 
+const readNumber = (text: string, word: string, [min, max]: readonly [number, number]): number => {
+  const number = /^\d*\.?\d+$/.test(text) ? Number(text) : Number.NaN;
+  if (number >= min && number <= max) return number;
+  throw new Fault('usage', `${word}: expected a number from ${min} to ${max}, got ${text}`);
+};
+
+const EXAMPLES = { dates: '02=2027-03-22,07=2027-04-05', weights: '02=0.5,07=2' };
+
+/** Reads a list of `LAB=VALUE`. PowerShell passes it on with spaces in place of the commas. */
+const readPairs = <Value>(
+  text: string | undefined,
+  word: keyof typeof EXAMPLES,
+  read: (value: string, word: string) => Value,
+): { readonly [lab: string]: Value } => {
+  const pairs = (text?.split(/,| (?=[\w-]+=)/) ?? []).filter((pair) => pair.trim() !== '');
+  const entries = pairs.map((pair) => {
+    const [lab, value, more] = pair.split('=').map((part) => part.trim());
+    if (lab && value && more === undefined) return [lab, read(value, word)] as const;
+    throw new Fault('usage', `${word}: expected a list such as ${EXAMPLES[word]}, got ${text}`);
+  });
+  return byLabNumber(word, entries);
+};
+
+type MarkingRules = Pick<ClassFile, 'dates' | 'weights' | 'penalty'>;
+
+/** A lab that is not named again keeps its date and its weight. */
+const rulesOf = (known: MarkingRules, wanted: Wanted): MarkingRules => {
+  const dates = { ...known.dates, ...readPairs(wanted.dates, 'dates', readDue) };
+  const weights = {
+    ...known.weights,
+    ...readPairs(wanted.weights, 'weights', (text, word) => readNumber(text, word, WEIGHT_RANGE)),
+  };
+  const percentPerDay =
+    wanted.penalty === undefined
+      ? (known.penalty?.percentPerDay ?? 0)
+      : readNumber(wanted.penalty.replace(/ ?%$/, ''), 'penalty', PERCENT_RANGE);
+  return {
+    ...(Object.keys(dates).length > 0 && { dates }),
+    ...(Object.keys(weights).length > 0 && { weights }),
+    ...(percentPerDay > 0 && { penalty: { ...known.penalty, percentPerDay } }),
+  };
+};
+
 /**
- * The class in the clone with another due date or other labs, if they were typed; or a new class with a seed of its
- * own.
+ * The class in the clone with the changes that were typed; or a new class with a seed of its own.
  *
  * Throws Fault `usage` if the clone has the file of another class: without it, nobody could mark that class.
  */
@@ -43,6 +98,7 @@ export const classOf = (known: ClassFile | undefined, wanted: Wanted): ClassFile
     seed: known?.seed ?? randomBytes(SEED_BYTES).toString('hex'),
     ...(due !== undefined && { due }),
     ...(labs && { labs }),
+    ...rulesOf(known ? withLabNumbers(known) : {}, wanted),
   };
 };
 

@@ -8,7 +8,7 @@ const TYPED = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d)(?::\d\d)?)?(?: ?(Z|UTC|[+-]\
  *
  * A day without a time ends at 23:59, and a time without a zone is one of this computer. Throws Fault `usage`.
  */
-export const readDue = (text: string): string => {
+export const readDue = (text: string, word = 'due'): string => {
   const [, day = '', time = '23:59', zone = ''] = TYPED.exec(text) ?? [];
   const offset = /^(?:Z|UTC)$/i.test(zone) ? 'Z' : zone.replace(/^(.\d\d)(\d\d)$/, '$1:$2');
   const date = new Date(`${day}T${time}${offset}`);
@@ -17,26 +17,8 @@ export const readDue = (text: string): string => {
   if (day === '' || !isReal || Number.isNaN(date.getTime())) {
     throw new Fault(
       'usage',
-      `due: expected a day such as 2027-03-01, or a time such as 2027-03-01T23:59+01:00, got ${text}`,
+      `${word}: expected a day such as 2027-03-01, or a time such as 2027-03-01T23:59+01:00, got ${text}`,
     );
   }
   return date.toISOString().replace('.000Z', 'Z');
 };
-
-const words = (due: string, timeZone: string | undefined): string =>
-  new Intl.DateTimeFormat('en-GB', {
-    weekday: 'long',
-    day: 'numeric',
-    month: 'long',
-    year: 'numeric',
-    hour: '2-digit',
-    minute: '2-digit',
-    timeZoneName: 'short',
-    timeZone,
-  }).format(new Date(due));
-
-/** `Monday 1 March 2027 at 23:59 UTC`. */
-export const dueInUtc = (due: string): string => words(due, 'UTC');
-
-/** The same moment in the time zone of this computer. */
-export const dueHere = (due: string): string => words(due, undefined);

@@ -26,6 +26,12 @@ export const git = (folder: string, ...words: readonly string[]): string => {
   return stdout;
 };
 
+/** What git prints, without the last line end; undefined if it fails. */
+export const asked = (folder: string, ...words: readonly string[]): string | undefined => {
+  const { status, stdout } = run(folder, words);
+  return status === 0 ? stdout.trimEnd() : undefined;
+};
+
 /** The paths that `git ls-files` gives for these words; none where there is no repository. */
 export const listed = (folder: string, ...words: readonly string[]): readonly string[] => {
   const { status, stdout } = run(folder, ['ls-files', '-z', ...words]);
@@ -36,26 +42,34 @@ export const listed = (folder: string, ...words: readonly string[]): readonly st
 export const typedPaths = (paths: readonly string[]): string =>
   [...new Set(paths)].map((path) => (/^[\w./-]+$/.test(path) ? path : `"${path}"`)).join(' ');
 
+/** Commits a tree as the teacher, without hooks or a signature, and returns the hash. It moves no branch. */
+export const commitTree = (
+  folder: string,
+  tree: string,
+  message: string,
+  parent?: string,
+): string => {
+  const name = asked(folder, 'config', 'user.name') || 'Murmuration';
+  const email = asked(folder, 'config', 'user.email') || 'murmuration@localhost';
+  const author = ['-c', `user.name=${name}`, '-c', `user.email=${email}`];
+  const parents = parent === undefined ? [] : ['-p', parent];
+  return git(
+    folder,
+    ...author,
+    'commit-tree',
+    '--no-gpg-sign',
+    ...parents,
+    '-m',
+    message,
+    tree,
+  ).trim();
+};
+
 /** Makes a repository of that folder, with one commit of everything in it, on the branch `main`. */
 export const commitAll = (folder: string, message: string): void => {
   git(folder, 'init', '--quiet', '--template=');
   git(folder, 'symbolic-ref', 'HEAD', 'refs/heads/main');
   // Files that are ignored on this computer belong to the kit all the same.
   git(folder, 'add', '--all', '--force');
-  const name = run(folder, ['config', 'user.name']).stdout.trim();
-  const email = run(folder, ['config', 'user.email']).stdout.trim();
-  git(
-    folder,
-    '-c',
-    `user.name=${name || 'Murmuration'}`,
-    '-c',
-    `user.email=${email || 'murmuration@localhost'}`,
-    '-c',
-    'commit.gpgsign=false',
-    'commit',
-    '--quiet',
-    '--no-verify',
-    '--message',
-    message,
-  );
+  git(folder, 'update-ref', 'HEAD', commitTree(folder, git(folder, 'write-tree').trim(), message));
 };

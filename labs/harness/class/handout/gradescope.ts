@@ -89,6 +89,11 @@ export const gradescope: Command = {
         `${shown(places, out)} grades lab ${listed(labs.map(({ number }) => number))}. On Gradescope, make a programming assignment with ${pointsMax} points, and upload this file on its page "Configure Autograder".`,
       ),
     );
+    if (classFile.weights ?? classFile.penalty) {
+      const text =
+        'Gradescope shows raw points. For marks with weights and penalties, export the submissions, and type: npm run grade cohort SUBMISSIONS OUT';
+      note(hanging('', text).join('\n'));
+    }
     if (!hasList) {
       note(
         hanging(

@@ -29,7 +29,7 @@ const PARTS = [
 ];
 
 /** The teacher's own work on the labs, which git may know. */
-const MINE = 'labs/mine/';
+export const MINE = 'labs/mine/';
 
 /**
  * Files in these parts that need the solutions or another file of this list, show wrong programs, or are for teachers.

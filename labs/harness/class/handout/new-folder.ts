@@ -30,7 +30,7 @@ const refuse = (folder: string, typed: string, root: string): void => {
   if (first !== undefined) {
     throw new Fault(
       'usage',
-      `OUT: ${typed} is not empty, because it has ${first}. Choose another name`,
+      `OUT: ${typed} is not empty, because it has ${first}. Name a new folder, or the git repository of an earlier handout`,
     );
   }
 };
@@ -45,7 +45,7 @@ export const makeFolder = async (
   named: string,
   typed: string,
   root: string,
-  fill: (draft: string) => Promise<void>,
+  fill: (draft: string) => Promise<unknown>,
 ): Promise<void> => {
   refuse(named, typed, root);
   const folder = existsSync(named) ? realpathSync(named) : named;

@@ -3,10 +3,10 @@ import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { format, getFileInfo, resolveConfig } from 'prettier';
 import { readText } from '../../book/contents.ts';
-import { listed } from '../../context/layout.ts';
+import { penaltyText, scheduleTexts } from '../../context/schedule-text.ts';
+import { scheduleOf } from '../../context/schedule.ts';
 import { CLASS_FILE, type ClassFile } from '#labs/harness/context/class-file.ts';
 import { writtenClassFile } from './class-of.ts';
-import { dueInUtc } from './due.ts';
 import { manifestFor } from './manifest.ts';
 import { pageFor, replaceSection } from './pages.ts';
 
@@ -18,11 +18,12 @@ const own = (root: string, name: string): string =>
   readFileSync(join(root, 'labs/harness/class/handout/files', name), 'utf8');
 
 /** The first page tells students of their class. */
-const firstPage = (root: string, page: string, { class: name, due, labs }: ClassFile): string => {
+const firstPage = (root: string, page: string, classFile: ClassFile): string => {
+  const { class: name, penalty } = classFile;
+  const items = scheduleTexts(scheduleOf(classFile), 'UTC').map((text) => `- ${text}`);
   const section = own(root, 'get-it.md')
-    .replace('CLASS', () => name.replaceAll(/[\\`*_<[\]]/g, '\\$&'))
-    .replace(' DUE', due === undefined ? '' : ` Your work is due on **${dueInUtc(due)}**.`)
-    .replace(' COUNTED', labs ? ` Marks come from **lab ${listed(labs)}**.` : '');
+    .replace('SCHEDULE', [...items, ...(penalty ? ['', penaltyText(penalty)] : [])].join('\n'))
+    .replace('CLASS', () => name.replaceAll(/[\\`*_<[\]]/g, '\\$&'));
   return replaceSection(page, 'Get it', `${section}\n`);
 };
 

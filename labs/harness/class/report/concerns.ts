@@ -113,6 +113,11 @@ const LOOKS: readonly (Omit<Concern, 'facts'> & { readonly look: Look })[] = [
   },
   { title: 'Late', look: flagged('late') },
   {
+    title: 'Perhaps late',
+    advice: `A doubt costs no points. To decide it, write the time into the column "handedIn" of the list, or points into ${DECISIONS_FILE}.`,
+    look: flagged('time'),
+  },
+  {
     title: 'Other points than the student saw',
     advice:
       'The file reports/grade.json shows what npm run grade gave the student. Marks never use it.',

@@ -2,8 +2,17 @@
  * The page that a teacher opens after grading a class. Its order is the order of work: what must be decided before
  * marks are published, what to talk about in class, which checks to doubt, and then every student.
  */
+import type { Lab } from '#labs/catalog.ts';
 import { counted } from '../../context/layout.ts';
-import { type Cohort, folderNameOf, type GradedStudent, markOf } from '../cohort/graded.ts';
+import { weightOf } from '../../context/schedule.ts';
+import {
+  type Cohort,
+  folderNameOf,
+  type GradedStudent,
+  markMaxOf,
+  markOf,
+  rawPointsOf,
+} from '../cohort/graded.ts';
 import { escaped, pageOf } from '../page.ts';
 import { type CheckCount, isSuspicious } from './checks.ts';
 import { type Concern, hasHandedIn } from './concerns.ts';
@@ -90,19 +99,29 @@ the points are given. But such a file can be passed on, and the public solutions
   );
 };
 
-const studentsOf = ({ labs, students }: Cohort): string => {
+/** The raw points, if they differ from the mark beside them. */
+const rawOf = (graded: GradedStudent, lab?: Lab): string => {
+  const raw = rawPointsOf(graded, lab);
+  return raw === markOf(graded, lab) ? '' : `<small>raw ${raw}</small> `;
+};
+
+const studentsOf = ({ class: classFile, labs, students }: Cohort): string => {
   const columns = labs.length > 1 ? labs : [];
   const rows = students.map((graded) => {
     const cells = columns.map(
-      (lab) => `<td class="number">${hasHandedIn(graded) ? (markOf(graded, lab) ?? '') : ''}</td>`,
+      (lab) =>
+        `<td class="number">${hasHandedIn(graded) ? rawOf(graded, lab) + (markOf(graded, lab) ?? '') : ''}</td>`,
     );
     const { name, fullName = name } = graded.student;
     const called = name.includes(fullName) ? '' : ` <small>${escaped(fullName)}</small>`;
-    return `<tr><th scope="row">${linksTo([graded])}${called}</th><td class="number"><b>${markOf(graded) ?? 'no mark'}</b></td>${cells.join('')}</tr>`;
+    return `<tr><th scope="row">${linksTo([graded])}${called}</th><td class="number">${rawOf(graded)}<b>${markOf(graded) ?? 'no mark'}</b></td>${cells.join('')}</tr>`;
   });
-  const heads = columns.map(({ number }) => `<th scope="col" class="number">${number}</th>`);
+  const heads = columns.map((lab) => {
+    const weight = classFile?.weights ? ` <small>× ${weightOf(classFile, lab)}</small>` : '';
+    return `<th scope="col" class="number">${lab.number}${weight}</th>`;
+  });
   return `<div class="table"><table class="students">
-<thead><tr><th scope="col">Student</th><th scope="col" class="number">of ${students[0]?.grade.pointsMax ?? 0}</th>${heads.join('')}</tr></thead>
+<thead><tr><th scope="col">Student</th><th scope="col" class="number">of ${students[0] ? markMaxOf(students[0]) : 0}</th>${heads.join('')}</tr></thead>
 <tbody>${rows.join('\n')}</tbody>
 </table></div>`;
 };

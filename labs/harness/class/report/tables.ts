@@ -1,8 +1,16 @@
 /** The tables of a class, for spreadsheets and for programs of the teacher. */
 import type { OutputKind } from '#reference/host/output-file.ts';
 import { type Cell, MARK, sheetOf, tableKind } from '#reference/terminal/sheet.ts';
+import { hasMarkingRules } from '../../context/schedule.ts';
 import type { CheckResult } from '../../grading/result.ts';
-import { type Cohort, type GradedStudent, markOf, notesOf } from '../cohort/graded.ts';
+import {
+  type Cohort,
+  type GradedStudent,
+  markMaxOf,
+  markOf,
+  notesOf,
+  rawPointsOf,
+} from '../cohort/graded.ts';
 import type { Listed } from '../cohort/list.ts';
 import { hasMutants, type Misconception } from './misconceptions.ts';
 import type { SameText } from './same-text.ts';
@@ -27,7 +35,7 @@ const KEYS: { readonly [heading: string]: (student: Listed) => string | undefine
 export const TABLE_KINDS = {
   'marks.csv': tableKind([
     ...MARKS,
-    /lab \d+/,
+    /(?:lab \d+(?: raw| weight| minutes late| penalty percent)?|raw points)/,
     new RegExp(`(?:notes|${Object.keys(KEYS).join('|')})`),
   ]),
   'checks.csv': tableKind(CHECKS),
@@ -38,12 +46,30 @@ export const TABLE_KINDS = {
 const namesOf = (students: readonly GradedStudent[]): string =>
   students.map(({ student }) => student.name).join(', ');
 
+type Column = readonly [heading: string, valueOf: (graded: GradedStudent) => number | undefined];
+
+/** All that a mark with weights or penalties is computed from. */
+const rawColumns = (labs: Cohort['labs']): readonly Column[] => [
+  ['raw points', (graded) => rawPointsOf(graded)],
+  ...labs.flatMap((lab, place): Column[] => [
+    [`lab ${lab.number} raw`, (graded) => rawPointsOf(graded, lab)],
+    [`lab ${lab.number} weight`, ({ adjustments }) => adjustments[place]!.weight],
+    [
+      `lab ${lab.number} minutes late`,
+      ({ adjustments }) => adjustments[place]!.lateMinutes || undefined,
+    ],
+    [`lab ${lab.number} penalty percent`, ({ adjustments }) => adjustments[place]!.penaltyPercent],
+  ]),
+];
+
 /** A row for each student, and one without a name for each submission that has no student. */
-const marks = ({ labs, students, strays = [] }: Cohort): readonly Row[] => {
+const marks = ({ class: classFile, labs, students, strays = [] }: Cohort): readonly Row[] => {
   const keys = Object.entries(KEYS).filter(([, of]) => students.some(({ student }) => of(student)));
+  const raw = hasMarkingRules(classFile) ? rawColumns(labs) : [];
   const heading = [
     ...MARKS,
     ...labs.map(({ number }) => `lab ${number}`),
+    ...raw.map(([name]) => name),
     'notes',
     ...keys.map(([name]) => name),
   ];
@@ -53,10 +79,11 @@ const marks = ({ labs, students, strays = [] }: Cohort): readonly Row[] => {
       student.name,
       student.also.join(' '),
       { amount: String(markOf(graded) ?? '') },
-      String(grade.pointsMax),
+      { amount: String(markMaxOf(graded)) },
       grade.submission.handedIn ?? '',
       String(grade.submission.lateMinutes ?? ''),
       ...labs.map((lab) => ({ amount: String(markOf(graded, lab) ?? '') })),
+      ...raw.map(([, valueOf]) => ({ amount: String(valueOf(graded) ?? '') })),
       notesOf(graded).join('; '),
       ...keys.map(([, of]) => of(student) ?? ''),
     ];

@@ -5,6 +5,8 @@ import { printable } from '#reference/terminal/text.ts';
 export interface File {
   /** From the root of the submission, with `/` between folders. An archive counts as a folder. */
   readonly path: string;
+  /** Its path on this computer, unless it is in an archive. */
+  readonly place?: string;
   /** Why it is not opened, if that is known before reading: a link, a locked folder, a damaged archive. */
   readonly refusal?: string;
   /** @throws Error with the reason, also if it is longer than FILE_BYTES_MAX. */
@@ -13,8 +15,6 @@ export interface File {
 
 /** A file as its folder or archive lists it. It may be an archive itself. */
 export interface Entry extends Omit<File, 'read'> {
-  /** Its path on this computer, unless it is in an archive. */
-  readonly place?: string;
   /** Its length, if it is in an archive. */
   readonly bytes?: number;
   /** Only an archive lists its folders. */

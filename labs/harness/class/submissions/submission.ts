@@ -6,7 +6,7 @@ import { listed } from '../../context/layout.ts';
 import { SEED_FILE, seedIn } from '../../context/seed.ts';
 import { type Grade, readGrade, type Submission } from '../document.ts';
 import { choose } from './choice.ts';
-import { commitTime, isClone } from './commit.ts';
+import { type FilesTime, historyOf, isClone } from './commit.ts';
 import { type File, reasonOf, shown, unreadable } from './contents.ts';
 import { ARCHIVE, folderOf, isCalled, kitFilter, textOf } from './layout.ts';
 import { openAll, type Upload } from './open.ts';
@@ -24,6 +24,8 @@ export interface Taken {
   readonly seedOf: (lab: Lab) => string | undefined;
   /** Why the points of a lab may not be those that the student earned. Each sentence is also among the notes. */
   readonly doubtsOf: (lab: Lab) => readonly string[];
+  /** When the files that the student wrote for each lab were committed, if they lie in a clone. */
+  readonly commitTimes?: ReadonlyMap<Lab, FilesTime>;
   /** `reports/grade.json` in the submission: what the student saw. Marks never use it. */
   readonly reported?: Grade;
 }
@@ -89,15 +91,23 @@ const nothingIn = (files: readonly File[], labs: readonly Lab[], { name }: Uploa
   return `no file of a lab was found: expected ${wanted}, found ${shown(first.path)}`;
 };
 
-const timeOf = async (places: readonly string[], into: string): Promise<string | undefined> => {
-  const clones = places.filter(isClone);
-  const times = await Promise.all(
-    clones.map((clone) => commitTime(clone, path.join(into, '.git')).catch(() => undefined)),
-  );
-  return times
-    .filter((time) => time !== undefined)
-    .sort()
-    .at(-1);
+/** The time of the last commit in these uploads, and that of each lab's files. */
+const timesOf = async (
+  uploads: readonly Upload[],
+  written: ReadonlyMap<Lab, readonly File[]>,
+  into: string,
+) => {
+  const lastCommits: string[] = [];
+  const commitTimes = new Map<Lab, FilesTime>();
+  for (const clone of uploads.map((upload) => upload.path).filter(isClone)) {
+    const history = await historyOf(clone, path.join(into, '.git'));
+    if (history.lastCommit) lastCommits.push(history.lastCommit);
+    for (const [lab, files] of written) {
+      const time = await history.timeOf(files);
+      if (time) commitTimes.set(lab, time);
+    }
+  }
+  return { handedIn: lastCommits.sort().at(-1), commitTimes };
 };
 
 /**
@@ -133,6 +143,7 @@ export const takeSubmission = async (
     const whyNothing = refusals.length > 0 ? refusals : [nothingIn(own, labs, first)];
 
     const folders = new Map<Lab, string>();
+    const written = new Map<Lab, readonly File[]>();
     const doubts = new Map<Lab, readonly string[]>();
     const files: { [name: string]: string } = {};
     const notes = [...few(refusals)];
@@ -144,6 +155,7 @@ export const takeSubmission = async (
       );
       const graded = chosen && (await copy(chosen, all, folder));
       if (graded) folders.set(lab, folder);
+      written.set(lab, graded?.writtenFiles ?? []);
       for (const [name, text] of graded?.handedIn ?? [])
         files[`${lab.name}/${name}`] = hashOf(text);
       const reasons = few([
@@ -155,10 +167,7 @@ export const takeSubmission = async (
       notes.push(...reasons, ...few(graded?.notes ?? []));
     }
 
-    const handedIn = await timeOf(
-      uploads.map((upload) => upload.path),
-      into,
-    );
+    const { handedIn, commitTimes } = await timesOf(uploads, written, into);
     const reported = await reportedIn(own);
     return {
       submission: {
@@ -170,6 +179,7 @@ export const takeSubmission = async (
       folderOf: (lab) => folders.get(lab),
       seedOf: (lab) => (folders.has(lab) ? seedIn(folders.get(lab)!) : undefined),
       doubtsOf: (lab) => doubts.get(lab) ?? [],
+      commitTimes,
       ...(reported && { reported }),
     };
   } finally {

@@ -27,6 +27,8 @@ export interface Version extends Sources {
   readonly helpers: readonly File[];
   /** The names in `handedIn` whose text is not the stub's. */
   readonly written: readonly string[];
+  /** The files that these texts come from. */
+  readonly writtenFiles: readonly File[];
   readonly doubts: readonly string[];
 }
 
@@ -135,7 +137,8 @@ const readVersion = async (
   const written = [...sources.handedIn]
     .filter(([name, text]) => !lab.files.includes(name) || !isStub(lab, name, hashOf(text)))
     .map(([name]) => name);
-  return { ...found, ...sources, helpers, written, notes, doubts };
+  const writtenFiles = written.flatMap((name) => meanings.get(name)?.[0] ?? []);
+  return { ...found, ...sources, helpers, written, writtenFiles, notes, doubts };
 };
 
 /** Whether its files only have the names of a lab, as a `bytes.ts` that `frames.ts` imports. */

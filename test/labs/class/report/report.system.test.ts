@@ -47,6 +47,7 @@ const gradedOf = async (name: string, folder?: string): Promise<GradedStudent> =
     student: { name, also: [] },
     grade,
     folderOf,
+    adjustments: [{ lab, weight: 1, lateMinutes: 0, penaltyPercent: 0 }],
     flags: [],
     partners: [],
     own: folder ? [{}] : [],

@@ -49,7 +49,16 @@ const studentOf = async (
     folderOf,
     ownSeedOf: () => OWN_SEED,
   });
-  return { student: { name, also: [] }, grade, folderOf, flags: [], partners: [], own: [] };
+  const adjustments = graded.map((each) => ({ lab: each, weight: 1, penaltyPercent: 0 }));
+  return {
+    student: { name, also: [] },
+    grade,
+    adjustments,
+    folderOf,
+    flags: [],
+    partners: [],
+    own: [],
+  };
 };
 
 /** Each finding as the program of the kit and the names. */

@@ -2,9 +2,16 @@
 import { visible } from '#reference/operations/read-table.ts';
 import { listed } from '../../../context/layout.ts';
 import type { Result } from '../../../grading/result.ts';
-import { isPass, isUnbegun, lateText } from '../../formats/told.ts';
+import { isPass, isUnbegun } from '../../formats/told.ts';
 import { escaped } from '../../page.ts';
-import { type GradedStudent, isOverridden, markOf } from '../graded.ts';
+import {
+  type GradedStudent,
+  isOverridden,
+  lateSentences,
+  markMaxOf,
+  markOf,
+  sumSentences,
+} from '../graded.ts';
 
 const labText = (result: Result): string => {
   const { lab, points, pointsMax, checks, problem } = result;
@@ -19,11 +26,10 @@ const labText = (result: Result): string => {
 
 /** One line of HTML, since Moodle shows a comment as such. */
 export const commentOf = (graded: GradedStudent): string => {
-  const { labs, pointsMax, submission } = graded.grade;
   const sentences = isOverridden(graded)
-    ? [`Your teacher has set your mark to ${markOf(graded)} of ${pointsMax} points.`]
-    : labs.map(labText);
-  if (submission.lateMinutes) sentences.push(`Handed in ${lateText(submission.lateMinutes)}.`);
+    ? [`Your teacher has set your mark to ${markOf(graded)} of ${markMaxOf(graded)} points.`]
+    : graded.grade.labs.map(labText);
+  sentences.push(...lateSentences(graded), ...sumSentences(graded));
   return escaped(sentences.join(' ')).replaceAll('&#39;', "'");
 };
 

@@ -5,7 +5,7 @@ import type { ParsedArgs } from '#reference/terminal/words.ts';
 import { counted, field, fieldLine, listed } from '../../../context/layout.ts';
 import { isWritten } from '../../submissions/submission.ts';
 import { DECISIONS_FILE } from '../decisions.ts';
-import type { Cohort, GradedStudent } from '../graded.ts';
+import { type Cohort, type GradedStudent, markMaxOf } from '../graded.ts';
 import { optionSpec } from '../request.ts';
 import { titleOf } from './layouts.ts';
 import { GRADES_ONLY_FILE, PAGES_FILE, tableFile, type Upload } from './upload.ts';
@@ -28,7 +28,7 @@ export const uploadLines = (
   isRepeated: boolean,
 ): readonly string[] => {
   const { platform, importer, gradeMax, commentHeading, theirsOf } = layout;
-  const { pointsMax } = students[0]!.grade;
+  const pointsMax = markMaxOf(students[0]!);
   const shown = students.flatMap((graded) => theirsOf(graded) ?? []);
   const better =
     platform === 'moodle'

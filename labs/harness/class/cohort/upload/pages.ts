@@ -50,7 +50,7 @@ const fileForSender = ({ own }: GradedStudent): string | undefined => {
 /** Several students may read it, so it has nothing that is about one of them. */
 const senderPage = ({ student, grade, taken, own }: GradedStudent): string => {
   const name = student.worksheet?.group ?? own[0]!.sender.label;
-  return html({ ...grade, student: name, submission: taken.submission }, { note: OF_CHECKS });
+  return html({ ...grade, student: name, submission: taken.submission }, { notes: [OF_CHECKS] });
 };
 
 /**
@@ -68,7 +68,7 @@ export const pagesOf = (
     const { worksheet, fullName = '' } = graded.student;
     const isPersonal = worksheet && areNumbersSafe;
     const file = isPersonal ? fileFor(fullName, worksheet.number) : fileForSender(graded);
-    const options = keepsGrade(graded) ? { note: OF_CHECKS } : pageOptionsOf(graded);
+    const options = keepsGrade(graded) ? { notes: [OF_CHECKS] } : pageOptionsOf(graded);
     if (!file || graded.own.some(({ remark }) => remark)) withheld.push(graded);
     else files.set(file, isPersonal ? html(graded.grade, options) : senderPage(graded));
   }

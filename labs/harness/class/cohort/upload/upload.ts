@@ -10,7 +10,7 @@ import type { OutputKind } from '#reference/host/output-file.ts';
 import { MARK, sheetOf } from '#reference/terminal/sheet.ts';
 import { checkReportFile, writeReportFile } from '../../reports.ts';
 import type { Entrant, Entrants } from '../entrants.ts';
-import { type GradedStudent, isOverridden, markOf } from '../graded.ts';
+import { type GradedStudent, isOverridden, markMaxOf, markOf } from '../graded.ts';
 import type { Written } from '../history.ts';
 import { gradeFileOf, storedGrade } from '../last-run.ts';
 import { commentOf, survivesUpload } from './comment.ts';
@@ -88,7 +88,7 @@ const isUploaded = (graded: GradedStudent): boolean =>
   markOf(graded) !== undefined && (hasWork(graded) || isOverridden(graded));
 
 const oursOf = (layout: Layout, graded: GradedStudent): Ours => ({
-  grade: gradeOf(layout, { ...graded.grade, points: markOf(graded)! }),
+  grade: gradeOf(layout, { points: markOf(graded)!, pointsMax: markMaxOf(graded) }),
   comment: commentOf(graded),
   isOverride: isOverridden(graded),
 });
@@ -99,7 +99,7 @@ export const uploadOf = (
   history: readonly Written[],
 ): Upload => {
   const earlier = new Map(history.map((written) => [written.key, written]));
-  const { pointsMax } = students[0]!.grade;
+  const pointsMax = markMaxOf(students[0]!);
   const marked = students.filter(isUploaded);
   const merged = new Map<GradedStudent, Merged>();
   const [rows, gradesOnly]: [Row[], Row[]] = [[], []];

@@ -1,0 +1,152 @@
+/**
+ * An earlier handout, and the commit that updates it. The teacher may have solved labs in its folder, so the commit
+ * takes no file from there, and builds on no commit of hers that students do not have already.
+ */
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Fault } from '#contracts/faults.ts';
+import { quoted } from '#reference/terminal/quoted.ts';
+import { CLASS_FILE, type ClassFile, readClassFile } from '../../context/class-file.ts';
+import { temporaryFolder } from '../temporary-folder.ts';
+import { asked, commitTree, git, listed, typedPaths } from './git.ts';
+import { MINE } from './kit-files.ts';
+
+const SUBJECT = 'The kit of the class ';
+/** Only a teacher's clone has it. */
+const OF_TEACHER = 'labs/harness/class/handout';
+
+/** The message of each handout's commit. */
+export const subjectOf = ({ class: name }: ClassFile): string => SUBJECT + name;
+
+export interface Earlier {
+  readonly folder: string;
+  /** How the teacher starts git for this folder: `git -C ../icn-2027`. */
+  readonly typedGit: string;
+  readonly classFile: ClassFile;
+  readonly branch: string;
+  /** The commit to build on. */
+  readonly head: string;
+  /** The branch on the server, if the handout was pushed: `origin/main`. */
+  readonly upstream: string | undefined;
+}
+
+export interface Update {
+  /** The files that differ from the earlier handout. If there are none, no commit was made. */
+  readonly changed: readonly string[];
+  /** Those among them that somebody had changed in the earlier handout, and pushed. */
+  readonly undone: readonly string[];
+  /** Uncommitted files and changes in the folder. Students do not get them. */
+  readonly own: readonly string[];
+}
+
+const refusal = (reason: string): Fault =>
+  new Fault('usage', `no handout was made, because ${reason}`);
+
+const linesOf = (text = ''): string[] => text.split('\n').filter(Boolean);
+
+const has = (folder: string, object: string): boolean =>
+  asked(folder, 'cat-file', '-e', object) !== undefined;
+
+const differing = (folder: string, ...commits: readonly string[]): readonly string[] =>
+  git(folder, 'diff', '--name-only', '--no-renames', '-z', ...commits, '--')
+    .split('\0')
+    .filter(Boolean);
+
+/** The commits in a range, the newest first. An amended handout keeps its subject, but gets a second time. */
+const commitsIn = (folder: string, range: string) =>
+  linesOf(git(folder, 'log', '--no-show-signature', '--format=%H %at %ct %s', range, '--')).map(
+    (line) => {
+      const [hash = '', authored, committed, ...words] = line.split(' ');
+      const subject = words.join(' ');
+      const isHandout =
+        subject.startsWith(SUBJECT) && authored === committed && !has(folder, `${hash}:${MINE}`);
+      return { hash, subject, isHandout };
+    },
+  );
+
+/** Throws Fault `usage` if the next push would give students a commit or a lab of the teacher. */
+const refuseOwnWork = ({ folder, typedGit, branch, head, upstream }: Earlier): void => {
+  const unpushedIn = (tip: string) =>
+    commitsIn(folder, upstream ? `${upstream}..${tip}` : tip).find(({ isHandout }) => !isHandout);
+  const own = unpushedIn(head);
+  if (own) {
+    // Only the reflog has the original of an amended commit.
+    const reflog = linesOf(asked(folder, 'rev-list', '--walk-reflogs', branch, '--'));
+    const clean = [...reflog, ...linesOf(git(folder, 'rev-list', head))].find(
+      (tip) => !unpushedIn(tip),
+    );
+    const advice = clean
+      ? `To take back your commits and keep your files, type: ${typedGit} reset ${clean.slice(0, 10)}`
+      : 'Clone the repository that students have, and name that folder';
+    throw refusal(`students would also get your commit "${own.subject}". ${advice}`);
+  }
+  if (has(folder, `${head}:${MINE}`)) {
+    throw refusal(
+      `${upstream} has work in ${MINE}, which everybody who pulls from there can read. If it is yours, type "${typedGit} rm -r --cached ${MINE}", commit and push. The work stays in the history`,
+    );
+  }
+};
+
+/**
+ * The handout in a folder; undefined if it has none. Throws Fault `usage` if it cannot be updated.
+ *
+ * @param typed how the teacher called the folder
+ * @param known the class in the teacher's clone
+ */
+export const earlierIn = (
+  folder: string,
+  typed: string,
+  known: ClassFile | undefined,
+): Earlier | undefined => {
+  if (!existsSync(join(folder, '.git'))) return undefined;
+  const text = asked(folder, 'cat-file', 'blob', `HEAD:${CLASS_FILE}`);
+  if (!text || !has(folder, 'HEAD:labs/catalog.ts') || has(folder, `HEAD:${OF_TEACHER}`))
+    return undefined;
+  const copy = temporaryFolder();
+  writeFileSync(join(copy, CLASS_FILE), text);
+  const classFile = readClassFile(copy)!;
+  if (known && known.seed !== classFile.seed) {
+    throw refusal(
+      `${typed} has another seed than ${CLASS_FILE} here, so every student would get other questions. Use the clone of its class, ${classFile.class}, or a new clone`,
+    );
+  }
+  const typedGit = `git -C ${quoted(typed)}`;
+  const branch = asked(folder, 'symbolic-ref', '--short', 'HEAD');
+  if (branch === undefined || (branch !== 'main' && has(folder, 'refs/heads/main'))) {
+    throw refusal(`${typed} is not on the branch main. Type: ${typedGit} switch main`);
+  }
+  const upstream = ['@{upstream}', `refs/remotes/origin/${branch}`]
+    .map((name) => asked(folder, 'rev-parse', '--abbrev-ref', name))
+    .find(Boolean);
+  const head = git(folder, 'rev-parse', 'HEAD').trim();
+  const earlier = { folder, typedGit, classFile, branch, head, upstream };
+  refuseOwnWork(earlier);
+  return earlier;
+};
+
+/**
+ * Commits the tree of a fresh handout on top of the earlier one, and updates the files of that folder. Throws Fault
+ * `usage` if this would overwrite an uncommitted change.
+ */
+export const commitOnto = (
+  { folder, typedGit, classFile, head }: Earlier,
+  fresh: string,
+): Update => {
+  git(folder, 'fetch', '--quiet', '--no-tags', fresh, 'main');
+  const tree = git(fresh, 'rev-parse', 'HEAD^{tree}').trim();
+  const changed = differing(folder, head, tree);
+  const own = [...differing(folder, head), ...listed(folder, '--others', '--exclude-standard')];
+  const inTheWay = own.filter((file) => changed.includes(file));
+  if (inTheWay.length > 0) {
+    throw refusal(
+      `it would overwrite your change to ${inTheWay[0]} in the earlier one. Make changes for students in this clone. To put yours aside, type: ${typedGit} stash push --include-untracked -- ${typedPaths(inTheWay)}`,
+    );
+  }
+  const last = commitsIn(folder, head).find(({ isHandout }) => isHandout)?.hash ?? head;
+  const undone = differing(folder, last, head).filter((file) => changed.includes(file));
+  if (changed.length > 0) {
+    const commit = commitTree(folder, tree, subjectOf(classFile), head);
+    git(folder, 'merge', '--quiet', '--ff-only', '--no-verify-signatures', commit);
+  }
+  return { changed, undone, own };
+};

@@ -1,0 +1,117 @@
+/** What `npm run grade handout` prints: what students do not get, and how the rest reaches them. */
+import { basename } from 'node:path';
+import { quoted } from '#reference/terminal/quoted.ts';
+import { CLASS_FILE, type ClassFile } from '../../context/class-file.ts';
+import { counted, field, fieldLine, hanging, listed } from '../../context/layout.ts';
+import { scheduleLines, scheduleOf } from '../../context/schedule.ts';
+import type { Earlier, Update } from './earlier.ts';
+import type { KitFiles } from './kit-files.ts';
+
+const NAMED_MAX = 3;
+
+const namesOf = (files: readonly string[]): string =>
+  [...files.slice(0, NAMED_MAX), ...(files.length > NAMED_MAX ? ['...'] : [])].join(', ');
+
+const fields = (name: string, ...texts: readonly (string | false)[]): string[] =>
+  texts.flatMap((text) => (text === false ? [] : field(name, text)));
+
+/** @param update undefined for a new folder */
+export const headLines = (
+  out: string,
+  { class: name }: ClassFile,
+  update: Update | undefined,
+): string[] => {
+  const kit = `${out} has the kit for the class ${name}`;
+  if (!update) return hanging('', `${kit}, as a git repository with one commit.`);
+  const { changed } = update;
+  return hanging(
+    '',
+    changed.length === 0
+      ? `${kit} already, so no commit was made.`
+      : `${kit}, with a new commit that changes ${counted(changed.length, 'file')}: ${namesOf(changed)}`,
+  );
+};
+
+/**
+ * The schedule, with what a teacher may not have meant.
+ *
+ * @param before the class as students have it
+ */
+export const classLines = (classFile: ClassFile, before: ClassFile | undefined): string[] => {
+  const { dates, weights, penalty } = classFile;
+  const [now, then] = [scheduleOf(classFile), before ? scheduleOf(before) : []];
+  const find = (number: string) => now.find(({ lab }) => lab === number);
+  const idle = [
+    ...new Set([...then.map(({ lab }) => lab), ...Object.keys({ ...dates, ...weights })]),
+  ].filter((lab) => !find(lab));
+  const moved = then
+    .filter(({ lab, due }) => due && !dates?.[lab] && find(lab) && find(lab)!.due !== due)
+    .map(({ lab }) => lab);
+  const undated = now.filter(({ due }) => penalty && !due).map(({ lab }) => lab);
+  return [
+    ...scheduleLines(classFile),
+    ...fields(
+      'note',
+      idle.length > 0 &&
+        `No marks come from lab ${listed(idle)}. The word "labs" must name all labs that count.`,
+      moved.length > 0 &&
+        `"due" has also moved lab ${listed(moved)}. The word "dates" gives a lab a date of its own.`,
+      undated.length > 0 && `Without a date, the penalty does not apply to lab ${listed(undated)}.`,
+    ),
+    ...field(
+      'seed',
+      `${before ? 'as before' : 'new'}: it is in ${CLASS_FILE}, here and in the handout. Keep this file, because marks need it.`,
+    ),
+  ];
+};
+
+export const leftOutLines = ({ unknown, withheld }: KitFiles): string[] =>
+  [
+    unknown.length > 0 &&
+      `Left out, because git does not know these files: ${namesOf(unknown)}. If students need them, type "git add" and their names, and make the handout again.`,
+    withheld.length > 0 &&
+      `Left out, because such files can hold names, marks or solutions: ${namesOf(withheld)}. If students need one, unpack it or give it another name.`,
+  ].flatMap((text) => (text === false ? [] : hanging('', text)));
+
+/** How a new folder reaches the students. */
+export const firstLines = (isClassKnown: boolean): string[] => [
+  ...fields(
+    'warning',
+    isClassKnown &&
+      'Students who have an earlier handout cannot pull this one. For them, name the folder of that handout, or a clone of it.',
+  ),
+  ...field('next', 'give this folder to your students, as a zip file or with git push'),
+];
+
+/** How a later commit reaches them. A bundle holds only the branch, and a zip file would hold the teacher's files too. */
+export const updateLines = (
+  { folder, typedGit, branch, upstream }: Earlier,
+  { undone, own }: Update,
+): string[] => {
+  const bundle = `${basename(folder)}.bundle`;
+  const [remote, ...there] = upstream?.split('/') ?? [];
+  const refspec = [...new Set([branch, there.join('/')])].join(':');
+  return [
+    ...fields(
+      'warning',
+      undone.length > 0 &&
+        `This undoes what was committed in the handout itself: ${namesOf(undone)}. To keep a change, make it in this clone, and repeat this command.`,
+      own.length > 0 &&
+        `Do not zip the folder, because it has work of yours that is in no commit: ${namesOf(own)}`,
+    ),
+    ...field(
+      'students',
+      upstream
+        ? 'type this, with the ADDRESS that you push to:'
+        : `type this. ADDRESS is the file ${bundle}, which the last command below writes next to the handout. Send it to them.`,
+    ),
+    fieldLine('', `git pull --no-rebase --no-edit ADDRESS ${there.join('/') || branch}`),
+    fieldLine('', 'npm ci'),
+    fieldLine(
+      'next',
+      upstream
+        ? `${typedGit} push ${remote} ${refspec}`
+        : `${typedGit} bundle create ${quoted(`../${bundle}`)} HEAD ${branch}`,
+    ),
+  ];
+};

@@ -1,0 +1,48 @@
+/** The schedule of a class as data and in words. The workbench shows it too, so this file needs nothing of Node.js. */
+
+/** What a late lab loses of the points that it earned. */
+export interface Penalty {
+  /** For each 24 hours, or part of them. */
+  readonly percentPerDay: number;
+  /** By default 100. */
+  readonly percentMax?: number;
+}
+
+/** A lab that counts. */
+export interface ScheduledLab {
+  /** Its number. */
+  readonly lab: string;
+  /** ISO 8601. */
+  readonly due?: string;
+  readonly weight: number;
+}
+
+/** `Mon, 1 Mar 2027, 23:59 CET`, by default in the time zone of this computer. */
+export const timeText = (time: string, timeZone?: string): string =>
+  new Intl.DateTimeFormat('en-GB', {
+    weekday: 'short',
+    day: 'numeric',
+    month: 'short',
+    year: 'numeric',
+    hour: '2-digit',
+    minute: '2-digit',
+    timeZoneName: 'short',
+    timeZone,
+  }).format(new Date(time));
+
+/** `lab 02 and 07, weight 2, due Mon, 1 Mar 2027, 23:59 CET`. Labs with equal dates and weights share a text. */
+export const scheduleTexts = (schedule: readonly ScheduledLab[], timeZone?: string): string[] => {
+  const isWeighted = schedule.some(({ weight }) => weight !== 1);
+  const termsOf = ({ due, weight }: ScheduledLab): string =>
+    (isWeighted ? `, weight ${weight}` : '') + (due ? `, due ${timeText(due, timeZone)}` : '');
+  return [...new Set(schedule.map(termsOf))].map((terms) => {
+    const labs = schedule.filter((each) => termsOf(each) === terms).map(({ lab }) => lab);
+    return `lab ${new Intl.ListFormat('en-GB').format(labs)}${terms}`;
+  });
+};
+
+/** The rule for late work, as a student reads it. */
+export const penaltyText = ({ percentPerDay, percentMax = 100 }: Penalty): string => {
+  const limit = percentMax < 100 ? `, and at most ${percentMax}%` : '';
+  return `A lab that is handed in or changed after its date loses ${percentPerDay}% of its points for each started day${limit}.`;
+};
