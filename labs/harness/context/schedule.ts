@@ -48,7 +48,15 @@ export const scheduleOf = (
   });
 
 /** The same with the penalty, for a terminal. Teachers and students read the same lines. */
-export const scheduleLines = (classFile: ClassFile, labs?: readonly Lab[]): string[] => [
-  ...scheduleTexts(scheduleOf(classFile, labs)).flatMap((text) => field('counts', text)),
-  ...(classFile.penalty ? field('penalty', penaltyText(classFile.penalty)) : []),
+export const scheduleLines = (
+  classFile: ClassFile,
+  labs?: readonly Lab[],
+  label?: string,
+): string[] => [
+  ...scheduleTexts(scheduleOf(classFile, labs)).flatMap((text) => field(label ?? 'counts', text)),
+  ...(classFile.penalty ? field(label ?? 'penalty', penaltyText(classFile.penalty)) : []),
 ];
+
+/** Whether two copies of a class file give these labs the same marks, by default those that count in each. */
+export const haveSameRules = (left: ClassFile, right: ClassFile, labs?: readonly Lab[]): boolean =>
+  scheduleLines(left, labs).join() === scheduleLines(right, labs).join();

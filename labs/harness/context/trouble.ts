@@ -77,6 +77,9 @@ export const errorOutputOf = (
   if (typed.includes('json')) {
     return { out: [JSON.stringify({ ok: false, status, reason })], err: [], code };
   }
+  // The first part of a wrapped git command can be a command too, and do something else.
+  const [, words, git] = /^(.*\btype:) (git .*)$/i.exec(sentence) ?? [];
+  if (words && git) return { out: [], err: [...wrap(words, COLUMNS_MAX), `     ${git}`], code };
   // A sentence that ends with a command says already what to do.
   const command = status === 'usage' ? `npm run ${name} help` : 'npm run lab';
   const next = sentence.includes('npm run ') ? [] : [nextLine(command)];

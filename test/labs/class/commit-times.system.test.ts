@@ -50,7 +50,7 @@ it.each([
   ['a checkout on Windows', () => writeFiles(clone, ofLab({ 'hélper [1].ts': 'export {};\r\n' }))],
 ])('stays after %s', async (_, act) => {
   act();
-  expect(await timeIn()).toEqual({ authored: EARLY, committed: EARLY });
+  expect(await timeIn()).toEqual({ authored: EARLY, committed: EARLY, begun: EARLY });
 });
 
 it.each(['status', 'merge --no-commit handout'])(
@@ -58,13 +58,25 @@ it.each(['status', 'merge --no-commit handout'])(
   async (words) => {
     git(words);
     commit(clone, CHANGE, LATE);
-    expect(await timeIn()).toEqual({ authored: LATE, committed: LATE });
+    expect(await timeIn()).toEqual({ authored: LATE, committed: LATE, begun: EARLY });
   },
 );
 
+it('stays after the files were moved', async () => {
+  git(`mv labs/mine/${LAB.name} .`);
+  git('commit -m moved');
+  expect(await timeIn()).toMatchObject({ authored: EARLY });
+});
+
+it("is not that of the kit's file which was copied", async () => {
+  commit(clone, { 'solutions/a.ts': Object.values(CHANGE)[0] }, EARLY);
+  commit(clone, CHANGE, LATE);
+  expect(await timeIn()).toMatchObject({ authored: LATE });
+});
+
 it('has both times after a rebase', async () => {
   git('rebase handout');
-  expect(await timeIn()).toEqual({ authored: EARLY, committed: LATE });
+  expect(await timeIn()).toEqual({ authored: EARLY, committed: LATE, begun: EARLY });
 });
 
 it('is not known for uncommitted work', async () => {
@@ -84,5 +96,5 @@ it('is read without the settings and replacements of the clone', async () => {
   commit(clone, CHANGE, LATE);
   git('replace HEAD HEAD~1');
   appendFileSync(join(clone, '.git/config'), '[no git can read this');
-  expect(await timeIn()).toEqual({ authored: LATE, committed: LATE });
+  expect(await timeIn()).toEqual({ authored: LATE, committed: LATE, begun: EARLY });
 });

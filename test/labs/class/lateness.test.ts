@@ -33,7 +33,7 @@ const graded = ({
   const files = Object.fromEntries(written.map((lab) => [`${lab.name}/${lab.files[0]}`, 'work']));
   const times = commits.map((time, place) => [
     labs[place],
-    typeof time === 'string' ? { authored: at(time), committed: at(time) } : time,
+    typeof time === 'string' ? { authored: at(time), committed: at(time), begun: at(time) } : time,
   ]);
   const entrant = {
     student: { name: 'ann', ...student },
@@ -112,13 +112,33 @@ it.each([
   ["Moodle's last minute", moodle(11, '11:59 PM', '30 secs late'), 80, /^$/],
   ['a status without its minutes', moodle(13, '12:30 AM', '1 day late'), 64, /20%$/],
   ['a status in German', moodle(12, '01:59', '2 Stunden zu spät'), 72, /^2 hours late/],
-  ['a later date in Moodle', moodle(14, '9:00 AM'), 80, /but in time by Moodle's/],
   [
-    'an earlier date in Moodle',
-    moodle(11, '9:00 AM', '3 days late'),
+    'a later date in a German Moodle',
+    moodle(14, '23:59', '30 Sekunden zu spät'),
     80,
-    /^in time by the class's/,
+    /in time by Moodle/,
   ],
+  ['a status in other units', moodle(14, '23:59', '3 d late'), 80, /cannot read/],
+  [
+    "an extension within Moodle's date",
+    { ...moodle(14, '09:00'), decisions: [{ labs: LABS, due: at('12T23:59') }] },
+    80,
+    /in time by Moodle/,
+  ],
+  [
+    "an extension beyond Moodle's date",
+    { ...moodle(14, '23:59', '3 days late'), decisions: [{ labs: LABS, due: at('13T23:59') }] },
+    72,
+    /1 day late, which costs 10%$/,
+  ],
+  [
+    'a late change',
+    { commits: [{ begun: at('10T12:00'), authored: at('12T12:00'), committed: at('12T12:00') }] },
+    72,
+    /earlier version was committed in time/,
+  ],
+  ['a later date in Moodle', moodle(14, '9:00 AM'), 80, /but in time by Moodle's/],
+  ['an earlier date in Moodle', moodle(11, '9:00 AM', '3 days late'), 80, /^in time by your date/],
   [
     'a mark without a time',
     { delivery: { isLate: true } },
@@ -161,6 +181,7 @@ describe('a decision', () => {
     [{ labs: [SECOND], namesLabs: true, points: 90 }, [64, 90], '244 of 300'],
     [{ ...ofAll, points: 250 }, [83.33, 83.33], '250 of 300'],
     [{ ...ofFirst, due: at('25T23:59') }, [80, 72], '224 of 300'],
+    [{ ...ofFirst, due: at('05T23:59') }, [64, 72], '208 of 300'],
     [{ ...ofAll, due: at('25T23:59') }, [80, 80], '240 of 300'],
     [{ ...ofAll, due: at('12T23:59') }, [72, 72], '216 of 300'],
   ])('wins over dates, penalty and weights: %#', (decision, labs, mark) => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeEach, expect, it } from 'vitest';
 import { commitOnto, earlierIn } from '#labs/harness/class/handout/earlier.ts';
 import { commitAll } from '#labs/harness/class/handout/git.ts';
-import { updateLines } from '#labs/harness/class/handout/lines.ts';
+import { divergedLines, updateLines } from '#labs/harness/class/handout/lines.ts';
 import { cleanUp, temporary } from '#test/support/command.ts';
 import { CLASS, commit, type Files, gitAt, writeFiles } from './classes.ts';
 
@@ -25,9 +25,11 @@ const handout = (files: Files, folder = temporary()) => {
 const update = (files: Files = { 'README.md': 'second' }) =>
   commitOnto(earlierIn(out, '.', CLASS), handout(files));
 const publish = () =>
-  ['init --bare ../server', 'remote add origin ../server', 'push origin main'].map((words) =>
-    git(words),
-  );
+  [
+    'init --bare --initial-branch=trunk ../server',
+    'remote add origin ../server',
+    'push origin main',
+  ].map((words) => git(words));
 /** Types the command at the end of the refusal. */
 const followAdvice = () => {
   try {
@@ -86,6 +88,31 @@ it("does not delete work that is on the server, which may be a student's", () =>
   commit(out, SOLVED, NOW);
   publish();
   expect(update).toThrow('origin/main has work in labs/mine/');
+});
+
+it('does not take a clone of her own folder for what students have', () => {
+  commit(out, { 'stub.ts': 'SECRET' }, NOW);
+  git('clone . ../copy');
+  out = join(out, '../copy');
+  expect(update).toThrow('students would also get your commit');
+});
+
+it('goes on from another computer, and then from the first again', () => {
+  publish();
+  git('clone ../server ../other');
+  out = join(out, '../other');
+  followAdvice();
+  update({ 'class.json': JSON.stringify({ ...CLASS, weights: { '02': 2 } }) });
+  git('push origin main');
+  out = join(out, '../out');
+  writeFiles(out, SOLVED);
+  for (const words of ['add labs', 'fetch']) git(words);
+  followAdvice();
+  expect(divergedLines(CLASS, earlierIn(out, '.', CLASS)).join()).toMatch(
+    /before +lab 02, weight 2/,
+  );
+  expect(update().own.toSorted()).toEqual(Object.keys(SOLVED));
+  expect(git('rev-parse HEAD~1')).toBe(git('rev-parse origin/main'));
 });
 
 it('does not overwrite an uncommitted change', () => {

@@ -59,12 +59,15 @@ it('has two handouts, three dates and one mark', async () => {
   await solve(ann, '02', '2027-03-29T23:59:30+02:00');
   await solve(ben, '02', '2027-03-30T00:30:00+02:00');
 
-  writeFiles(handout, { 'labs/mine/lab-03-mailbox/mailbox.ts': 'by the teacher' });
+  const firstClass = read('kit/class.json');
+  await solve(handout, '03', '2027-03-30T12:00:00+02:00');
+  const refusal = await type(kit, ofPage('dates 03=')).catch(String);
+  await type(kit, /^ +(git .*)$/m.exec(refusal)[1]);
   expect(await type(kit, ofPage('dates 03='))).toContain(`next ${ofPage('push origin')}`);
   await type(kit, ofPage('push origin'));
   expect(await type(server, 'git log --all --oneline -- labs/mine')).toBe('');
   for (const student of [ann, ben]) await type(student, ofPage('git pull'));
-  expect(await type(ann, 'npm run lab 02 case')).toBe(questions);
+  expect(await type(ann, 'npm run lab 02 case')).toBe(questions.slice(questions.indexOf('02.9')));
   expect(await type(ann, 'npm run lab')).toContain(
     [
       'counts lab 01, weight 1, due Mon, 22 Mar 2027, 23:59 CET',
@@ -95,4 +98,12 @@ it('has two handouts, three dates and one mark', async () => {
   const again = await mark();
   expect(again).toContain('ann: from 400 to 350');
   expect(again).toMatch(/ben: from 180 to 200: .* now none, before 10% for lab 02/);
+
+  expect(await type(kit, 'npm run grade cohort ../work ../week-1 labs 01')).toContain(
+    'not used your decisions about ann',
+  );
+  writeFiles(place, { 'class.json': firstClass });
+  await expect(type(kit, 'npm run grade cohort ../work ../week-3 labs 03')).rejects.toThrow(
+    'differ in dates',
+  );
 });

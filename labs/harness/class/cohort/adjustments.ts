@@ -30,28 +30,40 @@ export const adjustmentsOf = (
   });
 };
 
-const labsText = (some: readonly Adjustment[]): string =>
-  `lab ${listed(some.map(({ lab }) => lab.number))}`;
+/** Each text once, and the labs that it is about: `01 and 02`, or nothing if these are all. */
+const byText = (all: readonly Adjustment[], textOf: (each: Adjustment) => string | undefined) =>
+  [...grouped(all, (each) => [textOf(each) ?? []].flat())].map(([text, some]) => ({
+    text,
+    labs: some.length < all.length ? listed(some.map(({ lab }) => lab.number)) : '',
+  }));
 
-/** Each text once, after the labs that it is about, unless these are all. */
-const textsOf = (
+const notesOf = (
   all: readonly Adjustment[],
   textOf: (each: Adjustment) => string | undefined,
-): string[] =>
-  [...grouped(all, (each) => [textOf(each) ?? []].flat())].map(([text, some]) =>
-    some.length === all.length ? text : `${labsText(some)}: ${text}`,
-  );
+): string[] => byText(all, textOf).map(({ labs, text }) => (labs ? `lab ${labs}: ${text}` : text));
+
+const lateTextOf = (
+  { lateMinutes, commitTime, wasBegunInTime, penaltyPercent }: Adjustment,
+  whose: string,
+): string | undefined => {
+  const source = commitTime ? ` by ${whose} own commit time` : '';
+  const cost = penaltyPercent > 0 ? `, which costs ${penaltyPercent}%` : '';
+  const earlier = wasBegunInTime ? ' (an earlier version was committed in time)' : '';
+  return lateMinutes > 0 ? lateText(lateMinutes) + source + cost + earlier : undefined;
+};
 
 /** `lab 02: 25 minutes late by the student's own commit time, which costs 10%`. */
-export const lateTexts = (all: readonly Adjustment[], whose: 'your' | "the student's"): string[] =>
-  textsOf(all, ({ lateMinutes, commitTime, penaltyPercent }) => {
-    const source = commitTime ? ` by ${whose} own commit time` : '';
-    const cost = penaltyPercent > 0 ? `, which costs ${penaltyPercent}%` : '';
-    return lateMinutes > 0 ? lateText(lateMinutes) + source + cost : undefined;
-  });
+export const lateTexts = (all: readonly Adjustment[]): string[] =>
+  notesOf(all, (each) => lateTextOf(each, "the student's"));
+
+/** The same, as the student reads it. */
+export const lateSentences = (all: readonly Adjustment[]): string[] =>
+  byText(all, (each) => lateTextOf(each, 'your')).map(({ labs, text }) =>
+    labs ? `Lab ${labs} came ${text}.` : `Handed in ${text}.`,
+  );
 
 export const doubtTexts = (all: readonly Adjustment[]): string[] =>
-  textsOf(all, ({ doubt }) => doubt);
+  notesOf(all, ({ doubt }) => doubt);
 
 /** `2 for lab 07`; empty if each weight is 1. */
 export const weightsText = (all: readonly Adjustment[]): string =>

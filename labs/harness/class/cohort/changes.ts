@@ -40,7 +40,7 @@ const resultCauses = (last: Result, now: Result): readonly string[] => {
   const hasOtherPoints = last.points !== now.points;
   const causes = [
     labsOf(last) !== labsOf(now) &&
-      `other labs count, ${labsOf(now)} with ${now.pointsMax} points instead of ${labsOf(last)} with ${last.pointsMax}`,
+      `other labs count, ${labsOf(now)} with ${now.pointsMax} raw points instead of ${labsOf(last)} with ${last.pointsMax}`,
     differing('code').some(({ code }) => code !== '') && 'new work',
     differing('code').some(({ code }) => code === '') && 'earlier work is not in this download',
     hasOtherPoints && differing('seed').some(({ code }) => code !== '') && 'other questions',

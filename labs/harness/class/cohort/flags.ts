@@ -160,7 +160,7 @@ const markedLate = (entrant: Entrant, labs: readonly Lab[]): string[] => {
 
 const lateFlags = (entrant: Entrant, entrants: Entrants): Flag[] => {
   const adjustments = adjustmentsOf(entrant, entrants);
-  const late = lateTexts(adjustments, "the student's");
+  const late = lateTexts(adjustments);
   const isKnown = late.length > 0 || adjustments.every(({ isOverruled }) => isOverruled);
   return [
     ...(isKnown ? late : markedLate(entrant, entrants.labs)).map((text): Flag => ({

@@ -6,7 +6,7 @@ import { listed } from '../../context/layout.ts';
 import type { Grade } from '../document.ts';
 import type { PageOptions } from '../formats/html.ts';
 import type { Taken } from '../submissions/submission.ts';
-import { type Adjustment, lateTexts } from './adjustments.ts';
+import { type Adjustment, lateSentences } from './adjustments.ts';
 import { labsOverridden, rounded } from './decisions.ts';
 import type { Entrant } from './entrants.ts';
 import type { Flag } from './flags.ts';
@@ -62,10 +62,6 @@ export const rawPointsOf = (graded: GradedStudent, lab?: Lab): number | undefine
   return (graded.grade.labs.find((result) => result.lab === lab?.number) ?? graded.grade).points;
 };
 
-/** What a student reads about late labs. */
-export const lateSentences = ({ adjustments }: GradedStudent): string[] =>
-  lateTexts(adjustments, 'your').map((text) => `Handed in ${text}.`);
-
 /** The calculation of a mark with weights or penalties, for the student. None if the teacher has set the whole mark. */
 export const sumSentences = (graded: GradedStudent): string[] => {
   const { adjustments, decisions = [], grade } = graded;
@@ -89,14 +85,14 @@ export const pageOptionsOf = (graded: GradedStudent): PageOptions => {
   const points = markOf(graded);
   if (points === undefined) {
     const note = 'A teacher has to look at this. The points below may be incomplete.';
-    return { mark: null, notes: [note, ...lateSentences(graded)] };
+    return { mark: null, notes: [note, ...lateSentences(graded.adjustments)] };
   }
   const note = 'Your teacher has set this mark. The points below are those of the checks.';
   return {
     mark: { points, pointsMax: markMaxOf(graded) },
     notes: [
       ...(isOverridden(graded) ? [note] : []),
-      ...lateSentences(graded),
+      ...lateSentences(graded.adjustments),
       ...sumSentences(graded),
     ],
   };

@@ -22,6 +22,8 @@ export interface Lateness {
   readonly lateMinutes: number;
   /** The time of a commit, if that decided: ISO 8601. */
   readonly commitTime?: string;
+  /** An earlier version of the lab's files was committed in time. */
+  readonly wasBegunInTime?: boolean;
   /** Why the lab may be later than this. */
   readonly doubt?: string;
   /** The times are known, so the platform's mark for late work adds nothing. */
@@ -56,19 +58,16 @@ export const penaltyPercentOf = (
 export const extensionOf = ({ decisions = [] }: Entrant, lab: Lab): string | undefined =>
   latest(decisions.filter(({ labs }) => labs.includes(lab)).map(({ due }) => due));
 
-/** A student's own date for a lab. An extension that names no lab does not shorten the time for a later lab. */
+/** A student's own date for a lab. Where lateness can cost points, an extension never shortens the time. */
 const deadlineOf = (
   entrant: Entrant,
   classFile: ClassFile | undefined,
   lab: Lab,
 ): string | undefined => {
-  const { student, decisions = [] } = entrant;
+  const { student } = entrant;
   const own = extensionOf(entrant, lab) ?? student.due ?? moodleTime(student.worksheet?.extension);
-  const isNamed = decisions.some(
-    ({ due, namesLabs, labs }) => due && namesLabs && labs.includes(lab),
-  );
   const ofClass = dueOf(classFile, lab);
-  return classFile?.dates && !isNamed ? latest([own, ofClass]) : (own ?? ofClass);
+  return hasMarkingRules(classFile) ? latest([own, ofClass]) : (own ?? ofClass);
 };
 
 const receivedOf = ({ own }: Entrant): string | undefined =>
@@ -79,7 +78,12 @@ const byCommits = (time: FilesTime, due: string | undefined): Lateness => {
   const lateMinutes = minutesAfter(due, time.authored);
   const rewritten = minutesAfter(due, time.committed);
   const doubt = `a commit was rebased or amended ${lateText(rewritten)}, and its first time counts`;
-  return { lateMinutes, commitTime: time.authored, ...(rewritten > lateMinutes && { doubt }) };
+  return {
+    lateMinutes,
+    commitTime: time.authored,
+    wasBegunInTime: minutesAfter(due, time.begun) === 0,
+    ...(rewritten > lateMinutes && { doubt }),
+  };
 };
 
 /**
@@ -88,19 +92,20 @@ const byCommits = (time: FilesTime, due: string | undefined): Lateness => {
  *
  * @param measured the minutes from the lab's date to Moodle's time
  */
-const byMoodle = (measured: number, status: string | undefined): Lateness => {
-  const reported = status === undefined ? 0 : (moodleMinutesLate(status) ?? measured);
+const byMoodle = (measured: number, status: string | undefined, isExtended: boolean): Lateness => {
+  const reported = status === undefined ? 0 : moodleMinutesLate(status);
+  if (reported === undefined) return unknown(`the kit cannot read Moodle's "${status}"`);
   // After one day, the status leaves out the minutes.
   const slackMinutes = reported >= DAY_MINUTES ? 59 : 0;
-  if (measured >= reported && measured <= reported + slackMinutes) {
-    return { lateMinutes: measured, isOverruled: moodleMinutesLate(status) !== undefined };
+  if ((isExtended || measured >= reported) && measured <= reported + slackMinutes) {
+    return { lateMinutes: measured, isOverruled: true };
   }
   const [ours, theirs] = [measured, reported].map((minutes) =>
     minutes > 0 ? lateText(minutes) : 'in time',
   );
   return {
     lateMinutes: Math.min(measured, reported),
-    doubt: `${ours} by the class's date, but ${theirs} by Moodle's, so the milder counts`,
+    doubt: `${ours} by your date, but ${theirs} by Moodle's, so the milder counts`,
     isOverruled: true,
   };
 };
@@ -112,10 +117,10 @@ const byPlatform = (entrant: Entrant, { classFile }: Setting, lab: Lab): Latenes
   const isExtended = Boolean(extensionOf(entrant, lab) ?? student.due);
   const received = receivedOf(entrant);
   const time = received ?? (own.length > 0 ? moodleTime(student.worksheet?.submitted) : undefined);
+  if (time && due && !received && hasMarkingRules(classFile))
+    return byMoodle(minutesAfter(due, time), student.late, isExtended);
   if (time && (received || isExtended))
     return { lateMinutes: minutesAfter(due, time), isOverruled: isExtended };
-  if (time && due && hasMarkingRules(classFile))
-    return byMoodle(minutesAfter(due, time), student.late);
   const reported = isExtended ? undefined : moodleMinutesLate(student.late);
   if (reported !== undefined) return { lateMinutes: reported, isOverruled: true };
   return time ? IN_TIME : undefined;
@@ -136,11 +141,11 @@ export const latenessOf = (entrant: Entrant, setting: Setting, lab: Lab): Latene
   const uploaded = byPlatform(entrant, setting, lab);
   if (uploaded) {
     // An upload has one time. If it was made for a later lab, it does not show when this one was finished.
-    const later = written.find(
-      (each) => minutesAfter(due, deadlineOf(entrant, classFile, each) ?? due ?? '') > 0,
-    );
+    const later =
+      due &&
+      written.find((each) => minutesAfter(due, deadlineOf(entrant, classFile, each) ?? due) > 0);
     if (!later || (uploaded.lateMinutes === 0 && !uploaded.doubt)) return uploaded;
-    const reason = `the upload also has lab ${later.number}, which is due later. Mark each date's own download with "labs"`;
+    const reason = `the upload came after its date, but also has lab ${later.number}, for which this student had more time`;
     return { ...unknown(reason), isOverruled: true };
   }
   const committed = taken.commitTimes?.get(lab);

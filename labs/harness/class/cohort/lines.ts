@@ -10,6 +10,7 @@ import type { Entrants } from './entrants.ts';
 import { type Flag, TO_ASSIGN } from './flags.ts';
 import { type Cohort, markMaxOf, markOf, whyEmpty } from './graded.ts';
 import { OWN_COLUMNS } from './list.ts';
+import { decisionsNextTo } from './other-folders.ts';
 import type { CohortRequest } from './request.ts';
 import type { CohortProgress } from './run.ts';
 
@@ -99,11 +100,12 @@ export const changeLines = ({ changes = [] }: Cohort): readonly string[] =>
  * @param table how she finds the table of decisions
  */
 export const unusedLines = (
-  { unreadColumns, misplacedTables }: CohortRequest,
-  { entrants }: Entrants,
+  { out, unreadColumns, misplacedTables }: CohortRequest,
+  all: Entrants,
   { unused }: Decisions,
   table: string,
 ): readonly string[] => {
+  const { entrants } = all;
   const hasIdleGroups =
     entrants.some(({ student }) => student.worksheet?.group) &&
     !entrants.some(({ own }) => own.some(({ evidence }) => evidence.includes('group')));
@@ -112,6 +114,9 @@ export const unusedLines = (
       `the list's column${unreadColumns.length > 1 ? 's' : ''} ${listed(unreadColumns.map(asTyped))}. You can add ${listed(OWN_COLUMNS.map(asTyped))}. Overrides and extensions go into ${table}.`,
     hasIdleGroups && "the list's column of groups: no submission was matched by it",
     ...misplacedTables.map((file) => `${file}. Move its rows into ${table}.`),
+    ...decisionsNextTo(out, all).map(
+      (text) => `${text}. If they still hold, copy the rows into ${table}, each with its lab.`,
+    ),
     ...unused,
   ].flatMap((text) => (text === false ? [] : line('not used', text)));
 };

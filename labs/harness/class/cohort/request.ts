@@ -2,10 +2,14 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { Fault } from '#contracts/faults.ts';
+import type { Lab } from '#labs/catalog.ts';
 import { envelope, wantsJson } from '#reference/terminal/envelope.ts';
 import { typedPath } from '#reference/terminal/path.ts';
 import { type ParsedArgs, type OptionSpec, readWords } from '#reference/terminal/words.ts';
-import { classFileIn } from '#labs/harness/context/class-file.ts';
+import type { Places } from '../../context/places.ts';
+import { classOf } from '../../context/questions.ts';
+import { hasMarkingRules, haveSameRules } from '../../context/schedule.ts';
+import { type ClassFile, classFileIn } from '#labs/harness/context/class-file.ts';
 import { labsNamed, labsOfClass, withLabNumbers } from '../labs.ts';
 import { DECISIONS_FILE } from './decisions.ts';
 import type { Download } from './entrants.ts';
@@ -94,11 +98,29 @@ const platformIn = (words: readonly string[]): Platform | undefined => {
   return PLATFORMS.find((name) => values.has(name));
 };
 
+/** Dates move during a term, so either copy of a class file may be the old one. Throws Fault `usage` if that matters. */
+const refuseTwoVersions = (
+  found: ClassFile,
+  own: ClassFile | undefined,
+  labs: readonly Lab[] | undefined,
+): void => {
+  if (
+    own?.seed !== found.seed ||
+    ![own, found].some(hasMarkingRules) ||
+    haveSameRules(own, found, labs)
+  )
+    return;
+  throw usage(
+    'the class.json with the submissions and the one in the kit differ in dates, weights or the penalty. Replace the old one, or name the folder of the right one with the words: class DIR',
+  );
+};
+
 /** Unpacks the download, and reads the class list and the class file too. Throws Fault `usage`. */
 export const readRequest = async (
   { values, rest }: ParsedArgs,
-  { here, course }: { readonly here: string; readonly course: string },
+  places: Places,
 ): Promise<CohortRequest> => {
+  const { here, course } = places;
   const platform = platformIn(rest.slice(2));
   const [from, to] = rest.map((word) => typedPath(word));
   if (from === undefined || to === undefined) {
@@ -119,11 +141,14 @@ export const readRequest = async (
   if (classFolder !== undefined && !classFile) {
     throw usage(`class: there is no class.json in ${classIn}`);
   }
+  const counting = labs === undefined ? labsOfClass(classFile) : labsNamed(labs);
+  if (classFile && classFolder === undefined)
+    refuseTwoVersions(classFile, classOf({ places }), counting);
   return {
     submissions,
     folder,
     out,
-    labs: labs === undefined ? labsOfClass(classFile) : labsNamed(labs),
+    labs: counting,
     ...(await listAt(list && path.resolve(here, list), around)),
     misplacedTables: [...new Set([submissions, path.dirname(submissions), here])]
       .filter((place) => place !== out)

@@ -85,16 +85,23 @@ const statusIn = (cells: Cells): readonly string[] =>
 export const lateStatusIn = (cells: Cells): string | undefined =>
   statusIn(cells).find((part) => LATE.test(part) && !OVERDUE.test(part));
 
-const MINUTES_IN = { year: 525_600, day: 1440, hour: 60, min: 1, sec: 0 };
+const UNITS: readonly (readonly [word: RegExp, minutes: number])[] = [
+  [/^(?:year|jahr|a[nñ])/i, 525_600],
+  [/^(?:day|tag|jour|día|giorn)/i, 1440],
+  [/^(?:hour|stunde|heure|hora|or[ae])/i, 60],
+  [/^min/i, 1],
+  [/^s(?:e[cgk]|$)/i, 0],
+];
 
-/** The whole minutes in `2 hours 5 mins late`; undefined in other languages. */
+/** The whole minutes in `2 hours 5 mins late`; undefined if a unit is not known, or there is none. */
 export const moodleMinutesLate = (status = ''): number | undefined => {
-  const parts = [...status.matchAll(/(\d+) (year|day|hour|min|sec)/g)];
-  if (parts.length === 0 || !status.endsWith(' late')) return undefined;
-  return parts.reduce(
-    (sum, [, count, unit]) => sum + Number(count) * MINUTES_IN[unit as keyof typeof MINUTES_IN],
-    0,
-  );
+  let sum: number | undefined;
+  for (const [, count, unit = ''] of status.matchAll(/(\d+)\s?(\p{L}*)/gu)) {
+    const minutes = UNITS.find(([word]) => word.test(unit))?.[1];
+    if (minutes === undefined) return undefined;
+    sum = (sum ?? 0) + Number(count) * minutes;
+  }
+  return sum;
 };
 
 /**

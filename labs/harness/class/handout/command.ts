@@ -17,7 +17,14 @@ import { kitFiles, programsAmong } from './kit-files.ts';
 import { labsNamed } from '../labs.ts';
 import { writeReportFile } from '../reports.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
-import { classLines, firstLines, headLines, leftOutLines, updateLines } from './lines.ts';
+import {
+  classLines,
+  divergedLines,
+  firstLines,
+  headLines,
+  leftOutLines,
+  updateLines,
+} from './lines.ts';
 import { makeFolder } from './new-folder.ts';
 import { checkStarts } from './start-check.ts';
 import { writeKit } from './write.ts';
@@ -97,7 +104,8 @@ export const handout: Command = {
       writeReportFile(file, CLASS_KIND, writtenClassFile(classFile));
     say(
       ...headLines(shown(places, out), classFile, update),
-      ...classLines(classFile, earlier?.classFile ?? known),
+      ...classLines(classFile, known ?? earlier?.classFile),
+      ...divergedLines(known, earlier),
       ...replacedLinesOf({ file: shown(places, file), replaced }).flatMap((line) =>
         field('note', line),
       ),

@@ -3,7 +3,7 @@
  * takes no file from there, and builds on no commit of hers that students do not have already.
  */
 import { existsSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { quoted } from '#reference/terminal/quoted.ts';
 import { CLASS_FILE, type ClassFile, readClassFile } from '../../context/class-file.ts';
@@ -82,9 +82,22 @@ const refuseOwnWork = ({ folder, typedGit, branch, head, upstream }: Earlier): v
   }
   if (has(folder, `${head}:${MINE}`)) {
     throw refusal(
-      `${upstream} has work in ${MINE}, which everybody who pulls from there can read. If it is yours, type "${typedGit} rm -r --cached ${MINE}", commit and push. The work stays in the history`,
+      `${upstream} has work in ${MINE}, which everybody who pulls from there can read. A commit that removes it leaves it in the history. It also deletes these files from each student who pulls, or gives them a conflict, so tell students to copy their ${MINE} first, and to put it back after the pull. Commit and push after you type: ${typedGit} rm -r --cached ${MINE}`,
     );
   }
+};
+
+/** The branch that students pull. Another working folder is no server, and may have commits of the teacher. */
+const upstreamOf = (folder: string, branch: string): string | undefined => {
+  const upstream = ['@{upstream}', `refs/remotes/origin/${branch}`]
+    .map((name) => asked(folder, 'rev-parse', '--abbrev-ref', name))
+    .find(Boolean);
+  const address = upstream && asked(folder, 'remote', 'get-url', upstream.split('/')[0]!);
+  if (!address) return undefined;
+  const isFolder = existsSync(
+    resolve(folder, address.replaceAll(/^file:\/\/|\/\.git$/g, ''), '.git'),
+  );
+  return isFolder ? undefined : upstream;
 };
 
 /**
@@ -99,8 +112,10 @@ export const earlierIn = (
   known: ClassFile | undefined,
 ): Earlier | undefined => {
   if (!existsSync(join(folder, '.git'))) return undefined;
-  const text = asked(folder, 'cat-file', 'blob', `HEAD:${CLASS_FILE}`);
-  if (!text || !has(folder, 'HEAD:labs/catalog.ts') || has(folder, `HEAD:${OF_TEACHER}`))
+  // A clone has nothing checked out if the server calls its first branch otherwise.
+  const tip = has(folder, 'HEAD') ? 'HEAD' : 'origin/main';
+  const text = asked(folder, 'cat-file', 'blob', `${tip}:${CLASS_FILE}`);
+  if (!text || !has(folder, `${tip}:labs/catalog.ts`) || has(folder, `${tip}:${OF_TEACHER}`))
     return undefined;
   const copy = temporaryFolder();
   writeFileSync(join(copy, CLASS_FILE), text);
@@ -112,15 +127,18 @@ export const earlierIn = (
   }
   const typedGit = `git -C ${quoted(typed)}`;
   const branch = asked(folder, 'symbolic-ref', '--short', 'HEAD');
-  if (branch === undefined || (branch !== 'main' && has(folder, 'refs/heads/main'))) {
+  if (!branch || tip !== 'HEAD' || (branch !== 'main' && has(folder, 'refs/heads/main'))) {
     throw refusal(`${typed} is not on the branch main. Type: ${typedGit} switch main`);
   }
-  const upstream = ['@{upstream}', `refs/remotes/origin/${branch}`]
-    .map((name) => asked(folder, 'rev-parse', '--abbrev-ref', name))
-    .find(Boolean);
+  const upstream = upstreamOf(folder, branch);
   const head = git(folder, 'rev-parse', 'HEAD').trim();
   const earlier = { folder, typedGit, classFile, branch, head, upstream };
   refuseOwnWork(earlier);
+  if (upstream && commitsIn(folder, `${head}..${upstream}`).length > 0) {
+    throw refusal(
+      `${upstream} has newer commits than ${typed}. To build on them, type: ${typedGit} reset --keep ${upstream}`,
+    );
+  }
   return earlier;
 };
 

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { quoted } from '#reference/terminal/quoted.ts';
 import { CLASS_FILE, type ClassFile } from '../../context/class-file.ts';
 import { counted, field, fieldLine, hanging, listed } from '../../context/layout.ts';
-import { scheduleLines, scheduleOf } from '../../context/schedule.ts';
+import { haveSameRules, scheduleLines, scheduleOf } from '../../context/schedule.ts';
 import type { Earlier, Update } from './earlier.ts';
 import type { KitFiles } from './kit-files.ts';
 
@@ -35,7 +35,7 @@ export const headLines = (
 /**
  * The schedule, with what a teacher may not have meant.
  *
- * @param before the class as students have it
+ * @param before the class before the typed changes
  */
 export const classLines = (classFile: ClassFile, before: ClassFile | undefined): string[] => {
   const { dates, weights, penalty } = classFile;
@@ -63,6 +63,16 @@ export const classLines = (classFile: ClassFile, before: ClassFile | undefined):
       `${before ? 'as before' : 'new'}: it is in ${CLASS_FILE}, here and in the handout. Keep this file, because marks need it.`,
     ),
   ];
+};
+
+/** The class file of the clone may be edited, or else out of date because another clone made the last handout. */
+export const divergedLines = (
+  known: ClassFile | undefined,
+  earlier: Earlier | undefined,
+): string[] => {
+  if (!known || !earlier || haveSameRules(known, earlier.classFile)) return [];
+  const text = `${CLASS_FILE} here differed from that of the last handout, and has replaced it. If you did not edit it, it was out of date: repeat this command with the right words before you go on. The last handout had:`;
+  return [...field('warning', text), ...scheduleLines(earlier.classFile, undefined, 'before')];
 };
 
 export const leftOutLines = ({ unknown, withheld }: KitFiles): string[] =>

@@ -20,8 +20,8 @@ interface CommitTime {
   readonly committed: string;
 }
 
-/** When some files got their present text, or why the history does not show that. */
-export type FilesTime = CommitTime | { readonly whyUnknown: string };
+/** When some files got their present text and when they were `begun`, or why the history does not show that. */
+export type FilesTime = (CommitTime & { readonly begun: string }) | { readonly whyUnknown: string };
 
 export interface CloneHistory {
   /** The time of the commit that is checked out; undefined if it cannot be read. */
@@ -31,7 +31,7 @@ export interface CloneHistory {
 }
 
 const REF_BYTES_MAX = 1_048_576;
-const LOG_BYTES_MAX = 16 * REF_BYTES_MAX;
+const LOG_BYTES_MAX = 64 * REF_BYTES_MAX;
 const TIME_MAX_MS = 30_000;
 const HASH = /^[0-9a-f]{40}$/;
 
@@ -95,15 +95,21 @@ const isoOf = (seconds: number): string => new Date(seconds * 1000).toISOString(
 /** It prints two times for each commit, and then a line for each changed file. `-m` adds the changes made in a merge. */
 const LOG = ['log', '--raw', '-m', '--no-abbrev', '--no-renames', '--format=time %at %ct'];
 
-/** The first commit of each text in a log, by the hash of its blob. So a change that was undone is no change. */
+/** A copy of one of these files does not get its time. */
+const OF_KIT = ['solutions', '**/reference', '**/node_modules'].map(
+  (folder) => `:(exclude,glob)${folder}/**`,
+);
+
+/** The first commit of each path and of each blob in a log. So a file that was moved, or changed back, keeps its time. */
 const firstCommitsIn = (log: string): ReadonlyMap<string, CommitTime> => {
   const first = new Map<string, CommitTime>();
   for (const commit of log.split(/^time /m)) {
     const seconds = /^(\d{1,11}) (\d{1,11})\n/.exec(commit)?.slice(1).map(Number);
     if (!seconds) continue;
     const time = { authored: isoOf(Math.min(...seconds)), committed: isoOf(seconds[1]!) };
-    for (const [, blob = ''] of commit.matchAll(/^:\d+ \d+ \w+ (\w+)/gm)) {
-      if (time.authored <= (first.get(blob) ?? time).authored) first.set(blob, time);
+    for (const [, ...keys] of commit.matchAll(/^:\d+ \d+ \w+ (\w+) \w+\t(.+)/gm)) {
+      for (const key of keys)
+        if (time.authored <= (first.get(key) ?? time).authored) first.set(key, time);
     }
   }
   return first;
@@ -117,8 +123,10 @@ const blobsOf = (bytes: Buffer): readonly string[] => {
   );
 };
 
-const timeIn = async (log: string, files: readonly File[]): Promise<FilesTime> => {
-  const first = firstCommitsIn(log);
+const timeIn = async (
+  first: ReadonlyMap<string, CommitTime>,
+  files: readonly File[],
+): Promise<FilesTime> => {
   const times: CommitTime[] = [];
   for (const file of files) {
     const time = blobsOf(await file.read())
@@ -132,13 +140,17 @@ const timeIn = async (log: string, files: readonly File[]): Promise<FilesTime> =
       .map((time) => time[key])
       .sort()
       .at(-1)!;
-  return { authored: last('authored'), committed: last('committed') };
+  const authored = last('authored');
+  const begun = files.map((file) => first.get(file.path)?.authored ?? authored).sort()[0]!;
+  return { authored, committed: last('committed'), begun };
 };
 
 /** @param empty a folder for the repository of ours, which is made there */
 export const historyOf = async (clone: string, empty: string): Promise<CloneHistory> => {
   const head = await ask(clone, empty, ['cat-file', 'commit']).catch(() => undefined);
   const [, seconds] = /^committer .*> (\d{1,11}) [+-]\d{4}$/m.exec(head ?? '') ?? [];
+  const log = head && (await ask(clone, empty, LOG, ['--', ...OF_KIT]).catch(() => undefined));
+  const first = log && firstCommitsIn(log);
   return {
     lastCommit: seconds === undefined ? undefined : isoOf(Number(seconds)),
     async timeOf(files) {
@@ -148,13 +160,7 @@ export const historyOf = async (clone: string, empty: string): Promise<CloneHist
       if (existsSync(path.join(clone, '.git', 'shallow'))) {
         return { whyUnknown: 'the clone is shallow, and lacks the earlier commits' };
       }
-      const paths = files.map(
-        ({ place }) => `:(literal,icase)${place!.slice(inside.length).replaceAll(path.sep, '/')}`,
-      );
-      const log = head && (await ask(clone, empty, LOG, ['--', ...paths]).catch(() => undefined));
-      return log === undefined
-        ? { whyUnknown: "git cannot read the clone's history" }
-        : timeIn(log, files);
+      return first ? timeIn(first, files) : { whyUnknown: "git cannot read the clone's history" };
     },
   };
 };

@@ -4,14 +4,8 @@ import { listed } from '../../../context/layout.ts';
 import type { Result } from '../../../grading/result.ts';
 import { isPass, isUnbegun } from '../../formats/told.ts';
 import { escaped } from '../../page.ts';
-import {
-  type GradedStudent,
-  isOverridden,
-  lateSentences,
-  markMaxOf,
-  markOf,
-  sumSentences,
-} from '../graded.ts';
+import { lateSentences } from '../adjustments.ts';
+import { type GradedStudent, isOverridden, markMaxOf, markOf, sumSentences } from '../graded.ts';
 
 const labText = (result: Result): string => {
   const { lab, points, pointsMax, checks, problem } = result;
@@ -29,7 +23,7 @@ export const commentOf = (graded: GradedStudent): string => {
   const sentences = isOverridden(graded)
     ? [`Your teacher has set your mark to ${markOf(graded)} of ${markMaxOf(graded)} points.`]
     : graded.grade.labs.map(labText);
-  sentences.push(...lateSentences(graded), ...sumSentences(graded));
+  sentences.push(...lateSentences(graded.adjustments), ...sumSentences(graded));
   return escaped(sentences.join(' ')).replaceAll('&#39;', "'");
 };
 
