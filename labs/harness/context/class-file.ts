@@ -134,3 +134,13 @@ export const classFileIn = (folders: readonly string[]): ClassFile | undefined =
   }
   return undefined;
 };
+
+/** The same, but a damaged file counts as none. */
+export const soundClassFileIn = (folders: readonly string[]): ClassFile | undefined => {
+  try {
+    return classFileIn(folders);
+  } catch (error) {
+    if (error instanceof Fault) return undefined;
+    throw error;
+  }
+};

@@ -12,6 +12,7 @@ import {
   isOfClass,
   NO_SEED,
   questionsSeed,
+  soundClassFileIn,
   type ClassFile,
 } from './class-file.ts';
 import type { CommandContext } from './context.ts';
@@ -56,14 +57,8 @@ export const classOfStudent = (
  * The class of this learner; undefined without a class file. A damaged one counts as none: `classNotes` names the
  * fault, and until it is fixed the questions stay as they are.
  */
-export const classOf = ({ places }: Pick<CommandContext, 'places'>): ClassFile | undefined => {
-  try {
-    return classIn(places);
-  } catch (error) {
-    if (error instanceof Fault) return undefined;
-    throw error;
-  }
-};
+export const classOf = ({ places }: Pick<CommandContext, 'places'>): ClassFile | undefined =>
+  soundClassFileIn(places.classFolders);
 
 /** The seed of this learner as a student of a class; undefined without a class, or without a name. */
 export const classSeed = (context: CommandContext): string | undefined => {

@@ -6,10 +6,8 @@ import type { Lab } from '#labs/catalog.ts';
 import { envelope, wantsJson } from '#reference/terminal/envelope.ts';
 import { typedPath } from '#reference/terminal/path.ts';
 import { type ParsedArgs, type OptionSpec, readWords } from '#reference/terminal/words.ts';
-import type { Places } from '../../context/places.ts';
-import { classOf } from '../../context/questions.ts';
 import { hasMarkingRules, haveSameRules } from '../../context/schedule.ts';
-import { type ClassFile, classFileIn } from '#labs/harness/context/class-file.ts';
+import { type ClassFile, classFileIn, soundClassFileIn } from '#labs/harness/context/class-file.ts';
 import { labsNamed, labsOfClass, withLabNumbers } from '../labs.ts';
 import { DECISIONS_FILE } from './decisions.ts';
 import type { Download } from './entrants.ts';
@@ -118,9 +116,8 @@ const refuseTwoVersions = (
 /** Unpacks the download, and reads the class list and the class file too. Throws Fault `usage`. */
 export const readRequest = async (
   { values, rest }: ParsedArgs,
-  places: Places,
+  { here, course }: { readonly here: string; readonly course: string },
 ): Promise<CohortRequest> => {
-  const { here, course } = places;
   const platform = platformIn(rest.slice(2));
   const [from, to] = rest.map((word) => typedPath(word));
   if (from === undefined || to === undefined) {
@@ -143,7 +140,7 @@ export const readRequest = async (
   }
   const counting = labs === undefined ? labsOfClass(classFile) : labsNamed(labs);
   if (classFile && classFolder === undefined)
-    refuseTwoVersions(classFile, classOf({ places }), counting);
+    refuseTwoVersions(classFile, soundClassFileIn([course]), counting);
   return {
     submissions,
     folder,

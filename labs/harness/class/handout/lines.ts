@@ -88,7 +88,7 @@ export const firstLines = (isClassKnown: boolean): string[] => [
   ...fields(
     'warning',
     isClassKnown &&
-      'Students who have an earlier handout cannot pull this one. For them, name the folder of that handout, or a clone of it.',
+      'Students who have an earlier handout cannot pull this one. For them, name the folder of that handout, or a clone from your server.',
   ),
   ...field('next', 'give this folder to your students, as a zip file or with git push'),
 ];
