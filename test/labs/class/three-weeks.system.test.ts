@@ -86,6 +86,7 @@ it('has two handouts, three dates and one mark', async () => {
     { points: '400', 'points max': '400', 'raw points': '300', 'minutes late': '', notes: '' },
     { points: '180', 'lab 02': '90', 'lab 02 raw': '100', 'lab 02 minutes late': '31' },
   ]);
+  expect(read('marks/index.html')).toMatch(/raw, of 300.*<b>180<.*raw 100<\/small> 90/s);
   expect(read('marks/moodle.csv')).toContain('ben@example.org,180,0,90,0');
   expect(read('marks/students/ben/index.html')).toMatch(
     /<h1>180 of 400.*Raw points: 100 of 300.*2 × 90/s,

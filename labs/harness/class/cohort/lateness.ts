@@ -151,7 +151,7 @@ export const latenessOf = (entrant: Entrant, setting: Setting, lab: Lab): Latene
   const committed = taken.commitTimes?.get(lab);
   if (committed) return byCommits(committed, due);
   const isNeeded = due && written.length > 0 && (classFile?.penalty ?? classFile?.dates);
-  return isNeeded ? unknown('write it into the column "handedIn" of the list') : IN_TIME;
+  return isNeeded ? unknown('the list, the platform and git give none') : IN_TIME;
 };
 
 /** When the graded labs were handed in: ISO 8601. Never from Moodle's worksheet, whose times have no zone. */

@@ -114,7 +114,7 @@ const LOOKS: readonly (Omit<Concern, 'facts'> & { readonly look: Look })[] = [
   { title: 'Late', look: flagged('late') },
   {
     title: 'Perhaps late',
-    advice: `A doubt costs no points. To decide it, write the time into the column "handedIn" of the list, or points into ${DECISIONS_FILE}.`,
+    advice: `A doubt costs no points. To decide it, write the lab's points into ${DECISIONS_FILE}. If all labs came at one time, you can write that into the column "handedIn" of the list instead.`,
     look: flagged('time'),
   },
   {

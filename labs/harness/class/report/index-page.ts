@@ -4,7 +4,7 @@
  */
 import type { Lab } from '#labs/catalog.ts';
 import { counted } from '../../context/layout.ts';
-import { weightOf } from '../../context/schedule.ts';
+import { hasMarkingRules, weightOf } from '../../context/schedule.ts';
 import {
   type Cohort,
   folderNameOf,
@@ -99,13 +99,14 @@ the points are given. But such a file can be passed on, and the public solutions
   );
 };
 
-/** The raw points, if they differ from the mark beside them. */
-const rawOf = (graded: GradedStudent, lab?: Lab): string => {
+/** A lab's raw points, if they differ from its mark. */
+const rawOf = (graded: GradedStudent, lab: Lab): string => {
   const raw = rawPointsOf(graded, lab);
   return raw === markOf(graded, lab) ? '' : `<small>raw ${raw}</small> `;
 };
 
 const studentsOf = ({ class: classFile, labs, students }: Cohort): string => {
+  const hasRaw = hasMarkingRules(classFile);
   const columns = labs.length > 1 ? labs : [];
   const rows = students.map((graded) => {
     const cells = columns.map(
@@ -113,13 +114,18 @@ const studentsOf = ({ class: classFile, labs, students }: Cohort): string => {
         `<td class="number">${hasHandedIn(graded) ? rawOf(graded, lab) + (markOf(graded, lab) ?? '') : ''}</td>`,
     );
     const { name, fullName = name } = graded.student;
+    const raw = hasRaw ? `<td class="number">${rawPointsOf(graded) ?? ''}</td>` : '';
     const called = name.includes(fullName) ? '' : ` <small>${escaped(fullName)}</small>`;
-    return `<tr><th scope="row">${linksTo([graded])}${called}</th><td class="number">${rawOf(graded)}<b>${markOf(graded) ?? 'no mark'}</b></td>${cells.join('')}</tr>`;
+    return `<tr><th scope="row">${linksTo([graded])}${called}</th><td class="number"><b>${markOf(graded) ?? 'no mark'}</b></td>${raw}${cells.join('')}</tr>`;
   });
   const heads = columns.map((lab) => {
     const weight = classFile?.weights ? ` <small>× ${weightOf(classFile, lab)}</small>` : '';
     return `<th scope="col" class="number">${lab.number}${weight}</th>`;
   });
+  if (hasRaw)
+    heads.unshift(
+      `<th scope="col" class="number">raw, of ${students[0]?.grade.pointsMax ?? 0}</th>`,
+    );
   return `<div class="table"><table class="students">
 <thead><tr><th scope="col">Student</th><th scope="col" class="number">of ${students[0] ? markMaxOf(students[0]) : 0}</th>${heads.join('')}</tr></thead>
 <tbody>${rows.join('\n')}</tbody>
