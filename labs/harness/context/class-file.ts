@@ -97,6 +97,15 @@ const parse = (file: string, text: string): unknown => {
   }
 };
 
+/** The class in the text of that file. Throws Fault `usage` with the cause if it is damaged. */
+export const parseClassFile = (file: string, text: string): ClassFile => {
+  const { data, error } = createSchema().safeParse(parse(file, text));
+  if (data) return data;
+  const [issue] = error.issues;
+  const field = issue!.path.join('.');
+  throw damaged(file, field === '' ? 'expected an object' : `${field}: ${issue!.message}`);
+};
+
 /** The name under which it was saved: in any letter case, and with the ending that Windows adds and hides. */
 const fileIn = (folder: string): string | undefined => {
   if (!existsSync(folder)) return undefined;
@@ -114,13 +123,7 @@ export const readClassFile = (folder: string): ClassFile | undefined => {
   if (status.size > BYTES_MAX) {
     throw damaged(file, `it has ${status.size} bytes; a class file has at most ${BYTES_MAX}`);
   }
-  const { data, error } = createSchema().safeParse(
-    parse(file, unmarked(readFileSync(path)).toString()),
-  );
-  if (data) return data;
-  const [issue] = error.issues;
-  const field = issue!.path.join('.');
-  throw damaged(file, field === '' ? 'expected an object' : `${field}: ${issue!.message}`);
+  return parseClassFile(file, unmarked(readFileSync(path)).toString());
 };
 
 /** For answers of which nobody knows the questions. Any seed serves, as long as it is always the same. */

@@ -2,12 +2,11 @@
  * An earlier handout, and the commit that updates it. The teacher may have solved labs in its folder, so the commit
  * takes no file from there, and builds on no commit of hers that students do not have already.
  */
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { quoted } from '#reference/terminal/quoted.ts';
-import { CLASS_FILE, type ClassFile, readClassFile } from '../../context/class-file.ts';
-import { temporaryFolder } from '../temporary-folder.ts';
+import { CLASS_FILE, type ClassFile, parseClassFile } from '../../context/class-file.ts';
 import { asked, commitTree, git, listed, typedPaths } from './git.ts';
 import { MINE } from './kit-files.ts';
 
@@ -117,9 +116,7 @@ export const earlierIn = (
   const text = asked(folder, 'cat-file', 'blob', `${tip}:${CLASS_FILE}`);
   if (!text || !has(folder, `${tip}:labs/catalog.ts`) || has(folder, `${tip}:${OF_TEACHER}`))
     return undefined;
-  const copy = temporaryFolder();
-  writeFileSync(join(copy, CLASS_FILE), text);
-  const classFile = readClassFile(copy)!;
+  const classFile = parseClassFile(join(typed, CLASS_FILE), text.trim());
   if (known && known.seed !== classFile.seed) {
     throw refusal(
       `${typed} has another seed than ${CLASS_FILE} here, so every student would get other questions. Use the clone of its class, ${classFile.class}, or a new clone`,
