@@ -122,6 +122,8 @@ const byPlatform = (entrant: Entrant, { classFile }: Setting, lab: Lab): Latenes
   if (time && (received || isExtended))
     return { lateMinutes: minutesAfter(due, time), isOverruled: isExtended };
   const reported = isExtended ? undefined : moodleMinutesLate(student.late);
+  if (reported && due && classFile?.penalty)
+    return unknown("the list has Moodle's status, but no time to compare with your date");
   if (reported !== undefined) return { lateMinutes: reported, isOverruled: true };
   return time ? IN_TIME : undefined;
 };
