@@ -94,12 +94,13 @@ describe.each(releasesWith('class.tgz'))('a class that %s has graded', (version)
     const folder = unpacked();
     const file = join(folder, 'class.json');
     const added = {
+      Labs: [],
       dates: { '01': '2027-02-22T23:59:00+01:00' },
       weights: { '02': 0.5 },
       penalty: { percentPerDay: 10, percentMax: 50 },
     };
     writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), ...added }));
-    const { out } = await npm(
+    const { out, err } = await npm(
       ROOT,
       'run',
       '-s',
@@ -116,6 +117,7 @@ describe.each(releasesWith('class.tgz'))('a class that %s has graded', (version)
         pointsMax: 150,
       })),
     );
+    expect(err).toContain('the field "Labs" of class.json');
     expect(out).toContain('weights: now 0.5 for lab 02, before none');
   });
 });

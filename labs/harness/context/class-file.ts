@@ -97,10 +97,21 @@ const parse = (file: string, text: string): unknown => {
   }
 };
 
+/** Gets each field that this kit does not know. It may be misspelled, or from a later version. */
+type OnUnread = (field: string) => void;
+
+const keysLost = (written: object = {}, read: object = {}): string[] =>
+  Object.keys(written).filter((key) => !Object.hasOwn(read, key));
+
 /** The class in the text of that file. Throws Fault `usage` with the cause if it is damaged. */
-export const parseClassFile = (file: string, text: string): ClassFile => {
-  const { data, error } = createSchema().safeParse(parse(file, text));
-  if (data) return data;
+export const parseClassFile = (file: string, text: string, onUnread?: OnUnread): ClassFile => {
+  const written = parse(file, text) as Partial<ClassFile>;
+  const { data, error } = createSchema().safeParse(written);
+  if (data) {
+    for (const key of keysLost(written, data)) onUnread?.(key);
+    for (const key of keysLost(written.penalty, data.penalty)) onUnread?.(`penalty.${key}`);
+    return data;
+  }
   const [issue] = error.issues;
   const field = issue!.path.join('.');
   throw damaged(file, field === '' ? 'expected an object' : `${field}: ${issue!.message}`);
@@ -114,7 +125,7 @@ const fileIn = (folder: string): string | undefined => {
 };
 
 /** The class file in that folder; undefined if there is none. Throws Fault `usage` with the cause if it is damaged. */
-export const readClassFile = (folder: string): ClassFile | undefined => {
+export const readClassFile = (folder: string, onUnread?: OnUnread): ClassFile | undefined => {
   const file = fileIn(folder);
   if (file === undefined) return undefined;
   const path = join(folder, file);
@@ -123,16 +134,19 @@ export const readClassFile = (folder: string): ClassFile | undefined => {
   if (status.size > BYTES_MAX) {
     throw damaged(file, `it has ${status.size} bytes; a class file has at most ${BYTES_MAX}`);
   }
-  return parseClassFile(file, unmarked(readFileSync(path)).toString());
+  return parseClassFile(file, unmarked(readFileSync(path)).toString(), onUnread);
 };
 
 /** For answers of which nobody knows the questions. Any seed serves, as long as it is always the same. */
 export const NO_SEED = 'nobody';
 
 /** The first class file in these folders; undefined if there is none. Throws Fault `usage` if it is damaged. */
-export const classFileIn = (folders: readonly string[]): ClassFile | undefined => {
+export const classFileIn = (
+  folders: readonly string[],
+  onUnread?: OnUnread,
+): ClassFile | undefined => {
   for (const folder of folders) {
-    const found = readClassFile(folder);
+    const found = readClassFile(folder, onUnread);
     if (found) return found;
   }
   return undefined;

@@ -1,6 +1,7 @@
 /** The schedule of a class: which labs count, when each is due, and its weight in the mark. */
 import { allLabs, LABS, type Lab } from '#labs/catalog.ts';
-import type { ClassFile } from './class-file.ts';
+import { listed } from '#reference/terminal/lists.ts';
+import { CLASS_FILE, type ClassFile } from './class-file.ts';
 import { labOf } from './lab-name.ts';
 import { field } from './layout.ts';
 import { penaltyText, type ScheduledLab, scheduleTexts } from './schedule-text.ts';
@@ -32,7 +33,8 @@ export const namedIn = (
   classFile: ClassFile | undefined,
   all = allLabs(),
 ): readonly Lab[] | undefined => {
-  const names = classFile?.labs?.map((name) => labOf(name)?.name ?? name) ?? [];
+  const names =
+    classFile?.labs?.flatMap((text) => listed(text)).map((name) => labOf(name)?.name ?? name) ?? [];
   const labs = all.filter(({ name }) => names.includes(name));
   return labs.length > 0 ? labs : undefined;
 };
@@ -56,6 +58,13 @@ export const scheduleLines = (
   ...scheduleTexts(scheduleOf(classFile, labs)).flatMap((text) => field(label ?? 'counts', text)),
   ...(classFile.penalty ? field(label ?? 'penalty', penaltyText(classFile.penalty)) : []),
 ];
+
+/** What a teacher is told about a field that has no effect on the marks. */
+export const unreadFieldLines = (name: string): string[] =>
+  field(
+    'not used',
+    `the field ${JSON.stringify(name)} of ${CLASS_FILE}. Marks follow from labs, due, dates, weights, and penalty with percentPerDay and percentMax.`,
+  );
 
 /** Whether two copies of a class file give these labs the same marks, by default those that count in each. */
 export const haveSameRules = (left: ClassFile, right: ClassFile, labs?: readonly Lab[]): boolean =>

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
 import { classOf } from '#labs/harness/class/handout/class-of.ts';
 import { readDue } from '#labs/harness/class/handout/due.ts';
+import { classLines } from '#labs/harness/class/handout/lines.ts';
 import { cleanUp, environment, temporary } from '#test/support/command.ts';
 import { cloneOf, make, write } from './clone.ts';
 
@@ -77,6 +78,14 @@ describe('the class of a handout', () => {
     [{ penalty: '101' }, 'from 0 to 100'],
   ])('cannot have %j', (wanted, reason) => {
     expect(() => classOf(CLASS, { out: '/x', ...wanted })).toThrow(reason);
+  });
+
+  it('says if a new due date moves no lab', () => {
+    const known = { ...CLASS, labs: ['02'], dates: { '02': '2027-03-01T23:59:00Z' } };
+    const said = (labs: string[]) =>
+      classLines(classOf(known, { out: '/x', due: '2027-04-30', labs }), known).join();
+    expect(said(['02'])).toContain('moves no lab');
+    expect(said(['02', '03'])).not.toContain('moves no lab');
   });
 
   it('does not replace the file of another class', () => {
@@ -173,6 +182,7 @@ describe('a handout', () => {
     [['clone/out'], 'is in this clone'],
     [['clone'], 'is in this clone'],
     [['third', 'class', 'icn-2028'], 'belongs to the class icn-2027'],
+    [['third', 'class', 'dates'], 'belongs to the class icn-2027'],
     [[], 'name a new folder'],
   ])('is not made for %j', async (typed, reason) => {
     await expect(make(clone, ...typed)).rejects.toThrow(reason);

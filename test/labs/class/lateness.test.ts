@@ -81,7 +81,7 @@ it('takes no points in a class with only one date', () => {
 });
 
 it('orders the schedule by date', () => {
-  const schedule = scheduleOf({ ...TERM, labs: ['1', '7'], dates: { 7: at('05T12:00') } });
+  const schedule = scheduleOf({ ...TERM, labs: ['1,7'], dates: { 7: at('05T12:00') } });
   expect(schedule.map(({ lab }) => lab)).toEqual(['07', '01']);
 });
 
@@ -117,6 +117,12 @@ it.each([
     moodle(14, '23:59', '30 Sekunden zu spät'),
     80,
     /in time by Moodle/,
+  ],
+  [
+    'a status without a time',
+    { student: { late: '2 days late' } },
+    80,
+    /2 days late; the time is not known/,
   ],
   ['a status in other units', moodle(14, '23:59', '3 d late'), 80, /cannot read/],
   [

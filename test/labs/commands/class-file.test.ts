@@ -54,6 +54,14 @@ describe('a class file', () => {
     expect(() => readClassFile(folder)).toThrow(cause);
   });
 
+  it('names the fields that are not read', () => {
+    const penalty = { percentPerDay: 10, max: 30 };
+    save(JSON.stringify({ ...CLASS, weight: {}, weights: { '02': 2 }, penalty }));
+    const unread: string[] = [];
+    readClassFile(folder, (name) => unread.push(name));
+    expect(unread).toEqual(['weight', 'penalty.max']);
+  });
+
   it('is refused if it is a folder, and absent where there is none', () => {
     expect(readClassFile(folder)).toBeUndefined();
     mkdirSync(join(folder, 'class.json'));

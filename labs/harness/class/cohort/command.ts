@@ -7,6 +7,7 @@ import { capital } from '#reference/terminal/words.ts';
 import { counted, field } from '../../context/layout.ts';
 import { makeFolder } from '../../context/make-folder.ts';
 import { shown } from '../../context/places.ts';
+import { unreadFieldLines } from '../../context/schedule.ts';
 import { findSandbox } from '../../grading/node/sandbox.ts';
 import type { Command } from '../command.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
@@ -131,6 +132,7 @@ const run: Command['run'] = async (args, { places, note, say }) => {
 
   const pathOf = (file: string): string => shown(places, path.join(out, file));
   const lines = [
+    ...request.unreadFields.flatMap(unreadFieldLines),
     ...unusedLines(request, entrants, decisions, pathOf(DECISIONS_FILE)),
     ...openLines(graded),
     ...changeLines(graded),

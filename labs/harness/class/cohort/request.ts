@@ -46,6 +46,8 @@ export interface CohortRequest extends Download {
   readonly platform: Platform | undefined;
   /** The columns of the class list that have no effect. */
   readonly unreadColumns: readonly string[];
+  /** The same for the fields of the class file. */
+  readonly unreadFields: readonly string[];
   /** Tables of decisions outside of `out`. Nothing says which assignment they are about. */
   readonly misplacedTables: readonly string[];
   readonly withSemicolon: boolean;
@@ -134,7 +136,11 @@ export const readRequest = async (
   if (classFolder !== undefined && !isFolder(classFolder)) {
     throw usage(`class: expected the folder with class.json, got ${classIn}`);
   }
-  const classFile = classFileIn(classFolder === undefined ? [...around, course] : [classFolder]);
+  const unreadFields: string[] = [];
+  const classFile = classFileIn(
+    classFolder === undefined ? [...around, course] : [classFolder],
+    (name) => unreadFields.push(name),
+  );
   if (classFolder !== undefined && !classFile) {
     throw usage(`class: there is no class.json in ${classIn}`);
   }
@@ -152,6 +158,7 @@ export const readRequest = async (
       .map((place) => path.relative(here, path.join(place, DECISIONS_FILE)))
       .filter((file) => existsSync(path.resolve(here, file))),
     classFile: classFile && withLabNumbers(classFile),
+    unreadFields,
     platform,
     withSemicolon: values.has('semicolon'),
     json: wantsJson({ values, rest }),

@@ -9,6 +9,7 @@ import { CLASS_FILE, type ClassFile, readClassFile } from '#labs/harness/context
 import type { Command } from '../command.ts';
 import { field } from '../../context/layout.ts';
 import { shown } from '../../context/places.ts';
+import { unreadFieldLines } from '../../context/schedule.ts';
 import { classOf, writtenClassFile } from './class-of.ts';
 import { refuseCopies } from './copies.ts';
 import { commitOnto, earlierIn, subjectOf } from './earlier.ts';
@@ -62,15 +63,18 @@ export const handout: Command = {
     labs: { value: 'NUMBERS', summary: 'the labs that count, such as 02,07', byDefault: 'all' },
     dates: {
       value: 'LIST',
+      mayBeValue: true,
       summary: 'when single labs are due: 02=2027-03-22,07=2027-04-05T12:00',
     },
     weights: {
       value: 'LIST',
+      mayBeValue: true,
       summary: 'what the points of single labs are multiplied by: 02=0.5,07=2',
       byDefault: '1',
     },
     penalty: {
       value: 'PERCENT',
+      mayBeValue: true,
       summary: 'what a late lab loses of its points for each started day',
       byDefault: '0',
     },
@@ -82,7 +86,7 @@ export const handout: Command = {
     }
     const { root, here } = places;
     const out = resolve(here, typed);
-    const known = readClassFile(root);
+    const known = readClassFile(root, (name) => note(unreadFieldLines(name).join('\n')));
     const earlier = earlierIn(out, typed, known);
     const labs = values.has('labs') ? labsNamed(values.get('labs')!) : undefined;
     const classFile = classOf(known ?? earlier?.classFile, {

@@ -56,7 +56,11 @@ export const classLines = (classFile: ClassFile, before: ClassFile | undefined):
         `No marks come from lab ${listed(idle)}. The word "labs" must name all labs that count.`,
       moved.length > 0 &&
         `"due" has also moved lab ${listed(moved)}. The word "dates" gives a lab a date of its own.`,
-      undated.length > 0 && `Without a date, the penalty does not apply to lab ${listed(undated)}.`,
+      undated.length > 0 &&
+        `Lab ${listed(undated)} has no date, so only a date in Moodle or in your tables can bring a penalty.`,
+      classFile.due !== before?.due &&
+        now.every(({ lab }) => dates?.[lab]) &&
+        '"due" moves no lab, because each has its own date. Change these with the word "dates".',
     ),
     ...field(
       'seed',
