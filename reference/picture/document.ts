@@ -92,21 +92,27 @@ const titleOf = (shown: Take | Illustration): string => {
 const NO_PICTURE =
   'If no picture appears here, save this file and open it in a current browser that may run scripts.';
 
-/** A whole document. The element `takes` holds the recordings; the script draws into the element `page`. */
-export const documentOf = async (bundle: PageBundle, takes: PageContent): Promise<string> => {
-  const [first] = takes;
-  const title = escaped(first ? titleOf(first) : 'A run');
+/**
+ * A whole document. The element `takes` holds the data, which must not contain `<`. The script draws into the element
+ * `page`.
+ */
+export const scriptedDocument = (bundle: PageBundle, name: string, data: string): string => {
+  const title = escaped(name);
   return `${HEAD}<meta http-equiv="Content-Security-Policy" content="${policyOf(bundle)}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <title>${title}</title>
 <style>${bundle.style}</style>
 <div id="page"><h1>${title}</h1><p>${NO_PICTURE}</p></div>
-<script type="text/plain" id="takes">${await packed(takes)}</script>
+<script type="text/plain" id="takes">${data}</script>
 <script>${bundle.script}</script>
 </html>
 `;
 };
+
+/** The document of these recordings or drawings, with this script. */
+export const documentOf = async (bundle: PageBundle, takes: PageContent): Promise<string> =>
+  scriptedDocument(bundle, takes[0] ? titleOf(takes[0]) : 'A run', await packed(takes));
 
 /** The page file of these recordings or drawings. */
 export const pageFile = async (takes: PageContent): Promise<string> =>

@@ -13,7 +13,7 @@ import type { Command } from './command.ts';
 import { TEACHERS } from './teachers.ts';
 
 /** Kits without solutions do not have them. */
-const FOR_TEACHERS = ['cohort', 'handout', 'gradescope'];
+const FOR_TEACHERS = ['cohort', 'handout', 'gradescope', 'exam'];
 
 const typed = process.argv.slice(2);
 const firstAt = typed.findIndex((word) => word !== '--');

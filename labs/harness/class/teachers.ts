@@ -5,4 +5,5 @@ export const TEACHERS: { readonly [name: string]: () => Promise<Command> } = {
   cohort: async () => (await import('./cohort/command.ts')).cohort,
   handout: async () => (await import('./handout/command.ts')).handout,
   gradescope: async () => (await import('./handout/gradescope.ts')).gradescope,
+  exam: async () => (await import('./exam/command.ts')).exam,
 };

@@ -1,7 +1,8 @@
 /** Which files of the kit students get. */
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
+import { isOfExam } from '../exam/files.ts';
 import { listed } from './git.ts';
 
 /** Everything else at the top of a clone stays with the teacher: solutions, class lists, marks. */
@@ -40,6 +41,7 @@ const WITHOUT = [
   'labs/README.md',
   'labs/harness/README.md',
   'labs/harness/class/cohort/',
+  'labs/harness/class/exam/',
   'labs/harness/class/handout/',
   'labs/harness/class/report/',
   'labs/harness/matrix/',
@@ -85,6 +87,12 @@ const privateAmong = (files: readonly string[]): readonly string[] => {
   return files.filter((file) => PRIVATE.test(file) || isOfReport(file));
 };
 
+/** Those of these files that a teacher has copied from an exam. */
+const examsAmong = (root: string, files: readonly string[]): readonly string[] =>
+  files.filter(
+    (file) => statSync(join(root, file)).isFile() && isOfExam(readFileSync(join(root, file))),
+  );
+
 export interface KitFiles {
   /** Paths from the root of the kit, with `/`. */
   readonly files: readonly string[];
@@ -92,6 +100,8 @@ export interface KitFiles {
   readonly unknown: readonly string[];
   /** Files that git knows and that may hold names, marks or solutions: they are left out. */
   readonly withheld: readonly string[];
+  /** Files that git knows and that hold the seed, sheets or key of an exam: they are left out. */
+  readonly exams: readonly string[];
 }
 
 /**
@@ -113,10 +123,12 @@ const knownFiles = (root: string, parts: readonly string[]): readonly string[] =
 export const kitFiles = (root: string): KitFiles => {
   const known = knownFiles(root, PARTS).filter(isForStudents);
   const withheld = privateAmong(known);
+  const exams = examsAmong(root, known);
   return {
-    files: known.filter((file) => !withheld.includes(file)),
+    files: known.filter((file) => !withheld.includes(file) && !exams.includes(file)),
     unknown: listed(root, '--others', '--exclude-standard', '--', ...PARTS).filter(isForStudents),
     withheld,
+    exams,
   };
 };
 
@@ -134,7 +146,7 @@ const GRADER = ['labs', 'reference', 'package-lock.json', 'package.json', 'tscon
 /** The files of an autograder: no solutions, tests, pages or marks. Throws Fault `usage` like `kitFiles`. */
 export const graderFiles = (root: string): readonly string[] => {
   const known = knownFiles(root, GRADER);
-  const withheld = privateAmong(known);
+  const withheld = [...privateAmong(known), ...examsAmong(root, known)];
   return known.filter(
     (path) => !path.endsWith('.md') && !path.startsWith(MINE) && !withheld.includes(path),
   );

@@ -1,0 +1,18 @@
+/** The three files of an exam, and how to recognise them under any name. */
+import { textKind, type OutputKind } from '#reference/host/output-file.ts';
+
+export const EXAM_FILE = 'exam.json';
+export const EXAM_SCHEMA = 'murmuration/exam/1';
+export const EXAM_KIND: OutputKind = textKind(
+  'the record of an exam',
+  new RegExp(`"schema":\\s*"${EXAM_SCHEMA}"`),
+);
+
+/** Begins the title of `sheets.html` and of `key.html`. */
+export const TITLE = 'Murmuration exam';
+export const PAGE_KIND: OutputKind = textKind('a page of an exam', new RegExp(`<title>${TITLE} `));
+
+/** Whether a file is one of the three, or a PDF for which a browser has kept the title of a page. */
+export const isOfExam = (bytes: Buffer): boolean =>
+  bytes.includes(`/Title (${TITLE} `) ||
+  [EXAM_KIND, PAGE_KIND].some(({ matches }) => matches(bytes));

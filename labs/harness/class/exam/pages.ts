@@ -1,0 +1,26 @@
+/** The texts of `sheets.html` and `key.html`. Both have the same script, and only the key has answers in its data. */
+import { fileURLToPath } from 'node:url';
+import { bundlePage, scriptedDocument } from '#reference/picture/document.ts';
+import { unsolved, type ExamContent, type Sheet, type SolvedQuestion } from './content.ts';
+import { TITLE } from './files.ts';
+
+const MAIN = fileURLToPath(new URL('./page/main.tsx', import.meta.url));
+
+export const examPages = async (
+  title: string,
+  solved: readonly Sheet<SolvedQuestion>[],
+): Promise<Record<ExamContent['kind'], string>> => {
+  const bundle = await bundlePage(MAIN);
+  // The data are not compressed, so that the page is whole when it has loaded, and a print can begin at once.
+  const pageOf = (content: ExamContent): string =>
+    scriptedDocument(
+      bundle,
+      `${TITLE} ${content.kind}`,
+      JSON.stringify(content).replaceAll('<', '\\u003c'),
+    );
+  const sheets = solved.map((sheet) => ({ ...sheet, questions: sheet.questions.map(unsolved) }));
+  return {
+    sheets: pageOf({ kind: 'sheets', title, sheets }),
+    key: pageOf({ kind: 'key', title, sheets: solved }),
+  };
+};

@@ -1,0 +1,67 @@
+/**
+ * `exam.json`: the seed of an exam, and who has which sheet. Sheets may be printed already, so a later run in the same
+ * folder only adds sheets.
+ */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import * as z from 'zod';
+import { Fault } from '#contracts/faults.ts';
+import { readNamedText } from '#reference/operations/read-input.ts';
+import { normalName } from '../../context/class-file.ts';
+import { EXAM_FILE, EXAM_SCHEMA } from './files.ts';
+
+const BYTES_MAX = 1_048_576;
+
+const OWNER = z.object({
+  /** The name in the class list. A variant has none. */
+  name: z.string().optional(),
+  /** What the sheet calls the student. */
+  student: z.string().optional(),
+});
+
+const RECORD = z.object({
+  schema: z.literal(EXAM_SCHEMA),
+  seed: z.string().min(1),
+  labs: z.array(z.string()).min(1),
+  sheets: z.array(OWNER.extend({ code: z.string() })),
+});
+
+export type Owner = z.infer<typeof OWNER>;
+export type ExamRecord = z.infer<typeof RECORD>;
+
+/** The record in a folder; undefined if it has no exam. Throws Fault `usage` if the record is damaged or lost. */
+export const readRecord = async (folder: string): Promise<ExamRecord | undefined> => {
+  const file = join(folder, EXAM_FILE);
+  if (!existsSync(file)) {
+    const page = ['key.html', 'sheets.html'].find((name) => existsSync(join(folder, name)));
+    if (page === undefined) return undefined;
+    throw new Fault(
+      'usage',
+      `OUT has ${page}, but no ${EXAM_FILE} with its seed. Put that file back, or name a new folder`,
+    );
+  }
+  const text = String(await readNamedText(file, BYTES_MAX));
+  try {
+    return RECORD.parse(JSON.parse(text));
+  } catch (cause) {
+    throw new Fault(
+      'usage',
+      `${file} is damaged, or its format is not ${EXAM_SCHEMA}. Restore it, or name a new folder`,
+      { cause },
+    );
+  }
+};
+
+/** Students by their names, and variants by their count. */
+const byIdentity = (owners: readonly Owner[]): ReadonlyMap<string | number, Owner> => {
+  let variants = 0;
+  return new Map(
+    owners.map((owner) => [owner.name === undefined ? variants++ : normalName(owner.name), owner]),
+  );
+};
+
+/** The owner of each sheet: earlier ones keep their places, and new ones follow. */
+export const mergeOwners = (
+  earlier: readonly Owner[],
+  wanted: readonly Owner[],
+): readonly Owner[] => [...new Map([...byIdentity(earlier), ...byIdentity(wanted)]).values()];

@@ -1,0 +1,134 @@
+/** Reads what `npm run grade exam` is asked for. The default of each word is what the folder's earlier exam has. */
+import { randomBytes } from 'node:crypto';
+import { existsSync, realpathSync, statSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { Fault } from '#contracts/faults.ts';
+import { allLabs, LABS, type Lab } from '#labs/catalog.ts';
+import { wholeNumber, type ParsedArgs } from '#reference/terminal/words.ts';
+import { readClassFile, type ClassFile } from '../../context/class-file.ts';
+import { listed } from '../../context/layout.ts';
+import type { Places } from '../../context/places.ts';
+import { LIST_FILE, readClassList } from '../cohort/list.ts';
+import { labsNamed, labsOfClass } from '../labs.ts';
+import { SHEETS_MAX } from './draw.ts';
+import { TEMPLATES } from './questions/questions.ts';
+import { mergeOwners, readRecord, type ExamRecord, type Owner } from './record.ts';
+
+export interface ExamRequest {
+  readonly out: string;
+  readonly seed: string;
+  readonly labs: readonly Lab[];
+  readonly owners: readonly Owner[];
+  /** Students who keep their earlier sheets, although the list no longer has them. */
+  readonly unlisted: readonly string[];
+  readonly earlier: ExamRecord | undefined;
+}
+
+const usage = (message: string): Fault => new Fault('usage', message);
+
+const hasQuestions = ({ name }: Lab): boolean => TEMPLATES.has(name);
+
+export const numbersOf = (labs: readonly Lab[]): string => listed(labs.map(({ number }) => number));
+
+export const labsForPaper = (): string => numbersOf(allLabs().filter(hasQuestions));
+
+/** Whether a path is in a clone or a handout, also through a link. */
+const isInKit = (path: string): boolean => {
+  const real = existsSync(path) ? realpathSync(path) : path;
+  return (
+    existsSync(join(real, 'labs', 'catalog.ts')) ||
+    (dirname(real) !== real && isInKit(dirname(real)))
+  );
+};
+
+const folderOf = (typed: string | undefined, here: string): string => {
+  if (typed === undefined) throw usage('OUT: name a new folder: npm run grade exam ../midterm');
+  const out = resolve(here, typed);
+  if (isInKit(out)) {
+    throw usage(
+      `OUT: ${typed} is in a clone or a handout, from where the key could reach students. Choose a folder next to it, such as ../midterm`,
+    );
+  }
+  if (existsSync(out) && !statSync(out).isDirectory()) throw usage(`OUT: ${typed} is a file`);
+  return out;
+};
+
+const labsOf = (typed: string | undefined, classFile: ClassFile | undefined): readonly Lab[] => {
+  const labs =
+    typed === undefined ? (labsOfClass(classFile) ?? LABS).filter(hasQuestions) : labsNamed(typed);
+  const without = labs.find((lab) => !hasQuestions(lab));
+  if (labs.length > 0 && !without) return labs;
+  const problem = without ? `lab ${without.number} has no` : 'none of your labs has';
+  throw usage(
+    `labs: ${problem} questions for paper. Choose among ${labsForPaper()}, as in: labs 05,07`,
+  );
+};
+
+const wantedOwners = async (
+  args: ParsedArgs,
+  here: string,
+  earlier: ExamRecord | undefined,
+): Promise<readonly Owner[]> => {
+  const { values } = args;
+  const variants = Array.from(
+    { length: wholeNumber(args, 'variants', 0, [1, SHEETS_MAX]) },
+    () => ({}),
+  );
+  const list = resolve(here, values.get('list') ?? LIST_FILE);
+  if (!values.has('list')) {
+    if (values.has('variants')) return variants;
+    // Variants may be meant for practice, so they get the names of a class only on request.
+    if (earlier && (!existsSync(list) || earlier.sheets.every(({ name }) => name === undefined)))
+      return [];
+    if (!existsSync(list)) {
+      throw usage(
+        `this folder has no ${LIST_FILE}. Add "list FILE" for a sheet for each student, or "variants 4" for sheets without names`,
+      );
+    }
+  }
+  const students = (await readClassList(list)).map(({ name, fullName = name }) => ({
+    name,
+    student: name.includes(fullName) ? name : `${fullName} (${name})`,
+  }));
+  return [...students, ...variants];
+};
+
+/** The refusal of a run that would replace the key of sheets that may be printed. */
+export const anotherExam = (difference: string): Fault =>
+  usage(`OUT has an exam ${difference}, and its key would be lost. Name a new folder`);
+
+/** Throws Fault `usage`. */
+export const readRequest = async (
+  args: ParsedArgs,
+  { root, here }: Pick<Places, 'root' | 'here'>,
+): Promise<ExamRequest> => {
+  const { values, rest } = args;
+  const out = folderOf(rest[0], here);
+  const earlier = await readRecord(out);
+  const classFile = readClassFile(root);
+
+  const seed = values.get('seed')?.trim() ?? earlier?.seed ?? randomBytes(16).toString('hex');
+  if (seed === '' || seed.toLowerCase() === classFile?.seed) {
+    const problem = seed === '' ? 'it is empty' : 'students have this one in class.json';
+    throw usage(`seed: ${problem}. Leave out "seed" to get a secret one`);
+  }
+  if (earlier && seed !== earlier.seed) throw anotherExam('with another seed');
+
+  const labs = labsOf(values.get('labs') ?? earlier?.labs.join(), classFile);
+  if (earlier && !isDeepStrictEqual(labs, labsNamed(...earlier.labs)))
+    throw anotherExam('about other labs');
+
+  const wanted = await wantedOwners(args, here, earlier);
+  const owners = mergeOwners(earlier?.sheets ?? [], wanted);
+  if (owners.length > SHEETS_MAX) {
+    throw usage(
+      `an exam has at most ${SHEETS_MAX} sheets, and this one needs ${owners.length}. For so many students, print copies of "variants 20"`,
+    );
+  }
+  const hasList = wanted.some(({ name }) => name !== undefined);
+  const unlisted = owners
+    .filter((owner) => hasList && !wanted.includes(owner))
+    .flatMap(({ name }) => name ?? []);
+  return { out, seed, labs, owners, unlisted, earlier };
+};
