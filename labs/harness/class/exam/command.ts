@@ -24,10 +24,11 @@ const summaryLines = (
   const pages = pagesOf(questions).length;
   const before = earlier?.sheets.length ?? 0;
   const added = owners.length - before;
+  const names = owners.slice(before).flatMap(({ name }) => name ?? []);
   const news =
     added === 0
       ? 'no sheet'
-      : `${counted(added, 'sheet')}, on pages ${before * pages + 1} to ${owners.length * pages}`;
+      : `${counted(added, 'sheet')}${names.length > 0 ? ` (${listed(names)})` : ''}, on pages ${before * pages + 1} to ${owners.length * pages}`;
   return [
     ...hanging(
       '',

@@ -6,7 +6,7 @@ import { TEMPLATES } from './questions/questions.ts';
 import type { Template } from './questions/template.ts';
 import type { Solver } from './solver.ts';
 
-/** Lab 07 has the fewest different pages, and several times as many as this. */
+/** Lab 07 has the fewest different pages, about three times as many as this. */
 export const SHEETS_MAX = 500;
 
 /** A question's first part has another answer than on so many sheets before it, which neighbours may get. */

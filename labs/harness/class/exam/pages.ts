@@ -1,14 +1,21 @@
 /** The texts of `sheets.html` and `key.html`. Both have the same script, and only the key has answers in its data. */
 import { fileURLToPath } from 'node:url';
 import { bundlePage, scriptedDocument } from '#reference/picture/document.ts';
+import { capital } from '#reference/terminal/words.ts';
 import { unsolved, type ExamContent, type Sheet, type SolvedQuestion } from './content.ts';
 import { TITLE } from './files.ts';
 
 const MAIN = fileURLToPath(new URL('./page/main.tsx', import.meta.url));
 
+/** The labs write their people in lower case. On paper, that would hide where a sentence begins. */
+const withProperNames = (question: SolvedQuestion): SolvedQuestion =>
+  JSON.parse(
+    JSON.stringify(question).replaceAll(/\b(?:ann|ben|cleo|dan|mallory)\b/g, capital),
+  ) as SolvedQuestion;
+
 export const examPages = async (
   title: string,
-  solved: readonly Sheet<SolvedQuestion>[],
+  drawn: readonly Sheet<SolvedQuestion>[],
 ): Promise<Record<ExamContent['kind'], string>> => {
   const bundle = await bundlePage(MAIN);
   // The data are not compressed, so that the page is whole when it has loaded, and a print can begin at once.
@@ -18,6 +25,10 @@ export const examPages = async (
       `${TITLE} ${content.kind}`,
       JSON.stringify(content).replaceAll('<', '\\u003c'),
     );
+  const solved = drawn.map((sheet) => ({
+    ...sheet,
+    questions: sheet.questions.map(withProperNames),
+  }));
   const sheets = solved.map((sheet) => ({ ...sheet, questions: sheet.questions.map(unsolved) }));
   return {
     sheets: pageOf({ kind: 'sheets', title, sheets }),

@@ -1,4 +1,4 @@
-/** Reads what `npm run grade exam` is asked for. The default of each word is what the folder's earlier exam has. */
+/** Reads what `npm run grade exam` is asked for. */
 import { randomBytes } from 'node:crypto';
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { Fault } from '#contracts/faults.ts';
 import { allLabs, LABS, type Lab } from '#labs/catalog.ts';
 import { wholeNumber, type ParsedArgs } from '#reference/terminal/words.ts';
-import { readClassFile, type ClassFile } from '../../context/class-file.ts';
+import { normalName, readClassFile, type ClassFile } from '../../context/class-file.ts';
 import { listed } from '../../context/layout.ts';
 import type { Places } from '../../context/places.ts';
 import { LIST_FILE, readClassList } from '../cohort/list.ts';
@@ -76,22 +76,24 @@ const wantedOwners = async (
     () => ({}),
   );
   const list = resolve(here, values.get('list') ?? LIST_FILE);
-  if (!values.has('list')) {
-    if (values.has('variants')) return variants;
-    // Variants may be meant for practice, so they get the names of a class only on request.
-    if (earlier && (!existsSync(list) || earlier.sheets.every(({ name }) => name === undefined)))
-      return [];
-    if (!existsSync(list)) {
-      throw usage(
-        `this folder has no ${LIST_FILE}. Add "list FILE" for a sheet for each student, or "variants 4" for sheets without names`,
-      );
-    }
+  const isTyped = values.has('list');
+  if (!isTyped && values.has('variants')) return variants;
+  if (!isTyped && !existsSync(list)) {
+    if (earlier) return [];
+    throw usage(
+      `this folder has no ${LIST_FILE}. Add "list FILE" for a sheet for each student, or "variants 4" for sheets without names`,
+    );
   }
   const students = (await readClassList(list)).map(({ name, fullName = name }) => ({
     name,
     student: name.includes(fullName) ? name : `${fullName} (${name})`,
   }));
-  return [...students, ...variants];
+  const names = new Set(students.map(({ name }) => normalName(name)));
+  if (isTyped || !earlier || earlier.sheets.some(({ name }) => name && names.has(normalName(name))))
+    return [...students, ...variants];
+  throw usage(
+    `nobody in ${LIST_FILE} has a sheet in OUT. Add "list FILE" or "variants N" to say whom the exam is for`,
+  );
 };
 
 /** The refusal of a run that would replace the key of sheets that may be printed. */

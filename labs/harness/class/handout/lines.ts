@@ -85,7 +85,7 @@ export const leftOutLines = ({ unknown, withheld, exams }: KitFiles): string[] =
       `Left out, because git does not know these files: ${namesOf(unknown)}. If students need them, type "git add" and their names, and make the handout again.`,
     withheld.length > 0 &&
       `Left out, because such files can hold names, marks or solutions: ${namesOf(withheld)}. If students need one, unpack it or give it another name.`,
-    exams.length > 0 && `Left out, because these files belong to an exam: ${namesOf(exams)}.`,
+    exams.length > 0 && `Left out, because these files belong to an exam: ${exams.join(', ')}.`,
   ].flatMap((text) => (text === false ? [] : hanging('', text)));
 
 /** How a new folder reaches the students. */

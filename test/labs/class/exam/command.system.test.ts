@@ -62,7 +62,7 @@ test('a changed list adds sheets, and every printed sheet keeps its student and 
   await make('out labs 08');
   const [ann, ben] = recordIn('out').sheets;
   write(here, 'students.csv', 'name\nabe\nBEN\n');
-  expect(await make('out')).toMatch(/1 sheet, on pages 5 to 6.* not in the list: ann/);
+  expect(await make('out')).toMatch(/1 sheet \(abe\), on pages 5 to 6.* not in the list: ann/);
   await make('out variants 1');
   expect(recordIn('out').sheets).toMatchObject([
     ann,
@@ -78,8 +78,17 @@ test('a changed list adds sheets, and every printed sheet keeps its student and 
 
 test('sheets for practice get no names from a list that lies nearby', async () => {
   await make('out variants 4');
-  await make('out');
+  await expect(make('out')).rejects.toThrow('nobody in students.csv has a sheet');
   expect(recordIn('out').sheets.map(Object.keys)).toEqual([['code'], ['code'], ['code'], ['code']]);
+});
+
+test('a record of version 1 gives the same sheets on another computer', async () => {
+  const sample = readFileSync(new URL('exam-1.json', import.meta.url), 'utf8');
+  write(here, 'out/exam.json', sample);
+  rmSync(join(here, 'students.csv'));
+  await make('out');
+  expect(recordIn('out')).toEqual(JSON.parse(sample));
+  for (const { code } of JSON.parse(sample).sheets) expect(read('out/key.html')).toContain(code);
 });
 
 test('no run replaces the key of an earlier exam', async () => {

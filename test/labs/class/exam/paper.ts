@@ -35,7 +35,7 @@ const READERS: Record<string, (a: Cells, b: Cells, input: { fault?: string }) =>
       PEOPLE,
       vectors!.map((vector) => zip(PEOPLE, numbers(vector))),
     ),
-    order: boxes![2],
+    order: boxes![1],
   }),
   '07.13': (steps, _, { fault }) => [
     ...schedule(steps),

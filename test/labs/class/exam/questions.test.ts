@@ -92,7 +92,7 @@ describe('boxes that no judge reads, worked by hand', () => {
     ]);
   });
 
-  test('timestamps', () => {
+  test('a timestamp, and concurrent entries', () => {
     const steps = [
       'write ben',
       'part cleo ann',
@@ -102,7 +102,7 @@ describe('boxes that no judge reads, worked by hand', () => {
       'meet cleo ben',
     ];
     expect(answersOf('07', 'trace', { steps, left: 'cleo#1', right: 'ann#1' })[1]).toEqual([
-      ['(0, 1, 1)', '(1, 1, 0)', 'concurrent'],
+      ['(0, 1, 1)', 'concurrent', 'ann#1'],
     ]);
   });
 

@@ -62,8 +62,8 @@ export const SheetView = ({
           </p>
           <h1>Sheet {code}</h1>
           <small>
-            <bdi>{title}</bdi> · {pointsOf(questions)} points, about {minutesOf(questions)} minutes
-            · Only what you write in the boxes counts.
+            {pointsOf(questions)} points, about {minutesOf(questions)} minutes · Answer in the boxes
+            · <bdi>{title}</bdi>
           </small>
           <small>
             page {page + 1} of {length}

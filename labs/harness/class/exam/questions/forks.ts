@@ -36,9 +36,9 @@ const trace: Template<readonly Payment[], ValueOf<Trace>> = {
       title: 'Balances across a fork',
       minutes: 7,
       paragraphs: [
-        'mallory, ben and cleo each begin with a balance of 0, and may owe any amount. If the entry “X pays Y n” counts, it subtracts n from the balance of X, and adds n to that of Y.',
-        'An entry names the previous entry of its payer, if there is one. Two entries of one payer that name the same previous entry are a *fork*. A node that stores both counts only the one whose letter is earlier in the alphabet, and counts no entry that follows either of the two. Every other entry that it stores counts.',
-        'Two nodes store the entries of the table. Then they exchange entries, and both store all six.',
+        'mallory, ben and cleo each begin with a balance of 0, and there is no lower limit. If the entry “X pays Y n” counts, it subtracts n from the balance of X, and adds n to the balance of Y.',
+        'An entry names the previous entry of its payer, if there is one. Two entries of one payer that name the same previous entry are a *fork*. If a node stores both, it counts only the one whose letter is earlier in the alphabet. It then also ignores each entry that names *either* of the two as its previous entry. A node counts all its other entries.',
+        'The last column shows which of two nodes stores an entry. Then they exchange entries, and both store all six.',
       ],
       figure: table(
         ['entry', 'previous', 'on node'],

@@ -45,6 +45,10 @@ const vectorText = (clock: Counters = {}): string =>
 
 const authorOf = (entry: string): string => entry.split('#')[0]!;
 
+/** The entry that a step `write` creates. */
+const entryAt = (steps: readonly Step[], place: number): string =>
+  `${steps[place]!.split(' ')[1]}#${steps.slice(0, place + 1).filter((step) => step === steps[place]).length}`;
+
 const eventText = (step: Step): string => {
   const [verb, ...names] = step.split(' ');
   if (verb === 'write') return `${names[0]} writes an entry`;
@@ -64,20 +68,31 @@ interface Answer {
 
 const trace: Template<Traced, Answer> = {
   check: traceCheck,
-  // The order of two entries of one author could be read from their names.
-  suits: ({ steps, left, right }) => steps.length === 10 && authorOf(left) !== authorOf(right),
+  suits({ steps, left, right }) {
+    if (steps.length !== 10) return false;
+    // A student who ignores the links gets the same boxes wrong on every sheet: the last writer is cut off, and the
+    // timestamp of `left` leaves out an entry from the other side of the partition.
+    const isCutOff = !steps[6]!.endsWith(steps[9]!.split(' ')[1]!);
+    const isApart = [entryAt(steps, 4), entryAt(steps, 5)].includes(left);
+    return isCutOff && isApart && authorOf(left) !== authorOf(right);
+  },
   pose({ steps, left, right }, { clocks, order }) {
     const moments = momentsOf(playThreeNodes(steps));
-    const timestampOf = (name: string): string =>
-      vectorText(moments.find(({ entry }) => entry === name)!.states[authorOf(name)]!.clock);
+    const writerOf = (name: string): NodeState =>
+      moments.find(({ entry }) => entry === name)!.states[authorOf(name)]!;
+    const concurrent = moments
+      .flatMap(({ entry }) => entry ?? [])
+      .filter(
+        (entry) => !writerOf(left).held.includes(entry) && !writerOf(entry).held.includes(left),
+      );
     return {
       title: 'Version vectors across a partition',
       minutes: 8,
       paragraphs: [
         NODES,
         'The steps of the table happen in order. After each step, nodes exchange entries over all links that are up, until linked nodes store the same entries. Nodes also pass on the entries of others.',
-        'A node’s *version vector* (a, b, c) counts the entries that it stores: a by ann, b by ben, and c by cleo.',
-        'The *timestamp* of an entry is its writer’s version vector just after writing it. One entry is *before* another if the writer of the other already stored it when writing. If neither is before the other, they are *concurrent*.',
+        'A node’s *version vector* (a, b, c) counts the entries that it stores: a written by ann, b by ben, and c by cleo.',
+        'The *timestamp* of an entry is its writer’s version vector just after writing it. Entry E is *before* entry F if the writer of F had stored E before it wrote F. If neither is before the other, they are *concurrent*.',
       ],
       figure: table(
         ['step', 'what happens'],
@@ -92,10 +107,10 @@ const trace: Template<Traced, Answer> = {
           marking: '1 point for each right vector.',
         },
         {
-          ask: `Give two timestamps. Is ${left} before ${right}, after it, or concurrent with it?`,
+          ask: `Give the timestamp of ${left}. Is ${left} before ${right}, after it, or concurrent with it? Then list all entries that are concurrent with ${left}.`,
           points: 3,
-          columns: [`timestamp of ${left}`, `timestamp of ${right}`, `${left} is …`],
-          answer: [[timestampOf(left), timestampOf(right), order]],
+          columns: ['timestamp', `${left} is … ${right}`, 'concurrent entries'],
+          answer: [[vectorText(writerOf(left).clock), order, concurrent.join(', ')]],
           marking: '1 point for each right box.',
         },
       ],
@@ -143,7 +158,7 @@ const faultTemplate = (fault: Fault, words: FaultWords): Template<Asked, readonl
       minutes: 9,
       paragraphs: [
         `${NODES} An entry *depends* on all entries that its writer stored before.`,
-        'A node that stores a new entry *pushes* it to each other node, except the one that sent it. Unless a step says otherwise, all pushes arrive in the order of sending, before the next step.',
+        'When a node stores a new entry, written or received, it *pushes* it to each other node except the sender. Unless a step says otherwise, all pushes arrive in the order of sending, before the next step.',
         ...words.paragraphs,
       ],
       figure: table(
@@ -158,7 +173,7 @@ const faultTemplate = (fault: Fault, words: FaultWords): Template<Asked, readonl
       ),
       parts: [
         schedulePart({
-          goal: `so that in the end *${lacks} lacks an entry, and both others store all entries.* ${silent} must not write.`,
+          goal: `so that in the end *${lacks} lacks at least one entry, and both others store all entries.* ${silent} must not write.`,
           steps,
           schedules: [steps, [steps[1]!, steps[0]!, ...steps.slice(2)]],
           half: `it has “${words.verb} ${author} ${lacks}”, and later “write ${author}” twice`,
@@ -189,8 +204,8 @@ const faults = [
     verb: 'lose',
     effect: 'is lost',
     paragraphs: [
-      'An entry waits in a buffer until the node stores all that it depends on. Only then is it stored. After your last step comes *anti-entropy*, without losses: nodes tell each other the highest number that they store of each writer, and request entries.',
-      'All nodes have *a fault*: a node requests entries of a writer only if that number is higher than any that it has received of this writer, stored or not.',
+      'An entry waits in a buffer until the node stores every entry that it depends on. Only then is it stored. After your last step comes *anti-entropy*, without losses: nodes tell each other the highest number that they store of each writer, and request what they lack.',
+      'All nodes have *a fault*: for each writer, a node remembers the highest number among the entries that have reached it, stored or not. It requests entries only if it is told a higher number.',
     ],
     ending: 'anti-entropy',
     reason: (author, lacks) =>
@@ -199,10 +214,10 @@ const faults = [
   faultTemplate('drops-what-waits', {
     title: 'Gossip without a buffer',
     verb: 'late',
-    effect: 'is delayed',
+    effect: 'is delayed. Later pushes overtake it',
     paragraphs: [
       'After your last step, the delayed pushes arrive, and so do the pushes that they cause. Then the run ends. There are no other messages.',
-      'All nodes have *a fault*: a node discards an arriving entry unless it already stores all that this entry depends on.',
+      'All nodes have *a fault*: a node discards an arriving entry unless it already stores every entry that this one depends on.',
     ],
     ending: 'the delayed pushes arrive',
     reason: (author, lacks) =>

@@ -33,7 +33,7 @@ import {
 const PEOPLE = ['ann', 'ben', 'cleo'];
 const FLOOR = signed(-LIMIT);
 const BALANCES =
-  'ann, ben and cleo each begin with a balance of 0. An accepted entry “X pays Y n” subtracts n from the balance of X, and adds n to that of Y. A refused entry changes no balance.';
+  'ann, ben and cleo each begin with a balance of 0. An accepted entry “X pays Y n” subtracts n from the balance of X, and adds n to the balance of Y. A refused entry changes no balance.';
 
 const paymentText = ({ author, to, hours }: Asked): string => `${author} pays ${to} ${hours}`;
 const verdictText = (isAccepted: boolean): string => (isAccepted ? 'accepted' : 'refused');
@@ -51,68 +51,6 @@ const boxesOf = (
       parents: parents.map((parent) => names[parent]!),
     };
   });
-};
-
-const trace: Template<readonly Move[], ValueOf<Trace>> = {
-  check: questionChecks[0]!,
-  suits(moves) {
-    const boxes = boxesOf(moves);
-    const rows = layersOf(boxes);
-    const isNarrow = rows.every((row) => row.filter(({ box }) => box).length <= 2);
-    return rows.length === 4 && isNarrow && boxes.flatMap(({ parents }) => parents).length === 6;
-  },
-  pose(moves, { accepted, balances }) {
-    const boxes = boxesOf(moves);
-    const known = moves.map((_, place) => knownTo(moves, verdictsOf(moves), place));
-    const verdicts = moves.map((_, place) => verdictText(accepted.includes(place + 1)));
-    const historyText = (place: number): string =>
-      [...pastOf(entriesOf(moves), place)]
-        .map((each) => `${each + 1}`)
-        .sort()
-        .join(', ') || 'none';
-    return {
-      title: 'Causal histories in a ledger',
-      minutes: 8,
-      paragraphs: [
-        BALANCES,
-        'A node has the six entries of the drawing. Arrows point to parents. The *causal history* of an entry is its parents, their parents and so on, whether accepted or not.',
-        `To judge an entry, the node computes the payer’s *known balance*: the balance after only the accepted entries in that causal history. It accepts the entry if the known balance minus the amount is at least ${FLOOR}.`,
-      ],
-      figure: { kind: 'graph', title: 'The entries', caption: '', legend: {}, boxes },
-      parts: [
-        {
-          ask: 'For each entry, give the payer’s known balance, and the verdict: accepted or refused.',
-          points: 3,
-          columns: numbered('entry', moves.length),
-          rows: ['known balance', 'verdict'],
-          answer: [known.map(signed), verdicts],
-          marking: '½ point for each right column.',
-        },
-        {
-          ask: 'Give the balances after all accepted entries.',
-          points: 3,
-          columns: PEOPLE,
-          answer: [PEOPLE.map((name) => signed(balances[name]!))],
-          marking:
-            '1 point for each balance that is right, or follows from the student’s verdicts.',
-        },
-      ],
-      run: timeline(
-        `An entry is refused if it takes the known balance below ${FLOOR}.`,
-        ['causal history', 'known balance − amount'],
-        moves.map(({ hours }, place) => ({
-          text: boxes[place]!.name,
-          states: [
-            chip(historyText(place)),
-            chip(
-              `${signed(known[place]!)} − ${hours} = ${signed(known[place]! - BigInt(hours))}: ${verdicts[place]}`,
-              !accepted.includes(place + 1),
-            ),
-          ],
-        })),
-      ),
-    };
-  },
 };
 
 interface Arrival {
@@ -135,6 +73,80 @@ const arrivalsOf = (moves: readonly Move[], order: readonly number[]): readonly 
   }));
 };
 
+/** The numbers of the entries whose known balance is wrong for a student who ignores the arrows. */
+const causalEntries = (moves: readonly Move[]): readonly number[] =>
+  arrivalsOf(
+    moves,
+    moves.map((_, place) => place + 1),
+  )
+    .filter(({ balance }, place) => balance !== signed(knownTo(moves, verdictsOf(moves), place)))
+    .map(({ number }) => number);
+
+const trace: Template<readonly Move[], ValueOf<Trace>> = {
+  check: questionChecks[0]!,
+  suits(moves) {
+    const boxes = boxesOf(moves);
+    const rows = layersOf(boxes);
+    const isNarrow = rows.every((row) => row.filter(({ box }) => box).length <= 2);
+    const arrows = boxes.flatMap(({ parents }) => parents);
+    return (
+      rows.length === 4 && isNarrow && arrows.length === 6 && causalEntries(moves).length === 3
+    );
+  },
+  pose(moves, { accepted, balances }) {
+    const boxes = boxesOf(moves);
+    const known = moves.map((_, place) => knownTo(moves, verdictsOf(moves), place));
+    const verdicts = moves.map((_, place) => verdictText(accepted.includes(place + 1)));
+    const historyText = (place: number): string =>
+      [...pastOf(entriesOf(moves), place)]
+        .map((each) => `${each + 1}`)
+        .sort()
+        .join(', ') || 'none';
+    return {
+      title: 'Causal histories in a ledger',
+      minutes: 8,
+      paragraphs: [
+        BALANCES,
+        'A node has the six entries of the drawing. Arrows point to parents. The *causal history* of an entry is its parents, their parents and so on, whether accepted or not.',
+        `To judge an entry, the node computes the payer’s *known balance*: it counts only the accepted entries in that causal history. It accepts the entry if known balance − amount ≥ ${FLOOR}.`,
+      ],
+      figure: { kind: 'graph', title: 'The entries', caption: '', legend: {}, boxes },
+      parts: [
+        {
+          ask: 'For each entry, give the payer’s known balance, and the verdict: accepted or refused.',
+          points: 6,
+          columns: numbered('entry', moves.length),
+          rows: ['known balance', 'verdict'],
+          answer: [known.map(signed), verdicts],
+          marking: `A right column gets 1½ points for entries ${causalEntries(moves).join(', ')}, where the causal history matters, and ½ point for the others.`,
+        },
+        {
+          ask: 'Give the balances after all accepted entries.',
+          points: 2,
+          columns: PEOPLE,
+          answer: [PEOPLE.map((name) => signed(balances[name]!))],
+          marking:
+            '2 points if all three are right. 1 point if two are, or if all follow from the student’s verdicts.',
+        },
+      ],
+      run: timeline(
+        `An entry is refused if it takes the known balance below ${FLOOR}.`,
+        ['causal history', 'known balance − amount'],
+        moves.map(({ hours }, place) => ({
+          text: boxes[place]!.name,
+          states: [
+            chip(historyText(place)),
+            chip(
+              `${signed(known[place]!)} − ${hours} = ${signed(known[place]! - BigInt(hours))}: ${verdicts[place]}`,
+              !accepted.includes(place + 1),
+            ),
+          ],
+        })),
+      ),
+    };
+  },
+};
+
 const NODES = numbered('node', 2);
 
 const fault: Template<Asked, ValueOf<Explain>> = {
@@ -152,20 +164,20 @@ const fault: Template<Asked, ValueOf<Explain>> = {
       minutes: 7,
       paragraphs: [
         `${BALANCES} X and Y differ, and n is a positive whole number.`,
-        `Two nodes have *a fault*: each judges an entry once, when it arrives, by all entries that it has accepted so far. It accepts the entry if the payer’s balance minus the amount is at least ${FLOOR}.`,
-        'Every entry reaches both nodes. The entries of one payer must arrive in the order of their numbers. Apart from that, you choose the order of arrival for each node.',
+        `Two nodes have *a fault*: each judges an entry once, when it arrives, and computes the payer’s balance from all entries that it has accepted so far. It accepts the entry if balance − amount ≥ ${FLOOR}.`,
+        'Every entry reaches both nodes. The entries of one payer must arrive in the order in which you list them. Apart from that, you choose the order of arrival for each node.',
         `Your goal: *one node accepts the entry “${paymentText(asked)}”, and the other node refuses it.*`,
       ],
       parts: [
         {
-          ask: 'Write at most 5 entries. Exactly one of them is the entry of the goal.',
+          ask: `Write at most 5 entries. Exactly one of them is “${paymentText(asked)}”.`,
           points: 2,
           columns: numbered('entry', 5),
           answer: [entries],
-          marking: `Many answers are right. Besides “${paymentText(asked)}”, each has a payment by ${author} with a lower number (1 point), and a payment to ${author} (1 point).`,
+          marking: `Many answers are right. 2 points if the orders in (b) reach the goal. Otherwise 1 point if somebody pays ${author}, and the earlier payments by ${author} add up to more than ${LIMIT - hours}.`,
         },
         {
-          ask: `Give the two orders, as numbers of entries. For the entry of the goal, give the balance of ${author} just before it arrives, and the verdict: accepted or refused.`,
+          ask: `For each node, list the entry numbers in their order of arrival. For “${paymentText(asked)}”, give the balance of ${author} just before it arrives, and the verdict: accepted or refused.`,
           points: 4,
           columns: ['order of arrival', `balance of ${author}`, 'verdict'],
           rows: NODES,
@@ -173,7 +185,7 @@ const fault: Template<Asked, ValueOf<Explain>> = {
             const { balance, verdict } = arrivals.find(isDisputed)!;
             return [arrivals.map(({ number }) => number).join(', '), balance, verdict];
           }),
-          marking: `Follow the student’s two orders up to “${paymentText(asked)}”, and skip each entry that would take its payer below ${FLOOR}. 3 points if ${author} then has at least ${signed(BigInt(hours) - BigInt(LIMIT))} on one node and less on the other, and no payer’s entries have changed their order. ½ point for each row whose balance and verdict follow from its order.`,
+          marking: `Follow the student’s two orders up to “${paymentText(asked)}”, and skip each entry that would take its payer below ${FLOOR}. They reach the goal (3 points) if ${author} then has at least ${signed(hours - LIMIT)} on one node and less on the other, and no payer’s entries have changed their order. Only then, add ½ point for each row with the right balance and verdict.`,
         },
       ],
       run: timeline(

@@ -29,7 +29,7 @@ const trace: Template<readonly Swarm[], Readonly<Record<string, Outcome>>> = {
       minutes: 4,
       paragraphs: [
         'Each of four independent groups votes on two conflicting proposals, A and B.',
-        'An honest member votes only for the proposal that it received first. The last two columns count these members. Each *Byzantine* member votes for both proposals. All votes arrive, and all are counted.',
+        'An honest member votes only for the proposal that it received first. The last two columns show how many honest members received A first, and B first. Each *Byzantine* member votes for both proposals. All votes arrive, and all are counted.',
         'A proposal is *decided* if it has at least as many votes as the group’s *quorum*.',
       ],
       figure: table(
@@ -43,13 +43,14 @@ const trace: Template<readonly Swarm[], Readonly<Record<string, Outcome>>> = {
           ask: 'Count the votes. How many of the two proposals are decided: none, one or both?',
           points: 4,
           columns: groups,
-          rows: ['votes for A', 'votes for B', 'decided'],
+          rows: ['votes for A', 'votes for B', 'none, one or both?'],
           answer: [
             swarms.map(({ a, liars }) => `${a + liars}`),
             swarms.map(({ b, liars }) => `${b + liars}`),
             swarms.map(({ name }) => outcomes[name]!),
           ],
-          marking: '1 point for each right column.',
+          marking:
+            '1 point for each right column. The letter of the decided proposal counts as “one”.',
         },
       ],
       run: timeline(
@@ -85,7 +86,7 @@ const fault: Template<Readonly<Record<'a' | 'b', readonly string[]>>, readonly s
       title: 'A majority is not enough',
       minutes: 7,
       paragraphs: [
-        'A group has five members. ann, ben, cleo and dan are honest. mallory is Byzantine, and votes for both of two conflicting proposals, A and B. Honest members learn of proposals and votes only by the steps of the table. Each votes at once for the first proposal that it gets, and never again.',
+        'A group has five members. ann, ben, cleo and dan are honest. mallory is Byzantine, and votes for both of two conflicting proposals, A and B. Honest members communicate only by the steps of the table. Each votes immediately for the first proposal that it gets, and never again.',
         `The protocol has *a fault*: a member decides on a proposal as soon as it knows ${MAJORITY} votes for it, counting its own. A decision is final.`,
         `mallory may show A only to ${a[0]}, and B only to ${b[0]}.`,
       ],
@@ -95,7 +96,7 @@ const fault: Template<Readonly<Record<'a' | 'b', readonly string[]>>, readonly s
           ['*show P X*', 'mallory gives X the proposal P, with her own vote for it.'],
           [
             '*meet X Y*',
-            'Two honest members share all proposals and votes that they know, also a vote that is cast in this meeting.',
+            'Two honest members share all proposals and votes that they know, including a new vote from this meeting.',
           ],
         ],
       ),
@@ -107,7 +108,7 @@ const fault: Template<Readonly<Record<'a' | 'b', readonly string[]>>, readonly s
           half: 'one of the two pairs decides as asked',
         }),
         {
-          ask: 'What is the smallest number of votes that a decision must need in this group, so that two honest members can never decide differently? Why is it enough?',
+          ask: 'How many votes must a decision require at least, so that two honest members of this group can never decide differently? Why is this number enough?',
           points: 2,
           answer: [
             [
@@ -115,7 +116,7 @@ const fault: Template<Readonly<Record<'a' | 'b', readonly string[]>>, readonly s
             ],
           ],
           marking:
-            '1 point for the number, and 1 point for the reason. Counting is right too: each proposal needs 3 honest votes, and there are only 4.',
+            '½ point for the number, and 1½ points for the reason. Counting is right too: each proposal needs 3 honest votes, and there are only 4.',
         },
       ],
       run: timeline(

@@ -23,7 +23,13 @@ const logText = (log: Terms): string => `[${log.join(' ')}]`;
 
 const trace: Template<TraceQuestion, ValueOf<Trace>> = {
   check: traceCheck,
-  suits: ({ logs }) => Object.values(logs).flat().length === 20,
+  suits({ logs }) {
+    const all = Object.values(logs);
+    const isLengthNeeded = all.some((one) =>
+      all.some((other) => one.at(-1) === other.at(-1) && one.length < other.length),
+    );
+    return isLengthNeeded && all.flat().length === 20;
+  },
   pose({ logs, term, leader, follower }, { votes, deleted, log }) {
     const statesAfter = (...steps: string[]): readonly ServerState[] =>
       Object.values(
@@ -37,7 +43,7 @@ const trace: Template<TraceQuestion, ValueOf<Trace>> = {
       paragraphs: [
         `Five Raft servers are followers in term ${term}. The table shows their logs, from the oldest entry to the newest. Each entry is written as the term in which a leader created it. Every message arrives.`,
         'A server that *times out* begins the next term, votes for itself, and asks all others for their votes. A server refuses only if its own log is *more up-to-date* than the candidate’s: it ends with a higher term, or it ends with the same term and is longer.',
-        'When a leader replicates its log, a follower keeps the longest beginning that both logs share, deletes its other entries, and copies the rest of the leader’s log.',
+        'When a leader replicates its log, a follower keeps the longest prefix that both logs share, deletes its other entries, and copies the rest of the leader’s log.',
       ],
       figure: table(
         ['server', 'log'],
@@ -45,7 +51,7 @@ const trace: Template<TraceQuestion, ValueOf<Trace>> = {
       ),
       parts: [
         {
-          ask: 'For each server, suppose that it alone times out now. How many votes does it get, with its own? Count all votes, also those beyond a majority.',
+          ask: 'For each server, suppose that it alone times out now. How many votes does it get, including its own? Do not stop counting at a majority.',
           points: 5,
           columns: SERVERS,
           answer: [SERVERS.map((name) => `${votes[name]}`)],
@@ -97,14 +103,17 @@ const STEPS = table(
   [
     [
       '*timeout X*',
-      'Unless X leads, it adds 1 to its term, votes for itself, and asks for votes once. With 2 votes it is elected.',
+      'If X is not a leader, it adds 1 to its term, votes for itself, and asks for votes once. With 2 votes it is elected.',
     ],
     [
       '*propose X*',
-      'If X leads, it appends an entry and sends its log. It commits the entry if 2 servers store it.',
+      'If X is a leader, it appends an entry and sends its log. It commits the entry if a follower copies it.',
     ],
     ['*restart X*', 'X becomes a follower. A correct server keeps its term, vote and log.'],
-    ['*isolate X*', 'From now on, messages to and from X are lost. An earlier isolation ends.'],
+    [
+      '*isolate X*',
+      'From now on, messages to and from X are lost. This replaces any earlier “isolate”.',
+    ],
     ['*heal*', 'The isolation ends.'],
   ],
 );
@@ -128,15 +137,15 @@ const faultTemplate = (
       title: 'Raft without one of its rules',
       minutes: 10,
       paragraphs: [
-        'The Raft servers s1, s2 and s3 begin as followers in term 0, with empty logs. Only “timeout” and “propose” cause messages. These and their replies arrive before the next step, or are lost for ever.',
-        'A server rejects messages of a lower term. If it sees a higher term, it becomes a follower in that term. A correct server votes for the first candidate of a term whose log is at least as up-to-date as its own (by last term, then by length), and for no other.',
+        'The Raft servers s1, s2 and s3 begin as followers in term 0, with empty logs. Only “timeout” and “propose” cause messages. Only “isolate” loses messages. All others, and their replies, arrive before the next step.',
+        'A server rejects messages of a lower term. If it sees a higher term, it becomes a follower in that term. A correct server votes once in each term, for the first candidate whose log is at least as up-to-date as its own (by last term, then by length).',
         `All servers have *a fault*: ${does}.`,
       ],
       figure: STEPS,
       parts: [
         schedulePart({ ...task, steps }),
         {
-          ask: 'Run your steps on correct servers. Name a server that then answers a request differently, and say why.',
+          ask: 'Run your steps on correct servers. Which server answers a request differently, and why?',
           points: 2,
           answer: [[reason]],
           marking:
@@ -173,12 +182,12 @@ const faults = [
     ]
       .flatMap((middle) => [middle, middle.toReversed()])
       .map((middle) => [`isolate ${second}`, `timeout ${first}`, ...middle, `timeout ${second}`]),
-    half: `${first} or ${third} restarts after “timeout ${first}” and before “timeout ${second}”`,
+    half: `${first} is elected while ${second} is isolated, and ${first} or ${third} then restarts before “timeout ${second}”`,
     reason: `The restarted server, here ${third}, refuses its vote to ${second}, because it remembers its vote for ${first} in term 1.`,
   })),
   faultTemplate('votes-for-any-log', ({ first, second, third }) => ({
     does: 'they do not compare logs when they vote',
-    goal: `in which *${second} is elected without an entry that ${first} has committed as leader.*`,
+    goal: `in which *${first} commits an entry, and later ${second} is elected without it.*`,
     schedules: ['heal', `isolate ${first}`, `isolate ${third}`].map((step) => [
       `timeout ${first}`,
       `isolate ${second}`,

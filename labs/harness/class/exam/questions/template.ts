@@ -72,6 +72,6 @@ export const schedulePart = ({ goal, steps, schedules, half }: ScheduleTask): So
   points: 4,
   columns: numbered('step', steps.length),
   answer: [steps],
-  marking: `A wrong schedule gets 2 points if ${half}. Only these schedules are right${steps.some((step) => step.startsWith('meet')) ? ', with the names of a meeting in either order' : ''}:`,
+  marking: `A schedule that works but is too long gets 3 points. A wrong one gets 2 if ${half}. Only these get all 4${steps.some((step) => step.startsWith('meet')) ? ', with the names of a meeting in either order' : ''}:`,
   schedules,
 });
