@@ -58,7 +58,7 @@ const trace: Template<readonly Payment[], ValueOf<Trace>> = {
             PEOPLE.map((name) => signed(balances[name]!)),
           ),
           marking:
-            '½ point for each right box of the first two rows, and 1 point for each of the last row.',
+            '½ point for each correct box of the first two rows, and 1 point for each of the last row.',
         },
       ],
       run: timeline(

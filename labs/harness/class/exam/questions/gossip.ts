@@ -111,7 +111,7 @@ const trace: Template<Traced, Answer> = {
           points: 3,
           columns: ['timestamp', `${left} is … ${right}`, 'concurrent entries'],
           answer: [[vectorText(writerOf(left).clock), order, concurrent.join(', ')]],
-          marking: '1 point for each right box.',
+          marking: '1 point for each correct box.',
         },
       ],
       run: timeline(

@@ -118,7 +118,7 @@ const trace: Template<readonly Move[], ValueOf<Trace>> = {
           columns: numbered('entry', moves.length),
           rows: ['known balance', 'verdict'],
           answer: [known.map(signed), verdicts],
-          marking: `A right column gets 1½ points for entries ${causalEntries(moves).join(', ')}, where the causal history matters, and ½ point for the others.`,
+          marking: `A correct column gets 1½ points for entries ${causalEntries(moves).join(', ')}, where the causal history matters, and ½ point for the others.`,
         },
         {
           ask: 'Give the balances after all accepted entries.',

@@ -41,7 +41,7 @@ const trace: Template<Readonly<Record<string, Digest>>, Readonly<Record<string, 
           points: 5,
           columns: cases,
           answer: [Object.keys(asked).map((letter) => answer[letter]!.replace('..', ' to '))],
-          marking: '1 point for each right box.',
+          marking: '1 point for each correct box.',
         },
       ],
       run: timeline(

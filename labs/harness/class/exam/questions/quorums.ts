@@ -50,7 +50,7 @@ const trace: Template<readonly Swarm[], Readonly<Record<string, Outcome>>> = {
             swarms.map(({ name }) => outcomes[name]!),
           ],
           marking:
-            '1 point for each right column. The letter of the decided proposal counts as “one”.',
+            '1 point for each correct column. The letter of the decided proposal counts as “one”.',
         },
       ],
       run: timeline(
