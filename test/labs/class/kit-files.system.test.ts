@@ -12,7 +12,7 @@ it('neither a handout nor an autograder takes in labs/mine', () => {
   execFileSync('git', ['init', '--quiet'], { cwd: root });
   execFileSync('git', ['add', '.'], { cwd: root });
   write(root, 'labs/mine/lab-02/frames.ts', '');
-  expect(kitFiles(root)).toEqual({ files, unknown: [], withheld: [] });
+  expect(kitFiles(root)).toEqual({ files, unknown: [], exams: [], withheld: [] });
   expect(graderFiles(root)).toEqual(files);
 });
 
@@ -23,6 +23,6 @@ it('neither takes in decisions, or what a folder of marks remembers', () => {
   for (const file of ['package.json', 'decisions.csv', ...withheld]) write(root, file, '');
   execFileSync('git', ['init', '--quiet'], { cwd: root });
   execFileSync('git', ['add', '.'], { cwd: root });
-  expect(kitFiles(root)).toEqual({ files: ['package.json'], unknown: [], withheld });
+  expect(kitFiles(root)).toEqual({ files: ['package.json'], unknown: [], exams: [], withheld });
   expect(graderFiles(root)).toEqual(['package.json']);
 });
