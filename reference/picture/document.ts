@@ -23,11 +23,11 @@ export interface PageBundle {
 /** The entry of the page's script. */
 export const MAIN = fileURLToPath(new URL('./page/main.tsx', import.meta.url));
 
-/** The first lines of every page file. They tell it from other files. */
-const HEAD = `<!doctype html>
+/** The first lines of a page file. The generator tells the page of a run from other files. */
+const headOf = (generator = 'Murmuration'): string => `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
-<meta name="generator" content="Murmuration">
+<meta name="generator" content="${generator}">
 `;
 
 /**
@@ -94,11 +94,16 @@ const NO_PICTURE =
 
 /**
  * A whole document. The element `takes` holds the data, which must not contain `<`. The script draws into the element
- * `page`.
+ * `page`. With a `generator` of its own, the page of a run cannot replace it.
  */
-export const scriptedDocument = (bundle: PageBundle, name: string, data: string): string => {
+export const scriptedDocument = (
+  bundle: PageBundle,
+  name: string,
+  data: string,
+  generator?: string,
+): string => {
   const title = escaped(name);
-  return `${HEAD}<meta http-equiv="Content-Security-Policy" content="${policyOf(bundle)}">
+  return `${headOf(generator)}<meta http-equiv="Content-Security-Policy" content="${policyOf(bundle)}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <title>${title}</title>
@@ -120,6 +125,6 @@ export const pageFile = async (takes: PageContent): Promise<string> =>
 
 /** A newer page may replace such a file. */
 export const PAGE: OutputKind = {
-  ...textKind('the page of a run', new RegExp(`^${HEAD}`)),
+  ...textKind('the page of a run', new RegExp(`^${headOf()}`)),
   failure: 'usage',
 };

@@ -24,6 +24,7 @@ export const examPages = async (
       bundle,
       `${TITLE} ${content.kind}`,
       JSON.stringify(content).replaceAll('<', '\\u003c'),
+      TITLE,
     );
   const solved = drawn.map((sheet) => ({
     ...sheet,
