@@ -23,7 +23,7 @@ const RECORD = z.object({
   schema: z.literal(EXAM_SCHEMA),
   seed: z.string().min(1),
   labs: z.array(z.string()).min(1),
-  sheets: z.array(OWNER.extend({ code: z.string() })),
+  sheets: z.array(OWNER.extend({ code: z.string() })).min(1),
 });
 
 export type Owner = z.infer<typeof OWNER>;

@@ -1,6 +1,6 @@
 /** Reads what `npm run grade exam` is asked for. */
 import { randomBytes } from 'node:crypto';
-import { existsSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { Fault } from '#contracts/faults.ts';
@@ -10,6 +10,7 @@ import { normalName, readClassFile, type ClassFile } from '../../context/class-f
 import { listed } from '../../context/layout.ts';
 import type { Places } from '../../context/places.ts';
 import { LIST_FILE, readClassList } from '../cohort/list.ts';
+import { above } from '../handout/new-folder.ts';
 import { labsNamed, labsOfClass } from '../labs.ts';
 import { SHEETS_MAX } from './draw.ts';
 import { TEMPLATES } from './questions/questions.ts';
@@ -33,24 +34,20 @@ export const numbersOf = (labs: readonly Lab[]): string => listed(labs.map(({ nu
 
 export const labsForPaper = (): string => numbersOf(allLabs().filter(hasQuestions));
 
-/** Whether a path is in a clone or a handout, also through a link. */
-const isInKit = (path: string): boolean => {
-  const real = existsSync(path) ? realpathSync(path) : path;
-  return (
-    existsSync(join(real, 'labs', 'catalog.ts')) ||
-    (dirname(real) !== real && isInKit(dirname(real)))
-  );
-};
+const isInKit = (folder: string): boolean =>
+  existsSync(join(folder, 'labs', 'catalog.ts')) ||
+  (dirname(folder) !== folder && isInKit(dirname(folder)));
 
 const folderOf = (typed: string | undefined, here: string): string => {
   if (typed === undefined) throw usage('OUT: name a new folder: npm run grade exam ../midterm');
   const out = resolve(here, typed);
-  if (isInKit(out)) {
+  const existing = above(out);
+  if (isInKit(existing)) {
     throw usage(
       `OUT: ${typed} is in a clone or a handout, from where the key could reach students. Choose a folder next to it, such as ../midterm`,
     );
   }
-  if (existsSync(out) && !statSync(out).isDirectory()) throw usage(`OUT: ${typed} is a file`);
+  if (!statSync(existing).isDirectory()) throw usage(`OUT: ${existing} is a file`);
   return out;
 };
 

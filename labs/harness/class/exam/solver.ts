@@ -30,7 +30,12 @@ export const solverIn = async (folder: string): Promise<Solver> => {
   });
   return (template, input) => {
     const { check } = template;
-    const answer = check.observe(parts, input);
+    let answer: unknown;
+    try {
+      answer = check.observe(parts, input);
+    } catch (error) {
+      throw unusable(`fails check ${check.id}: ${messageOf(error)}`);
+    }
     if (check.judge(input, answer)) throw unusable(`fails check ${check.id}`);
     return template.pose(input, answer);
   };

@@ -11,7 +11,7 @@ const isWithin = (folder: string, path: string): boolean => {
 };
 
 /** The nearest folder above a path that exists, without links. */
-const above = (path: string): string =>
+export const above = (path: string): string =>
   existsSync(path) ? realpathSync(path) : above(dirname(path));
 
 /**

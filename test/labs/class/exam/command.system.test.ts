@@ -8,6 +8,7 @@ import { exam } from '#labs/harness/class/exam/command.ts';
 import { isOfExam } from '#labs/harness/class/exam/files.ts';
 import { graderFiles, kitFiles } from '#labs/harness/class/handout/kit-files.ts';
 import { placesFor } from '#labs/harness/context/places.ts';
+import { PAGE } from '#reference/picture/document.ts';
 import { readWords } from '#reference/terminal/words.ts';
 import { browserMissing, openPage } from '#test/support/browser.ts';
 import { cleanUp, ROOT, temporary, until } from '#test/support/command.ts';
@@ -94,6 +95,7 @@ test('a record of version 1 gives the same sheets on another computer', async ()
 test('no run replaces the key of an earlier exam', async () => {
   await make('out');
   const key = read('out/key.html');
+  expect(PAGE.matches(Buffer.from(key))).toBe(false);
   await expect(make('out seed x')).rejects.toThrow('with another seed');
   await expect(make('out labs 08')).rejects.toThrow('about other labs');
   write(here, 'out/exam.json', read('out/exam.json').replace(/"1-\w+"/, '"1-AAAA"'));
@@ -111,6 +113,7 @@ test.each([
   ['out variants 499 list students.csv', 'needs 501'],
   [`out seed ${CLASS.seed}`, 'students have this one'],
   ['clone/modules/out', 'is in a clone or a handout'],
+  ['students.csv/out', 'students.csv is a file'],
   ['link/out', 'is in a clone or a handout'],
 ])('"%s" is refused', async (typed, message) => {
   symlinkSync(join(here, 'clone/labs'), join(here, 'link'));
@@ -118,8 +121,8 @@ test.each([
   expect(existsSync(join(here, typed.split(' ')[0]!))).toBe(false);
 });
 
-test('a solution that the judge refuses makes no key', async () => {
-  write(here, 'answers.ts', 'export const trace = {};');
+test.each(['{}', '() => null.x'])('the wrong solution %s makes no key', async (answer) => {
+  write(here, 'answers.ts', `export const trace = ${answer};`);
   await expect(make('out', { solution: () => here })).rejects.toThrow('fails check 12.8');
   expect(existsSync(join(here, 'out'))).toBe(false);
 });
