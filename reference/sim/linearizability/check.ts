@@ -1,6 +1,7 @@
 /** Decides whether a history is linearizable, and finds the first response that no order explains. */
 import { withDefaults } from './defaults.ts';
 import { validateHistory, type Model, type Operation } from './history.ts';
+import { mergeUnreadValues } from './key-value.ts';
 import { search, type Call } from './search.ts';
 
 export type { Model, Operation };
@@ -67,7 +68,7 @@ export const checkWithin = <State, Input, Output>(
 ): Linearizability<Input, Output> => {
   if (!(stepsMax >= 0)) throw new RangeError(`stepsMax must be 0 or more, but is ${stepsMax}.`);
   validateHistory(history);
-  const complete = withDefaults(model);
+  const complete = withDefaults(mergeUnreadValues(model, history));
   const ranked = history.toSorted((a, b) => endOf(a) - endOf(b) || byInvocation(a, b));
   const operationOf = (rank: number) => ranked[rank] as Operation<Input, Output>;
   const calls = ranked.map((operation, rank) => ({ ...operation, rank })).toSorted(byInvocation);

@@ -27,12 +27,14 @@ it('finds a bad key behind one that would use up its budget', () => {
 });
 
 it('gives every key the whole budget in the end', () => {
-  const needed = [100, 200, 400, 800, 1_600].filter(
-    (stepsMax) => checkLinearizability(keyValue, good, { stepsMax }).verdict === 'linearizable',
+  // Its first turn gives a key with eight operations 512 steps.
+  const slow = appends('abcdefg', 'gfedcba');
+  const needed = [512, 1_600].filter(
+    (stepsMax) => checkLinearizability(keyValue, slow, { stepsMax }).verdict === 'linearizable',
   );
-  expect(needed).toEqual([800, 1_600]);
-  const store = keys({ a: good, b: good, empty: [], c: good });
-  expect(checkKeys(keyValue, store, { stepsMax: 800 })).toEqual({ verdict: 'linearizable' });
+  expect(needed).toEqual([1_600]);
+  const store = keys({ a: slow, b: slow, empty: [], c: slow });
+  expect(checkKeys(keyValue, store, { stepsMax: 1_600 })).toEqual({ verdict: 'linearizable' });
   expect(checkKeys(keyValue, store, { stepsMax: 400 })).toEqual({
     verdict: 'undecided',
     keys: ['a', 'b', 'c'],
