@@ -46,11 +46,18 @@ const listenForSignals = () => {
   return () => told;
 };
 
-/** @param {string} name of the command, or the file that it runs in a clone */
+let isWatching = false;
+
+/**
+ * Begins to watch. A second call does nothing.
+ *
+ * @param {string} name of the command, or the file that it runs in a clone
+ */
 export const endWithNpm = (name) => {
   const script = process.env['npm_lifecycle_script'];
   // Commands that a script started in the background, or long ago, go on without it.
-  if (!script || !isByNpm(name) || process.platform === 'win32') return;
+  if (!script || !isByNpm(name) || process.platform === 'win32' || isWatching) return;
+  isWatching = true;
   const parent = process.ppid;
   // Other shells give their process to the command: then the parent is npm, and whose child that is does not matter.
   const isShell = factOf(parent, 'cmdline').includes(script);

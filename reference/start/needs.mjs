@@ -81,6 +81,13 @@ export const isHalfInstalled = () =>
   existsSync(join(ROOT, 'node_modules')) &&
   !['node_modules/.bin', INSTALLED].some((name) => existsSync(join(ROOT, name)));
 
+/**
+ * Whether packages are missing or incomplete.
+ *
+ * @param {boolean} isNode whether only a node is to run
+ */
+export const areMissing = (isNode) => missingPackages(isNode).length > 0 || isHalfInstalled();
+
 /** @param {string} file from the root */
 const changedAt = (file) => statSync(join(ROOT, file)).mtimeMs;
 

@@ -211,7 +211,7 @@ it.each([
       target,
       // Node.js 12 reads it; esbuild minds that it cannot load every module by it.
       supported: { 'dynamic-import': true },
-      external: ['./run.mjs', './check-tests.mjs'],
+      external: ['./run.mjs', './check-tests.mjs', './first-command.mjs', './installation.mjs'],
     });
     return outputFiles[0]!.text;
   };
