@@ -82,6 +82,8 @@ const figuresOf = async (lab: Lab, count: number): Promise<Figure[]> => {
 export const workbench: Bench = {
   summary: 'lab 07 in Chromium: the bytes of the page, and the time from Check to the verdict',
   async run({ full }) {
+    // The workbench itself does not install puppeteer.
+    execFileSync('npm', ['ci', '--include=dev', '--prefix', '.docs'], { cwd: ROOT });
     execFileSync('npm', ['run', 'workbench'], { cwd: ROOT });
     const count = full ? REPETITIONS_OF_EACH_LAB : REPETITIONS;
     const figures: Figure[] = [];
