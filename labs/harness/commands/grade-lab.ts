@@ -5,12 +5,14 @@ import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { ELECTIVES, ownNumberOf, type Lab } from '#labs/catalog.ts';
+import type { Loop } from '../grading/loops.ts';
 import { exitCodeOf, type Result } from '../grading/result.ts';
 import type { CommandContext } from '../context/context.ts';
 import { checkCommand } from '../verdict/command.ts';
 import { bestOf, keepBest } from '../learner/best.ts';
 import { isPass, remember } from '../learner/remember.ts';
 import { feedback } from './verdict/feedback.ts';
+import { loopLines } from './verdict/headline.ts';
 import { firstOpen } from '../verdict/verdict.ts';
 import { restoreMissing } from '../learner/restore.ts';
 import { field, fieldLine } from '../context/layout.ts';
@@ -152,10 +154,17 @@ export const gradeLab = async (
   open: OpenGrader,
 ): Promise<number> => {
   const { subject } = grading;
-  const grader = await open({ ...grading, withProgress: !json });
+  const grader = await open({ ...grading, withProgress: !json, showsOneFailure: !json });
   const types = json ? undefined : typeCheckOf(grading, false);
   try {
-    const result = await gradeOnce(grader, grading, context, types && { onCheck: types.onCheck });
+    const onLoop = (loop: Loop): void => {
+      for (const line of loopLines(loop, subject.pathOf, context.paint)) context.note(line);
+    };
+    const result = await gradeOnce(grader, grading, context, {
+      ...(types && { onCheck: types.onCheck }),
+      // The verdict on a single check follows at once.
+      ...(grading.check === undefined && { onLoop }),
+    });
     if (json) {
       if (subject.name === 'mine') noteUpgrade(grading.lab, result, context);
       printJson(result, context.say, 2);

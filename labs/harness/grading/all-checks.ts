@@ -2,9 +2,10 @@
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Check } from '#checkpoint';
 import { gradeAmong } from './blocked.ts';
-import { gradeCheck, notPassed, type GradeOptions } from './check.ts';
+import { gradeCheck, notPassed, type GradeOptions, type Shrink } from './check.ts';
 import { figureOf } from './figure.ts';
 import type { GraderHost } from './host.ts';
+import { watchLoops } from './loops.ts';
 import type { BrokenLab, BundledLab } from './others.ts';
 import type { OwnCheck } from './own.ts';
 import { remarksOn } from './remarks.ts';
@@ -37,23 +38,37 @@ export const unable = (host: GraderHost, check: Check, error: unknown): CheckRes
 /** Grades the checks from a queue that all children share. The results are in the order of the checks. */
 export const gradeAll = async (
   host: GraderHost,
-  children: readonly LoadedCode[],
+  loaded: readonly LoadedCode[],
   others: readonly (BundledLab | BrokenLab)[],
   checks: readonly Check[],
   own: OwnCheck | undefined,
   terms: GradeOptions,
   replyMs = LIMITS.replyMs,
 ) => {
-  const gradeOne = async (child: LoadedCode, check: Check): Promise<CheckResult> => {
+  // A loop may be in one of the other labs, which the watch does not know.
+  const loops =
+    terms.withProgress && others.length === 0 && watchLoops(loaded[0]!.code, terms.onLoop);
+  const children = loaded.map((child) => ({ ...child, ...(loops && { loops }) }));
+  /** The shrinking that has not been done, by check. It keeps the check's time limit, and so finds the same input. */
+  const postponed = new Map<Check | undefined, Shrink>();
+
+  const gradeWith = async (
+    child: LoadedCode,
+    check: Check,
+    timeLimit: CheckTimeLimit,
+    shrink?: Shrink,
+  ): Promise<CheckResult> => {
     if (check === own?.check && own.unread) return { ...notPassed(check, ''), ...own.unread };
-    return others.length === 0
-      ? gradeCheck(child, check, terms)
-      : gradeAmong(child, others, check, terms);
-  };
-  const gradeWith = async (child: LoadedCode, check: Check, timeLimit: CheckTimeLimit) => {
+    const postpone = (later: Shrink): void =>
+      void postponed.set(check, (free) => gradeWith(free, check, timeLimit, later));
+    const mayBeHidden = terms.showsOneFailure && check.id !== terms.first?.check;
+    const grade = (): Promise<CheckResult> =>
+      others.length === 0
+        ? gradeCheck(child, check, terms, mayBeHidden ? postpone : undefined)
+        : gradeAmong(child, others, check, terms);
     child.runner.wait(timeLimit);
     const attempt = () =>
-      gradeOne(child, check).catch((error: unknown) => unable(host, check, error));
+      (shrink ?? grade)(child).catch((error: unknown) => unable(host, check, error));
     const result = await attempt();
     // Retry once, because a lack of memory may be temporary.
     return result.verdict === 'environment' && !result.needsTerminal ? attempt() : result;
@@ -73,6 +88,10 @@ export const gradeAll = async (
   const early = first && (await gradeFirst(first));
 
   const results: CheckResult[] = [];
+  const settle = () => results.map((result, place) => waiting(result, checks[place]!, results));
+  // Only the first failure is shown in full.
+  const placeOfShown = () => settle().findIndex(({ verdict }) => verdict === 'fail');
+  let checksLeft = checks.length;
   const remarks: (readonly Remark[])[] = [];
   // The last checks are the slowest. Starting them first keeps one child from being idle at the end.
   const queue = [...checks.entries()].reverse().values();
@@ -88,13 +107,20 @@ export const gradeAll = async (
       results[place] = result;
       if (result.verdict === 'pass') passed.set(place, check);
       terms.onCheck?.(result);
+      if (--checksLeft > 0 || terms.signal?.aborted) continue;
+      // This was the last check, so the failure to show is known. The other child can run its probes meanwhile.
+      const shown = placeOfShown();
+      const shrink = postponed.get(checks[shown]);
+      if (shrink) results[shown] = await shrink(child);
     }
     // Probes run last, so that their side effects in a child cannot affect a check.
     for (const [place, check] of passed) {
       if (terms.signal?.aborted) return;
       try {
         remarks[place] = await remarksOn({ loaded: child, check, seeds: terms }, replyMs);
-        const figure = terms.withProgress && (await figureOf(child, check, replyMs));
+        // Only a pass of all checks shows the figure.
+        const mayPass = results.every(({ verdict }) => verdict === 'pass');
+        const figure = terms.withProgress && mayPass && (await figureOf(child, check, replyMs));
         if (figure) results[place] = { ...results[place]!, figure };
       } catch (error) {
         // If the computer cannot run a probe, the remark is lost but the points stay.
@@ -105,9 +131,7 @@ export const gradeAll = async (
   };
   await Promise.all(children.map(work));
   terms.signal?.throwIfAborted();
-  const settled = results.map((result, place) => waiting(result, checks[place]!, results));
-  // Only the first failure is shown in full.
-  const shown = settled.findIndex(({ verdict }) => verdict === 'fail');
+  const [settled, shown] = [settle(), placeOfShown()];
   if (terms.withProgress && checks[shown]?.rules) {
     const inquiry = { loaded: children[0]!, check: checks[shown], seeds: terms };
     // If the computer cannot test the rules, the verdict is still reported.

@@ -2,6 +2,7 @@
 import type { Check } from '#checkpoint';
 import { allowanceText } from './allowance.ts';
 import { type Failure, NEEDS_TERMINAL } from './judge.ts';
+import type { Loop } from './loops.ts';
 import type { CheckResult } from './result.ts';
 import { inputsOf, type JudgedInput, runCheck } from './run.ts';
 import { decide, type Decision, type CheckContext, confirmedCause, withStandIns } from './slips.ts';
@@ -19,8 +20,15 @@ export interface GradeOptions extends Seeds {
   readonly onCheck?: (result: CheckResult) => void;
   /** A check to grade before all others. The result of the lab is the same with and without it. */
   readonly first?: FirstCheck;
-  /** Whether to also measure the lab's figure and test the rules of a failed check. JSON and reports omit both. */
+  /**
+   * Whether the result is for a learner who waits, and not for JSON or a report. The grader then also measures the lab's
+   * figure, tests the rules of a failed check, and avoids repeated timeouts (see `loops.ts`). The points are the same.
+   */
   readonly withProgress?: boolean;
+  /** Receives the first endless loop of a grading `withProgress`, while the checks go on. */
+  readonly onLoop?: (loop: Loop) => void;
+  /** Whether only the first failure is read in full. The inputs and tokens of other failures are then not shrunk. */
+  readonly showsOneFailure?: boolean;
   /** A signal that cancels grading. No further check starts, and the grader throws the signal's reason. */
   readonly signal?: AbortSignal;
 }
@@ -88,13 +96,16 @@ export const writtenToken = (
   );
 };
 
-/** Shrinks a failing input, and returns the details of the failure with a token that replays it. */
+/**
+ * Shrinks a failing input, and returns the details of the failure with a token that replays it. Without `mayShrink`, it
+ * only tests whether the input also fails alone, which a hint needs to know.
+ */
 const explain = async (
   inquiry: CheckContext,
   { standIns, misses, leftOutFor }: Decision,
   found: FailingInput,
   inputs: readonly unknown[],
-  kept: readonly number[] = [],
+  { kept = [], mayShrink }: { kept: readonly number[] | undefined; mayShrink: boolean },
 ) => {
   const { loaded, check } = inquiry;
   const { seed } = inquiry.seeds;
@@ -104,9 +115,9 @@ const explain = async (
     (await confirmedCause(judged, inquiry, standIns)) !== undefined;
   const tokenOf = (choices: readonly number[]) =>
     writeToken({ check: check.id, seed, choices: [...choices, ...kept], ...originOf(loaded) });
-  const isShort = (choices: readonly number[]) =>
-    check.written !== undefined || tokenOf(choices) !== undefined;
-  const smallest = await findSmallest(code, runner, check, found, isShort, isLeftOut);
+  const mayTry = (choices: readonly number[]) =>
+    mayShrink && (check.written !== undefined || tokenOf(choices) !== undefined);
+  const smallest = await findSmallest(code, runner, check, found, mayTry, isLeftOut);
   const token = check.written
     ? writtenToken(check, seed, (smallest ?? found).input, loaded)
     : tokenOf(smallest?.choices ?? [found.index]);
@@ -147,11 +158,19 @@ const proofOf = (
   };
 };
 
-/** Grades one check. An exception from the check itself is a defect of the kit. */
+/** Shrinks a failure in any child that has loaded the same code, and returns the check's result. */
+export type Shrink = (loaded: LoadedCode) => Promise<CheckResult>;
+
+/**
+ * Grades one check. An exception from the check itself is a defect of the kit.
+ *
+ * @param postpone Receives the work of shrinking a failure. The result then has the input that failed first.
+ */
 export const gradeCheck = async (
   loaded: LoadedCode,
   check: Check,
   terms: GradeOptions,
+  postpone?: (shrink: Shrink) => void,
 ): Promise<CheckResult> => {
   const problem = answersProblemFor(loaded.code.subject, check);
   if (problem) return { ...notPassed(check, problem.reason), where: problem.where };
@@ -161,7 +180,11 @@ export const gradeCheck = async (
   const inputs = inputsOf(check, terms, loaded.code.subject);
   if (inputs.length === 0) throw new Error('it has no inputs');
   const inquiry = { loaded, check, seeds: terms };
-  const decision = await decide(inquiry, (standIns) => runCheck(loaded, check, inputs, standIns));
+  const decision = await decide(inquiry, async (standIns) => {
+    const run = await runCheck(loaded, check, inputs, standIns);
+    if (check.verb === 'implement') loaded.loops?.inspect(run);
+    return run;
+  });
   const { miss, standIns, printed } = decision;
   const replaced = standIns.length > 0 && { standIns };
   if (!miss && decision.unmeasured > 0) {
@@ -194,7 +217,17 @@ export const gradeCheck = async (
   if (reply.kind !== 'died') {
     const found = { input, index, failure: judgement };
     const kept = reply.kind === 'observed' ? check.kept?.write(reply.observation) : undefined;
-    return { ...head, ...(await explain(inquiry, decision, found, inputs, kept)) };
+    const explainIn = async (child: LoadedCode, mayShrink = true) => ({
+      ...head,
+      ...(await explain({ ...inquiry, loaded: child }, decision, found, inputs, {
+        kept,
+        mayShrink,
+      })),
+    });
+    // A verdict shows what the code printed in every failure.
+    if (!postpone || reply.printed !== undefined) return explainIn(loaded);
+    postpone(explainIn);
+    return explainIn(loaded, false);
   }
   const { seed } = terms;
   const token = check.written

@@ -166,16 +166,25 @@ const decisionOn = async (run: CheckRun, inquiry: CheckContext): Promise<Decisio
   return { ...run, leftOutFor, ...(!hasPassed && { miss: run.misses[0]! }) };
 };
 
-/** Runs a check, and applies the rule for slips. Code that passes without stand-ins runs only once. */
+/**
+ * Runs a check, and applies the rule for slips. Code that passes without stand-ins runs only once.
+ *
+ * After a loop, the stand-ins may run first. If the check passes with them, it gets its points whether the code as
+ * written would pass or fail, so that run and its likely timeout are skipped.
+ */
 export const decide = async (
   inquiry: CheckContext,
   runWith: (standIns: readonly StandIn[]) => Promise<CheckRun>,
 ): Promise<Decision> => {
+  const early = inquiry.loaded.loops?.prefersStandIns() ? await standInsFor(inquiry) : [];
+  const replaced = early.length > 0 ? await decisionOn(await runWith(early), inquiry) : undefined;
+  if (replaced && !replaced.miss && replaced.unmeasured === 0) return replaced;
+
   const asWritten = await runWith([]);
   const hasFailed = asWritten.misses[0]?.judgement.verdict === 'fail';
   const standIns = hasFailed ? await standInsFor(inquiry) : [];
   if (standIns.length === 0) return decisionOn(asWritten, inquiry);
-  const second = await decisionOn(await runWith(standIns), inquiry);
+  const second = replaced ?? (await decisionOn(await runWith(standIns), inquiry));
   if (second.miss?.reply.kind !== 'threw') return second;
   // The learner's code may rely on an extra feature of the replaced function. An error about the stand-in lacking that
   // feature would be misleading.

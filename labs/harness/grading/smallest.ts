@@ -72,7 +72,7 @@ export const findEarlier = async (
  * Shrinks a failing input: repeatedly moves to a smaller input that fails in the same way, until there is none or
  * `ATTEMPTS_MAX` is reached.
  *
- * @param isShort Tests whether a list of choices still fits in a token.
+ * @param mayTry Tests whether to go on with a list of choices, which must still fit in a token.
  * @param isLeftOut Tests whether another check reports the cause of a failure. Shrinking skips such inputs.
  * @returns The smallest failure, or undefined if the input passes alone because the code keeps state between inputs.
  */
@@ -81,7 +81,7 @@ export const findSmallest = async (
   runner: Runner,
   check: Check,
   found: FailingInput,
-  isShort: (choices: readonly number[]) => boolean,
+  mayTry: (choices: readonly number[]) => boolean,
   isLeftOut?: (judged: JudgedInput) => Promise<boolean>,
 ): Promise<SmallestFailure | undefined> => {
   let { input } = found;
@@ -96,7 +96,7 @@ export const findSmallest = async (
     const text = JSON.stringify(input);
     for (const [choice, candidate] of (check.smaller?.(input) ?? []).entries()) {
       if (JSON.stringify(candidate) === text) continue;
-      if (attempts++ >= ATTEMPTS_MAX || !isShort([...choices, choice])) return false;
+      if (attempts++ >= ATTEMPTS_MAX || !mayTry([...choices, choice])) return false;
       const tried = await tryOut(code, runner, check, [candidate]);
       // Stop shrinking, because the next candidate may time out too, and the learner is waiting.
       if (tried.reply.kind === 'died') return false;

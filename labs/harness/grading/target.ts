@@ -8,6 +8,7 @@ import { type Bundle, bundleOnce, type Bundler, type LoadFailure } from './bundl
 import type { BuiltIn } from './child/built-ins.ts';
 import type { GraderHost, HostFiles } from './host.ts';
 import { type Code, oneLine } from './judge.ts';
+import type { LoopWatch } from './loops.ts';
 import type { BundledLab, LabFolder } from './others.ts';
 import type { LoadProblem, SourceLine } from './result.ts';
 import { createRunner, type Runner } from './runner.ts';
@@ -63,6 +64,8 @@ export interface LoadedCode {
   readonly code: Code;
   readonly bundle: Bundle;
   readonly runner: Runner;
+  /** JSON and marks are graded without it, because it can change which stand-ins a pass names. */
+  readonly loops?: LoopWatch;
 }
 
 export const isProblem = (subject: Subject | LoadProblem): subject is LoadProblem =>

@@ -6,7 +6,7 @@ import type { Result } from '../../grading/result.ts';
 import type { Subject } from '#labs/harness/context/places.ts';
 
 /** What is graded, and with which chance. */
-export interface Grading extends Pick<GradeOptions, 'withProgress'> {
+export interface Grading extends Pick<GradeOptions, 'withProgress' | 'showsOneFailure'> {
   readonly lab: Lab;
   readonly subject: Subject;
   /** The long verdict is wanted. */
@@ -28,7 +28,7 @@ export interface Grading extends Pick<GradeOptions, 'withProgress'> {
 }
 
 /** How a command follows one grading while it runs. */
-export type Watching = Pick<GradeOptions, 'first' | 'onCheck' | 'signal'>;
+export type Watching = Pick<GradeOptions, 'first' | 'onCheck' | 'onLoop' | 'signal'>;
 
 export interface Grader {
   grade(watching?: Watching): Promise<Result>;

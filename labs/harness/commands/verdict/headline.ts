@@ -1,8 +1,10 @@
-/** The line that names a check with its verdict. */
+/** The line that names a check with its verdict, and the lines that come before a grading has ended. */
 import { hanging, type Paint } from '#labs/harness/context/layout.ts';
 import { allowanceText } from '../../grading/allowance.ts';
+import type { Loop } from '../../grading/loops.ts';
 import type { CheckResult, CheckVerdict } from '../../grading/result.ts';
 import { headlineOf } from '../../verdict/check.ts';
+import { whereLine } from './finding.ts';
 import { wideLines } from './room.ts';
 
 export const paintVerdict = (verdict: CheckVerdict, text: string, paint: Paint): string => {
@@ -28,4 +30,17 @@ export const firstLines = (check: CheckResult, paint: Paint): string[] => {
   return paintLead(hanging(lead, words, wideLines(1)), lead.length, (text) =>
     paintVerdict(verdict, text, paint),
   );
+};
+
+/** The first endless loop. It names no check, because that check may still pass with a stand-in. */
+export const loopLines = (
+  { reason, where }: Loop,
+  pathOf: (file: string) => string,
+  paint: Paint,
+): string[] => {
+  const subject = where?.symbol ? `${where.symbol}, or a loop that calls it,` : 'the code';
+  return [
+    ...hanging('', `${subject} ${reason}; grading goes on`).map((line) => paint.bad(line)),
+    ...(where ? [whereLine(where, pathOf)] : []),
+  ];
 };

@@ -22,8 +22,9 @@ export const openGrader: OpenGrader = async (grading) => {
     others,
     ...sourceOf(subject),
   });
-  const { withProgress = false } = grading;
-  const terms = { seed, ownSeed, withProgress, ...(check !== undefined && { checks: [check] }) };
+  const { withProgress = false, showsOneFailure = false } = grading;
+  const which = check === undefined ? { showsOneFailure } : { checks: [check] };
+  const terms = { seed, ownSeed, withProgress, ...which };
   return {
     grade: (watching) => grader.grade({ ...terms, ...watching }),
     prepare: grader.prepare,

@@ -17,6 +17,7 @@ import { readRequest } from '../request.ts';
 import { termsOf } from '../scene.ts';
 import type { Verdict } from '../../verdict/verdict.ts';
 import type { Command } from './command.ts';
+import { withDrawnFailureShrunk } from './drawn-failure.ts';
 import type { Watched } from './regrading.ts';
 
 /** A verdict on the screen. */
@@ -105,7 +106,8 @@ const pictureKey: Offer = ({ grading, verdict, hasPicture }) =>
     place: 'below',
     async show(context) {
       const { drawResult } = await import('../picture.ts');
-      await drawResult(verdict, grading, { form: 'html', to: undefined }, context);
+      const result = await withDrawnFailureShrunk(grading, verdict);
+      await drawResult(result, grading, { form: 'html', to: undefined }, context);
     },
   };
 

@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { CommandContext } from '../../context/context.ts';
 import type { FolderSubject } from '../../context/places.ts';
 import { watchFolder } from '../../context/saves.ts';
+import type { Loop } from '../../grading/loops.ts';
 import type { CheckResult, Result } from '../../grading/result.ts';
 import { restoreMissing } from '../../learner/restore.ts';
 import { gradeOnce, typeCheckOf } from '../grade-lab.ts';
@@ -32,6 +33,8 @@ export type Watched = Grading & { readonly subject: FolderSubject };
 export interface Report {
   /** The check that was red before the save. */
   first(check: CheckResult): void;
+  /** The first endless loop, after which the verdict takes some seconds. */
+  loop(loop: Loop): void;
   verdict(result: Result, notes: readonly string[]): void;
   types(finding: TypeFinding): void;
 }
@@ -49,7 +52,7 @@ export const gradeAtSaves = async (
   ended?: AbortSignal,
 ): Promise<void> => {
   const { lab, subject } = grading;
-  const grader = await openGrader({ ...grading, withProgress: true });
+  const grader = await openGrader({ ...grading, withProgress: true, showsOneFailure: true });
   let saved = new AbortController();
   const restored = subject.name === 'mine' ? restoreMissing(context.places, lab) : undefined;
   const notes = restored === undefined ? [] : [restored];
@@ -64,8 +67,11 @@ export const gradeAtSaves = async (
     const onResult = (check: CheckResult): void => {
       if (!signal.aborted && !UNTRIED.includes(check.verdict)) report.first(check);
     };
+    const onLoop = (loop: Loop): void => {
+      if (!signal.aborted && grading.check === undefined) report.loop(loop);
+    };
     const first = red !== undefined && { first: { check: red, onResult } };
-    const result = await gradeOnce(grader, grading, noting, { signal, ...first });
+    const result = await gradeOnce(grader, grading, noting, { signal, onLoop, ...first });
     report.verdict(result, notes.splice(0));
     if (!result.problem) red = firstOpen(result.checks)?.id;
     grader.prepare();
