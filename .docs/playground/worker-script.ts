@@ -28,7 +28,7 @@ const STAND_INS = {
   'node:zlib': standIn('zlib'),
 };
 
-/** `.docs/node_modules` has its own `chalk` and `zod`. A file of this folder must get the ones that the kit gets. */
+/** `.docs/node_modules` can have its own `chalk` and `zod`. A file of this folder must get the ones that the kit gets. */
 const packagesOfRoot: Plugin = {
   name: 'packages of the root',
   setup: (bundler) =>

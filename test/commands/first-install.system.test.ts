@@ -1,11 +1,21 @@
-/** `npm start` and `npm test` install the packages of a fresh clone, or say why they cannot. */
+/** `npm start`, `npm test` and the first command install the packages of a fresh clone, or say why they cannot. */
 import { once } from 'node:events';
-import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { cloneOf } from '#test/labs/class/clone.ts';
 import { launch, ROOT, temporary } from '#test/support/command.ts';
 import { npmDone, pack } from '#test/support/installed.ts';
+import { itSampled } from '#test/support/variants.ts';
 
 const cloneWithoutPackages = () => {
   const clone = join(temporary(), 'my work, Größe 1');
@@ -24,12 +34,12 @@ const smallPackage = async (name: string) => {
 /** A clone that needs two packages from files: `needed` for a node, and `small` for development. */
 const smallClone = async () => {
   const clone = cloneWithoutPackages();
-  const { engines } = JSON.parse(readFileSync(join(clone, 'package.json'), 'utf8'));
+  const { engines, scripts } = JSON.parse(readFileSync(join(clone, 'package.json'), 'utf8'));
   const [dependencies, devDependencies] = [
     await smallPackage('needed'),
     await smallPackage('small'),
   ];
-  const manifest = { engines, dependencies, devDependencies };
+  const manifest = { engines, scripts, dependencies, devDependencies };
   writeFileSync(join(clone, 'package.json'), JSON.stringify(manifest));
   rmSync(join(clone, 'package-lock.json'));
   await npmDone(clone, 'install', '--package-lock-only');
@@ -38,6 +48,9 @@ const smallClone = async () => {
 
 const install = (clone: string, env = {}, ...words: readonly string[]) =>
   launch(process.execPath, [join(clone, 'reference/start/install.mjs'), ...words], { env }).ended;
+
+const npmRun = (clone: string, script: string, env = {}) =>
+  launch('npm', ['run', '--silent', script], { cwd: clone, env, detached: true });
 
 const has = (clone: string, name: string) =>
   existsSync(join(clone, 'node_modules', name, 'package.json'));
@@ -96,10 +109,17 @@ it.each([{ NODE_ENV: 'production' }, { npm_config_omit: 'dev' }])(
   },
 );
 
-it.each(['start', 'test'])('npm %s names a registry that does not answer', async (script) => {
+itSampled(
+  ['start', 'test', 'docs', 'grade', 'workbench', 'lab', 'demo', 'sim', 'node'],
+  (_, index) => index < 4,
+)('npm run %s names a registry that does not answer', async (script) => {
   const { env } = await brokenRegistry();
-  const ran = await launch('npm', [script, '--silent'], { cwd: cloneWithoutPackages(), env }).ended;
-  expect(ran).toEqual({ code: 4, out: '', err: expect.stringContaining(env.npm_config_registry) });
+  const ran = await npmRun(cloneWithoutPackages(), script, env).ended;
+  expect(ran).toEqual({
+    code: 4,
+    out: '',
+    err: expect.stringContaining(env.npm_config_registry),
+  });
   expect(ran.err).toContain('network');
 });
 
@@ -120,4 +140,59 @@ it('waits for npm after Ctrl-C, and reports no failure', async () => {
   const { code, err } = await ended;
   expect([code, child.signalCode]).toEqual([130, null]);
   expect(err).not.toContain('network');
+});
+
+describe('the first command', () => {
+  it('installs on standard error, runs, and does so after a failure too', async () => {
+    const clone = temporary();
+    cloneOf(clone, /^(?:test|solutions|\.docs)\//);
+    const { env } = await brokenRegistry();
+    expect(await npmRun(clone, 'lab', env).ended).toMatchObject({ code: 4 });
+    const words = ['run', '--silent', 'lab', '07', 'json'];
+    const offline = { cwd: join(clone, 'labs'), env: { npm_config_prefer_offline: 'true' } };
+    const { code, out, err } = await launch('npm', words, offline).ended;
+    expect({ code, err }).toEqual({ code: 3, err: expect.stringContaining('are installed') });
+    expect(JSON.parse(out)).toMatchObject({ lab: '07', points: 0 });
+    expect(existsSync(join(clone, '.state/install.lock'))).toBe(false);
+  });
+
+  const ADVISES = { code: 4, out: '', err: expect.stringMatching(/\nType: npm ci\n$/) };
+
+  it('leaves an installation alone, however incomplete', async () => {
+    const clone = await smallClone();
+    mkdirSync(join(clone, 'node_modules'));
+    expect(await npmRun(clone, 'lab').ended).toEqual(ADVISES);
+    await npmDone(clone, 'ci', '--omit=dev');
+    expect(await npmRun(clone, 'lab').ended).toEqual(ADVISES);
+    expect([has(clone, 'needed'), has(clone, 'small')]).toEqual([true, false]);
+  });
+
+  it('only advises if pnpm started it', async () => {
+    const clone = await smallClone();
+    const words = ['reference/start/start.mjs', 'labs/cli.ts'];
+    const env = {
+      npm_lifecycle_script: `node ${words.join(' ')}`,
+      npm_config_user_agent: 'pnpm/10.0.0 npm/? node/v24.0.0',
+    };
+    expect(await launch(process.execPath, words, { cwd: clone, env }).ended).toEqual(ADVISES);
+  });
+
+  it('keeps others from installing beside it, until it is killed', async () => {
+    const { server, env } = await brokenRegistry();
+    // The registry never answers, so the installation stays under way.
+    server
+      .removeAllListeners('connection')
+      .on('connection', (socket) => socket.on('error', () => {}).resume());
+    const clone = cloneWithoutPackages();
+    const first = npmRun(clone, 'lab', env);
+    await once(server, 'connection');
+    for (const script of ['sim', 'start']) {
+      const refused = { code: 4, out: '', err: expect.stringMatching(/^Another command/) };
+      expect(await npmRun(clone, script, env).ended).toEqual(refused);
+    }
+    process.kill(-first.child.pid!, 'SIGKILL');
+    await first.ended;
+    const { env: broken } = await brokenRegistry();
+    await expect.poll(async () => (await install(clone, broken)).err).toContain('Installing');
+  });
 });

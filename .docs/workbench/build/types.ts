@@ -31,7 +31,7 @@ export const readTypesSetup = (): TypesSetup => {
 };
 
 export const buildTypes = async (): Promise<TypesAssets> => {
-  // `.docs` has a second copy of the compiler, and the script needs only one.
+  // `.docs` can have a second copy of the compiler, and the script needs only one.
   const typescript = createRequire(join(ROOT, 'package.json')).resolve('typescript');
   const script = workerScript(join(import.meta.dirname, '../types/main.ts'), { typescript });
   return { setup: readTypesSetup(), script: await script };

@@ -182,7 +182,7 @@ export const gradeCheck = async (
   const inquiry = { loaded, check, seeds: terms };
   const decision = await decide(inquiry, async (standIns) => {
     const run = await runCheck(loaded, check, inputs, standIns);
-    if (check.verb === 'implement') loaded.loops?.inspect(run);
+    if (check.verb === 'implement') loaded.loops?.inspect(run.misses.at(-1)?.reply);
     return run;
   });
   const { miss, standIns, printed } = decision;

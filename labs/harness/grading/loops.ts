@@ -4,8 +4,8 @@
  */
 import type { Code } from './judge.ts';
 import type { SourceLine } from './result.ts';
-import type { CheckRun } from './run.ts';
 import { ANSWERS } from './subject.ts';
+import type { Reply } from './wire.ts';
 
 /** A run that was stopped because it ran out of time or memory. */
 export interface Loop {
@@ -17,8 +17,8 @@ export interface Loop {
 
 /** Remembers, for all checks of one grading, whether the code has looped. */
 export interface LoopWatch {
-  /** Looks for a loop in the run of a check. */
-  inspect(run: CheckRun): void;
+  /** Looks for a loop in the last failing reply of a check. */
+  inspect(reply: Reply | undefined): void;
   /** Returns whether a check should run with its stand-ins before it runs as written. */
   prefersStandIns(): boolean;
 }
@@ -30,8 +30,7 @@ const hasTodo = ({ bundle }: Code): boolean =>
 export const watchLoops = (code: Code, onLoop?: (loop: Loop) => void): LoopWatch => {
   let hasLooped = false;
   return {
-    inspect({ misses }) {
-      const reply = misses.at(-1)?.reply;
+    inspect(reply) {
       if (hasLooped || reply?.kind !== 'died' || reply.how === 'ended') return;
       hasLooped = true;
       const where = code.bundle.locate(reply.stack ?? '');
