@@ -45,13 +45,14 @@ export const gradeAll = async (
   terms: GradeOptions,
   replyMs = LIMITS.replyMs,
 ) => {
-  // A loop may be in one of the other labs, which the watch does not know.
+  // With other labs in place, a loop or a `todo` may be in their files, which `watchLoops` does not see.
   const loops =
     terms.withProgress && others.length === 0 && watchLoops(loaded[0]!.code, terms.onLoop);
   const children = loaded.map((child) => ({ ...child, ...(loops && { loops }) }));
   /** The shrinking that has not been done, by check. It keeps the check's time limit, and so finds the same input. */
   const postponed = new Map<Check | undefined, Shrink>();
 
+  /** Grades a check in this child, or only finishes its postponed `shrink`. */
   const gradeWith = async (
     child: LoadedCode,
     check: Check,
