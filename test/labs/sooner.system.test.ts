@@ -10,8 +10,8 @@ import { nodeHost } from '#labs/harness/grading/node/host.ts';
 import { mutantsOf, solutionOf } from '#labs/harness/matrix/subjects.ts';
 import { verdictOf } from '#labs/harness/verdict/verdict.ts';
 import { cleanUp, launch, temporary } from '#test/support/command.ts';
-import { checkpoint } from './fixture/loops.ts';
-import { checkOf, lab as sums, makeFolder, targetOf, TERMS } from './fixture/lab.ts';
+import { checkpoint } from './grading/fixture/loops.ts';
+import { checkOf, lab as sums, makeFolder, targetOf, TERMS } from './grading/fixture/lab.ts';
 
 afterAll(stop);
 afterAll(cleanUp);
