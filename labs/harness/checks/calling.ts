@@ -3,6 +3,7 @@
  */
 import type { Parts } from '#checkpoint';
 import { textOf, whileHearing } from '../world/hearing.ts';
+import { literalOf } from '../world/value-text.ts';
 
 /**
  * Runs one call of the learner's code under a short name, such as `add(ann#2)`. The call's console output is shown with
@@ -13,9 +14,6 @@ export const named = <Value>(call: string, act: () => Value): Value =>
 
 /** Tests whether a value is a valid return value of a function. */
 export type Returns = (value: unknown) => boolean;
-
-const wordsOf = (value: unknown): string =>
-  value instanceof Promise ? 'a promise' : (JSON.stringify(value) ?? String(value)).slice(0, 80);
 
 /**
  * Wraps a function of the learner, and throws a TypeError if its result fails `isRight`. The function is looked up at
@@ -32,5 +30,5 @@ export const calling =
     const written = parts[file]![name] as (...all: Given) => Result;
     const result = written(...given);
     if (isRight(result)) return result;
-    throw new TypeError(`${name} must return ${expected}, and returned ${wordsOf(result)}`);
+    throw new TypeError(`${name} must return ${expected}, and returned ${literalOf(result)}`);
   };
