@@ -109,6 +109,9 @@ export const REPAIRS = [
   scene([[1], [1], []], 'hold, timeout s1, timeout s3, release, heartbeat'),
   scene([[1], [], [1]], `split s2, ${LED}, heal, hold, ${times(11, 'wait 0.1, pass s1 s2')}`),
   scene(3, `${LED}, hold, propose s1, ${times(11, 'wait 0.1, pass s1 s2')}`),
+  // After a first match, a leader that does not wait for replies names an entry in the follower's wrong tail.
+  scene([[1], [1, 1, 1], [1]], 'timeout s1, lose s1 s2, propose s1, propose s1'),
+  scene([[1], [1, 1, 1], [1]], `timeout s1, lose s1 s2, ${ENTRY}, ${ENTRY}`),
 ];
 
 /**

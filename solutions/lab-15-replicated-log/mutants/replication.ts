@@ -47,6 +47,26 @@ export const replicationMutants: readonly Mutant[] = [
     diagnosis: 'accepts-what-does-not-fit',
   },
   {
+    name: 'checks-until-the-first-match',
+    misconception: 'Once my log has matched that of this leader, it goes on matching.',
+    edits: [
+      // Only a leader that does not wait for replies can make this unsafe.
+      ...edit(
+        'const prevLogIndex = nextIndex.get(peer)! - 1;',
+        `const prevLogIndex = nextIndex.get(peer)! - 1;
+    nextIndex.set(peer, Math.min(log.length, prevLogIndex + ENTRIES_MAX) + 1);`,
+      ),
+      ...edit('  let lastApplied = 0;', '  let lastApplied = 0;\n  let matchedTerm = 0;'),
+      ...edit(
+        'termAt(prevLogIndex) !== prevLogTerm',
+        'prevLogIndex > log.length || (matchedTerm < currentTerm && termAt(prevLogIndex) !== prevLogTerm)',
+      ),
+      ...edit('    const matched =', '    matchedTerm = currentTerm;\n    const matched ='),
+    ],
+    killedBy: '15.5',
+    diagnosis: 'accepts-what-does-not-fit',
+  },
+  {
     name: 'no-entry-at-index-0',
     misconception: 'The check needs an entry, also at the beginning of the log.',
     edits: edit(
