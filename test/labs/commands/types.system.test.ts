@@ -52,3 +52,12 @@ it('is a missing return in another file, if the shown file has no error', async 
     text: 'missing return: count ends here without one',
   });
 });
+
+it('is none for syntax that the grader accepts', async () => {
+  const lines = [
+    "import { Did } from '#contracts/identifiers.ts';",
+    'export class Peer { constructor(readonly did: Did) {} }',
+  ];
+  writeFileSync(join(folder, 'clock.ts'), lines.join('\n'));
+  expect(await problemAfter('clock.ts')).toBeUndefined();
+});

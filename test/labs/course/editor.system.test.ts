@@ -77,11 +77,16 @@ describe.each([
     variantUnless(kind === 'a course folder'),
     async () => {
       const helper = join(cwd, mine, LAB, 'helper.ts');
-      // Only `noUncheckedIndexedAccess` makes the second line an error.
-      writeFileSync(
-        helper,
-        "export { todo } from '#checkpoint';\nexport const first = (all: number[]): number => all[0];\n",
-      );
+      // Only `noUncheckedIndexedAccess` makes the second line an error. The grader accepts the lines after it.
+      const lines = [
+        "export { todo } from '#checkpoint';",
+        'export const first = (all: number[]): number => all[0];',
+        "import { Did } from '#contracts/identifiers.ts';",
+        'export class Peer { constructor(readonly did: Did) {} }',
+        'export enum Role { Leader }',
+        'export const both = new Set([1]).union(new Set([2]));',
+      ];
+      writeFileSync(helper, lines.join('\n'));
       expect(await askServer(helper, ['projectInfo', 'semanticDiagnosticsSync'])).toMatchObject([
         { configFileName: join(cwd, tsconfig) },
         [{ code: 2322, start: { line: 2 } }],

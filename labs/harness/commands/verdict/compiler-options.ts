@@ -5,7 +5,7 @@ import { ROOT } from '#start/built.mjs';
 import { packageFolders } from '../../context/tools.ts';
 
 /**
- * The project's own strictness, with two differences: what is unused is no error while somebody is still
+ * The settings of the learner's editor, with two differences: what is unused is no error while somebody is still
  * writing, and a folder that lies elsewhere finds the project's modules as one inside does.
  */
 export const readOptions = (): ts.CompilerOptions => {
@@ -16,9 +16,9 @@ export const readOptions = (): ts.CompilerOptions => {
     return config;
   };
   const { options } = ts.parseJsonConfigFileContent(
-    { ...(read('tsconfig.json') as object), files: [], include: [] },
+    { ...(read('labs/tsconfig.json') as object), files: [], include: [] },
     ts.sys,
-    ROOT,
+    join(ROOT, 'labs'),
   );
   const { imports } = read('package.json') as { readonly imports: { [name: string]: string } };
   return {
