@@ -6,6 +6,9 @@ import { knownOf } from './next-step.ts';
 import { hasWork } from '../learner/progress.ts';
 import type { LabDefaults } from './request.ts';
 
+/** In this environment variable, `watch` names the lab on its screen to a command that it starts. */
+export const WATCHED_LAB = 'MURMURATION_WATCHED_LAB';
+
 /** An earlier release has stored only turns, and work from another computer has none: then the latest lab counts. */
 const lastLab = ({ places, state }: CommandContext): Lab | undefined => {
   const { labs, lastLab: name } = state.read();
@@ -20,6 +23,7 @@ const lastLab = ({ places, state }: CommandContext): Lab | undefined => {
 };
 
 export const labDefaults = (context: CommandContext): LabDefaults => ({
+  watched: allLabs().find(({ name }) => name === process.env[WATCHED_LAB]),
   last: () => lastLab(context),
   first: () => knownOf(context).assigned[0]!,
 });

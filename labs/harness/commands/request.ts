@@ -65,6 +65,8 @@ export interface LabRequest {
 
 /** Labs for a command that needs one and names none. */
 export interface LabDefaults {
+  /** The lab on the screen of `watch`, if the command was typed there. */
+  readonly watched?: Lab | undefined;
   /** The lab that the learner worked on last. */
   last(): Lab | undefined;
   /** The lab with which their course begins. */
@@ -239,19 +241,23 @@ const impliedLab = (
   defaults: LabDefaults,
 ): Partial<Pick<LabRequest, 'lab' | 'whyLab'>> => {
   const { takes, words } = ACTIONS[action];
+  const { watched } = defaults;
   const isOneTested = action === 'test' && words.some((word) => values.has(word));
-  if (!takes.includes('lab') && !isOneTested) return {};
-  const last = defaults.last();
-  if (last && !WRITING.includes(action)) return { lab: last, whyLab: 'you worked on it last' };
+  const isAboutScreen = watched && (action === 'test' || action === 'read');
+  if (!takes.includes('lab') && !isOneTested && !isAboutScreen) return {};
+  const last = watched ?? defaults.last();
+  if (last && !WRITING.includes(action)) {
+    return { lab: last, whyLab: watched ? 'watch shows it' : 'you worked on it last' };
+  }
   const lab = last ?? defaults.first();
   if (action === 'watch' && !values.has('of')) return { lab, whyLab: 'the course begins with it' };
   const command = [
     `npm run lab ${lab.number}`,
     ...typed.map((word) => quoted(withoutValueMark(word))),
   ].join(' ');
-  const which = last ? 'For your last one' : 'For the first one';
+  const which = watched ? 'this one' : last ? 'your last one' : 'the first one';
   throw usage(
-    `"${action === 'grade' ? typed[0] : action}" needs a lab. ${which}, type: ${command}`,
+    `"${action === 'grade' ? typed[0] : action}" needs a lab. For ${which}, type: ${command}`,
   );
 };
 

@@ -21,6 +21,8 @@ export const fitTerminal = (
   COLUMNS_MAX = Math.min(COLUMNS.max, Math.max(COLUMNS.min, wanted));
 };
 
+const PATH_CHARACTERS_MAX = 260;
+
 /** Where the text of a field begins. */
 const FIELD_COLUMN = 15;
 
@@ -54,9 +56,15 @@ export const paintFor = (stream: { readonly isTTY?: boolean }, environment: Envi
   };
 };
 
-/** A word that is wider than the column is cut into pieces. */
+/** Whether a word is the path of a file, perhaps with a line or an anchor, or of a lab's folder. A URL is none. */
+export const isPath = (word: string): boolean =>
+  word.length <= PATH_CHARACTERS_MAX &&
+  !word.includes('://') &&
+  /[\\/](?:lab-\d\d-[\w-]+[\\/]?|[\w.-]+\.[a-z]+(?:[:#][\w-]+)?)[.,:;]?$/.test(word);
+
+/** A word that is wider than the column is cut into pieces, unless it is a path. */
 const piecesOf = (word: string, widthMax: number): string[] =>
-  word.length <= widthMax
+  word.length <= widthMax || isPath(word)
     ? [word]
     : Array.from({ length: Math.ceil(word.length / widthMax) }, (_, index) =>
         word.slice(index * widthMax, (index + 1) * widthMax),
@@ -108,7 +116,7 @@ export const wrap = (
 export const asWide = (lines: number): number => Math.ceil((lines * COLUMNS.max) / COLUMNS_MAX);
 
 /** Where a text goes on if its lead takes more than a third of the line. */
-const NARROW_COLUMN = 7;
+export const NARROW_COLUMN = 7;
 
 /** The column of the second line of a text whose first line begins after `lead`. */
 export const columnAfter = (lead: string): number =>

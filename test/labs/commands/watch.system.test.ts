@@ -135,6 +135,9 @@ it('draws a picture, shows a type error, goes to a typed lab, and ends at Ctrl-C
   await watch.sees(/type error/);
   const [page] = /\S+\.html/.exec(await watch.press('p', /page +\S+\.html/))!;
   expect(existsSync(join(ROOT, page))).toBe(true);
+  const inSecondTerminal = ['run', '-s', 'lab', '02', 'hint'];
+  await launch('npm', inSecondTerminal, { env }).ended;
+  await watch.press(':case\r', /03\.9/);
   await watch.press(':01 --watch\r', /01\.1 not written yet/);
   expect(await watch.end('\u0003')).toMatch(/exit 130/);
 });

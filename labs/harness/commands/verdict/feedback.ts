@@ -2,7 +2,8 @@
  * Feedback: what a learner reads. It renders the data of `verdictOf` as lines, with no clock, disk or terminal.
  *
  * In this order: what was graded; the verdicts of all checks; the first check that does not pass, in full; one next
- * command. Without the word `all`, it is folded to fit one screen.
+ * command. Without the word `all`, it is folded to fit one screen, and a failure comes without remarks and without notes about
+ * other checks.
  */
 import {
   COLUMNS_MAX,
@@ -63,12 +64,12 @@ const loadLines = (
 /** What is said of all checks, above the one that is shown in full. */
 const listLines = (verdict: Verdict, { all, paint }: FeedbackContext, room: Room): string[] => {
   const { checks, shown: open } = verdict;
+  const notes = verdict.notes.flatMap((text) => field('note', text));
   // The long verdict of a pass has these notes under `tested`.
-  const notes = open || !all ? verdict.notes.flatMap((text) => field('note', text)) : [];
-  if (all) return [...checkLines(checks, open, paint), ...notes];
+  if (all) return [...checkLines(checks, open, paint), ...(open ? notes : [])];
   return [
     ...(open && checks.length > 1 ? foldedLines(checks, paint) : []),
-    ...notes,
+    ...(open ? [] : notes),
     ...(open?.printed ? [] : printedRows(checks, room.otherPrints)),
   ];
 };
@@ -80,7 +81,8 @@ const linesIn = (
 ): string[] => {
   const head = header(verdict, context);
   const list = listLines(verdict, context, room);
-  const remarks = remarkLines(verdict, context, room);
+  const isFailureAlone = !context.all && verdict.shown?.verdict === 'fail';
+  const remarks = isFailureAlone ? [] : remarkLines(verdict, context, room);
   const gap = room.hasGap ? [''] : [];
   if (verdict.state === 'passed') {
     return [...head, ...list, ...gap, ...passLines(verdict, remarks, context)];

@@ -3,9 +3,11 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { stripVTControlCharacters } from 'node:util';
+import type { Lab } from '#labs/catalog.ts';
 import { printable } from '#reference/terminal/text.ts';
 import { wordsToRun } from '#start/built.mjs';
 import { COLUMNS_MAX } from '../../context/layout.ts';
+import { WATCHED_LAB } from '../last-lab.ts';
 import type { Screen, View } from './screen.ts';
 import { asTypedHere } from './wording.ts';
 
@@ -51,8 +53,12 @@ export const commandPrompt = (behind: View, done: (command: Command | undefined)
 const LINES_MAX = 2_000;
 const DRAW_MS = 100;
 
-/** Shows the output of a command while it runs, and returns its last lines. */
-export const runCommand = async ({ name, words }: Command, screen: Screen): Promise<string[]> => {
+/** Shows the output of a command while it runs, and returns its last lines. Unless it names a lab, it is about `lab`. */
+export const runCommand = async (
+  { name, words }: Command,
+  lab: Lab,
+  screen: Screen,
+): Promise<string[]> => {
   const lines: string[] = [];
   const stopped = new AbortController();
   const stop = (): void => stopped.abort();
@@ -67,7 +73,7 @@ export const runCommand = async ({ name, words }: Command, screen: Screen): Prom
   const program = await wordsToRun(KIT_COMMAND);
   if (stopped.signal.aborted) return [];
   const child = spawn(process.execPath, [...program, name, ...words], {
-    env: { ...process.env, COLUMNS: String(COLUMNS_MAX) },
+    env: { ...process.env, COLUMNS: String(COLUMNS_MAX), [WATCHED_LAB]: lab.name },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   stopped.signal.addEventListener('abort', () => child.kill());

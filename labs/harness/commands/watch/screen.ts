@@ -1,7 +1,7 @@
 /** The screen of `watch`: a text that scrolls, above a row for the progress and the list of keys. */
 import stringWidth from 'string-width';
-import wrapAnsi from 'wrap-ansi';
 import { fitTerminal, type Paint } from '../../context/layout.ts';
+import { cutToRows } from './rows.ts';
 import { openTerminal } from './terminal.ts';
 
 /** What is shown, and what takes the keys that do not scroll. */
@@ -33,15 +33,6 @@ const packed = (items: readonly string[], columns: number): string[] => {
   }
   return rows;
 };
-
-const cutToRows = (lines: readonly string[], columns: number): string[] =>
-  lines
-    .flatMap((line) => line.split('\n'))
-    .flatMap((line) =>
-      stringWidth(line) <= columns
-        ? line
-        : wrapAnsi(line, columns, { hard: true, trim: false, wordWrap: false }).split('\n'),
-    );
 
 export const openScreen = (paint: Paint): Screen => {
   let view: View | undefined;

@@ -76,7 +76,10 @@ const watchCourse = async (
       }
       const lab = leaving.to === 'lab' ? leaving.lab : labToWatch(leaving.command, grading.lab);
       if (lab) request = { ...first, lab, check: undefined, of: undefined, as: undefined };
-      output = leaving.to === 'command' && !lab ? await runCommand(leaving.command, screen) : [];
+      output =
+        leaving.to === 'command' && !lab
+          ? await runCommand(leaving.command, grading.lab, screen)
+          : [];
     }
   } finally {
     screen.close();

@@ -6,6 +6,9 @@ const BEFORE_LAB = /\b(?:npm\s+run|npx\s+murmuration-kit)\s+(?=(?:lab|grade)\b)/
 const WORD_ALL = /add\s+the\s+word\s+"all"/g;
 const WORD_JSON = /;\s+the\s+word\s+json\s+shows\s+them/g;
 
+const STEP_PAGE = /(?<=^ +step \d+\/\d+ +)\S.*/gm;
+const DIFF = /:lab\s+\d+\s+diff\b/g;
+
 const keepingBreak =
   (replacement: string) =>
   (found: string): string =>
@@ -15,12 +18,14 @@ const keepingBreak =
 export const asTypedHere = (lines: readonly string[]): string[] =>
   lines.join('\n').replaceAll(BEFORE_LAB, keepingBreak(':')).split('\n');
 
-/** For the watched lab: a key stands for the word `all`, and the keys replace the line `next`. */
+/** For the watched lab: a key stands for what it opens, and the keys replace the line `next`. */
 export const withKeys = (lines: readonly string[]): string[] =>
   asTypedHere(lines)
     .filter((line) => !line.startsWith(fieldLine('next', '')))
     .join('\n')
     .replaceAll(WORD_ALL, keepingBreak('press a'))
+    .replaceAll(STEP_PAGE, 'press r to read it')
+    .replaceAll(DIFF, keepingBreak('press d'))
     .replaceAll(WORD_JSON, '')
     .split('\n');
 
