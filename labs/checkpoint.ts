@@ -133,6 +133,11 @@ export interface Rule<Input = unknown, Observation = unknown> {
   isTriedBy(input: Input): boolean;
   /** Replaces the check's `judge` for this rule. Use it when one input tests several rules. */
   judge?(input: Input, observation: Observation): Finding | undefined;
+  /**
+   * Whether a finding on any input of the check shows that this rule is broken. By default, every finding on the rule's
+   * own inputs does. If one of its inputs fails in another way or throws, the rule counts as not tested yet.
+   */
+  isBrokenBy?(finding: Finding, input: Input): boolean;
 }
 
 /**

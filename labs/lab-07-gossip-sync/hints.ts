@@ -105,7 +105,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'Look for a set or delete on an argument, or on a vector in links. Make a copy with new Map(...), and change that.',
   ],
   'result-changes-later': ['Two calls return the same Map. Create the result inside the function.'],
-  'no-clock': ['Return a Map. A plain object or a list of pairs is no vector here.'],
+  'no-clock': ['Return a Map. A plain object or a list of pairs is no vector here.', 'get returns undefined for an absent author, and arithmetic with that gives NaN. Write ?? 0 after it.'],
   'merge-forgets-author': [
     'An author can be in only one of the two vectors. Decide author by author, and let an absent counter count as 0.',
   ],
@@ -129,6 +129,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   ],
   'wrong-type': [
     'missing returns an array, add a boolean, and clock a Map. Look at each return of this function; [...set] makes an array of a Set.',
+    'A counter of NaN comes from arithmetic with undefined, which get returns for an absent author.',
   ],
   'takes-over-a-hole': [
     'Before add changes anything, it has to ask missing. One missing parent is a reason to refuse.',
@@ -316,6 +317,10 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   'stopped-halfway': [
     'The answer was cut. What does the old digest still say about the rest?',
     'After the last piece of an answer that brought something into the log, call pull again with the same digest.',
+  ],
+  'ended-by-an-old-answer': [
+    'Two pulls to one peer have overlapped. Which of them does the first answer belong to?',
+    'Compare the nonce of an answer with that of the open pull. If they differ, drop the answer and leave the pull open.',
   ],
   'drops-later-pieces': [
     'Take every piece. Close the pull, or start the next one, only at the piece that is done.',

@@ -71,6 +71,7 @@ export const places: Places = {
   'drops-later-pieces': inGossip('pulled'),
   'pulled-unnoticed': inGossip('pulled'),
   'pulls-without-end': inGossip('pulled'),
+  'ended-by-an-old-answer': inGossip('pulled'),
   'stopped-halfway': inGossip('pulled'),
   'never-compares-notes': inGossip('elapsed'),
   'rings-without-pause': inGossip('elapsed'),

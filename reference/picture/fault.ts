@@ -2,7 +2,7 @@
 import { saidIn } from './lookahead.ts';
 import { holds, type NodeState } from './holding.ts';
 import { momentAt, type Moment } from './moment.ts';
-import type { About, Entry, Event, Recording } from './recording.ts';
+import type { About, Entry, Event, Recording, Said } from './recording.ts';
 
 /** Whether a finding is about an entry that the node lacks in this state. */
 export const isMissing = (about: About | undefined, nodes: readonly NodeState[]): boolean => {
@@ -27,27 +27,61 @@ export const isOverdue = (
 const linksOf = (written: Recording['written'], entry: Entry): readonly Entry[] =>
   Object.hasOwn(written, entry) ? written[entry]!.links : [];
 
+/** Whether a pull has a range, such as `ann 2..4`, that includes this entry. */
+export const isPulling = (
+  { ranges = [] }: Pick<Said, 'ranges'>,
+  { author, sequence }: Pick<Recording['written'][Entry], 'author' | 'sequence'>,
+): boolean =>
+  ranges.some((range) => {
+    const [name, from, to] = range.split(/ |\.\./);
+    return name === author && Number(from) <= sequence && sequence <= Number(to);
+  });
+
 /**
- * The event after which nothing more happens for an entry that never enters: the node asks for it, or receives it,
- * its name, or an entry that links to it. If there is none, the event in which the entry is written.
+ * The event after which nothing more happens for an entry that never enters. It is the last event of the first of
+ * three kinds that the run has: by id, by pull, or by push.
  */
 const causeOf = (
   { events, written }: Recording,
   { node, entry = '' }: About,
 ): number | undefined => {
-  const isNamed = (event: Event): boolean => {
-    if (!('node' in event) || event.node !== node) return false;
-    if (event.on === 'say') return event.said.type === 'request' && event.said.ids.includes(entry);
-    const said = event.on === 'hear' ? saidIn(events, event.of) : undefined;
-    if (!said) return false;
-    const isAnnounced = said.type === 'announce' && said.ids.includes(entry);
+  const place = Object.hasOwn(written, entry) ? written[entry] : undefined;
+  const sentIn = (event: Event): Said | undefined =>
+    event.on === 'say' && event.node === node ? event.said : undefined;
+  const receivedIn = (event: Event): Said | undefined =>
+    event.on === 'hear' && event.node === node ? saidIn(events, event.of) : undefined;
+
+  // The node asks for the entry, or receives it, its name, or an entry that links to it.
+  const isById = (event: Event): boolean => {
+    const [sent, received] = [sentIn(event), receivedIn(event)];
     const rests = (each: Entry): boolean =>
       each === entry || linksOf(written, each).includes(entry);
-    return isAnnounced || said.entries.some(rests);
+    if (!received) return sent?.type === 'request' && sent.ids.includes(entry);
+    const isAnnounced = received.type === 'announce' && received.ids.includes(entry);
+    return isAnnounced || received.entries.some(rests);
   };
-  const last = events.findLastIndex(isNamed);
-  const first = events.findIndex((event) => event.on === 'write' && event.entry === entry);
-  return [last, first].find((at) => at >= 0);
+
+  // The node receives a digest that shows the entry, pulls it, or then receives an answer without it.
+  const isPull = (event: Event): boolean => !!place && isPulling(sentIn(event) ?? {}, place);
+  const firstPull = events.findIndex(isPull);
+  const isByPull = (event: Event, at: number): boolean => {
+    const received = receivedIn(event);
+    if (received?.type === 'pull-response') return firstPull >= 0 && at > firstPull;
+    return isPull(event) || (!!place && (received?.clock?.[place.author] ?? 0) >= place.sequence);
+  };
+
+  // The entry is written, reaches another node, or is lost on its way. Or later a link of the node begins to work.
+  const writing = events.findIndex((event) => event.on === 'write' && event.entry === entry);
+  const isByPush = (event: Event, at: number): boolean => {
+    if (event.on === 'say') return event.to === node && event.said.entries.includes(entry);
+    if (event.on !== 'step')
+      return at === writing || (event.on === 'deliver' && event.entry === entry);
+    return writing >= 0 && at > writing && (event.mended ?? []).some((pair) => pair.includes(node));
+  };
+
+  return [isById, isByPull, isByPush]
+    .map((isOfKind) => events.findLastIndex(isOfKind))
+    .find((at) => at >= 0);
 };
 
 /** The place of the first moment that is wrong; the end, if nothing better is known. */

@@ -24,7 +24,10 @@ const byHand = (events: readonly Happening[], more: Partial<Recording> = {}): Re
 
 const sent = { type: 'announce', entries: ['ann#1'], ids: [] };
 
-const sending = (fate: 'arrives' | 'waits', ...entries: readonly string[]): Happening => ({
+const sending = (
+  fate: 'arrives' | 'waits' | 'is lost',
+  ...entries: readonly string[]
+): Happening => ({
   on: 'say',
   node: 'ann',
   to: 'ben',
@@ -131,6 +134,26 @@ describe('the first moment that is wrong', () => {
     expect(badOf(write, announce, heard, ask, later)).toBe(
       'ben asks ann for ann#2. The message is lost.',
     );
+  });
+
+  it('is the last step of a pull that does not bring the entry', () => {
+    const exchange = (node, to, of, said): Happening[] => [
+      { on: 'say', node, to, said: { entries: [], ids: [], ...said }, fate: 'arrives' },
+      { on: 'hear', node: to, of },
+    ];
+    const digest = exchange('ann', 'ben', 1, { type: 'digest', clock: { ann: 2 } });
+    const pull = exchange('ben', 'ann', 3, { type: 'pull-request', ranges: ['ann 1..2'] });
+    const answer = exchange('ann', 'ben', 5, { type: 'pull-response', entries: ['ann#3'] });
+    expect(badOf(write, ...digest, later)).toBe('ben learns what ann holds.');
+    expect(badOf(write, ...digest, ...pull, later)).toBe('ben asks ann for ann 1..2.');
+    expect(badOf(write, ...digest, ...pull, ...answer, later)).toMatch(/^ben .* ann#3/);
+  });
+
+  it('is where the push of a missing entry is lost, or a link begins to work after that', () => {
+    const lost = sending('is lost', 'ann#2');
+    const meet: Happening = { on: 'step', step: 'meet ann ben', mended: [['ann', 'ben']] };
+    expect(badOf(meet, write, lost, later)).toMatch(/^ann announces ann#2 to ben/);
+    expect(badOf(write, lost, meet, later)).toMatch(/meet ann ben/i);
   });
 
   it('is where a missing entry is written of which the node never hears, or else the end', () => {

@@ -3,8 +3,10 @@
  * from the entry, through what was sent, received and logged. Each reason has its own diagnosis, because each leads
  * to another function.
  */
+import { isPulling } from '#reference/picture/fault.ts';
 import type { Diagnosed } from './diagnosis.ts';
 import { arrivalsAt, hasCome, whyNotOnArrival, type Why } from './arrival.ts';
+import { whyAfterOldAnswer } from './overlap.ts';
 import { sendOf, type Entry, type Event, type WorldRun } from './run.ts';
 import { listText } from './describe-event.ts';
 
@@ -93,10 +95,7 @@ const whyNotById = (run: WorldRun, node: string, entry: Entry): Why => {
 const whyNotByPull = (run: WorldRun, node: string, entry: Entry): Why => {
   const { events, written } = run;
   const { author, sequence } = written[entry]!;
-  const covers = (range: string): boolean => {
-    const [name, from, to] = range.split(/ |\.\./);
-    return name === author && Number(from) <= sequence && sequence <= Number(to);
-  };
+  const covers = (range: string): boolean => isPulling({ ranges: [range] }, { author, sequence });
   const claimed = events.findLastIndex((event) => {
     if (event.on !== 'hear' || event.node !== node) return false;
     const { type, clock } = sendOf(events, event).said;
@@ -191,6 +190,6 @@ export const whyMissing = (run: WorldRun, node: string, entry: Entry): Diagnosed
       : `${entry} never reaches ${node}`,
     saw: `at the end ${node} stores ${listText(run.end[node]?.held ?? [])}`,
     expected: `${node} stores ${entry} too`,
-    ...why!,
+    ...(whyAfterOldAnswer(run, node, entry, why) ?? why!),
   };
 };

@@ -16,6 +16,7 @@ import { reachable } from './links.ts';
 import { findLivelock } from './livelock.ts';
 import { judgeEvent } from './invariants.ts';
 import { createHistory, updateHistories, type NodeHistory } from './history.ts';
+import { isPullOf } from './overlap.ts';
 import { whyEndless, whyNotQuiescent, whyStuck } from './quiescence.ts';
 import { withPrints } from './prints.ts';
 import { endOf } from './recording.ts';
@@ -226,8 +227,12 @@ const judgeEnd = (
       // Where nobody sends digests, the time that passes is what there is to see.
       (why.diagnosis === 'never-compares-notes' && event.on === 'step') ||
       (!isSent && event.on !== 'store' && entriesOf(event).includes(missing));
-    const about = { node, entry: missing };
-    return { ...why, input, trace: traceOf(run, undefined, matters, closing), about };
+    const { about = { node, entry: missing } } = why;
+    const trace =
+      why.diagnosis === 'ended-by-an-old-answer'
+        ? traceOf(run, undefined, isPullOf(node), closing, true)
+        : traceOf(run, undefined, matters, closing);
+    return { ...why, input, trace, about };
   }
   const stuck = run.names.find((node) => (run.end[node]?.waiting ?? 0) > 0);
   if (demands.everywhere && stuck !== undefined) {

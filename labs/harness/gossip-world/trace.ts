@@ -91,6 +91,7 @@ export const traceOf = (
   bad: Event | undefined,
   matters: (event: Event) => boolean,
   closing?: TraceLine,
+  isAboutNonces = false,
 ): readonly TraceLine[] => {
   const until = bad ? run.events.indexOf(bad) + 1 : run.events.length;
   // A node takes the entry that it writes: one line shows both.
@@ -101,7 +102,7 @@ export const traceOf = (
   const chosen = run.events
     .slice(0, until)
     .filter((event) => event === bad || (isShown(event) && !isOwn(event)));
-  const showsNonces = noncesIn(chosen);
+  const showsNonces = isAboutNonces || noncesIn(chosen);
   const lines = chosen.flatMap((event) =>
     (event === bad ? linesOf([event], () => true) : linesWithDrops(run, [event])).map((line) =>
       showsNonces && event.on === 'say' && event.said.nonce !== undefined

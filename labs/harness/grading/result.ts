@@ -18,7 +18,8 @@ export interface SourceLine {
 
 export interface RuleResult {
   readonly name: string;
-  readonly holds: boolean;
+  /** It is absent if the rule is not tested yet, because another mistake has ended one of its runs. */
+  readonly holds?: boolean;
 }
 
 /** An export of the learner's code that was replaced with the reference's version. */

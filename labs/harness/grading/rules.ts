@@ -9,7 +9,7 @@ import { LIMITS, type Reply } from './wire.ts';
 
 /**
  * Runs all inputs of a failed check, and returns which rules hold. Returns undefined if the run cannot distinguish the
- * rules, because the code does not return or breaks no rule this time.
+ * rules, because the code does not return, passes this time, or lets no rule be tested.
  */
 export const rulesOf = async (
   inquiry: CheckContext,
@@ -27,21 +27,31 @@ export const rulesOf = async (
     replies.push(reply);
   }
   const broken = new Set<Rule>();
+  const untested = new Set<Rule>();
   const unmeasured = new Set<Rule>();
   for (const [index, reply] of replies.entries()) {
     const input = inputs[index];
-    for (const rule of rules.filter((each) => !broken.has(each) && each.isTriedBy(input))) {
+    for (const rule of rules) {
+      const isTried = rule.isTriedBy(input);
+      if (broken.has(rule) || !(isTried || rule.isBrokenBy)) continue;
       const judging = rule.judge ? { ...check, judge: rule.judge.bind(rule) } : check;
       const judgement = judgeReply(code, judging, input, reply);
       if (judgement.verdict === 'pass') continue;
+      const isShown =
+        'finding' in judgement && (rule.isBrokenBy?.(judgement.finding, input) ?? true);
+      if (!isShown && !isTried) continue;
       const cause = await confirmedCause({ input, reply, judgement }, inquiry, standIns);
       if (judgement.verdict === 'environment' || cause?.isUnmeasured) unmeasured.add(rule);
-      else if (!cause) broken.add(rule);
+      else if (!cause) (isShown ? broken : untested).add(rule);
     }
   }
-  if (replies.length < inputs.length || broken.size === 0) return undefined;
-  // A rule that the host could not measure is not known to hold, so it is left out.
-  return rules
-    .filter((rule) => broken.has(rule) || !unmeasured.has(rule))
-    .map((rule) => ({ name: rule.name, holds: !broken.has(rule) }));
+  const results = rules.flatMap((rule): RuleResult[] => {
+    const { name } = rule;
+    if (broken.has(rule)) return [{ name, holds: false }];
+    // A rule that the host could not measure is not known to hold, so it is left out.
+    if (unmeasured.has(rule)) return [];
+    return [untested.has(rule) ? { name } : { name, holds: true }];
+  });
+  const isAllAlike = [true, undefined].some((same) => results.every(({ holds }) => holds === same));
+  return replies.length < inputs.length || isAllAlike ? undefined : results;
 };

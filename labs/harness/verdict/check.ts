@@ -16,12 +16,13 @@ export interface Fact {
   readonly text: string;
 }
 
-/** Names the rules of a large check that hold, and those that do not. */
+/** Names the rules of a large check that hold, those that do not, and those that are not tested yet. */
 export interface RuleProgress {
   /** It reads like `2 of 5 rules hold`. */
   readonly summary: string;
   readonly holding: readonly string[];
   readonly broken: readonly string[];
+  readonly untested: readonly string[];
 }
 
 /** Adds to the result of a check what a learner is told about it. */
@@ -72,10 +73,15 @@ const factsOf = (check: CheckResult): readonly Fact[] => {
 };
 
 const progressOf = (rules: readonly RuleResult[]): RuleProgress => {
-  const holding = rules.filter(({ holds }) => holds).map(({ name }) => name);
-  const broken = rules.filter(({ holds }) => !holds).map(({ name }) => name);
-  const summary = `${holding.length} of ${counted(rules.length, 'rule')} ${holding.length === 1 ? 'holds' : 'hold'}`;
-  return { summary, holding, broken };
+  const namesWith = (state: boolean | undefined): readonly string[] =>
+    rules.filter(({ holds }) => holds === state).map(({ name }) => name);
+  const [holding, broken, untested] = [namesWith(true), namesWith(false), namesWith(undefined)];
+  const tested = counted(
+    rules.length - untested.length,
+    untested.length > 0 ? 'tested rule' : 'rule',
+  );
+  const summary = `${holding.length} of ${tested} ${holding.length === 1 ? 'holds' : 'hold'}`;
+  return { summary, holding, broken, untested };
 };
 
 const toDoOf = (check: CheckResult): string | undefined => {

@@ -6,7 +6,9 @@ import type { Random } from '#reference/sim/random.ts';
 import { BEYOND, CONFUSABLE } from '#labs/harness/checks/awkward.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
 import { clockText } from '#labs/harness/gossip-world/describe-event.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import { clocksOf, MERGE } from './slips.ts';
+import { A_VECTOR, describeNonVector } from './vectors.ts';
 
 const AUTHORS = ['ann', 'ben', 'cleo'] as const;
 
@@ -31,7 +33,7 @@ const text = (counters: unknown): string =>
 
 /** What a function returned, if it is a clock at all. */
 const seen = (value: unknown): Counters | string =>
-  value instanceof Map ? [...(value as Map<string, number>)] : `${typeof value}, not a Map`;
+  describeNonVector(value) ?? [...(value as Map<string, number>)];
 
 const at = (symbol: string): Place => ({ file: 'clock.ts', symbol });
 const count = (counters: Counters, author: string): number =>
@@ -171,6 +173,15 @@ const judgeUnchanged = (symbol: string, before: string, after: string): Finding 
         because: 'the caller still uses the vectors that it passes',
       };
 
+const noVector = (symbol: string, input: string, saw: string): Finding => ({
+  diagnosis: 'no-clock',
+  headline: `${symbol} must return a version vector: a Map from author to counter`,
+  input,
+  saw,
+  expected: A_VECTOR,
+  because: `the caller keeps the result, because ${symbol} changes no input`,
+});
+
 interface Merged {
   readonly merged: Counters | string;
   /** The same result after another call. */
@@ -181,16 +192,7 @@ interface Merged {
 
 const judgeMerge = (input: Two, { merged, later, after }: Merged): Finding | undefined => {
   const common = { input: inputOf(input), saw: text(merged) };
-  if (typeof merged === 'string') {
-    return {
-      ...common,
-      diagnosis: 'no-clock',
-      headline: 'merge must return a version vector: a Map from author to counter',
-      saw: merged,
-      expected: 'a Map',
-      because: 'the caller keeps the result, because merge changes neither input',
-    };
-  }
+  if (typeof merged === 'string') return noVector('merge', common.input, merged);
   const larger = authorsOf(input.left, input.right)
     .map(
       (author) =>
@@ -246,21 +248,22 @@ const BECAUSE: { readonly [order: string]: string } = {
 
 /** What a function gave, and the clocks that it was given, after the call. */
 interface Compared {
-  readonly order: unknown;
+  /** The result as a literal: `"before"`, with its quotes. */
+  readonly order: string;
   readonly after: Two;
 }
 
 const judgeOrder = (input: Two, { order: saw, after }: Compared): Finding | undefined => {
   const expected = orderOf(input);
-  if (saw === expected) return judgeUnchanged('compare', inputOf(input), inputOf(after));
-  const known = typeof saw === 'string' && Object.hasOwn(BECAUSE, saw);
+  if (saw === literalOf(expected)) return judgeUnchanged('compare', inputOf(input), inputOf(after));
+  const known = Object.keys(BECAUSE).find((order) => literalOf(order) === saw);
   return {
     diagnosis: 'order-is-wrong',
     headline: known
-      ? `compare returns ${saw} instead of ${expected}`
+      ? `compare returns ${known} instead of ${expected}`
       : 'compare must return before, after, equal or concurrent',
     input: inputOf(input),
-    saw: JSON.stringify(saw) ?? 'undefined',
+    saw,
     expected,
     because: BECAUSE[expected]!,
   };
@@ -308,19 +311,18 @@ const judgeRecord = (
   input: OneRecord,
   { clock: saw, later, after }: Dated,
 ): Finding | undefined => {
+  if (typeof saw === 'string') return noVector('ofRecord', recordText(input), saw);
   const clocks = [...input.links, [[input.author, input.sequence]] as Counters];
   const expected = authorsOf(...clocks)
     .map((author) => [author, Math.max(...clocks.map((clock) => count(clock, author)))] as const)
     .filter(([, number]) => number > 0);
-  const right = typeof saw !== 'string' && text(saw) === text(expected);
-  if (right) {
+  if (text(saw) === text(expected)) {
     return (
       judgeUnchanged('ofRecord', parentsText(input.links), parentsText(after)) ??
       judgeKept('ofRecord', recordText(input), saw, later)
     );
   }
-  const own = typeof saw === 'string' ? 0 : count(saw, input.author);
-  const misses = own < input.sequence;
+  const misses = count(saw, input.author) < input.sequence;
   return {
     diagnosis: misses ? 'record-leaves-itself-out' : 'record-forgets-its-past',
     headline: misses
@@ -363,7 +365,7 @@ export const clockChecks: readonly Check[] = [
     inputs: ({ random }) => drawTwo(random),
     observe(parts, input: Two): Compared {
       const [left, right] = [toClock(input.left), toClock(input.right)];
-      const order: unknown = clocksOf(parts).compare(left, right) ?? null;
+      const order = literalOf(clocksOf(parts).compare(left, right));
       return { order, after: { left: [...left], right: [...right] } };
     },
     judge: judgeOrder,

@@ -16,6 +16,7 @@ import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
 import { countersOf } from '#labs/harness/gossip-world/describe-message.ts';
 import { clockText, listText } from '#labs/harness/gossip-world/describe-event.ts';
+import { literalOf, valueText } from '#labs/harness/world/value-text.ts';
 import {
   chainOfAnn,
   clockOf,
@@ -26,6 +27,7 @@ import {
   type Plan,
 } from './histories.ts';
 import { CLOCKS } from './slips.ts';
+import { A_VECTOR, describeNonVector } from './vectors.ts';
 
 /** What no answer of a log may be, whatever is held. */
 const SLIPS = {
@@ -46,7 +48,7 @@ const SLIPS = {
   },
   'clock-no-map': {
     headline: 'must return a Map from author to counter',
-    expected: 'a Map',
+    expected: A_VECTOR,
     because: 'a digest is made of it',
   },
 } as const;
@@ -61,7 +63,8 @@ interface Answer {
   readonly missing: readonly string[];
   readonly added: boolean;
   readonly clock: { readonly [author: string]: number };
-  readonly count: unknown;
+  /** The count as a literal. */
+  readonly count: string;
   readonly held: readonly string[];
 }
 
@@ -167,11 +170,12 @@ const judgeOffer = (
       place: at('clock'),
     };
   }
-  if (answer.count === after.size && answer.held.join() === labels(after).join()) return undefined;
+  if (answer.count === String(after.size) && answer.held.join() === labels(after).join())
+    return undefined;
   return {
     diagnosis: 'held-is-wrong',
     headline: `After ${nameOf(plan.label)} the log has other entries than add accepted`,
-    saw: `count is ${JSON.stringify(answer.count)}, and has() finds ${namesText(answer.held)}`,
+    saw: `count is ${answer.count}, and has() finds ${namesText(answer.held)}`,
     expected: `count is ${after.size}, and has() finds ${listText(labels(after))}`,
     because: 'the log has exactly the entries for which add returned true',
     place: at('add'),
@@ -240,12 +244,6 @@ const judge = (history: History, answers: readonly (Answer | Slip)[]): Finding |
   return undefined;
 };
 
-/** What something is that should be something else. */
-const kindOf = (value: unknown): string =>
-  typeof value === 'object' && value !== null
-    ? `a ${value.constructor?.name ?? 'bare object'}`
-    : String(value);
-
 const withRecords = (plans: readonly Plan[]): SignedRecord[] => {
   const records: SignedRecord[] = [];
   for (const { author, sequence, previous, parents, label } of plans) {
@@ -268,7 +266,8 @@ const observeLog = (parts: Parts, history: History): readonly (Answer | Slip)[] 
   const log = create(TOPIC);
   const records = withRecords(plans);
   const labelOf = (id: RecordId): string =>
-    plans[records.findIndex((record) => record.id === id)]?.label ?? 'something else';
+    plans[records.findIndex((record) => record.id === id)]?.label ??
+    (typeof id === 'string' ? 'something else' : valueText(id));
 
   const offer = (record: SignedRecord): Answer | Slip => {
     const text = JSON.stringify(record);
@@ -279,20 +278,22 @@ const observeLog = (parts: Parts, history: History): readonly (Answer | Slip)[] 
     };
     const missing: unknown = log.missing(record);
     if (!Array.isArray(missing))
-      return { slip: 'missing-no-list', by: 'missing', saw: kindOf(missing) };
+      return { slip: 'missing-no-list', by: 'missing', saw: valueText(missing) };
     const changed = change('missing');
     if (changed) return changed;
     const added: unknown = log.add(record);
-    if (typeof added !== 'boolean') return { slip: 'add-no-answer', by: 'add', saw: kindOf(added) };
-    const clock: unknown = log.clock();
-    if (!(clock instanceof Map)) return { slip: 'clock-no-map', by: 'clock', saw: kindOf(clock) };
+    if (typeof added !== 'boolean')
+      return { slip: 'add-no-answer', by: 'add', saw: valueText(added) };
+    const clock = log.clock();
+    const saw = describeNonVector(clock);
+    if (saw !== undefined) return { slip: 'clock-no-map', by: 'clock', saw };
     const held = records.filter(({ id }) => log.has(id)).map(({ id }) => labelOf(id));
     return (
       change('add') ?? {
         missing: missing.map(labelOf),
         added,
         clock: countersOf(clock),
-        count: log.count,
+        count: literalOf(log.count),
         held: held.sort(),
       }
     );

@@ -113,9 +113,10 @@ export const create: CreateGossip = (options) => {
   const serve = (peer: Did, request: PullRequest): readonly Effect[] => todo('07.7');
 
   /**
-   * 07.7 An answer came, or a piece of it: the last piece is `done`, and closes the pull. It is good practice, without
-   * points, to drop an answer to no open pull, with `note('response_unsolicited', peer)`.
-   * 07.10 If an answer brought only a part, the rest is pulled without a new digest.
+   * 07.7 An answer came, or a piece of it: the last piece is `done`, and closes the pull.
+   * 07.10 If an answer brought only a part, the rest is pulled without a new digest. A second digest can start a pull
+   * before the first is answered. The late answer has the old nonce, and must not keep the open pull from going on.
+   * Reporting an answer that you drop, with `note('response_unsolicited', peer)`, is good practice without points.
    */
   const pulled = (peer: Did, response: PullResponse): readonly Effect[] => todo('07.7');
 

@@ -207,6 +207,16 @@ export const clocks: readonly Mutant[] = [
     diagnosis: 'order-is-wrong',
   },
   {
+    name: 'merge-without-a-default',
+    misconception: 'An absent counter is 0 by itself.',
+    edits: inClock(
+      'Math.max(count, merged.get(author) ?? 0)',
+      'Math.max(count, merged.get(author)!)',
+    ),
+    killedBy: '07.1',
+    diagnosis: 'no-clock',
+  },
+  {
     name: 'merge-gives-an-object',
     misconception: 'A vector is printed with braces, so it is an object.',
     edits: inClock('return merged;', 'return Object.fromEntries(merged) as never;'),

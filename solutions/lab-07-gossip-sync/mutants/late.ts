@@ -22,6 +22,14 @@ export const late: readonly Mutant[] = [
     listedAs: ['One answer brings'],
   },
   {
+    name: 'ignores-the-nonce',
+    misconception: 'I have one pull open to this peer, so its answer belongs to that pull.',
+    edits: inGossip('question?.nonce !== response.nonce', '!question'),
+    killedBy: '07.10',
+    diagnosis: 'ended-by-an-old-answer',
+    place: { file: 'gossip.ts', symbol: 'pulled' },
+  },
+  {
     name: 'asks-from-the-start',
     misconception: 'If I ask for the whole chain, nothing can be left out.',
     edits: inGossip(

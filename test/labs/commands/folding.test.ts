@@ -102,6 +102,14 @@ it('shows what the code printed in a check that passes', () => {
   );
 });
 
+it('does not call a rule broken that is not tested yet', () => {
+  const some = [{ name: 'one', holds: true }, { name: 'two' }, { name: 'three' }];
+  expect(screenOf({ ...fails, checks: [{ ...failing, rules: some }] }).slice(-4, -2)).toEqual([
+    '     progress  1 of 1 tested rule holds: one',
+    '     later     not tested yet: two; three',
+  ]);
+});
+
 it('names the rules that hold, the broken ones, and the step', () => {
   const checks = [{ ...failing, id: '07.6', rules }];
   expect(screenOf({ ...fails, checks }, { page: 'README.md' }).slice(-6, -1)).toEqual([

@@ -35,7 +35,7 @@ const gradeSum = (statement: string, withProgress = true) => {
 it.each([
   ['if (a === 0) return 7', { zero: false, large: true, sign: true }],
   ['if (a > 1) return -1', { zero: true, large: false, sign: false }],
-  ['if (a === 0) throw new Error("zero")', { zero: false, large: true, sign: false }],
+  ['if (a === 0) throw new Error("zero")', { zero: undefined, large: true, sign: undefined }],
 ])('%s', async (statement, expected) => {
   const result = await gradeSum(statement);
   const { rules: found, ...rest } = result.checks[0]!;
@@ -49,6 +49,7 @@ it.each([
 it.each([
   ['correct code', '', 'pass'],
   ['a failure that belongs to no rule', 'if (a === 1) return 7', 'fail'],
+  ['an exception in every run', 'throw new Error("always")', 'fail'],
   ['an endless loop', 'while (a > 1)', 'fail'],
   ['an endless loop after the first failure', 'if (a === 0) return 7; while (a > 1)', 'fail'],
 ])('names no rules for %s', async (_, statement, verdict) => {

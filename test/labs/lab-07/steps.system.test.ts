@@ -48,6 +48,18 @@ describe('the rules of 07.11', () => {
       Object.entries(RULES).map(([key, name]) => ({ name, holds: !broken.includes(key) })),
     );
   });
+
+  it('are not tested yet where a forged entry has ended the run', async () => {
+    const { valid, ...others } = AGAINST_LIARS;
+    const edits = [...afterSteps(3), ...valid.slice(1), ...Object.values(others).flat()];
+    const { checks } = await grade({ ...terms, checks: ['07.11'], edits });
+    const tested = checks[0]!.rules!.filter(({ holds }) => holds !== undefined);
+    expect(checks[0]!.rules).toHaveLength(7);
+    expect(tested).toEqual([
+      { name: RULES.valid, holds: false },
+      { name: RULES.bounded, holds: true },
+    ]);
+  });
 });
 
 it('has a number to beat, which is the same under every seed', async () => {

@@ -77,6 +77,7 @@ export const Detail = ({ bench, check }: DetailProps): JSX.Element => {
             verdict === 'pass' ? undefined : check.standIns && `this ran ${allowanceText(check)}`,
           progress: progress && [progress.summary, ...progress.holding].join('\n✓ '),
           broken: progress?.broken.map((rule) => `✗ ${rule}`).join('\n'),
+          'not tested yet': progress?.untested.join('\n'),
           tested: check.proved,
           goal: goal && `${goal.isMet ? 'met' : 'optional, not met yet'}: ${goal.text}`,
           'do this': toDo?.replace('then save', 'then check'),

@@ -55,11 +55,12 @@ const evidenceLines = (check: ExplainedCheck, room: Room, paint: Paint): string[
 
 const ruleLines = ({ progress }: ExplainedCheck, { hasLists }: Room): string[] => {
   if (!progress) return [];
-  const { summary, holding, broken } = progress;
+  const { summary, holding, broken, untested } = progress;
   if (!hasLists) return field('progress', summary);
   return [
     ...field('progress', holding.length === 0 ? summary : `${summary}: ${holding.join('; ')}`),
-    ...field('broken', broken.join('; ')),
+    ...(broken.length > 0 ? field('broken', broken.join('; ')) : []),
+    ...(untested.length > 0 ? field('later', `not tested yet: ${untested.join('; ')}`) : []),
   ];
 };
 

@@ -29,7 +29,9 @@ const keepsSendingDigests =
         times[index]! < event.atMs &&
         event.atMs < times[index + 1]!,
     );
+    const event = run.events.findIndex(({ atMs }) => atMs > times[index]! + DIGEST_GAP_MS_MAX);
     return {
+      about: { node: 'ben', ...(event >= 0 && { event }) },
       diagnosis: 'digests-too-rare',
       headline: 'More than two minutes pass without a digest from ben to his only listener',
       saw: `no digest between t=${from} s and t=${to} s; the timer \`digest\` ${timeouts.length > 0 ? 'ran out' : 'never ran out'} in that time`,

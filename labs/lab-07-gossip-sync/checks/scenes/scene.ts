@@ -3,7 +3,7 @@
  *
  * A scene is judged by the invariants of every run, and then by one expectation of its own.
  */
-import type { Check, Finding, Goal, Parts } from '#checkpoint';
+import type { Check, Finding, Goal, Parts, Rule } from '#checkpoint';
 import { hasCome } from '#labs/harness/gossip-world/arrival.ts';
 import { clockText, listText } from '#labs/harness/gossip-world/describe-event.ts';
 import { linesWithDrops } from '#labs/harness/gossip-world/drops.ts';
@@ -24,12 +24,12 @@ import { createWorld, type LayersOf } from '#labs/harness/gossip-world/world.ts'
 import { adapter } from '../../adapter.ts';
 import { inGossip, places } from '../../places.ts';
 import { isNotFor } from '../once.ts';
-import { RULES, type RuleKey } from '../rules.ts';
+import { isRuleBroken, RULES, type RuleKey } from '../rules.ts';
 import { NO_DIGEST } from '../schedules.ts';
 import { createPeers, type Peers } from './peers.ts';
 
 /** How a run falls short of an expectation. It may show another function than its scene names. */
-export type Shortfall = Pick<Finding, 'diagnosis' | 'headline' | 'saw' | 'expected'> &
+export type Shortfall = Pick<Finding, 'diagnosis' | 'headline' | 'saw' | 'expected' | 'about'> &
   Partial<Pick<Scene, 'symbol'>>;
 export type Expectation = (run: WorldRun) => Shortfall | undefined;
 
@@ -65,12 +65,16 @@ const byNumber = (left: Entry, right: Entry): number =>
 /** At the end, the node stores exactly these entries. */
 export const stores =
   (entries: readonly Entry[], node = 'ben'): Expectation =>
-  ({ end }) => {
+  ({ end, events }) => {
     const { held, waiting } = end[node]!;
     const lacking = entries.find((entry) => !held.includes(entry));
     const surplus = held.find((entry) => !entries.includes(entry));
     if (lacking === undefined && surplus === undefined) return undefined;
+    const event = events.findIndex(
+      (each) => each.on === 'store' && each.node === node && each.entry === surplus,
+    );
     return {
+      about: lacking ? { node, entry: lacking } : { node, ...(event >= 0 && { event }) },
       diagnosis: 'stores-other-entries',
       headline: lacking ? `${node} never delivers ${lacking}` : `${node} stored ${surplus}`,
       saw: `${node} stores ${listText(held.toSorted(byNumber))}; ${waiting} waiting`,
@@ -163,7 +167,7 @@ const judgeScene = (id: string, scene: Scene, run: WorldRun): Finding | undefine
       : [...lines.slice(0, 2), { text: '...' }, ...lines.slice(4 - TRACE_MAX)];
   const trace = [...shown, { atMs: endOf(run), mark: 'at the end', text: words.saw, bad: true }];
   const place = inGossip(symbol);
-  return withPrints({ because, ...words, input, trace, place, about: { node: 'ben' } }, run);
+  return withPrints({ because, about: { node: 'ben' }, ...words, input, trace, place }, run);
 };
 
 /** The input of a check that stands for one of its scenes. */
@@ -182,6 +186,8 @@ export const withScenes = (
   const own = <Item>(items: readonly Item[], inputs: readonly unknown[]): readonly Item[] =>
     items.filter((_, index) => !isScene(inputs[index]));
   const sceneOf = ({ scene }: SceneInput): Scene => scenes[scene]!;
+  const isTried = (rule: Rule, input: unknown): boolean =>
+    isScene(input) ? RULES[sceneOf(input).rule!] === rule.name : rule.isTriedBy(input);
   const inputsOf = (isMeant: (scene: Scene) => boolean): readonly SceneInput[] =>
     scenes.flatMap((each, scene) => (isMeant(each) ? [{ scene }] : []));
   return {
@@ -198,8 +204,8 @@ export const withScenes = (
     ...(check.rules && {
       rules: check.rules.map((rule) => ({
         name: rule.name,
-        isTriedBy: (input) =>
-          isScene(input) ? RULES[sceneOf(input).rule!] === rule.name : rule.isTriedBy(input),
+        isTriedBy: (input) => isTried(rule, input),
+        isBrokenBy: (finding, input) => isRuleBroken(rule.name, finding, isTried(rule, input)),
         judge: (input, run) =>
           isScene(input)
             ? judgeScene(check.id, sceneOf(input), run as WorldRun)
