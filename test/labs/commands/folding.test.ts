@@ -50,6 +50,16 @@ it('folds the checks into one row, and the word all gives each its own', () => {
   expect(screenOf(result, { all: true }).filter((row) => /^07\.\d {2}/.test(row))).toHaveLength(7);
 });
 
+it('shows a failure alone, and leaves stand-ins and remarks to the word all', () => {
+  const helped = { ...passing, standIns: [{ file: 'clock.ts', symbol: 'merge', fails: '07.1' }] };
+  const result = { ...resultOf(failing, helped), remarks: remarks.slice(0, 1) };
+  const labelsIn = (rows: string[]) =>
+    rows.flatMap((row) => /^ +(note|remark) /.exec(row)?.[1] ?? []);
+  expect(labelsIn(screenOf(result))).toEqual([]);
+  expect(labelsIn(screenOf(result, { all: true }))).toEqual(['note', 'remark']);
+  expect(labelsIn(screenOf({ ...result, ...resultOf(passing, unwritten) }))).toEqual(['remark']);
+});
+
 it.each([0, 4, 7])('drops other events before the bad event %i or any sentence', (bad) => {
   const check = withBadEvent(bad);
   const { trace, because } = check.finding!;

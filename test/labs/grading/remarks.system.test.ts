@@ -37,9 +37,9 @@ it('gives none to correct code, and none beside the failure of its check', async
   expect((await gradeFiles({ 'sum.ts': 'export const add = () => 0;' })).remarks).toEqual([]);
 });
 
-it('shows it while another check fails, and in full for its check alone', async () => {
+it('shows it in the long verdict while another check fails, and in full for its check alone', async () => {
   const files = { ...ifNegative('return 0'), 'answers.ts': 'export const total = 3;' };
-  const all = feedback(await gradeFiles(files), context).join('\n');
+  const all = feedback(await gradeFiles(files), { ...context, all: true }).join('\n');
   expect(all).toMatch(/remark {4}01\.1 .*\n.*details: npm run lab 01\.1\n\n01\.3 FAIL/);
   const alone = feedback(await gradeFiles(files, { checks: ['01.1'] }), context).join('\n');
   expect(alone).toMatch(/remark .*\n +input +-1 3\n +saw +0\n +expected +2\n/);

@@ -48,14 +48,12 @@ describe('stand-ins', () => {
     expect(checks).toMatchObject([{ verdict: 'pass', points: 16, standIns: STAND_INS }]);
   });
 
-  it('are named by the pass, on the screen and in a stored result', async () => {
+  it('are named by the pass, in the long verdict and in a stored result', async () => {
     const result = await grade({ ...termsOf(SLIP + REST), checks: ['13.1', '13.3'] });
     const words = "with the reference's groups in overlay.ts, because yours fails 13.1";
     expect(checkOf(result, '13.3').proved).toContain(words);
-    for (const all of [false, true]) {
-      const text = feedback(result, { ...context, lab, all }).join(' ');
-      expect(text.replaceAll(/ +/g, ' ')).toContain(`note 13.3 passes ${words}`);
-    }
+    const text = feedback(result, { ...context, lab, all: true }).join(' ');
+    expect(text.replaceAll(/ +/g, ' ')).toContain(`note 13.3 passes ${words}`);
     expect(resultSchema.parse(result)).toEqual(result);
   });
 

@@ -44,8 +44,13 @@ describe('the rules of 07.11', () => {
       checks: ['07.11'],
       edits: [...afterSteps(3), ...others],
     });
+    // Requests without a pause end the runs in which an orphan would have to be dropped.
+    const isHidden = (key) =>
+      key === 'orphans' && broken.includes(key) && broken.includes('retries');
     expect(checks[0]!.rules).toEqual(
-      Object.entries(RULES).map(([key, name]) => ({ name, holds: !broken.includes(key) })),
+      Object.entries(RULES).map(([key, name]) =>
+        isHidden(key) ? { name } : { name, holds: !broken.includes(key) },
+      ),
     );
   });
 
