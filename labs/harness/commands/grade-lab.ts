@@ -7,6 +7,7 @@ import { EXIT } from '#reference/terminal/exit.ts';
 import { ELECTIVES, ownNumberOf, type Lab } from '#labs/catalog.ts';
 import type { Loop } from '../grading/loops.ts';
 import { exitCodeOf, type Result } from '../grading/result.ts';
+import { isOfNode } from '../graft/layer-labs.ts';
 import type { CommandContext } from '../context/context.ts';
 import { checkCommand } from '../verdict/command.ts';
 import { bestOf, keepBest } from '../learner/best.ts';
@@ -51,7 +52,7 @@ const readingLines = (lab: Lab, places: Places): string[] => {
   const elective = ELECTIVES.find((each) => ownNumberOf(each) === number);
   if (elective && elective !== lab) return [];
   const hasRow = existsSync(page) && readFileSync(page, 'utf8').includes(`## Lab ${number}`);
-  const home = elective ? 'reference' : 'node';
+  const home = isOfNode(lab) ? 'node' : 'reference';
   return hasRow
     ? field('read', `your functions in the ${home}: ${shown(places, page)}#lab-${number}`)
     : [];

@@ -43,7 +43,7 @@ export const optionSpec: OptionSpec = {
   versus: { summary: 'runs your layer next to the reference, up to the first difference' },
   graft: {
     summary:
-      'runs a real node with your layer in it, among reference nodes; lab 15: three servers of yours',
+      'runs a real node with your layer in it, among reference nodes; lab 13: a swarm in one process; lab 15: three servers of yours',
   },
   gate: {
     value: 'NUMBER',

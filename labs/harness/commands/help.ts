@@ -3,7 +3,7 @@ import { describeWords, type OptionSpec } from '#reference/terminal/words.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
 import { COLUMNS_MAX, field, hanging, nextLine } from '../context/layout.ts';
-import { hasGraft } from '../graft/layer-labs.ts';
+import { graftPlace, hasGraft } from '../graft/layer-labs.ts';
 import { DAILY, optionSpec } from './grammar.ts';
 
 const wordsFor = async (lab: Lab): Promise<OptionSpec> => {
@@ -16,7 +16,8 @@ const wordsFor = async (lab: Lab): Promise<OptionSpec> => {
     ...(versus ? [] : ['versus']),
     ...(hasGraft(lab) ? [] : ['graft']),
   ]);
-  return Object.fromEntries(Object.entries(optionSpec).filter(([word]) => !lacking.has(word)));
+  const words = { ...optionSpec, graft: { summary: `runs your layer in ${graftPlace(lab)}` } };
+  return Object.fromEntries(Object.entries(words).filter(([word]) => !lacking.has(word)));
 };
 
 /** Prints the help, and gives the exit code. */

@@ -200,9 +200,7 @@ export const map = async (
   for (const note of classNotes(context)) say(...hanging('     ', note).map(paint.open));
   const capstone = hanging(
     'capstone  ',
-    hasCapstone
-      ? starred('passed', hasEarlierCapstone)
-      : 'final test: all your labs in one real node',
+    hasCapstone ? starred('passed', hasEarlierCapstone) : 'final test: all your labs together',
   );
   say(
     '',

@@ -86,7 +86,7 @@ export const labAfter = (lab: Lab, { assigned, electives, progressOf }: Known): 
     (other) => other !== lab && ['stub', 'begun'].includes(statusOf(progressOf(other))),
   );
 
-/** After a pass: the layer in the real node, once; then the map. */
+/** After a pass: the graft, once; then the map. */
 export const afterPass = (lab: Lab, { grafted = false }: LabProgress): string =>
   grafted || !hasGraft(lab) ? 'npm run lab' : `npm run lab ${lab.number} graft`;
 
@@ -109,7 +109,7 @@ const catchUp = ({ labs, electives, assigned, progressOf }: Known): Step | undef
   return { next: `npm run grade ${named.map(({ number }) => number).join(' ')}` };
 };
 
-/** Ungraded and begun work comes first, then the gate of what is done, then the next lab; at the end the real node. */
+/** Ungraded and begun work comes first, then the gate of what is done, then the next lab; at the end the capstone. */
 export const stepOf = (known: Known, places: Places): Step => {
   const grading = catchUp(known);
   if (grading) return grading;
@@ -143,7 +143,7 @@ export const stepOf = (known: Known, places: Places): Step => {
     next: elective ? `npm run lab ${elective.number}` : next,
     note: [
       'done',
-      `you have passed every lab, and all your layers ran in one real node. ${further}`,
+      `you have passed every lab, and your layers have passed the capstone together. ${further}`,
     ],
   };
 };

@@ -13,7 +13,7 @@ import { hanging, nextLine } from '../context/layout.ts';
 import { subjectOf, type FolderSubject, type Subject } from '../context/places.ts';
 import { changeNote, classNotes } from '../context/questions.ts';
 import { editorVariables } from '../grading/node/editor-debugger.ts';
-import { hasGraft, isLayer, makesLayers } from '../graft/layer-labs.ts';
+import { hasGraft, isLayer, isOfNode, makesLayers } from '../graft/layer-labs.ts';
 import type { LabAction } from './grammar.ts';
 import type { LabRequest } from './request.ts';
 import type { Grading } from './verdict/grader.ts';
@@ -28,7 +28,7 @@ const othersFor = async (
   if (!withMine) return [];
   const { NODE, otherLayers, othersOf } = await import('./with-mine.ts');
   const layers =
-    action === 'graft' && !lab.hasCluster ? NODE : ((await lab.checkpoint()).around ?? []);
+    action === 'graft' && isOfNode(lab) ? NODE : ((await lab.checkpoint()).around ?? []);
   const others = othersOf(lab, layers, context);
   const labs = others.map((other) => other.lab);
   for (const line of otherLayers(lab, layers, labs)) context.note(line);
@@ -149,7 +149,7 @@ const versus = async (
   return versus({ lab, subject }, seed, next);
 };
 
-/** The real node with this layer: a pass of it is remembered, so that the map goes on to what comes next. */
+/** The graft of this layer: a pass of it is remembered, so that the map goes on to what comes next. */
 const graft = async (
   lab: Lab,
   subject: FolderSubject,

@@ -5,7 +5,7 @@ import type { Naming } from '../naming.ts';
 import type { CommandContext } from '../context/context.ts';
 import { hanging } from '../context/layout.ts';
 import { mineOf } from '../context/places.ts';
-import { hasGraft } from '../graft/layer-labs.ts';
+import { isOfNode } from '../graft/layer-labs.ts';
 import { progressOf, statusOf } from '../learner/progress.ts';
 
 /** Every layer of a node. */
@@ -37,6 +37,6 @@ export const otherLayers = (
   const yours = mine.length === 0 ? [] : [`your ${mine.join(', ')}`];
   const references = rest.length === 0 ? [] : [`the reference for ${rest.join(', ')}`];
   const offer = `; npm run lab ${lab.number} graft with mine puts all your layers into a node`;
-  const none = `its checks run no other layer${hasGraft(lab) && !lab.hasCluster ? offer : ''}`;
+  const none = `its checks run no other layer${isOfNode(lab) ? offer : ''}`;
   return hanging('with mine  ', [...yours, ...references].join('; ') || none);
 };

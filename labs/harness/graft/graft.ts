@@ -25,10 +25,8 @@ import {
   tellOfDeliveries,
 } from '#reference/commands/local-cluster.ts';
 import { nodeName } from '#reference/commands/node-name.ts';
-import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { printLine } from '#reference/terminal/print.ts';
-import { describeWords, readWords, type OptionSpec } from '#reference/terminal/words.ts';
-import type { Lab } from '#labs/catalog.ts';
+import { readWords } from '#reference/terminal/words.ts';
 import { discardFolder } from '#start/busy-files.mjs';
 import { nextLine } from '../context/layout.ts';
 import { endOnSignals } from '../context/signals.ts';
@@ -38,33 +36,18 @@ import { withLoaded } from '../grading/with-loaded.ts';
 import type { CallCounts } from './calls.ts';
 import { throwIfOfDisk } from './disk-errors.ts';
 import type { Graft } from './guarding.ts';
-import { isOfNode } from './layer-labs.ts';
+import { help, optionSpec } from './help.ts';
+import { graftPlace, isOfNode } from './layer-labs.ts';
 import { NODE } from './limits.ts';
 import { LayerFault, story as commonStory, whoLacksWhat, type Cast, type Story } from './story.ts';
 import { survey } from './survey.ts';
 import { tellSwarm } from './swarm.ts';
 import { createFittedTeller, faultLines } from './telling.ts';
 import { readTrouble, troubleOfEnd, troubleWords, type Grafted, type Trouble } from './trouble.ts';
-import { fail, placed, print, unfinishedWords, type Naming } from '../naming.ts';
-
-const optionSpec: OptionSpec = { help: { summary: 'these lines' } };
+import { commandOf, fail, placed, print, unfinishedWords, type Naming } from '../naming.ts';
 
 /** A node that has not stopped after this time is killed: none of its data needs to be kept. */
 const STOP_TIMEOUT_MS = 500;
-
-const help = (lab: Lab): number => {
-  print(
-    commandsHere(
-      lab.hasCluster
-        ? `npm run lab ${lab.number} graft [of PATH]: your Raft in three real processes, which are killed while clients pay.`
-        : `npm run lab ${lab.number} graft [of PATH] [with mine]: runs your layer in a real node, with two other nodes.`,
-    ),
-    '',
-    ...describeWords(optionSpec),
-    nextLine(`npm run lab ${lab.number} graft`),
-  );
-  return EXIT.ok;
-};
 
 /** The layers that go into a node; or the exit code, when all has been said. */
 const prepare = async (
@@ -162,7 +145,8 @@ const rehearse = async (
   const labs = grafts.map(({ lab }) => lab.number);
   await foundTogether([ann, yours, ben, ...without], 'a graft');
   const grafted = shared.length > 0 ? actors : [yours];
-  return { yours, ann, ben, actors, grafted, labs, absent: without, say };
+  const failing = grafts.at(-1)?.failing ?? [];
+  return { yours, ann, ben, actors, grafted, labs, failing, absent: without, say };
 };
 
 /** A promise that somebody keeps from outside. */
@@ -180,6 +164,12 @@ export type StoryEnding =
   | { readonly how: 'trouble'; readonly trouble: Trouble }
   | { readonly how: 'failed'; readonly error: unknown };
 
+/** The last lines after a story that was told to its end. That is no pass for code that fails a check. */
+const closingLines = (naming: Naming, { failing = [] }: Grafted): string[] =>
+  failing.length === 0
+    ? [nextLine('npm run lab')]
+    : [`this run did not show the mistake that ${failing[0]} finds`, nextLine(commandOf(naming))];
+
 /** What is said of the end, and the exit code. */
 const conclude = async (
   ending: StoryEnding,
@@ -195,7 +185,7 @@ const conclude = async (
           `done: your layer ran in ${grafted.length > 1 ? 'three real nodes' : 'a real node'}, and all three agreed`,
         ),
       );
-      print(nextLine('npm run lab'));
+      print(...closingLines(naming, grafts.at(-1)!));
       return EXIT.ok;
     case 'interrupted':
       say('interrupted');
@@ -352,7 +342,7 @@ const performAll = async (naming: Naming, grafts: readonly Grafted[]): Promise<n
   print(
     chalk.green.bold('done: the agents of the swarm ran your layer'),
     `no node has a layer "${layer}", so no node is started`,
-    nextLine('npm run lab'),
+    ...closingLines(naming, grafts.at(-1)!),
   );
   return EXIT.ok;
 };
@@ -371,13 +361,8 @@ export const graft = async (
   if (process.env['NO_COLOR']) chalk.level = 0;
   const listenNoMore = endOnSignals();
   // The checks are run first, and the nodes need a moment to start: nobody should wait before an empty screen.
-  const { layer, number, swarmStory } = naming.lab;
-  const places = [
-    ...(swarmStory ? ['many agents in one process'] : []),
-    ...(isOfNode(naming.lab) ? ['a real node'] : []),
-    ...(naming.lab.hasCluster ? ['three real servers'] : []),
-  ];
-  print(`running the ${layer} layer of lab ${number} in ${places.join(', then in ')} ...`);
+  const { lab } = naming;
+  print(`running the ${lab.layer} layer of lab ${lab.number} in ${graftPlace(lab)} ...`);
   const grafts = await prepare(naming, others);
   listenNoMore();
   return typeof grafts === 'number' ? grafts : performAll(naming, grafts);

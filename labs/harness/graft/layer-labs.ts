@@ -36,6 +36,14 @@ export const objectionTo = (lab: Lab): string | undefined => {
 export const hasGraft = (lab: Lab): boolean =>
   isOfNode(lab) || lab.swarmStory !== undefined || lab.hasCluster === true;
 
+/** Where `graft` runs the code of a lab, such as `a real node`. */
+export const graftPlace = (lab: Lab): string =>
+  [
+    ...(lab.swarmStory ? ['many agents in one process'] : []),
+    ...(isOfNode(lab) ? ['a real node'] : []),
+    ...(lab.hasCluster ? ['three real servers'] : []),
+  ].join(', then in ');
+
 /** Whether its adapter makes any layer. A lab of an earlier release needed an adapter, so it may have an empty one. */
 export const makesLayers = async (lab: Lab): Promise<boolean> => {
   const adapter = await lab.adapter?.();

@@ -27,6 +27,8 @@ export interface Cast extends LocalCluster {
   readonly grafted: readonly Actor[];
   /** Numbers of the labs whose layers these run. */
   readonly labs: readonly string[];
+  /** The checks of the played lab that the learner's code is known to fail. */
+  readonly failing: readonly string[];
   /** Members of the cooperative whose nodes nobody starts. */
   readonly absent: readonly Actor[];
 }

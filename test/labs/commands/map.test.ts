@@ -66,7 +66,7 @@ describe('the map', () => {
   it('shows points, and one next command: the lab, the gate, the real node, the capstone', async () => {
     await map(context, false, [LAB]);
     expect(context.said()).toMatch(
-      /phase 3 {2}Systems\n {5}07 {2}Gossip sync {2}chapter 08 {2}gossip {2}not begun, 7 hours\n {5}gate 3: [^\n]*\ncapstone {2}final test: all your labs in one real node\n\n {5}read {6}\S*modules\/08-network-and-gossip.md\n {5}book {6}npm run lab 07 read\n {5}next {6}npm run lab 07$/,
+      /phase 3 {2}Systems\n {5}07 {2}Gossip sync {2}chapter 08 {2}gossip {2}not begun, 7 hours\n {5}gate 3: [^\n]*\ncapstone {2}final test: all your labs together\n\n {5}read {6}\S*modules\/08-network-and-gossip.md\n {5}book {6}npm run lab 07 read\n {5}next {6}npm run lab 07$/,
     );
     graded(LAB.name, {
       verdicts: { a: 'pass', b: 'fail' },
