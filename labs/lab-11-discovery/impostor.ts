@@ -1,4 +1,4 @@
-/** Announces any DID on loopback, at a port where no node is. It notices who dials there, and never answers. */
+/** Ports on loopback where no node is, and announcements of any DID at such a port. */
 import { randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
@@ -15,25 +15,25 @@ const LOOPBACK = '127.0.0.1';
 
 export interface Impostor {
   readonly address: string;
-  /** Packets or connections that have come to this port. */
+  /** Packets or connections that have come to this port of 127.0.0.1. */
   readonly dialled: number;
   close(): Promise<void>;
 }
 
-/** A port that answers nobody, and the address under which a node would dial it. */
-type Trap = (onDial: () => void) => Promise<{ readonly address: string; close(): void }>;
+/** A port that answers nobody, and the address under which a node would dial it. Port 0 is any free port. */
+type Trap = (wanted: number, onDial: () => void) => Promise<{ readonly address: string; close(): void }>;
 
 const TRAPS: { readonly [Name in Actor['transport']]: Trap } = {
-  async QUIC(onDial) {
-    const socket = createSocket('udp4', onDial).bind(0, LOOPBACK);
+  async QUIC(wanted, onDial) {
+    const socket = createSocket('udp4', onDial).bind(wanted, LOOPBACK);
     await once(socket, 'listening');
     return { address: `${LOOPBACK}:${socket.address().port}`, close: () => socket.close() };
   },
-  async WebTransport(onDial) {
+  async WebTransport(wanted, onDial) {
     const server = createServer((socket) => {
       onDial();
       socket.destroy();
-    }).listen(0, LOOPBACK);
+    }).listen(wanted, LOOPBACK);
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;
     const certificate = randomBytes(32).toString('base64url');
@@ -41,10 +41,25 @@ const TRAPS: { readonly [Name in Actor['transport']]: Trap } = {
   },
 };
 
-/** Rejects with a Fault if this machine has no multicast: then nodes cannot find each other either. */
-export const announce = async (did: Did, transport: Actor['transport']): Promise<Impostor> => {
+/** Takes the port of a node that has ended, so that the node must choose another one. Gives a function that frees it. */
+export const occupy = async (address: string, transport: Actor['transport']): Promise<() => void> => {
+  try {
+    return (await TRAPS[transport](parseAddress(address)!.port, () => {})).close;
+  } catch (error) {
+    // Another program was faster, which has the same effect.
+    if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') return () => {};
+    throw error;
+  }
+};
+
+/**
+ * Announces a DID at a free port of `host`, which is a loopback address. Rejects with a Fault if this machine has no
+ * multicast: then nodes cannot find each other either.
+ */
+export const announce = async (did: Did, transport: Actor['transport'], host = LOOPBACK): Promise<Impostor> => {
   let dialled = 0;
-  const { address, close } = await TRAPS[transport](() => (dialled += 1));
+  const { address: bound, close } = await TRAPS[transport](0, () => (dialled += 1));
+  const address = bound.replace(LOOPBACK, host);
   const mdns = await startMdns({
     self: did,
     version: PROTOCOL,

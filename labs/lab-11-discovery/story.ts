@@ -5,14 +5,32 @@
  */
 import { randomBytes } from 'node:crypto';
 import chalk from 'chalk';
+import type { Place } from '#checkpoint';
 import { addressOf, agree, allLinked, pad, pay } from '#reference/commands/local-cluster.ts';
-import { within } from '#reference/commands/node-process.ts';
+import { within, type Actor } from '#reference/commands/node-process.ts';
 import { encodeDid } from '#reference/layers/records/did.ts';
-import type { Cast, Story } from '../harness/graft/story.ts';
-import { announce } from './impostor.ts';
+import { LayerFault, type Cast, type Story } from '../harness/graft/story.ts';
+import { waitForTap } from '../harness/graft/tap.ts';
+import { announce, occupy, type Impostor } from './impostor.ts';
+import { createTap, type Report } from './tap.ts';
+
+const TAKE: Place = { file: 'table.ts', symbol: 'take' };
+const PLACES: Place = { file: 'table.ts', symbol: 'places' };
 
 /** A node dials as soon as a peer is announced. */
 const DIAL_MS = 10_000;
+/** The lab assumes that an attacker has another host than ann. No table could tell the two apart otherwise. */
+const ATTACKER_HOST = '127.0.0.66';
+
+/** Host and port, without the hash of a certificate. */
+const short = (address: string): string => address.replace(/\/.*/, '');
+
+/** Waits until yours has received this announcement. Gives the addresses that its table then had for the peer. */
+const tableAfter = async ({ yours }: Cast, { name, did }: Actor, address: string): Promise<readonly string[]> => {
+  const what = `your node to receive the announcement of ${name} at ${short(address)}`;
+  const report = await waitForTap<Report>(yours, what, (each) => each[did]?.[address] !== undefined);
+  return report[did]![address]!;
+};
 
 /** Only yours runs, so the packet that comes is its own. */
 const dialsNobody = async ({ yours, say }: Cast): Promise<void> => {
@@ -34,6 +52,14 @@ const findEachOther = async (cast: Cast): Promise<void> => {
   const { yours, ann, ben, actors, say } = cast;
   say(chalk.bold('ann and ben start; nobody tells them an address either'));
   await Promise.all([ann.start(), ben.start()]);
+  for (const peer of [ann, ben]) {
+    const address = await addressOf(peer);
+    if (!(await tableAfter(cast, peer, address)).includes(address)) {
+      const saw = `${peer.name} is announced at ${short(address)}, and your table lacks that address`;
+      throw new LayerFault(saw, 'a new peer gets into a table that is not full', TAKE);
+    }
+    say(`${pad('yours')} finds ${peer.name} at ${short(address)}`);
+  }
   await allLinked(actors);
   say(`all three have found each other by mDNS, and are connected over ${yours.transport}`);
   await pay(cast, ann, yours, '10');
@@ -41,27 +67,57 @@ const findEachOther = async (cast: Cast): Promise<void> => {
   await agree(cast, { yours: '+7.00', ann: '-10.00', ben: '+3.00', sum: '0.00' });
 };
 
+/** A correct table may lack the true address for a while too. Only check 11.7 runs long enough to tell the difference. */
+const tellIfHidden = ({ failing, say }: Cast, table: readonly string[], address: string): void => {
+  if (table.includes(address)) return say("your table has ann's true address, so your node can dial her");
+  const saw = `your table lacks ann's true address ${short(address)}, so your node cannot dial her`;
+  if (failing.includes('11.7')) {
+    throw new LayerFault(saw, 'her address is missing for at most 120 s in ten minutes, as check 11.7 measures it', PLACES);
+  }
+  say(`${saw}. Check 11.7 allows that for 120 s. Here she dials your node`);
+};
+
 const comesBack = async (cast: Cast): Promise<void> => {
   const { yours, ann, actors, say } = cast;
+  const liars: Impostor[] = [];
+  const show = async (address: string): Promise<readonly string[]> => {
+    const table = await tableAfter(cast, ann, address);
+    say(`${pad('yours')} has ${table.length > 0 ? `ann at ${table.map(short).join(' and ')}` : 'no address of ann'}`);
+    return table;
+  };
+  const spoof = async (): Promise<readonly string[]> => {
+    const liar = await announce(ann.did, ann.transport, ATTACKER_HOST);
+    liars.push(liar);
+    say(`an attacker announces that ann is at ${short(liar.address)}`);
+    return show(liar.address);
+  };
+
   const before = await addressOf(ann);
   await ann.kill();
-  say(chalk.bold('ann is killed with SIGKILL, so she says no goodbye'));
-  const liar = await announce(ann.did, ann.transport);
+  // A node returns to its last port if that is free.
+  const free = await occupy(before, ann.transport);
   try {
-    say(`an attacker announces that ann is at ${liar.address}`);
+    say(chalk.bold('ann is killed with SIGKILL, so she says no goodbye; another program takes her port'));
+    await spoof();
     await ann.start();
-    say(`${pad('ann')} was at ${before}, and is back at ${await addressOf(ann)}`);
+    const after = await addressOf(ann);
+    if (short(after) === short(before)) throw new Error('in the story of lab 11, ann has not moved');
+    say(`${pad('ann')} was at ${short(before)}, and is back at ${short(after)}`);
+    await show(after);
+    tellIfHidden(cast, await spoof(), after);
     await allLinked(actors);
     say('all three are connected again: the handshake shows who is ann');
     await pay(cast, ann, yours, '1');
     await agree(cast, { yours: '+8.00', ann: '-11.00', ben: '+3.00', sum: '0.00' });
   } finally {
-    await liar.close();
+    free();
+    await Promise.all(liars.map((liar) => liar.close()));
   }
 };
 
 export const story: Story = {
   multicast: true,
+  createTap,
   async tell(cast) {
     await dialsNobody(cast);
     await findEachOther(cast);
