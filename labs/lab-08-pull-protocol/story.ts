@@ -5,6 +5,7 @@
  * entries on each. Yours has the ones, and ben has the others. No version vector shows that.
  */
 import chalk from 'chalk';
+import type { Place } from '#checkpoint';
 import type { SignedRecord } from '#contracts/records.ts';
 import { within, type Actor } from '#reference/commands/node-process.ts';
 import { pad } from '#reference/commands/local-cluster.ts';
@@ -14,7 +15,13 @@ import { readIdentity } from '#reference/operations/home/key-and-genesis.ts';
 import { readControl, readMetrics } from '#reference/operations/serving/client.ts';
 import { create as createRecords } from '#reference/layers/records/records.ts';
 import { counted } from '../harness/context/layout.ts';
-import { finding, type Cast, type Story } from '../harness/graft/story.ts';
+import { finding, LayerFault, type Cast, type Story } from '../harness/graft/story.ts';
+import { askTap } from '../harness/graft/tap.ts';
+import type { Run } from './given.ts';
+import { createTap, type Report } from './tap.ts';
+
+const LACKING: Place = { file: 'clocks.ts', symbol: 'lacking' };
+const FILL: Place = { file: 'filter.ts', symbol: 'fill' };
 
 const PAYMENTS = 300;
 const BRANCH = 60;
@@ -59,13 +66,50 @@ const filtersAt = async ({ home }: Actor): Promise<number> => {
   return Number(/^icn_gossip_bloom_fp_rate_count\S* (\d+)/m.exec(text)?.[1] ?? 0);
 };
 
-const away = async ({ yours, ann, ben, actors, say }: Cast): Promise<void> => {
+/** A wrong `lacking` can return hundreds of ranges. */
+const RANGES_SHOWN = 3;
+
+/** `ann 2..151, ben 2..151`. */
+const rangesText = ({ actors }: Cast, runs: readonly Run[]): string => {
+  const nameOf = (author: string): string => actors.find(({ did }) => did === author)?.name ?? author;
+  const texts = runs.map(({ author, from, to }) => `${nameOf(author)} ${from}..${to}`).sort();
+  const more = texts.length > RANGES_SHOWN ? ` and ${texts.length - RANGES_SHOWN} more` : '';
+  return `${texts.slice(0, RANGES_SHOWN).join(', ')}${more}` || 'nothing';
+};
+
+/** Says what `lacking` has asked for. With a gossip of lab 07, the node may not have called it. */
+const tellRanges = async (cast: Cast): Promise<void> => {
+  const { ranges } = await askTap<Report>(cast.yours);
+  if (!ranges) return;
+  const [asked, missing] = [rangesText(cast, ranges.asked), rangesText(cast, ranges.missing)];
+  if (asked !== missing) {
+    throw new LayerFault(`your node is back, and your code asks for ${asked}`, `${missing}, the entries that it lacks`, LACKING);
+  }
+  cast.say(`${pad('yours')} compares version vectors, and asks for ${asked}`);
+};
+
+/** Says what `fill` has made, if the node has called it. */
+const tellFilter = async ({ yours, say }: Cast): Promise<void> => {
+  const { filter } = await askTap<Report>(yours);
+  if (!filter) return;
+  const { ids, bits, found } = filter;
+  if (found < ids) {
+    const saw = `ben finds only ${found} of your ${ids} ids in your Bloom filter, so he sends entries that you have`;
+    throw new LayerFault(saw, 'all of them, because a Bloom filter has no false negatives', FILL);
+  }
+  say(`${pad('yours')} puts its ${ids} ids into a Bloom filter of ${bits} bits`);
+};
+
+const away = async (cast: Cast): Promise<void> => {
+  const { yours, ann, ben, actors, say } = cast;
   say(chalk.bold(`your node is offline; ann and ben sign ${PAYMENTS} entries`));
   await yours.ask('network.fault', { cut: ['ann', 'ben'] });
   await Promise.all([payOften(ann, ben, PAYMENTS / 2), payOften(ben, ann, PAYMENTS / 2)]);
   const before = await pullsOf(yours);
+  await askTap(yours, 'forget');
   await yours.ask('network.fault', { heal: true });
-  const records = await sameOn(actors);
+  // A wrong request is also the best explanation if the node never catches up.
+  const records = await sameOn(actors).finally(() => tellRanges(cast));
   const pulls = (await pullsOf(yours)) - before;
   say(`${pad('yours')} is back, and has all ${records} entries after ${counted(pulls, 'pull')}`);
 };
@@ -102,9 +146,10 @@ const forked = async (cast: Cast): Promise<void> => {
   await ben.ask('ledger.import', { lines: second! });
   say('your node has the entries of the first computer, and ben has those of the second one');
   const before = await filtersAt(ben);
+  await askTap(yours, 'forget');
   await yours.ask('network.fault', { heal: true });
   say('your node connects to ben: their version vectors are equal, and their entries are not');
-  await sameOn([yours, ben]);
+  await sameOn([yours, ben]).finally(() => tellFilter(cast));
   const filters = (await filtersAt(ben)) - before;
   // A gossip of lab 07 asks for what version vectors show, and for single entries by id.
   const isOtherGossip = labs.includes('07');
@@ -117,6 +162,7 @@ const forked = async (cast: Cast): Promise<void> => {
 
 export const story: Story = {
   quiet: true,
+  createTap,
   async tell(cast) {
     await finding(cast);
     await away(cast);

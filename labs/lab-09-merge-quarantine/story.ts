@@ -4,6 +4,7 @@
  * All three nodes run the learner's layers, because nodes with different rules would show different balances.
  */
 import chalk from 'chalk';
+import type { Place } from '#checkpoint';
 import { Fault } from '#contracts/faults.ts';
 import type { EntryBody, SignedRecord } from '#contracts/records.ts';
 import { within, type Actor } from '#reference/commands/node-process.ts';
@@ -13,7 +14,9 @@ import { create as createContent } from '#reference/layers/content/content.ts';
 import { readIdentity } from '#reference/operations/home/key-and-genesis.ts';
 import { create as createRecords } from '#reference/layers/records/records.ts';
 import { counted } from '../harness/context/layout.ts';
-import { finding, type Cast, type Story } from '../harness/graft/story.ts';
+import { finding, LayerFault, type Cast, type Story } from '../harness/graft/story.ts';
+
+const STANDING: Place = { file: 'forks.ts', symbol: 'standing' };
 
 const AGREE_MS = 6_000;
 /** Each of the two entries pays so many. */
@@ -45,17 +48,28 @@ const signTwice = async ({ ann }: Cast, payees: readonly Actor[]): Promise<reado
   });
 };
 
-/** The balances that all nodes show, as soon as each has both entries. */
-const balancesWithFork = ({ actors }: Cast): Promise<Sums> =>
-  within('all three nodes to have both entries and the same balances', AGREE_MS, async () => {
-    const forks = await Promise.all(actors.map((actor) => actor.ask('ledger.conflicts', {})));
-    const [first, ...others] = await Promise.all(actors.map(balancesOf));
-    const isAlike = others.every((each) => JSON.stringify(each) === JSON.stringify(first));
-    if (!isAlike || forks.some(({ length }) => length === 0)) return undefined;
-    // In the same columns as before.
-    const names = [...actors.map(({ name }) => name), 'sum'];
-    return Object.fromEntries(names.map((name) => [name, first![name]!]));
-  });
+/** The balances that all nodes show, as soon as each has both entries. Rejects with a `LayerFault` if they differ. */
+const balancesWithFork = async ({ actors }: Cast): Promise<Sums> => {
+  const names = actors.map(({ name }) => name);
+  let seen: readonly Sums[] = [];
+  try {
+    return await within('all three nodes to have both entries', AGREE_MS, async () => {
+      const forks = await Promise.all(actors.map((actor) => actor.ask('ledger.conflicts', {})));
+      if (forks.some(({ length }) => length === 0)) return undefined;
+      seen = await Promise.all(actors.map(balancesOf));
+      if (seen.some((each) => JSON.stringify(each) !== JSON.stringify(seen[0]))) return undefined;
+      // In the same columns as before.
+      return Object.fromEntries([...names, 'sum'].map((name) => [name, seen[0]![name]!]));
+    });
+  } catch (error) {
+    const account = names.find((name) => seen.some((each) => each[name] !== seen[0]![name]));
+    if (account === undefined) throw error;
+    const shown = seen.map((sums, index) => `${sums[account]} on ${nodeName(names[index]!)}`);
+    const whose = account === 'yours' ? 'your' : `${account}'s`;
+    const saw = `all three nodes have both entries, and ${whose} balance is ${shown.join(', ')}`;
+    throw new LayerFault(saw, 'the same balances, in whichever order the entries have arrived', STANDING);
+  }
+};
 
 /** The rivals that count, as the balances show it. All that was signed before them must still count. */
 const countingIn = (rivals: readonly Rival[], before: Sums, sums: Sums): readonly Rival[] => {

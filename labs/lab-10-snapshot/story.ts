@@ -3,11 +3,14 @@
  * killed once at each call that the learner's `save` makes. After each start, every topic that was saved is there.
  */
 import chalk from 'chalk';
+import type { Place } from '#checkpoint';
 import { Fault } from '#contracts/faults.ts';
 import type { Topic } from '#contracts/identifiers.ts';
 import { agree, introduce, pad } from '#reference/commands/local-cluster.ts';
-import { finding, type Cast, type Story } from '../harness/graft/story.ts';
+import { finding, LayerFault, type Cast, type Story } from '../harness/graft/story.ts';
 import { killAt, killedAt } from './killing.ts';
+
+const SAVE: Place = { file: 'store.ts', symbol: 'save' };
 
 /** For a `save` that makes many calls: the rest of them is not tried. */
 const KILLS_MAX = 12;
@@ -56,6 +59,7 @@ export const story: Story = {
       const count = saved.length === 1 ? 'its topic is' : `its ${saved.length} topics are`;
       say(`${pad('yours')} killed at "${call}"; after the next start, ${count} there`);
     }
+    if (kills === 0) throw new LayerFault('your node saves a new topic, and nothing changes on its disk', 'a write', SAVE);
     const which = kills === KILLS_MAX ? `the first ${kills} calls` : 'each call';
     say(`your node was killed at ${which} with which a save changes the disk`);
     say('the page cache keeps what a killed process has written');
