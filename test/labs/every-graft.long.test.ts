@@ -5,7 +5,11 @@ import { launch, temporary, within } from '#test/support/command.ts';
 
 /** What a story must have shown besides its exit code. */
 const SHOWN: { readonly [lab: string]: readonly RegExp[] } = {
-  '11': [/your node dials dora[^]*are connected again/],
+  '08': [/asks for ann 2\.\.\d+, ben 2\.\.\d+ .* puts its 363 ids into a Bloom filter/],
+  '11': [
+    /your node dials dora.* finds ann .* finds ben /,
+    /ann was at (\S+), and is back at (?!\1 ).* your table has ann's true address.* are connected again/,
+  ],
   '12': [
     /1000 agents, 333 crash: all 667 others decide/,
     /1000 agents, 333 equivocate: all 667 others decide/,

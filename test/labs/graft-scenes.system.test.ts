@@ -1,4 +1,7 @@
-/** The grafts of labs 01 to 06: each shows its own lab, and ends in that scene if the layer lacks its point. */
+/**
+ * Each graft shows its own lab, and ends in that scene if the layer lacks its point. Lab 07 is in graft.system.test.ts,
+ * and lab 15 in its own folder. every-graft.long.test.ts plays the solutions from lab 08 on.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -7,10 +10,25 @@ import type { Edit } from '#labs/harness/grading/subject.ts';
 import { inFile } from '#labs/harness/matrix/mutant.ts';
 import { mutantsOf, solutionOf } from '#labs/harness/matrix/subjects.ts';
 import { launch, temporary, within } from '#test/support/command.ts';
-import { itSampled } from '#test/support/variants.ts';
+import { itSampled, VARIANT } from '#test/support/variants.ts';
 
-/** Grafts the solution with these edits. The text is one line, without the seconds and the next command. */
-const graft = async (number: string, edits: readonly Edit[] = []) => {
+/** Types `npm run lab WORDS`. The text is one line, without the seconds and the next command. */
+const type = async (...words: readonly string[]) => {
+  const program = ['reference/start/start.mjs', 'labs/cli.ts', ...words];
+  const env = { MURMURATION_STATE: temporary() };
+  const { code, out, err } = await within(
+    words.join(' '),
+    launch(process.execPath, program, { env }).ended,
+  );
+  const text = out
+    .replaceAll(/^ *\d+\.\d\d s |^ +next .*/gm, '')
+    .replaceAll(/\s+/g, ' ')
+    .trim();
+  return { code, text, err };
+};
+
+/** Grafts the solution with these edits. */
+const graft = (number: string, edits: readonly Edit[] = []) => {
   const lab = findLab(number)!;
   const folder = temporary();
   for (const file of lab.files) {
@@ -22,17 +40,7 @@ const graft = async (number: string, edits: readonly Edit[] = []) => {
       );
     writeFileSync(join(folder, file), text);
   }
-  const words = ['reference/start/start.mjs', 'labs/cli.ts', number, 'graft', 'of', folder];
-  const env = { MURMURATION_STATE: temporary() };
-  const { code, out, err } = await within(
-    'the graft',
-    launch(process.execPath, words, { env }).ended,
-  );
-  const text = out
-    .replaceAll(/^ *\d+\.\d\d s |^ +next .*/gm, '')
-    .replaceAll(/\s+/g, ' ')
-    .trim();
-  return { code, text, err };
+  return type(number, 'graft', 'of', folder);
 };
 
 it.each([
@@ -71,9 +79,17 @@ const EDITS: { readonly [name: string]: readonly Edit[] } = {
     'if (waiting.length === capacity) waiting.shift();',
   ),
   'accepts-everything': inFile('ledger.ts')('return objection(entry) ??', "return 'accepted' ??"),
+  'writes-nothing': inFile('store.ts')("disk.write('new', seal(text));", 'if (text) return;'),
 };
 
-itSampled([
+/** Grafts a layer of `EDITS`, or a mutant of the lab. */
+const graftWrong = async (number: string, name: string) =>
+  graft(
+    number,
+    EDITS[name] ?? (await mutantsOf(findLab(number)!)).find((each) => each.name === name)!.edits,
+  );
+
+const WRONG_LAYERS: readonly [lab: string, layer: string, ending: RegExp][] = [
   [
     '01',
     'sorts-the-top',
@@ -115,12 +131,72 @@ itSampled([
   ],
   ['06', 'id-is-enough', /accepts a forgery.* expected: signature_invalid.*record.ts:\d+ open$/],
   ['06', 'covers-both-dids', /a replay attack succeeds.*hello.ts:\d+ helloText$/],
-])('lab %s fails with the layer %s', async (number, name, ending) => {
-  const edits =
-    EDITS[name] ?? (await mutantsOf(findLab(number)!)).find((each) => each.name === name)!.edits;
-  expect(await graft(number, edits)).toEqual({
-    code: 1,
+  ['08', 'newest-only', /asks for ann (\d+)\.\.\1, .* expected: ann 2\.\..*clocks.ts:\d+ lacking$/],
+  [
+    '08',
+    'bits-from-the-left',
+    /finds only \d+ of your 363 ids in your Bloom filter.*filter.ts:\d+ fill$/,
+  ],
+  [
+    '09',
+    'first-come',
+    /your balance is \+9.00 on your node, .* \+7.00 on ben .*forks.ts:\d+ standing$/,
+  ],
+  [
+    '10',
+    'writes-over-the-state',
+    /killed at "write state", and after the next start the topic garden:1 is gone/,
+  ],
+  ['10', 'writes-nothing', /nothing changes on its disk .*store.ts:\d+ save$/],
+  [
+    '11',
+    'newest-wins',
+    /ann was at (\S+), and is back at (?!\1 )(\S+) your node has ann at \2 an attacker announces that ann is at (\S+) your node has ann at \3 your table lacks ann's true address \2, .*table.ts:\d+ places$/,
+  ],
+  [
+    '11',
+    'first-stays',
+    /ann was at (\S+), and is back at (?!\1 )(\S+) your node has ann at \1 .* lacks ann's true address \2, /,
+  ],
+  [
+    '12',
+    'a-majority-is-a-majority',
+    /10 agents, 3 equivocate: split: .* two states of one version$/,
+  ],
+  [
+    '13',
+    'one-ambassador',
+    /1 000 000 agents, .* only \d+ \d{3} of 900 000 agents ever get the update$/,
+  ],
+];
+
+itSampled(WRONG_LAYERS, ([, name]) => ['sorts-the-top', 'newest-wins'].includes(name))(
+  'lab %s fails with the layer %s',
+  async (number, name, ending) => {
+    expect(await graftWrong(number, name)).toEqual({
+      code: 1,
+      err: '',
+      text: expect.stringMatching(ending),
+    });
+  },
+);
+
+it('lab 10 does not find a missing fsync, and says so', VARIANT, async () => {
+  expect(await graftWrong('10', 'never-syncs')).toEqual({
+    code: 0,
     err: '',
-    text: expect.stringMatching(ending),
+    text: expect.stringMatching(/agreed this run did not show the mistake that 10\.3 finds$/),
   });
+});
+
+itSampled([
+  ['13 graft help', 'many agents in one process. It starts no node'],
+  ['13 help', 'graft runs your layer in many agents in one process gate'],
+  ['15 help', 'graft runs your layer in three real servers gate'],
+  ['13 of solution', 'your functions in the reference'],
+  ['13 graft of solution with mine', 'its checks run no other layer running the hierarchy layer'],
+])('lab %s promises no node', async (words, said) => {
+  const { code, text } = await type(...words.split(' '));
+  expect({ code, text }).toEqual({ code: 0, text: expect.stringContaining(said) });
+  expect(text).not.toContain('real node');
 });
