@@ -79,6 +79,11 @@ const EDITS: { readonly [name: string]: readonly Edit[] } = {
     'if (waiting.length === capacity) waiting.shift();',
   ),
   'accepts-everything': inFile('ledger.ts')('return objection(entry) ??', "return 'accepted' ??"),
+  // Right for the sizes of the swarms, and wrong for five stewards.
+  'two-f-plus-one': inFile('quorum.ts')(
+    'Math.floor((members + faultyMax) / 2) + 1',
+    '2 * faultyMax + 1',
+  ),
   'writes-nothing': inFile('store.ts')("disk.write('new', seal(text));", 'if (text) return;'),
 };
 
@@ -131,6 +136,7 @@ const WRONG_LAYERS: readonly [lab: string, layer: string, ending: RegExp][] = [
   ],
   ['06', 'id-is-enough', /accepts a forgery.* expected: signature_invalid.*record.ts:\d+ open$/],
   ['06', 'covers-both-dids', /a replay attack succeeds.*hello.ts:\d+ helloText$/],
+  ['06', 'covers-both-nonces', /a man in the middle succeeds.*hello.ts:\d+ helloText$/],
   ['08', 'newest-only', /asks for ann (\d+)\.\.\1, .* expected: ann 2\.\..*clocks.ts:\d+ lacking$/],
   [
     '08',
@@ -163,6 +169,7 @@ const WRONG_LAYERS: readonly [lab: string, layer: string, ending: RegExp][] = [
     'a-majority-is-a-majority',
     /10 agents, 3 equivocate: split: .* two states of one version$/,
   ],
+  ['12', 'two-f-plus-one', /by your quorum, 3 of 5 stewards could decide/],
   [
     '13',
     'one-ambassador',
