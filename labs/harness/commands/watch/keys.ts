@@ -6,7 +6,7 @@ import { readText } from '../../book/contents.ts';
 import type { CommandContext } from '../../context/context.ts';
 import { hanging } from '../../context/layout.ts';
 import { replay } from '../../grading/grade.ts';
-import { hasGraft, isOfNode } from '../../graft/layer-labs.ts';
+import { graftPlace, hasGraft } from '../../graft/layer-labs.ts';
 import { showCase } from '../case.ts';
 import { linesOf } from '../grade-lab.ts';
 import { hint } from '../hints.ts';
@@ -164,8 +164,7 @@ const nodeKey: Offer = (situation) => {
   const isDone = known.labs.every((lab) => statusOf(known.progressOf(lab)) === 'yours');
   if (isDone && !known.hasCapstone) return keyFor('capstone', 'for the capstone');
   const { grafted } = known.progressOf(grading.lab);
-  const home = isOfNode(grading.lab) ? 'in a real node' : 'outside the checks';
-  const advice = grafted ? undefined : `to run your code ${home}`;
+  const advice = grafted ? undefined : `to run your code in ${graftPlace(grading.lab)}`;
   return hasGraft(grading.lab) && keyFor('graft', advice, [grading.lab.number, 'graft']);
 };
 
