@@ -91,7 +91,7 @@ export const nothingReturned = (source: string): Mismatch => ({
 const isList = (form: Form): form is readonly [Form] => Array.isArray(form);
 
 const formText = (form: Form): string => {
-  if (form === 'any') return 'a number, a string, a list or an object';
+  if (form === 'any') return 'a value like the one in the example';
   if (typeof form === 'string') return `a ${form}`;
   if (isList(form))
     return form[0] === 'number' || form[0] === 'string' ? `a list of ${form[0]}s` : 'a list';

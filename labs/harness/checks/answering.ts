@@ -200,13 +200,12 @@ export const witnessing = <Input, Witness>({
       const words = { input: `${shown}: ${printed(answer)}`, saw: harms.join(', ') || outcome };
       return { finding: { ...finding, ...words, ...(trace && { trace }) }, played };
     };
-    const nothing = 'nothing is wrong at the end';
     const right = play(input, found.witness);
     if (right.harms.length > 0) {
       return tell(right, {
         diagnosis: 'witness-too-strong',
-        headline: `Your answer also breaks ${subjects} without the fault`,
-        expected: nothing,
+        headline: `Your answer breaks ${subjects} that do not have the fault`,
+        expected: `no failure on ${subjects} without the fault`,
         because: `find an answer that only the fault turns into a failure: correct ${subjects} must get through it`,
       });
     }
@@ -217,7 +216,7 @@ export const witnessing = <Input, Witness>({
         headline: `Your answer does not break ${subjects} with the fault`,
         expected: text,
         because:
-          'only the state at the end counts: find an answer after which the fault has left it wrong',
+          'the fault does harm only in some situations, and your answer must bring one of them about',
       });
     }
     if (!isMet(faulty.harms, found.witness)) {
@@ -234,7 +233,7 @@ export const witnessing = <Input, Witness>({
       return tell(other, {
         diagnosis: 'witness-of-two-faults',
         headline: `Your answer also breaks ${subjects} with another fault: ${fault}`,
-        expected: nothing,
+        expected: `no failure on ${subjects} with ${fault}`,
         because: `find an answer that breaks only ${subjects} with ${shown}, so that it tells the two faults apart`,
       });
     }
