@@ -1,5 +1,6 @@
 /** The functions that a learner writes in this lab, as checks and the adapter call them. */
 import type { Parts } from '#checkpoint';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 
 /** Anything may come back: nobody has checked it. */
 export type Content = {
@@ -15,10 +16,13 @@ export interface Given {
   readonly kind: string;
   /** The result, if it is a string. */
   readonly text?: string;
+  /** The result as a literal, if it is neither a string nor `undefined`. */
+  readonly literal?: string;
 }
 
 export const given = (value: unknown): Given => {
   if (typeof value === 'string') return { kind: 'string', text: value };
-  return { kind: value === null ? 'null' : typeof value };
+  if (value === undefined) return { kind: 'undefined' };
+  return { kind: value === null ? 'null' : typeof value, literal: literalOf(value) };
 };
 

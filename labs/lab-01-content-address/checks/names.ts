@@ -184,7 +184,7 @@ const judgeHash = (
     };
   }
   const isHash = hash.text === sha256(hashed.text ?? hashed.kind);
-  const saw = isHash ? `the hash of ${shownGiven(hashed)}` : shownGiven(hash) || 'an empty string';
+  const saw = isHash ? `the hash of ${shownGiven(hashed)}` : shownGiven(hash);
   if (form.text === undefined) {
     if (hash.kind === 'undefined') return undefined;
     return {

@@ -2,6 +2,7 @@
 import { check, type Check, type Finding, type Parts, type TraceLine } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { passesQuietly, quietly } from '#labs/harness/checks/quietly.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import * as reference from '../reference.ts';
 import {
@@ -33,6 +34,8 @@ interface Read {
   readonly isRefused: boolean;
   /** What came, as JSON. */
   readonly value?: string;
+  /** The same as a literal, if JSON has changed it. */
+  readonly literal?: string;
   /** The check that reports the same mistake in `canonical`. */
   readonly cause?: string | undefined;
 }
@@ -88,12 +91,13 @@ const inputText = ({ text, isRepeated }: Input): string => {
   return text.trim() === text && text !== '' ? shown(text) + twice : `'${shown(text)}'`;
 };
 
-const judge = (input: Input, { isRefused, value = 'undefined' }: Read): Finding | undefined => {
+const judge = (input: Input, read: Read): Finding | undefined => {
+  const { isRefused, value = 'undefined', literal = value } = read;
   const { text, reading } = input;
   const common = {
     input: inputText(input),
     ...(input.isRepeated && { call: 'call 2' }),
-    saw: isRefused ? 'undefined' : `accepted as ${shown(value)}`,
+    saw: isRefused ? 'undefined' : `accepted as ${shown(literal)}`,
   };
   if (isRefused) {
     if (!isCanonical(input)) return undefined;
@@ -149,11 +153,11 @@ const judge = (input: Input, { isRefused, value = 'undefined' }: Read): Finding 
 };
 
 /** For a replay: the result of `read`, and that of a parser which differs from JavaScript's. */
-const describeRead = (input: Input, { value }: Read): readonly TraceLine[] => {
+const describeRead = (input: Input, { value, literal = value }: Read): readonly TraceLine[] => {
   const other = input.reading?.other;
   return [
     { text: `read gets ${inputText(input)}` },
-    { text: `  gives ${shown(value ?? 'undefined: refused')}` },
+    { text: `  gives ${shown(literal ?? 'undefined: refused')}` },
     ...(other ? [{ text: `  a parser that ${other.does} gets ${shown(other.value)}` }] : []),
   ];
 };
@@ -176,7 +180,9 @@ const callRead = (parts: Parts, { text, isRepeated }: Input): Read => {
   }
   const value = isRepeated ? named('call 2', () => read(text)) : read(text);
   if (value === undefined) return { isRefused: true };
-  return { isRefused: false, value: JSON.stringify(value) ?? JSON.stringify(typeof value) };
+  const json = JSON.stringify(value) ?? JSON.stringify(typeof value);
+  const literal = literalOf(value, Number.POSITIVE_INFINITY);
+  return { isRefused: false, value: json, ...(literal !== json && { literal }) };
 };
 
 /** The harmless inputs that were refused, the shortest first. */
@@ -198,7 +204,8 @@ const causeOf = (parts: Parts, text: string, { isRefused }: Read): string | unde
   const form = givenBy(() => canonical(parsed(text)));
   // A value that has kept its content must be accepted in that form, so code that refuses everything fails.
   const isDue = isRefused && (text === PLAIN_JSON[0] || !judgeValue(text, form));
-  if (isDue && !passesQuietly(() => read(form.text!) !== undefined)) return undefined;
+  const isAccepted = (): boolean => form.text !== undefined && read(form.text) !== undefined;
+  if (isDue && !passesQuietly(isAccepted)) return undefined;
   return checkOfForm(parsed(text), form);
 };
 

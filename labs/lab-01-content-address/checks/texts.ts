@@ -27,8 +27,12 @@ export const shown = (text: string): string =>
     return `<U+${number.padStart(4, '0')}>`;
   });
 
-export const shownGiven = ({ kind, text }: Given): string =>
-  text === undefined ? kind : shown(text);
+/** A string is shown without quotes, so every result that could be mistaken for another one says what it is. */
+export const shownGiven = ({ kind, text, literal }: Given): string => {
+  if (literal !== undefined) return `${shown(literal)}, which is no string`;
+  if (text === 'undefined') return 'the string undefined';
+  return text === undefined ? kind : shown(text) || 'an empty string';
+};
 
 /** The canonical form that RFC 8785 prescribes. */
 export const textOf = (typed: string): string => reference.canonical(JSON.parse(typed))!;

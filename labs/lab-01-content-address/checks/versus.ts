@@ -1,5 +1,6 @@
 /** What your content layer and the reference must show alike: canonical forms, hashes, and what they parse. */
 import { comparison } from '#checkpoint';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import { create } from '#reference/layers/content/content.ts';
 import { contentOf, given } from '../parts.ts';
 import { shown, shownGiven } from './texts.ts';
@@ -15,7 +16,7 @@ export const comparisonOfTexts = comparison({
     const { canonical, nameOf, read } = contentOf(parts);
     const record = JSON.parse(typed) as object;
     const text = given(canonical(record));
-    const valueOf = (each: string): string => shown(JSON.stringify(read(each)) ?? 'undefined');
+    const valueOf = (each: string): string => shown(literalOf(read(each), 10_000));
     return {
       points: [
         { at: 'canonical', shows: { form: shownGiven(text) } },

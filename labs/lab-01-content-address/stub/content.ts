@@ -22,6 +22,8 @@ export const canonical = (value: Anything): string | undefined => {
  *
  * Two records share a hash only if their content is equal. The record's own `id` and `signature` are not content,
  * because they are added later: the `id` is the hash, and the author signs the hash. The record stays unchanged.
+ *
+ * Call `canonical` for the form. A slip in `canonical` then costs no points here.
  */
 export const nameOf = (record: Anything, sha256: (text: string) => string): string | undefined => {
   return todo('01.6');
@@ -33,6 +35,8 @@ export const nameOf = (record: Anything, sha256: (text: string) => string): stri
  * An input is accepted only if it is JSON, its value has a canonical form, and every parser gets this value. Some
  * parsers keep the first of two equal keys, and some the last. Some round large integers, and some do not. A canonical
  * form is always accepted. What else you refuse is your decision: people type JSON too.
+ *
+ * Call `canonical` to learn whether a value has a canonical form.
  */
 export const read = (text: string): Json | undefined => {
   return todo('01.7');
