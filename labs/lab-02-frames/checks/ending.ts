@@ -2,6 +2,7 @@
 import { check, type Check, type Finding } from '#checkpoint';
 import { around } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import * as given from '../given.ts';
 import { decoderFor } from './feeding.ts';
 import { causesOfOverwriting } from './judging.ts';
@@ -34,15 +35,15 @@ const endText = (ending: Ending): string => {
   return [...pieces, 'end'].join(' | ');
 };
 
-const judgeEnd = (ending: Ending, saw: unknown): Finding | undefined => {
+const judgeEnd = (ending: Ending, saw: string): Finding | undefined => {
   const { stream, bytes } = ending;
   const edges = [0, ...edgesOf(stream.bodies)];
   const begun = bytes - edges.findLast((edge) => edge <= bytes)!;
   const isClean = begun === 0;
-  if (saw === isClean) return undefined;
+  if (saw === String(isClean)) return undefined;
   const common = {
     input: endText(ending),
-    saw: `end() gives ${String(saw)}`,
+    saw: `end() gives ${saw}`,
     expected: String(isClean),
     call: 'end',
   };
@@ -50,7 +51,7 @@ const judgeEnd = (ending: Ending, saw: unknown): Finding | undefined => {
     return {
       ...common,
       diagnosis: 'end-between-frames-refused',
-      headline: 'The stream ended between two frames, and end() does not give true',
+      headline: `The stream ended ${bytes === 0 ? 'before the first frame' : 'between two frames'}, and end() does not give true`,
       because: 'every frame that has begun is complete',
     };
   }
@@ -61,7 +62,7 @@ const judgeEnd = (ending: Ending, saw: unknown): Finding | undefined => {
   return {
     ...common,
     diagnosis: inLength ? 'end-inside-a-length' : 'end-inside-a-body',
-    headline: `The stream ended inside a ${inLength ? 'length' : 'frame'}, and end() does not notice`,
+    headline: `The stream ended inside a ${inLength ? 'length' : 'frame'}, and end() does not give false`,
     because: `${missing}: the message is lost, and the peer does not know it`,
   };
 };
@@ -70,7 +71,7 @@ const judgeEnd = (ending: Ending, saw: unknown): Finding | undefined => {
 const everyEnd = (stream: Stream): readonly Ending[] =>
   Array.from({ length: bytesOf(stream).length + 1 }, (_, bytes) => ({ stream, bytes }));
 
-export const endingCheck: Check = check<Ending, unknown>({
+export const endingCheck: Check = check<Ending, string>({
   id: '02.7',
   after: ['02.2', '02.4'],
   law: 'A stream may end between frames, and nowhere else',
@@ -89,12 +90,12 @@ export const endingCheck: Check = check<Ending, unknown>({
       ...around(LENGTH_BYTES).flatMap((length) => everyEnd(streamOf([length]))),
     ];
   },
-  observe(parts, ending: Ending, _others, load = () => parts): unknown {
+  observe(parts, ending: Ending, _others, load = () => parts): string {
     const decoder = decoderFor(load(), ending.stream);
     for (const [index, piece] of piecesUntil(ending).entries()) {
       named(`push ${index + 1}`, () => decoder.push(given.bytesOf(piece.join(' '))));
     }
-    return named('end', () => decoder.end()) ?? null;
+    return literalOf(named('end', () => decoder.end()));
   },
   judge: judgeEnd,
   causes: causesOfOverwriting,

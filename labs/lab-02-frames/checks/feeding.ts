@@ -3,6 +3,7 @@ import type { Parts, TraceLine } from '#checkpoint';
 import { handOver } from '#labs/harness/checks/awkward.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
 import { textOf, whileHearing } from '#labs/harness/world/hearing.ts';
+import { valueText } from '#labs/harness/world/value-text.ts';
 import * as given from '../given.ts';
 import type { Decoder } from '../given.ts';
 import { bytesOf, cutAt, listText, shownBytes, type Bytes, type Stream } from './streams.ts';
@@ -28,21 +29,16 @@ export const hexOf = (bytes: Uint8Array): string => {
   return shownBytes(first, bytes.length) || EMPTY_BODY;
 };
 
-const isKnown = (item: unknown): boolean => item === 'frame_empty' || item === 'frame_too_large';
-
-/** A value that has no business there, in a few words. */
-const nameOf = (value: unknown): string => {
-  if (value instanceof Uint8Array) return 'one Uint8Array, and no list';
-  if (typeof value !== 'object' || value === null) return String(value).slice(0, 40);
-  return `an object (${value.constructor?.name ?? 'without a class'})`;
-};
+export const isKnown = (item: unknown): boolean =>
+  item === 'frame_empty' || item === 'frame_too_large';
 
 /** What a call of `push` gave, in words. */
 const wordsOf = (returned: unknown): Fed => {
-  if (!Array.isArray(returned)) return { found: [], strange: nameOf(returned) };
+  if (returned instanceof Uint8Array) return { found: [], strange: 'one Uint8Array, and no list' };
+  if (!Array.isArray(returned)) return { found: [], strange: valueText(returned) };
   const items = returned as readonly unknown[];
   const strange = items.find((item) => !(item instanceof Uint8Array) && !isKnown(item));
-  if (items.includes(strange)) return { found: [], strange: `a list with ${nameOf(strange)}` };
+  if (items.includes(strange)) return { found: [], strange: `a list with ${valueText(strange)}` };
   const found = items.map((item) => (item instanceof Uint8Array ? hexOf(item) : String(item)));
   return { found };
 };

@@ -10,6 +10,7 @@ import {
   type ByteForm,
 } from '#labs/harness/checks/awkward.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
+import { valueText } from '#labs/harness/world/value-text.ts';
 import { hexOf } from './feeding.ts';
 import { LENGTH_BYTES, thousands } from './streams.ts';
 
@@ -27,6 +28,8 @@ interface Framed {
   /** undefined: no Uint8Array came back. */
   readonly length?: string;
   readonly bytes?: number;
+  /** What came back in place of a Uint8Array. */
+  readonly strange?: string;
   /** The first bytes behind the length that differ from the body, and their offset in it. */
   readonly other?: { readonly at: number; readonly bytes: string };
   /** The frame is another one after the next call. */
@@ -69,8 +72,17 @@ const judge = (body: Body, framed: Framed): Finding | undefined => {
       ...common,
       diagnosis: 'no-frame',
       headline: 'frame must return a Uint8Array',
-      saw: 'a value of another type',
+      saw: framed.strange ?? '',
       because: 'a stream consists of bytes',
+    };
+  }
+  if (all < LENGTH_BYTES) {
+    return {
+      ...common,
+      diagnosis: 'no-body',
+      headline: 'The frame is shorter than a length prefix',
+      saw: all === 0 ? 'an empty Uint8Array' : `only ${length}`,
+      because: 'a frame has the 4 bytes of the length, and then the body',
     };
   }
   const saw = `${length}, and ${all} bytes in all`;
@@ -177,7 +189,7 @@ export const framingCheck: Check = check<Body, Framed>({
       }
       return frame(array);
     });
-    if (!(framed instanceof Uint8Array)) return {};
+    if (!(framed instanceof Uint8Array)) return { strange: valueText(framed) };
     const before = Buffer.from(framed);
     // A cache may be for all frames, or for those of one length.
     const other = new Uint8Array(Math.min(bytes, 70_000)).fill(FILLER);

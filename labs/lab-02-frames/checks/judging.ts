@@ -1,6 +1,7 @@
 /** What is wrong with what a decoder found: the first chunk that differs, and the mistake that the run shows. */
 import type { Cause, FailedInput, Finding, Parts } from '#checkpoint';
 import { passesQuietly } from '#labs/harness/checks/quietly.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import { attempt, decoderFor, fedText, feed, feedAll, linesOf, type Fed } from './feeding.ts';
 import {
   bytesOf,
@@ -100,7 +101,7 @@ const observeBeside = (load: () => Parts, stream: Stream): Observed => {
   const run = (each: Stream) => {
     const decoder = decoderFor(load(), each);
     const fed = feed(decoder, each, cutAt(bytesOf(each), each.cuts));
-    return { fed, end: String(each.wrongLength === undefined && attempt(() => decoder.end())) };
+    return { fed, end: literalOf(each.wrongLength === undefined && attempt(() => decoder.end())) };
   };
   const [{ fed, end: saw }, { end: alone }] = [run(stream), attempt(() => run(lonely))!];
   return { fed, isRightAlone: true, ...(saw !== alone && { otherEnd: { saw, alone } }) };

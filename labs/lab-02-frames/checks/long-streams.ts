@@ -4,7 +4,8 @@ import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
 import { FILLER, handOver, type ByteForm } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
-import { attempt, decoderOf, hexOf } from './feeding.ts';
+import { literalOf, valueText } from '#labs/harness/world/value-text.ts';
+import { attempt, decoderOf, hexOf, isKnown } from './feeding.ts';
 import { OVERWRITTEN, SHARED_STATE } from './judging.ts';
 import { circumstancesOf, isReused, LENGTH_BYTES, thousands, type Stream } from './streams.ts';
 
@@ -73,7 +74,8 @@ const decode = (parts: Parts, long: LongStream): Difference | null => {
     if (body instanceof Uint8Array && sent.equals(body)) return undefined;
     const which = `body ${thousands(index + 1)}`;
     if (!(body instanceof Uint8Array) || body.length !== sent.length) {
-      const other = body instanceof Uint8Array ? countText(body.length, 'byte') : String(body);
+      const item = isKnown(body) ? String(body) : valueText(body);
+      const other = body instanceof Uint8Array ? countText(body.length, 'byte') : item;
       const expected = countText(sent.length, 'byte');
       return { kind: 'items', call, saw: `${other} as ${which}`, expected };
     }
@@ -88,7 +90,9 @@ const decode = (parts: Parts, long: LongStream): Difference | null => {
   const pushChunk = (call: string, bytes: Uint8Array, to: number): Difference | undefined => {
     const before = complete;
     while (ends[complete]! <= to) complete += 1;
-    const items = named(call, () => decoder.push(bytes));
+    const items: unknown = named(call, () => decoder.push(bytes));
+    if (!Array.isArray(items))
+      return { kind: 'items', call, saw: valueText(items), expected: 'a list' };
     for (const body of items.slice(0, long.frames - before)) {
       const difference = differenceAt(found.push({ call, body }) - 1);
       if (difference) return difference;
@@ -117,7 +121,7 @@ const decode = (parts: Parts, long: LongStream): Difference | null => {
     const saw = named('end', () => decoder.end());
     const expected = ends.includes(stream.length);
     if (saw !== expected)
-      return { kind: 'end', call: 'end', saw: `${saw}`, expected: `${expected}` };
+      return { kind: 'end', call: 'end', saw: literalOf(saw), expected: `${expected}` };
   }
   // Only 02.5 asks what becomes of a body afterwards, and only it overwrites its chunks.
   if (!isReused(long)) return null;

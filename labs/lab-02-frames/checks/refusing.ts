@@ -184,11 +184,14 @@ export const refusingCheck: Check = check<Stream, Attempt>({
     if (threw === undefined) return judgeWrongLength(stream, attempt);
     return {
       diagnosis: 'throws',
-      headline: 'push throws, and everything that it had found is lost',
+      headline: 'push throws in place of returning a list',
       input: streamText(stream),
       saw: `Error: ${threw}`.slice(0, 100),
       expected: completedIn(stream).map(listText).join(', then '),
-      because: 'a wrong length is bad input from the network, so push returns a status for it',
+      because:
+        stream.wrongLength === undefined
+          ? 'every length in this stream is within the limit, and push throws for no input'
+          : 'a wrong length is bad input from the network, so push returns a status for it',
     };
   },
   causes: causesOfOverwriting,
