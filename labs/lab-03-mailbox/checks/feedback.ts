@@ -2,7 +2,7 @@
 import { TOP, type Finding, type TraceLine } from '#checkpoint';
 import type { BreachKind } from './breach.ts';
 import { breachesIn } from './laws.ts';
-import { callText, type Event, type Story, type Work } from './play.ts';
+import { callText, numberText, type Event, type Story, type Work } from './play.ts';
 import { LONG_MS } from './stories.ts';
 
 export const workText = ({ workMs, isFailing = false, asks }: Work): string => {
@@ -43,13 +43,13 @@ export const eventText = (event: Event): string => {
     case 'post':
       return `post ${event.message}: ${event.answer}`;
     case 'begin':
-      return `begin ${event.message}`;
+      return `begin ${numberText(event)}`;
     case 'done':
       return event.as === 'handled'
         ? `the handler is done with ${event.message}`
         : `the handler throws for ${event.message}`;
     case 'end':
-      return `answer to ${event.message}: ${event.as}`;
+      return `answer to ${numberText(event)}: ${event.as}`;
     case 'close':
       return `close: ${event.how}`;
     case 'odd':
@@ -71,12 +71,12 @@ const BESIDE = {
   always: 'if another one is called before each call of next',
 } as const;
 
-/** The same story went well before anything happened to another mailbox. */
+/** The same story did not show this breach without another mailbox. */
 const sharing = (story: Story, trace: readonly TraceLine[]): Finding => ({
   diagnosis: 'state-outside-create',
   headline: 'Two mailboxes of one program share their state',
   input: storyText(story),
-  saw: `this mailbox is right alone, but not ${BESIDE[story.beside!]}`,
+  saw: `this mailbox does not make the marked mistake alone, but it does ${BESIDE[story.beside!]}`,
   expected: 'what happens in one mailbox changes nothing in another',
   because: 'variables outside create belong to all mailboxes together',
   trace,

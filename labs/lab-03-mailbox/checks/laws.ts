@@ -5,7 +5,7 @@
 import { absencesIn } from './absences.ts';
 import { KINDS, ms, type Breach, type LocatedBreach } from './breach.ts';
 import { apply, createModel, type EventOf, type Message, type Model } from './model.ts';
-import type { Event, Story } from './play.ts';
+import { numberText, type Event, type Story } from './play.ts';
 
 type Law<On extends Event['on']> = (event: EventOf<On>, model: Model) => Breach | undefined;
 
@@ -104,13 +104,14 @@ const acceptsWhenFull: Law<'post'> = ({ message, answer, atMs }, model) => {
 
 // The laws of a begin.
 
-const beginsUnaccepted: Law<'begin'> = ({ message }, { accepted, refused }) => {
+const beginsUnaccepted: Law<'begin'> = (event, { accepted, refused }) => {
+  const { message } = event;
   if (accepted.has(message)) return undefined;
   return {
     diagnosis: 'begins-unaccepted',
     symbol: refused.has(message) ? 'post' : 'next',
-    headline: `Message ${message} begins, and it was not accepted`,
-    saw: `begin ${message}`,
+    headline: `Message ${numberText(event)} begins, and it was not accepted`,
+    saw: `begin ${numberText(event)}`,
     expected: 'only accepted messages begin',
     because: refused.has(message)
       ? 'post refused it, so its caller may send it again'
@@ -181,9 +182,17 @@ const beginsWhileBusy: Law<'begin'> = ({ message }, { busyWith }) => {
   };
 };
 
-const beginsOutOfOrder: Law<'begin'> = ({ message }, { waiting }) => {
-  const [first] = waiting;
-  if (first === message || !waiting.has(message)) return undefined;
+/** A message is not overtaken if its caller is told at the same moment, so `next` may list that after the begin. */
+const beginsOutOfOrder = (
+  { message, atMs }: EventOf<'begin'>,
+  { waiting }: Model,
+  events: readonly Event[],
+): Breach | undefined => {
+  if (!waiting.has(message)) return undefined;
+  const endsNow = (number: number): boolean =>
+    events.some((event) => event.on === 'end' && event.message === number && event.atMs === atMs);
+  const first = [...waiting].find((each) => each === message || !endsNow(each));
+  if (first === message) return undefined;
   return {
     diagnosis: 'out-of-order',
     symbol: 'next',
@@ -203,13 +212,14 @@ const sourceOf = (first: string, second: string, isAtDone: boolean): Breach['sym
   return isAtDone || (second !== first && second !== 'deadline_exceeded') ? 'done' : 'next';
 };
 
-const answersUnposted: Law<'end'> = ({ message, as }, { accepted, refused }) => {
+const answersUnposted: Law<'end'> = (event, { accepted, refused }) => {
+  const { message, as } = event;
   if (accepted.has(message) || refused.has(message)) return undefined;
   return {
     diagnosis: 'answers-unposted',
     symbol: 'next',
-    headline: `Message ${message} gets an answer, and nobody has posted it`,
-    saw: `{ end: ${message}, as: '${as}' }`,
+    headline: `Message ${numberText(event)} gets an answer, and nobody has posted it`,
+    saw: `answer to ${numberText(event)}: ${as}`,
     expected: 'only accepted messages get an answer',
     because: 'an effect names a message by the number that post was given',
   };
@@ -285,7 +295,11 @@ const timesOutEarly: Law<'end'> = ({ message, as, atMs }, model) => {
 };
 
 /** Applies the laws of one event. The breach before a `??` hides the one after it. */
-const judgeEvent = (event: Event, model: Model): readonly (Breach | undefined)[] => {
+const judgeEvent = (
+  event: Event,
+  model: Model,
+  events: readonly Event[],
+): readonly (Breach | undefined)[] => {
   switch (event.on) {
     case 'odd':
       return [noEffects(event)];
@@ -305,7 +319,7 @@ const judgeEvent = (event: Event, model: Model): readonly (Breach | undefined)[]
         beginsAfterGivingUp(event, model),
         beginsAfterAnswer(event, model) ?? beginsAfterDeadline(event, model),
         beginsWhileBusy(event, model),
-        beginsOutOfOrder(event, model),
+        beginsOutOfOrder(event, model, events),
       ];
     }
     case 'end':
@@ -326,7 +340,7 @@ export const breachesIn = (story: Story, events: readonly Event[]): readonly Loc
   const model = createModel(story);
   const found: LocatedBreach[] = [];
   for (const [index, event] of events.entries()) {
-    for (const breach of judgeEvent(event, model)) {
+    for (const breach of judgeEvent(event, model, events)) {
       if (!breach) continue;
       found.push({ ...breach, index });
       if (KINDS.fatal.some((kind) => kind === breach.diagnosis)) return found;

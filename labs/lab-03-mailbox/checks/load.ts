@@ -82,6 +82,8 @@ export interface Served {
   readonly firstRefused?: number;
   /** Callers whose message was begun, and not done in time. */
   readonly tooLate: number;
+  /** Callers whose message was done in time, and who were not told so. */
+  readonly untold: number;
   /** The last post that was refused, and what was before it. */
   readonly last?: readonly Event[];
   /** What happened to the first message that was begun too late. */
@@ -101,15 +103,14 @@ export const serve = (create: CreateQueue, load: Load): Served => {
   const events = play(create, story);
   const postedAt = new Map<number, number>();
   const begun = new Set<number>();
+  const doneInTime = new Set<number>();
+  const served = new Set<number>();
   const told: number[] = [];
-  let served = 0;
   let turnedAway = 0;
-  let tooLate = 0;
   let firstRefused: number | undefined;
   let lastAt: number | undefined;
   let waiting = 0;
   let underWay = 0;
-  let late: number | undefined;
   let dropped = 0;
   let dropAt: number | undefined;
   const inFront = new Map<number, string>();
@@ -128,8 +129,11 @@ export const serve = (create: CreateQueue, load: Load): Served => {
       begun.add(event.message);
       waiting -= 1;
       underWay += 1;
-    } else if (event.on === 'done') underWay -= 1;
-    else if (event.on === 'end') {
+    } else if (event.on === 'done') {
+      underWay -= 1;
+      if (event.atMs - postedAt.get(event.message)! < load.patienceMs)
+        doneInTime.add(event.message);
+    } else if (event.on === 'end') {
       const waitedMs = event.atMs - postedAt.get(event.message)!;
       if (!begun.has(event.message)) {
         waiting -= 1;
@@ -138,22 +142,20 @@ export const serve = (create: CreateQueue, load: Load): Served => {
           dropAt = index;
         }
       }
-      if (event.as === 'handled' && waitedMs <= load.patienceMs) served += 1;
-      else {
-        told.push(waitedMs);
-        if (begun.has(event.message)) {
-          late ??= event.message;
-          tooLate += 1;
-        }
-      }
+      if (event.as === 'handled' && waitedMs <= load.patienceMs) served.add(event.message);
+      else told.push(waitedMs);
     }
   }
+  const unserved = [...begun].filter((message) => postedAt.has(message) && !served.has(message));
+  const tooLate = unserved.filter((message) => !doneInTime.has(message));
+  const [late] = tooLate;
   const upTo = (index: number): readonly Event[] => events.slice(Math.max(0, index - 5), index + 1);
   return {
-    served,
+    served: served.size,
     could: couldServe(story),
     turnedAway,
-    tooLate,
+    tooLate: tooLate.length,
+    untold: unserved.length - tooLate.length,
     dropped,
     ...(load.isDetailed && { events }),
     ...(firstRefused !== undefined && { firstRefused }),
@@ -203,7 +205,7 @@ const marked = (
 };
 
 export const judgeLoad = (load: Load, found: Served): Finding | undefined => {
-  const { served, turnedAway, tooLate, dropped, wasted = [], last = [] } = found;
+  const { served, turnedAway, tooLate, untold, dropped, wasted = [], last = [] } = found;
   const { drop = [], inFront = '', firstRefused = 0 } = found;
   const input = loadText(load);
   const { could } = found;
@@ -212,8 +214,18 @@ export const judgeLoad = (load: Load, found: Served): Finding | undefined => {
     headline: `Only ${served} of ${load.messages} callers are served, and the handler can do ${could}`,
     input,
   };
+  if (served + untold >= could / 2) {
+    return {
+      ...common,
+      diagnosis: 'no-answer-after-the-work',
+      saw: `${served} served; ${untold} more messages were done in time, and their callers were not told handled`,
+      expected: `at least ${Math.ceil(could / 2)} served`,
+      because: 'a caller is served only if it is told handled by its deadline',
+      place: { file: 'mailbox.ts', symbol: 'done' },
+    };
+  }
   // The handler has either had too little to do, or has worked for callers who had gone.
-  const wasIdle = served + tooLate < could / 2;
+  const wasIdle = served + untold + tooLate < could / 2;
   if (wasIdle && dropped > turnedAway) {
     return {
       ...common,
@@ -241,6 +253,16 @@ export const judgeLoad = (load: Load, found: Served): Finding | undefined => {
       saw: `no refusal before the slow message, number ${slow}, and ${turnedAway} after it`,
       because: `every later message took ${load.worksMs[0]} ms, so what done learns from one slow message must not count for ever`,
       place: { file: 'mailbox.ts', symbol: 'done' },
+    };
+  }
+  if (wasIdle) {
+    return {
+      ...common,
+      diagnosis: 'never-begins',
+      saw: `${served} served; the handler got only ${served + untold + tooLate} accepted messages`,
+      expected: `at least ${Math.ceil(could / 2)} served`,
+      because: 'a free handler gets the oldest waiting message from the first call of next',
+      place: { file: 'mailbox.ts', symbol: 'next' },
     };
   }
   return {

@@ -5,6 +5,7 @@
 import type { Parts } from '#checkpoint';
 import type { CreateQueue, Effect, Queue } from '#given/lab-03-mailbox';
 import { named } from '#labs/harness/checks/calling.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
 
 /** What the handler does with a message. */
@@ -41,11 +42,25 @@ export interface Story {
   readonly isLenient?: boolean;
 }
 
+/** The message that an effect names. */
+interface Numbered {
+  readonly message: number;
+  /** The number as text, if JSON would change it: `NaN`. */
+  readonly literal?: string;
+}
+
+const numbered = (message: number): Numbered => {
+  const literal = literalOf(message);
+  return literal === JSON.stringify(message) ? { message } : { message, literal };
+};
+
+export const numberText = ({ message, literal }: Numbered): string => literal ?? String(message);
+
 export type Event = { readonly atMs: number } & (
   | { readonly on: 'post'; readonly message: number; readonly answer: string }
-  | { readonly on: 'begin'; readonly message: number }
+  | ({ readonly on: 'begin' } & Numbered)
   | { readonly on: 'done'; readonly message: number; readonly as: 'handled' | 'failed' }
-  | { readonly on: 'end'; readonly message: number; readonly as: string }
+  | ({ readonly on: 'end'; readonly as: string } & Numbered)
   | { readonly on: 'close'; readonly how: string }
   /** `next` returned something else than a list of effects. */
   | { readonly on: 'odd'; readonly text: string }
@@ -54,38 +69,45 @@ export type Event = { readonly atMs: number } & (
 /** The function under test. */
 export const createOf = (parts: Parts): CreateQueue => parts['mailbox']!['create'] as CreateQueue;
 
-const textOf = (value: unknown): string => (JSON.stringify(value) ?? 'undefined').slice(0, 80);
-/** A word as it is; anything else as JSON. */
-const wordOf = (value: unknown): string => (typeof value === 'string' ? value : textOf(value));
+/** A word as it is; anything else as a literal. */
+const wordOf = (value: unknown): string => (typeof value === 'string' ? value : literalOf(value));
 
-/** A message that the mailbox under test never gets. */
-const OTHER = 1_000;
+const isBegin = (effect: unknown): effect is Extract<Effect, { readonly begin: number }> =>
+  typeof (effect as { readonly begin?: unknown } | undefined)?.begin === 'number';
 
 const OTHER_TIMEOUT_MS = 7;
 const OTHER_WORK_MS = 100_000;
 
 /**
- * Another mailbox, with a slow handler and a clock of its own. In each turn one message begins and times out. Its
- * messages have the same numbers as those of the mailbox under test.
+ * Another mailbox, with a slow handler and a clock of its own. In each turn one message comes and times out. Its
+ * messages have the same numbers as those of the mailbox under test. It may shed them, and then gets no `done`.
  */
 const createTurns = (create: CreateQueue): (() => void) => {
   const other = create(1, OTHER_TIMEOUT_MS);
   let turns = 0;
+  let isBusy = false;
+  const look = (now: number): void => {
+    const effects: unknown = other.next(now);
+    isBusy ||= Array.isArray(effects) && effects.some(isBegin);
+  };
   return () => {
     const now = turns * OTHER_WORK_MS;
-    if (turns > 0) {
+    if (isBusy) {
+      isBusy = false;
       other.done(now, 'handled');
-      other.next(now);
+      look(now);
     }
-    other.post(now, ++turns);
-    other.next(now);
-    other.next(now + OTHER_TIMEOUT_MS);
+    // No post comes after a call of `next` at the same moment.
+    other.post(now + 1, ++turns);
+    look(now + 1);
+    look(now + 1 + OTHER_TIMEOUT_MS);
   };
 };
 
-/** Another mailbox, which gets one call. */
+/** Another mailbox, which gets two messages. The mailbox under test gets no message 2. */
 const disturb = (other: Queue, beside: Story['beside']): void => {
-  other.post(0, OTHER);
+  other.post(0, 1);
+  other.post(0, 2);
   if (beside === 'begin') other.next(0);
   if (beside !== 'close') return;
   try {
@@ -132,22 +154,22 @@ export const play = (create: CreateQueue, story: Story, isFromBegin = false): re
   const look = (): void => {
     const effects: unknown = call('next', (now) => queue.next(now));
     if (!Array.isArray(effects)) {
-      events.push({ atMs: clock.now(), on: 'odd', text: textOf(effects) });
+      events.push({ atMs: clock.now(), on: 'odd', text: literalOf(effects) });
       return;
     }
     for (const effect of effects as Partial<Record<string, unknown>>[]) {
-      if (typeof effect?.['begin'] === 'number') begin(effect['begin']);
+      if (isBegin(effect)) begin(effect.begin);
       else if (typeof effect?.['end'] === 'number') {
         const { end, as } = effect as Extract<Effect, { readonly end: number }>;
-        events.push({ atMs: clock.now(), on: 'end', message: end, as: wordOf(as) });
+        events.push({ atMs: clock.now(), on: 'end', ...numbered(end), as: wordOf(as) });
         asking.get(end)?.();
         asking.delete(end);
-      } else events.push({ atMs: clock.now(), on: 'odd', text: `[${textOf(effect)}]` });
+      } else events.push({ atMs: clock.now(), on: 'odd', text: literalOf([effect]) });
     }
   };
 
   const begin = (message: number): void => {
-    events.push({ atMs: clock.now(), on: 'begin', message });
+    events.push({ atMs: clock.now(), on: 'begin', ...numbered(message) });
     const work = open.get(message);
     if (work === undefined) return;
     open.delete(message);

@@ -11,6 +11,7 @@ import { readSteps } from '#labs/harness/checks/steps.ts';
 import type { Ending } from '#given/lab-03-mailbox';
 import { create } from '#reference/layers/mailbox/core.ts';
 import type { Random } from '#reference/sim/random.ts';
+import type { LocatedBreach } from './breach.ts';
 import { breachesIn } from './laws.ts';
 import { play, type Call, type Event, type Story } from './play.ts';
 import { FAULTS, faulty, type Fault } from './faults.ts';
@@ -124,9 +125,10 @@ export const storyOf = (steps: readonly string[]): Story => {
   return { placesMax: 8, patienceMs: PATIENCE_MS, calls };
 };
 
-const harmsIn = (story: Story, events: readonly Event[]): readonly string[] =>
-  breachesIn(story, events).flatMap(({ diagnosis, headline }) =>
-    ['too-late', 'begins-while-busy'].includes(diagnosis) ? [headline] : [],
+/** The breaches that one of the two faults can cause. */
+export const harmsIn = (story: Story, events: readonly Event[]): readonly LocatedBreach[] =>
+  breachesIn(story, events).filter(({ diagnosis }) =>
+    ['too-late', 'begins-while-busy'].includes(diagnosis),
   );
 
 /** How long the caller of a message waits for its answer. */
@@ -184,7 +186,7 @@ const explainCheck: Check = witnessing<Shown, readonly string[]>({
     const events = playWith(fault, steps);
     const lines = timeLine(events);
     return {
-      harms: harmsIn(storyOf(steps), events),
+      harms: harmsIn(storyOf(steps), events).map(({ headline }) => headline),
       outcome: 'one message at a time, and every caller is answered in time',
       trace: lines.slice(-8),
       events: lines,

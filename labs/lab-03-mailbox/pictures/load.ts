@@ -68,6 +68,7 @@ const lossOf = (seen: Served, { diagnosis }: Finding): readonly [Event | undefin
     ];
   if (diagnosis === 'refuses-too-many')
     return [seen.last?.at(-1), `one of ${seen.turnedAway} refusals; the handler had time for more`];
+  if (diagnosis !== 'serves-too-few') return [undefined, ''];
   const begin = seen.wasted?.find(({ on }) => on === 'begin');
   return [
     begin,

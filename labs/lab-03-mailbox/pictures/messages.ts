@@ -92,6 +92,8 @@ export const drawMessages = (story: Story, events: readonly Event[], focus: Focu
   const from = Math.max(0, rows.findIndex((row) => row.wrong) + 1 - ROWS_MAX);
 
   const laneOf = (number: number): string => {
+    const odd = events.find((event) => 'literal' in event && event.message === number);
+    if (odd && 'literal' in odd) return `message ${odd.literal}`;
     const accepted = patienceMs !== LONG_MS && model.accepted.get(number);
     return `message ${number}${accepted ? `, deadline ${ms(accepted.postedAtMs + patienceMs)}` : ''}`;
   };
@@ -117,6 +119,18 @@ export const drawMessages = (story: Story, events: readonly Event[], focus: Focu
   };
 };
 
+/** A run up to a breach, which is marked with `wrong`. */
+export const drawBreach = (
+  story: Story,
+  events: readonly Event[],
+  breach: LocatedBreach,
+  wrong: string,
+): Timeline =>
+  drawMessages(story, events.slice(0, breach.index + (breach.missing ? 0 : 1)), {
+    ...breach,
+    wrong,
+  });
+
 /** A story up to the breach that the finding is about. */
 export const drawStory = (story: Story, played: Played, finding?: Finding): readonly Timeline[] => {
   if (!finding) return [drawMessages(story, played.events, { index: 0 })];
@@ -126,7 +140,6 @@ export const drawStory = (story: Story, played: Played, finding?: Finding): read
   const breach = breachesIn(story, played.events).find(({ diagnosis }) =>
     kinds.includes(diagnosis),
   )!;
-  const events = played.events.slice(0, breach.index + (breach.missing ? 0 : 1));
   const wrong = `expected${story.beside ? ', as without the second mailbox' : ''}: ${breach.expected}`;
-  return [drawMessages(story, events, { ...breach, wrong })];
+  return [drawBreach(story, played.events, breach, wrong)];
 };

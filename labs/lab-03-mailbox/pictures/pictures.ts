@@ -5,10 +5,10 @@ import { FAULTS } from '../checks/faults.ts';
 import type { Load, Served } from '../checks/load.ts';
 import { isLoad } from '../checks/overload.ts';
 import type { Story } from '../checks/play.ts';
-import { playWith, readSchedule, storyOf, type Shown } from '../checks/questions.ts';
+import { harmsIn, playWith, readSchedule, storyOf, type Shown } from '../checks/questions.ts';
 import { afterZero } from '../checks/queue.ts';
 import { drawLoad } from './load.ts';
-import { drawMessages, drawStory } from './messages.ts';
+import { drawBreach, drawMessages, drawStory } from './messages.ts';
 
 const overload: Picture<Load | Story, Served | Played> = {
   detailed: (input) => (isLoad(input) ? { ...input, isDetailed: true } : input),
@@ -31,7 +31,12 @@ const schedules: Picture<Shown> = {
     const steps = 'witness' in read ? read.witness : [];
     const isOther = finding?.diagnosis === 'witness-of-two-faults';
     const fault = Object.keys(FAULTS).find((each) => (each !== asked.fault) === isOther)!;
-    const drawing = drawMessages(storyOf(steps), playWith(fault, steps), { index: 0 });
+    const [story, events] = [storyOf(steps), playWith(fault, steps)];
+    const title = `Your steps on ${fault}`;
+    const [harm] = isOther ? harmsIn(story, events) : [];
+    if (harm)
+      return [{ ...drawBreach(story, events, harm, `expected: ${finding!.expected}`), title }];
+    const drawing = drawMessages(story, events, { index: 0 });
     const end = finding
       ? [
           {
@@ -41,7 +46,7 @@ const schedules: Picture<Shown> = {
           },
         ]
       : [];
-    return [{ ...drawing, title: `Your steps on ${fault}`, rows: [...drawing.rows, ...end] }];
+    return [{ ...drawing, title, rows: [...drawing.rows, ...end] }];
   },
 };
 
