@@ -30,6 +30,12 @@ const stretchOf = (story: Story, answers: Answers, index: number, trust: TrustCl
   );
 };
 
+/** What the limiter did with the last message. Anything but `true` drops it. */
+export const lastText = (answer: Answers[number] | undefined): string =>
+  typeof answer === 'string'
+    ? `the limiter returns ${answer} for the last message, and only true admits it`
+    : `the last message is ${answer ? 'admitted' : 'dropped'}`;
+
 export const within = (ms: number): string => (ms === 0 ? 'at one moment' : `within ${ms} ms`);
 
 /** The rate of a class, as a sentence. */
@@ -86,7 +92,7 @@ export const findingOf = (story: Story, answers: Answers, breach: Breach): Findi
     ...common,
     diagnosis: 'refused-within-the-rate',
     headline: `${peer} keeps to the rate, and is dropped`,
-    saw: 'the last message is dropped',
+    saw: lastText(answers[index]),
     expected: `it is admitted: that makes ${messagesText(...counted)}`,
     because: `${rateText(trust)}${wasDropped ? '; a dropped message costs no token' : ''}`,
     trace: traceTo(story, answers, index, 'keeps to the rate'),

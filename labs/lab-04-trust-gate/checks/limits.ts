@@ -11,7 +11,7 @@ import {
   type TrustClass,
 } from '#given/lab-04-trust-gate';
 import { createAccount, ROUNDING, type Account } from './accounts.ts';
-import { traceTo, upTo, within } from './feedback.ts';
+import { lastText, rateText, traceTo, upTo, within } from './feedback.ts';
 import { SETTLED_MS } from './model.ts';
 import { callText, nameOf, NO_SLACK, storyText } from './story.ts';
 import type { Answers, Message, Story } from './story.ts';
@@ -79,7 +79,7 @@ const strangersShareALimit: Limit = ({ peersMax, slack = NO_SLACK }) => {
       diagnosis: isAfterFriend ? 'keys-among-friends' : 'keys-in-turn',
       headline: `Strangers are admitted ${excess}`,
       because: isAfterFriend
-        ? 'a busy friend stays in memory, even if its bucket is full; a new stranger that finds no room is dropped'
+        ? 'the limit holds while friends come and go too, and you may drop a new stranger that finds no room'
         : 'a new key may be the evicted stranger again, so an eviction must neither add tokens nor lose the refill',
     };
   };
@@ -221,8 +221,12 @@ export const judgeLimits = (
       if (!breach) continue;
       return {
         ...breach,
+        // The reason of a limit is about evictions, and none was needed yet.
+        ...(classes.size <= story.peersMax && {
+          because: `${rateText(trust)}, and memory has room for all peers of this run`,
+        }),
         input: storyText(upTo(story, index)),
-        saw: `the last message is ${isHeard ? 'admitted' : 'dropped'}`,
+        saw: lastText(answers[index]),
         expected: isHeard ? 'it is dropped' : 'it is admitted',
         trace: traceTo(story, answers, index, isHeard ? 'one too many' : 'keeps to the rate'),
         call: callText(story, index),

@@ -166,7 +166,7 @@ const countOf = (story: Story, answers: readonly boolean[], peer: Peer): string 
   return `${peer} is admitted ${count}`;
 };
 
-const witnessCheck: Check = witnessing<Shown, readonly string[]>({
+const explainCheck: Check = witnessing<Shown, readonly string[]>({
   id: '04.9',
   verb: 'explain',
   law: 'You can get more than your share out of a wrong limiter',
@@ -216,16 +216,5 @@ const witnessCheck: Check = witnessing<Shown, readonly string[]>({
   }),
   proves: '2 schedules, each played on a correct limiter and on two wrong ones',
 });
-
-/** In the words of this question: what a schedule that shows nothing lacks. */
-const explainCheck: Check = {
-  ...witnessCheck,
-  judge(input, answer) {
-    const finding = witnessCheck.judge(input, answer);
-    if (finding?.diagnosis !== 'witness-too-weak') return finding;
-    const { peer } = input as Shown;
-    return { ...finding, because: `this limiter must admit ${peer} more often than is allowed` };
-  },
-};
 
 export const questionChecks: readonly Check[] = [traceCheck, explainCheck];

@@ -34,7 +34,7 @@ const judgeRates = (story: Story, answers: Answers): Finding | undefined => {
     ...finding,
     diagnosis: 'state-outside-create',
     headline: 'Two limiters of one program share their state',
-    saw: `this limiter is right alone; while another one is in use, ${finding.headline}`,
+    saw: `only while another limiter is in use, ${finding.headline}`,
     expected: 'what happens in one limiter changes nothing in another',
     because: 'variables outside createLimiter belong to all limiters together',
     place: { file: 'trust.ts', symbol: TOP },
@@ -314,7 +314,6 @@ const clockCheck = storyCheck({
       headline: isSilenced
         ? `${found.peer} is locked out after the clock was set ${way}`
         : `${found.peer} is admitted too often after the clock was set ${way}`,
-      saw: `the last message is ${isSilenced ? 'dropped' : 'admitted'}`,
       expected: isSilenced ? 'it is admitted' : 'it is dropped',
       because: isSilenced
         ? `a jump may empty the bucket, but from the next message of ${found.peer} on it refills at the normal rate`

@@ -7,11 +7,11 @@ import {
   CONFUSABLE,
   INHERITED_NAMES,
 } from '#labs/harness/checks/awkward.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import { classOf, mayEnter } from '../reference.ts';
 import { nameOf, quoted } from './story.ts';
 
-const textOf = (value: unknown): string =>
-  typeof value === 'string' ? value : (JSON.stringify(value) ?? 'undefined').slice(0, 80);
+const textOf = (value: unknown): string => (typeof value === 'string' ? value : literalOf(value));
 
 const THRESHOLDS = [0.1, 0.4, 0.7];
 

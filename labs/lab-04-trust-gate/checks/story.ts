@@ -2,6 +2,7 @@
 import type { Parts, TraceLine } from '#checkpoint';
 import type { CreateLimiter, Limiter, Peer, TrustClass } from '#given/lab-04-trust-gate';
 import { named } from '#labs/harness/checks/calling.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 
 export interface Message {
   readonly atMs: number;
@@ -22,7 +23,7 @@ export interface Story {
   /** What the wall clock shows at 0 ms of the story. */
   readonly startMs?: number;
   readonly jumps?: readonly Jump[];
-  /** Before each message, a small limiter of the same program is flooded. Its clock is ahead by so much. */
+  /** Before each message, other limiters of the same program are flooded. Their clock is ahead by so much. */
   readonly beside?: { readonly aheadMs: number };
   readonly slack?: Slack | undefined;
 }
@@ -51,11 +52,19 @@ export const clockAt = ({ startMs = STARTED_MS, jumps = [] }: Story, atMs: numbe
 
 const BESIDE_KEYS = 8;
 
-const flood = (other: Limiter, now: number, { peer, trust }: Message): void => {
-  for (let key = 0; key < BESIDE_KEYS; key++) {
-    other(now, `zoe-${key}`, 'Isolated');
-    other(now, peer, trust);
-  }
+/**
+ * Creates two more limiters, and returns a function that floods them. Both have room for their peers, because no check
+ * before 04.7 fills a memory. The small one is created last, so that it would set a shared `peersMax`.
+ */
+const createFlood = (create: CreateLimiter): ((now: number, message: Message) => void) => {
+  const [large, small]: readonly [Limiter, Limiter] = [create(PEERS_MAX), create(2)];
+  return (now, { peer, trust }) => {
+    for (let key = 0; key < BESIDE_KEYS; key++) {
+      large(now, `zoe-${key}`, 'Isolated');
+      large(now, peer, trust);
+      small(now, 'zoe-0', 'Isolated');
+    }
+  };
 };
 
 const KEY_TOLD_MAX = 40;
@@ -80,13 +89,13 @@ export const callText = ({ messages }: Story, index: number): string =>
 export const play = (create: CreateLimiter, story: Story): Answers => {
   const { peersMax, messages, beside } = story;
   const isHeard = create(peersMax);
-  const other = beside && create(2);
+  const flood = beside && createFlood(create);
   return messages.map((message, index) => {
     const { atMs, peer, trust } = message;
     const now = clockAt(story, atMs);
-    if (other) named('the other limiter', () => flood(other, now + beside.aheadMs, message));
+    if (flood) named('the other limiter', () => flood(now + beside.aheadMs, message));
     const answer: unknown = named(callText(story, index), () => isHeard(now, peer, trust));
-    return typeof answer === 'boolean' ? answer : (JSON.stringify(answer) ?? 'undefined');
+    return typeof answer === 'boolean' ? answer : literalOf(answer);
   });
 };
 
@@ -121,7 +130,7 @@ export const storyText = ({ peersMax, messages, startMs, jumps = [], beside }: S
     ...texts,
     ...(startMs === undefined ? [] : [`now is ${startMs} at 0 ms`]),
     ...jumps.map(({ atMs, byMs }) => `at ${atMs} ms the clock is set ${byText(byMs)}`),
-    ...(beside ? ['a second limiter is in use'] : []),
+    ...(beside ? ['other limiters are in use'] : []),
   ].join('; ');
 };
 

@@ -49,6 +49,24 @@ const drawStory = (random: Random): Story => {
   return { peersMax: 64, messages };
 };
 
+/** Whether all correct limiters give the same answers. A story can lose that when it loses a message. */
+const isDecided = ({ messages }: Story): boolean => {
+  const peers = new Map<Peer, Message & { readonly account: Account; readonly sinceMs: number }>();
+  return messages.every((message) => {
+    const { atMs, peer, trust } = message;
+    const last = peers.get(peer);
+    if (last && last.trust !== trust) {
+      peers.set(peer, { ...message, account: createAccount(trust), sinceMs: atMs });
+      return atMs - last.atMs >= PAUSE_MS;
+    }
+    const { account = createAccount(trust), sinceMs = -Infinity } = last ?? {};
+    peers.set(peer, { ...message, account, sinceMs });
+    const isHeard = account.expects(atMs);
+    account.note(isHeard === true);
+    return isHeard !== undefined && atMs - sinceMs >= PAUSE_MS;
+  });
+};
+
 export const versus: Comparison = comparison<Story>({
   noun: 'schedule',
   place: { file: 'trust.ts', symbol: 'createLimiter' },
@@ -65,5 +83,5 @@ export const versus: Comparison = comparison<Story>({
     return { points };
   },
   inputText: storyText,
-  smaller: (story) => smaller(story, Infinity),
+  smaller: (story) => smaller(story, Infinity).filter(isDecided),
 });
