@@ -80,13 +80,17 @@ const OTHERS = ['ann', 'ben', 'cleo'].flatMap((name) =>
   [7, 7, 7].map((hours) => pays(name, 'dora', hours)),
 );
 
+const isRight = ({ only }: Asked, answer: unknown, expected: string | undefined): boolean =>
+  amountText(only ? answer || 0n : answer) === expected;
+
 /** Asks a new past. It stops at the first answer that is not `right`. */
 const ask = (
   createPast: () => Past,
-  { moves, isBeside, isHashed, only }: Asked,
+  asked: Asked,
   questions: readonly Question[],
   right?: readonly string[],
-): Observed & { readonly answers: readonly string[] } => {
+): Observed & { readonly answers: readonly unknown[] } => {
+  const { moves, isBeside, isHashed, only } = asked;
   const entries = entriesOf(moves, isHashed ? hashed : undefined);
   const shown = shownEntriesOf(moves);
   const given = (place: number): Entry => (only ? copyOf(entries[place]!) : entries[place]!);
@@ -99,7 +103,7 @@ const ask = (
   };
   disturb();
   const past = createPast();
-  const answers: string[] = [];
+  const answers: unknown[] = [];
   let kept = 0;
   for (const question of questions) {
     for (; kept < question.kept; kept++) {
@@ -112,8 +116,8 @@ const ask = (
       past.balance(given(place).links, account),
     );
     lookAfter('balance');
-    answers.push(amountText(only ? answer || 0n : answer));
-    if (right && answers.at(-1) !== right[answers.length - 1]) break;
+    answers.push(answer);
+    if (right && !isRight(asked, answer, right[answers.length - 1])) break;
   }
   return { answers, emptiedBy };
 };
@@ -124,15 +128,19 @@ const EARLIER_MAX = 50;
 /** Asks all questions. If an answer is wrong, it finds out what else that depends on. `load` gives a fresh program. */
 export const observePast = (asked: Asked, load: () => Parts): Observed => {
   const questions = questionsOf(asked);
+  if (questions.length === 0) return {};
   const plain = { ...asked, isBeside: false, isHashed: false };
-  const right = ask(createReference, plain, questions).answers;
+  const right = ask(createReference, plain, questions).answers.map(amountText);
   const { answers, emptiedBy } = ask(createPastOf(load()), asked, questions, right);
   const index = answers.length - 1;
-  const [question, saw, expected] = [questions[index]!, answers[index]!, right[index]!];
-  if (saw === expected) return {};
+  const [question, saw, expected] = [questions[index]!, amountText(answers[index]), right[index]!];
+  if (isRight(asked, answers[index], expected)) return {};
   const isRightAfter = (before: readonly Question[]): boolean =>
-    quietly(() => ask(createPastOf(load()), plain, [...before, question])).answers.at(-1) ===
-    expected;
+    isRight(
+      asked,
+      quietly(() => ask(createPastOf(load()), plain, [...before, question])).answers.at(-1),
+      expected,
+    );
   const before = questions.slice(0, index);
   const isRightAlone = isRightAfter([]);
   const cause = isRightAlone
@@ -142,7 +150,7 @@ export const observePast = (asked: Asked, load: () => Parts): Observed => {
     ({ place, account }) => place === question.place && account === question.account,
   );
   const earlier = cause && {
-    earlier: { question: cause, answer: answers[before.indexOf(cause)]! },
+    earlier: { question: cause, answer: amountText(answers[before.indexOf(cause)]) },
   };
   const isRightPlainly = isRightAfter(before);
   return {

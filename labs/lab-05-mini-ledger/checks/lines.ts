@@ -2,6 +2,7 @@
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { LINES_MAX } from '#contracts/records.ts';
 import { passesQuietly } from '#labs/harness/checks/quietly.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { hoursText, NAMES } from './history.ts';
 import { ledgerOf, sumsIn } from './misreading.ts';
@@ -24,7 +25,7 @@ interface Observed {
 }
 
 const shown = (answer: unknown): string =>
-  typeof answer === 'string' ? `'${answer}'` : String(answer);
+  typeof answer === 'string' ? `'${answer}'` : literalOf(answer);
 
 const NONE = shown(undefined);
 const UNBALANCED = shown('unbalanced');

@@ -2,7 +2,8 @@
 import type { Finding, Parts } from '#checkpoint';
 import type { CreateLedger, Decision, Entry, Past } from '#given/lab-05-mini-ledger';
 import { named } from '#labs/harness/checks/calling.ts';
-import { amountText, copyOf } from './arguments.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
+import { balanceRows, copyOf, wordOf, type Rows } from './arguments.ts';
 import {
   arrivalsOf,
   entriesOf,
@@ -12,8 +13,6 @@ import {
   shownEntriesOf,
   type Move,
 } from './history.ts';
-
-export type Rows = readonly (readonly [name: string, value: string])[];
 
 /** What happened when an entry came. */
 export interface Step {
@@ -69,20 +68,14 @@ interface Asking {
   readonly balances?: true | 'ends';
 }
 
-const wordOf = (value: unknown): string => (typeof value === 'string' ? value : String(value));
-
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
 /** What `add` returned, or words for it if it is no list of decisions. */
 const decisionsOf = (returned: unknown): readonly Decision[] | string => {
-  if (returned instanceof Promise) return 'a promise';
-  if (!isObject(returned)) {
-    return typeof returned === 'string' ? `'${returned}'` : String(returned);
-  }
-  if (!(Symbol.iterator in returned)) return 'an object that is no list';
+  if (!isObject(returned) || !(Symbol.iterator in returned)) return literalOf(returned, 50);
   const list = [...(returned as Iterable<unknown>)];
   const isRight = list.every((each) => isObject(each) && 'id' in each && 'verdict' in each);
-  return isRight ? (list as Decision[]) : 'a list with something else in it';
+  return isRight ? (list as Decision[]) : literalOf(list, 50);
 };
 
 /** A past that reports what it keeps, and leaves out what it cannot know. */
@@ -123,7 +116,7 @@ export const play = (
   const told: [id: string, counts: string][] = [];
   const ledger = create(
     limit,
-    noting(past, (id, counts) => told.push([nameOf(id), String(counts)])),
+    noting(past, (id, counts) => told.push([nameOf(id), literalOf(counts)])),
   );
   const given: (readonly [entry: Entry, place: number])[] = [];
   let emptiedBy: string | undefined;
@@ -148,6 +141,15 @@ export const play = (
       ? []
       : answer.map(({ id, verdict }) => [nameOf(id), wordOf(verdict)]);
 
+  const decided = new Set<string>();
+  /** An entry with the same author and lines. Its parent is the author's last entry that has a verdict. */
+  const draftLike = (entry: Entry): Entry => {
+    const previous = originals.findLast(
+      ({ id, author }) => author === entry.author && decided.has(nameOf(id)),
+    );
+    return { ...copyOf(entry), id: DRAFT, links: previous ? [previous.id] : [] };
+  };
+
   const results: unknown[] = [];
   const arrivals = arrivalsOf(moves);
   if (asking.balances === 'ends') named('balances() at first', () => ledger.balances());
@@ -157,11 +159,13 @@ export const play = (
     const asked = asking.verdicts && { asked: verdictOf(place) };
     results.push(asking.isDraft ? [] : call('add', place, (entry) => ledger.add(entry)));
     const answer = decisionsOf(results.at(-1));
-    if (asking.hasDrafts) ledger.verdictOf({ ...copyOf(originals[place]!), id: DRAFT, links: [] });
+    for (const [id] of rowsOf(answer)) decided.add(id);
+    if (asking.hasDrafts) ledger.verdictOf(draftLike(originals[place]!));
     const isAsked = asking.balances === 'ends' ? index === arrivals.length - 1 : asking.balances;
     const balances = isAsked && {
-      balances: [...named(`balances() after ${shown[place]!.id}`, () => ledger.balances())].map(
-        ([name, sum]) => [name, amountText(sum)] as const,
+      balances: balanceRows(
+        'balances',
+        named(`balances() after ${shown[place]!.id}`, () => ledger.balances()),
       ),
     };
     const slips = {

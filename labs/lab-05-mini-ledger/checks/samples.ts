@@ -9,7 +9,7 @@ import type { Entry } from '#given/lab-05-mini-ledger';
 import { passesQuietly } from '#labs/harness/checks/quietly.ts';
 import * as ledger from '../reference/ledger.ts';
 import { createPast } from '../reference/past.ts';
-import { amountText, copyOf } from './arguments.ts';
+import { amountText, copyOf, wordOf } from './arguments.ts';
 import { createPastOf } from './asking.ts';
 import { by, entryOf, paid, signedText, type Signed } from './signed.ts';
 
@@ -72,10 +72,14 @@ const resultOf = (parts: Parts, sample: Sample, entries = entriesIn(sample)): st
   const { balancesOf, objection, create } = parts['ledger'] as unknown as typeof ledger;
   const [name] = rowOf(sample);
   const { account = 'ben' } = sample;
-  const has = (balance = 0n): string => `ben has ${amountText(balance)}`;
+  const has = (balance: unknown): string => `ben has ${amountText(balance)}`;
+  const hasIn = (sums: ReadonlyMap<string, bigint>): string => {
+    const all = new Map(sums);
+    return all.has(account) ? has(all.get(account)) : 'ben has no balance';
+  };
   const last = entries.at(-1)!;
-  if (name === 'balancesOf') return has(new Map(balancesOf(entries)).get(account));
-  if (name === 'objection') return String(objection(last));
+  if (name === 'balancesOf') return hasIn(balancesOf(entries));
+  if (name === 'objection') return wordOf(objection(last));
   if (name === 'balance') {
     const past = createPastOf(parts)();
     for (const entry of entries) {
@@ -87,11 +91,12 @@ const resultOf = (parts: Parts, sample: Sample, entries = entriesIn(sample)): st
   const own = create(() => amountOf(sample), createPast());
   if (name === 'verdictOf') {
     for (const entry of entries.slice(0, -1)) own.add(copyOf(entry));
-    return own.verdictOf(last);
+    return wordOf(own.verdictOf(last));
   }
   const decided = entries.toReversed().flatMap((entry) => [...own.add(entry)]);
-  if (name === 'balances') return has(new Map(own.balances()).get(account));
-  return String(decided.find(({ id }) => id === last.id)?.verdict);
+  if (name === 'balances') return hasIn(own.balances());
+  const decision = decided.find(({ id }) => id === last.id);
+  return decision ? wordOf(decision.verdict) : 'no verdict';
 };
 
 const REFERENCE: Parts = { ledger: { ...ledger }, past: { createPast } };

@@ -5,11 +5,9 @@ import type { Entry } from '#given/lab-05-mini-ledger';
 import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
 import { balancesOf } from '../reference/ledger.ts';
-import { amountText } from './arguments.ts';
+import { balanceRows, type Rows } from './arguments.ts';
 import { ENTRIES_MAX, hoursText } from './history.ts';
 import { by, drawSigned, entryOf, paid, signedText, type Signed } from './signed.ts';
-
-type Rows = readonly (readonly [account: string, balance: string])[];
 
 const entriesIn = (all: readonly Signed[]): Entry[] =>
   all.map((signed, index) => entryOf(signed, index + 1));
@@ -34,8 +32,7 @@ interface Observed {
 
 const observe = (parts: Parts, all: readonly Signed[]): Observed => {
   const sum = parts['ledger']!['balancesOf'] as typeof balancesOf;
-  const rowsOf = (sums: ReadonlyMap<string, bigint>): Rows =>
-    [...sums].map(([account, balance]) => [account, amountText(balance)]);
+  const rowsOf = (sums: ReadonlyMap<string, bigint>): Rows => balanceRows('balancesOf', sums);
   const list = entriesIn(all);
   const result = named('first call', () => sum(list));
   const first = rowsOf(result);

@@ -32,10 +32,10 @@ export const decisionsText = (decided: Step['decided']): string => {
 /** Entries in the order in which they come, and what was decided each time. */
 const arrivalLines = (moves: readonly Move[], steps: readonly Step[]): readonly TraceLine[] => {
   const seen = new Set<number>();
-  return steps.map(({ place, decided }) => {
+  return steps.map(({ place, decided, returned }) => {
     const copy = seen.has(place) ? ' (a copy)' : '';
     seen.add(place);
-    return { text: `${entryText(moves, place)}${copy} -> ${decisionsText(decided)}` };
+    return { text: `${entryText(moves, place)}${copy} -> ${returned ?? decisionsText(decided)}` };
   });
 };
 
@@ -109,7 +109,20 @@ export const judgeDecisions = (
     const trace = () => arrivals(moves, steps, index, 'here');
     for (const [id, verdict] of step.decided) {
       const place = placeOf.get(id);
-      if (place === undefined || decided.has(id)) {
+      if (place === undefined || steps.slice(0, index + 1).every((each) => each.place !== place)) {
+        return {
+          entry: came,
+          diagnosis: 'returns-no-list',
+          headline: `add(${came}) returns a verdict for an entry that it never got`,
+          input,
+          saw: `${id} ${verdict}`,
+          expected: 'only ids of entries that add has got',
+          because: 'a decision names its entry by entry.id',
+          trace: trace(),
+          ...at,
+        };
+      }
+      if (decided.has(id)) {
         const isCopy = steps.slice(0, index + 1).filter((each) => each.place === place).length > 1;
         return {
           entry: id,
@@ -158,7 +171,7 @@ export const judgeDecisions = (
         diagnosis: 'waits-too-long',
         headline: `${late} still waits, and all its parents have a verdict`,
         input,
-        saw: decisionsText(step.decided),
+        saw: step.returned ?? decisionsText(step.decided),
         expected: `${late} ${verdicts[placeOf.get(late)!]}`,
         because:
           late === came

@@ -19,6 +19,8 @@ export const balancesOf = (entries: readonly Entry[]): ReadonlyMap<string, bigin
  *
  * 05.2 'unbalanced'     The total debits and the total credits differ.
  * 05.3 'unauthorised'   Somebody other than the author loses hours. All lines of an account count together.
+ *
+ * To add up lines, call `balancesOf`, here and in `create`. A slip in it then costs only the points of 05.1.
  */
 export const objection = (entry: Entry): Objection | undefined => todo('05.2');
 
@@ -29,8 +31,8 @@ export const objection = (entry: Entry): Objection | undefined => todo('05.2');
 export const create: CreateLedger = (limitOf, past) => {
   return {
     /**
-     * The verdict of an entry whose parents all have theirs: its objection, else 'over_limit' or 'accepted'. The call
-     * changes nothing.
+     * The verdict of an entry whose parents all have theirs: what `objection` returns for it, else 'over_limit' or
+     * 'accepted'. The call changes nothing.
      *
      * 05.6 A verdict depends on the entry, its credit limit and its causal history, and on no other entry of this
      * ledger. After an accepted entry, its author owes at most `limitOf(entry)` in that history.

@@ -2,10 +2,11 @@
  * The causal history of an entry: its parents, their parents, and so on. `links` has the ids of the parents.
  *
  * How you represent it is your decision. Several ways pass, and they differ in work and memory.
- * All state is inside `createPast`.
+ * All state is inside `createPast`. To add up the lines of entries, call your `balancesOf`.
  */
 import { todo } from '#checkpoint';
 import type { Past } from '#given/lab-05-mini-ledger';
+import { balancesOf } from './ledger.ts';
 
 /** Creates a `past`: a store of entries that computes balances in their causal histories. */
 export const createPast = (): Past => {
