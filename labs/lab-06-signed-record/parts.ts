@@ -1,6 +1,7 @@
 /** The functions that a learner writes in this lab, as checks and the adapter call them. Anything may come back. */
 import type { Parts } from '#checkpoint';
 import type { SignedRecord } from '#contracts/records.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import type { Facts, Tools } from './given.ts';
 
 export interface Functions {
@@ -24,8 +25,5 @@ export const functionsOf = (parts: Parts): Functions => {
 };
 
 /** What came back, in words. */
-export const wordsOf = (value: unknown): string => {
-  if (value instanceof Uint8Array) return `${value.length} bytes`;
-  if (typeof value === 'function') return 'a function';
-  return (JSON.stringify(value) ?? 'undefined').slice(0, 200);
-};
+export const wordsOf = (value: unknown): string =>
+  value instanceof Uint8Array ? `${value.length} bytes` : literalOf(value, 200);

@@ -7,6 +7,7 @@
  */
 import { Point, verify } from '@noble/ed25519';
 import type { NetworkId } from '#contracts/identifiers.ts';
+import { valueText } from '#labs/harness/world/value-text.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import { create as createRecords } from '#reference/layers/records/records.ts';
 import { decodeSignature } from '#reference/layers/records/signature.ts';
@@ -38,7 +39,7 @@ export const tools: Tools = {
   },
   fits(key, text, signature) {
     if (!(key instanceof Uint8Array))
-      throw new TypeError(`fits got ${String(key)} in place of a key`);
+      throw new TypeError(`fits got ${valueText(key)} in place of a key`);
     const bytes = decodeSignature(signature);
     if (bytes === undefined || key.length !== 32) return false;
     const message = bytesOf(text);

@@ -309,7 +309,7 @@ const keyCheck: Check = check({
     const right = reference.keyOf(text);
     if (right === undefined) {
       if (other === 'undefined') return undefined;
-      const isRefused = other === 'null' || other === 'false';
+      const isRefused = ['null', 'false', 'NaN', '0', '-0', '""'].includes(other ?? '');
       return {
         diagnosis: isRefused ? 'refuses-otherwise' : 'takes-another-text',
         headline: isRefused

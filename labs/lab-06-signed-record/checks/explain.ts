@@ -1,6 +1,7 @@
 /** 06.9: what cleo must say so that a Hello that omits a fact convinces ben. What is answered is played. */
 import type { Check } from '#checkpoint';
 import { comparing, fields, printed, type Part } from '#labs/harness/checks/answering.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import type { Random } from '#reference/sim/random.ts';
 
 interface Asked {
@@ -32,9 +33,9 @@ const readSaid = (value: unknown): Said => {
 
 /** The messages of the two faulty programs. */
 const withoutLink = (signer: Said, peer: Said): string =>
-  JSON.stringify([signer.did, peer.did, signer.nonce, peer.nonce]);
+  literalOf([signer.did, peer.did, signer.nonce, peer.nonce], 300);
 const withoutPeerNonce = (signer: Said, peer: Said): string =>
-  JSON.stringify([signer.did, peer.did, signer.nonce, 'binding']);
+  literalOf([signer.did, peer.did, signer.nonce, 'binding'], 300);
 
 /** How the Hellos of cleo are received: ben verifies the message that he builds, and ann has signed hers. */
 const judge = (

@@ -30,7 +30,10 @@ const WORDS: {
 } = {
   accepted: { diagnosis: 'refuses-an-honest-record', record: 'that is genuine and unchanged' },
   id_mismatch: { diagnosis: 'believes-the-id', record: 'whose id is not the hash of its content' },
-  signature_invalid: { diagnosis: 'believes-the-author', record: 'that its author did not sign' },
+  signature_invalid: {
+    diagnosis: 'believes-the-author',
+    record: 'whose signature does not prove its author',
+  },
 };
 
 export interface Opened extends Repeated {
@@ -101,14 +104,15 @@ export const wrongVerdict = (claim: Claim, { first: verdict, calls }: Opened): F
   const { story, expected } = claim;
   const { diagnosis, record } = WORDS[expected];
   const other = verdict === 'accepted' ? 'accepts' : `returns ${verdict} for`;
-  const does = expected === 'accepted' ? 'refuses' : other;
+  const does = expected === 'accepted' && Object.hasOwn(WORDS, verdict) ? 'refuses' : other;
+  const isAboutId = [verdict, expected].includes('id_mismatch');
   return {
     diagnosis,
     headline: `open ${does} a record ${record}`.slice(0, 90),
     input: story,
     saw: verdict,
     expected,
-    because: wrongFields(claim, calls) ?? becauseOf(claim, calls),
+    because: (isAboutId ? wrongFields(claim, calls) : undefined) ?? becauseOf(claim, calls),
     call: FIRST_CALL,
     trace: linesOf(calls, claim.record).slice(-4),
   };

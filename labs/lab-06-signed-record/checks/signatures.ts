@@ -9,7 +9,7 @@ import { didOf, keyOf } from '../reference/did.ts';
 import { drawPeople, signed } from '../people.ts';
 import { DID_OF, KEY_OF } from './earlier.ts';
 import { FIRST_CALL, judgeRepeated, repeat, type Repeated } from './repeating.ts';
-import { briefly, linesOf, quoted, refusal, watch, type Call } from './watched.ts';
+import { briefly, headlineFor, linesOf, quoted, refusal, watch, type Call } from './watched.ts';
 
 interface Signed {
   readonly author: string;
@@ -168,14 +168,11 @@ export const signatureCheck: Check = check({
       const terms = { symbol: 'isSignedBy', diagnosis: 'remembers-a-signature', accepted: 'true' };
       return judgeRepeated(observed, { ...terms, story });
     }
-    if (!forged) return { ...said, ...refusal(given, calls) };
+    if (!forged) return { ...said, ...refusal(given, first, calls) };
     return {
       ...said,
       diagnosis: 'takes-another-signature',
-      headline:
-        first === 'true'
-          ? 'isSignedBy accepts something that the author did not sign'
-          : 'isSignedBy must return true or false',
+      headline: headlineFor(first, 'isSignedBy accepts something that the author did not sign'),
       because: forged.because,
       trace: linesOf(calls, given).slice(-4),
     };

@@ -83,9 +83,14 @@ export const linesOf = (calls: readonly Call[], { author, signature }: Signed): 
     return { text: `tools.fits(${key}, ${text}, ${given}) gives ${call.result}` };
   });
 
+/** The headline for a wrong result of `isSignedBy`. `wrong` applies only to `true` and `false`. */
+export const headlineFor = (result: string, wrong: string): string =>
+  result === 'true' || result === 'false' ? wrong : 'isSignedBy must return true or false';
+
 /** What is said if `isSignedBy` refuses a genuine signature. A cause is named if the calls of `fits` show it. */
 export const refusal = (
   given: Signed & { readonly text: string },
+  result: string,
   calls: readonly Call[],
 ): Pick<Finding, 'diagnosis' | 'headline' | 'because' | 'trace'> => {
   const times = calls.filter(
@@ -98,7 +103,7 @@ export const refusal = (
   ][Math.min(times, 2)]!;
   return {
     diagnosis: 'refuses-a-signature',
-    headline: 'isSignedBy refuses a genuine signature',
+    headline: headlineFor(result, 'isSignedBy refuses a genuine signature'),
     because,
     trace: linesOf(calls, given).slice(-4),
   };

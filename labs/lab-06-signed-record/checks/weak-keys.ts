@@ -9,7 +9,7 @@ import { functionsOf, wordsOf } from '../parts.ts';
 import { didOf, keyOf } from '../reference/did.ts';
 import { drawHex, recordText, signed } from '../people.ts';
 import { DID_OF, KEY_OF } from './earlier.ts';
-import { cut, linesOf, quoted, refusal, watch, type Call } from './watched.ts';
+import { cut, headlineFor, linesOf, quoted, refusal, watch, type Call } from './watched.ts';
 
 const fromHex = (hex: string): Uint8Array => new Uint8Array(Buffer.from(hex, 'hex'));
 
@@ -210,12 +210,15 @@ export const weakKeyCheck: Check = check({
       (texts.includes(text)
         ? ''
         : `; then ${isHonest ? 'she signed' : 'for'} ${quoted(text)}, which isSignedBy had tried with tools.fits`);
-    if (isHonest) return { ...said, ...refusal(given, calls), input };
+    if (isHonest) return { ...said, ...refusal(given, result, calls), input };
     const before = wrong === answers[0] ? '' : '; the call before was right';
     return {
       ...said,
       diagnosis: 'fits-every-text',
-      headline: 'isSignedBy does not refuse a signature that is valid for every message',
+      headline: headlineFor(
+        result,
+        'isSignedBy does not refuse a signature that is valid for every message',
+      ),
       saw: said.saw + before,
       input,
       because:
