@@ -62,7 +62,7 @@ const judgeEnd = (ending: Ending, saw: string): Finding | undefined => {
   return {
     ...common,
     diagnosis: inLength ? 'end-inside-a-length' : 'end-inside-a-body',
-    headline: `The stream ended inside a ${inLength ? 'length' : 'frame'}, and end() does not give false`,
+    headline: `The stream ended inside a ${inLength ? 'length' : 'frame'}, and end() does not notice`,
     because: `${missing}: the message is lost, and the peer does not know it`,
   };
 };

@@ -184,7 +184,7 @@ export const refusingCheck: Check = check<Stream, Attempt>({
     if (threw === undefined) return judgeWrongLength(stream, attempt);
     return {
       diagnosis: 'throws',
-      headline: 'push throws in place of returning a list',
+      headline: 'push throws, and everything that it had found is lost',
       input: streamText(stream),
       saw: `Error: ${threw}`.slice(0, 100),
       expected: completedIn(stream).map(listText).join(', then '),
