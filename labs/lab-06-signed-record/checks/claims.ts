@@ -205,6 +205,7 @@ export const drawSigned = (random: Random, isFirst: boolean): readonly Claim[] =
     {
       record: { ...dora, id, signature: `AQ${'A'.repeat(84)}` },
       story: 'dora is the author of a record, and has a small-order key',
+      described: 'whose signature is valid for every message',
       expected: 'signature_invalid',
       because: 'a signature that is valid for every message proves nothing (06.4)',
       genuine: record,

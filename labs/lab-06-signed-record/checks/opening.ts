@@ -18,6 +18,8 @@ export interface Claim {
   readonly story: string;
   readonly expected: Verdict;
   readonly because: string;
+  /** The words after `a record` in a headline, if those for the expected verdict are not true of it. */
+  readonly described?: string;
   /** Of a forgery: the record that it was made of. */
   readonly genuine?: SignedRecord;
   /** 06.6 leaves it out if `open` is wrong about its id, which 06.5 reports. */
@@ -32,7 +34,7 @@ const WORDS: {
   id_mismatch: { diagnosis: 'believes-the-id', record: 'whose id is not the hash of its content' },
   signature_invalid: {
     diagnosis: 'believes-the-author',
-    record: 'whose signature does not prove its author',
+    record: 'that its author did not sign',
   },
 };
 
@@ -108,7 +110,7 @@ export const wrongVerdict = (claim: Claim, { first: verdict, calls }: Opened): F
   const isAboutId = [verdict, expected].includes('id_mismatch');
   return {
     diagnosis,
-    headline: `open ${does} a record ${record}`.slice(0, 90),
+    headline: `open ${does} a record ${claim.described ?? record}`.slice(0, 90),
     input: story,
     saw: verdict,
     expected,
