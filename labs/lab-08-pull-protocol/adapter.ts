@@ -34,7 +34,8 @@ const entryIn =
     links: knowledge.links?.(id) ?? [],
     get bytes() {
       const record = read(id);
-      return record ? sizeOf(asJson(record)) : 0;
+      // Of a record that cannot be read, an answer has only the id.
+      return sizeOf(record ? asJson(record) : id);
     },
   });
 

@@ -10,11 +10,13 @@ const listOf =
   (value) =>
     Array.isArray(value) && value.every(isItem);
 
+/** -0 is refused here, because in the grader it would be shown as 0. No entry has either number. */
+const isWhole: Returns = (value) => Number.isInteger(value) && !Object.is(value, -0);
 const isRun: Returns = (value) =>
   isFields(value) &&
   typeof value['author'] === 'string' &&
-  Number.isInteger(value['from']) &&
-  Number.isInteger(value['to']);
+  isWhole(value['from']) &&
+  isWhole(value['to']);
 const isShape: Returns = (value) =>
   isFields(value) && typeof value['bits'] === 'number' && typeof value['hashes'] === 'number';
 const isFilter: Returns = (value) =>
@@ -26,7 +28,7 @@ const isEntry: Returns = (value) => isFields(value) && typeof value['id'] === 's
 
 /** Each is looked up when it is called: a check needs only the functions that it is about. */
 export const functionsOf = (parts: Parts) => {
-  const runs = 'a list of { author, from, to }';
+  const runs = 'a list of { author, from, to }, with whole numbers from 1';
   const filter = '{ salt, bits, hashes, data }, with a Uint8Array as data';
   const entries = 'a list of entries';
   return {

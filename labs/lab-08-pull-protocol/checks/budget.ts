@@ -65,6 +65,13 @@ const whyWrong = ({ sizes, bytesMax }: Chain, sent: readonly number[], right: nu
         'the peer would ask again and get the same answer, so the first entry is always sent',
     };
   }
+  if (sent.includes(-1)) {
+    return {
+      diagnosis: 'sends-something-else',
+      headline: 'The answer has an entry that is not in the list',
+      because: 'an answer has entries of the list, with all their fields',
+    };
+  }
   if (sent.some((place, index) => place !== index)) {
     return {
       diagnosis: 'leaves-a-gap',

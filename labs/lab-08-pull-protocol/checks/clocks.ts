@@ -79,7 +79,10 @@ const mistakeIn = ({ held, claimed }: Pair, runs: readonly Run[]): Mistake | und
       return {
         diagnosis: 'asks-for-no-entry',
         headline: `The range ${author} ${from}..${to} contains no entry`,
-        because: 'a peer has something for you only if its counter is higher than yours',
+        because:
+          theirs > mine
+            ? 'a range goes from the first entry that you lack up to the last one'
+            : 'a peer has something for you only if its counter is higher than yours',
       };
     }
   }

@@ -61,7 +61,10 @@ const read = (_: Tables, answer: unknown): { readonly witness: Witness } | Findi
     input: 'the log of the node',
     saw: printed(answer),
     expected: "an answer such as { has: ['ann', 'ben'], lacks: 'cleo' }",
-    because: 'a node cannot lack an entry that it has',
+    because:
+      isLog && isName(lacks)
+        ? 'a node cannot lack an entry that it has'
+        : `has is a list of up to ${HELD_MAX} names from the question, and lacks is one name`,
   };
 };
 

@@ -1,7 +1,7 @@
 /** Ids as entries have them, filters of any shape, and numbers in words. */
 import { places, type Filter, type Shape } from '#given/lab-08-pull-protocol';
 import { FILTER_HASHES_MAX } from '#contracts/messages.ts';
-import { counted } from '#labs/harness/context/layout.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import type { Random } from '#reference/sim/random.ts';
 
 const ID_DIGITS = 64;
@@ -57,7 +57,7 @@ export const bestHashes = (bits: number, count: number): number =>
 
 /** `12 000`. */
 export const thousands = (count: number): string =>
-  String(count).replaceAll(/(?<!\..*)\B(?=(?:\d{3})+\b)/g, ' ');
+  literalOf(count).replaceAll(/(?<!\..*)\B(?=(?:\d{3})+\b)/g, ' ');
 
 /** `1 000 ids`. */
 export const idsText = (count: number): string =>
@@ -65,7 +65,7 @@ export const idsText = (count: number): string =>
 
 /** `1 024 bits, 7 hashes`. */
 export const shapeText = ({ bits, hashes }: Shape): string =>
-  `${thousands(bits)} bits, ${counted(hashes, 'hash', 'hashes')}`;
+  `${thousands(bits)} bits, ${literalOf(hashes)} ${hashes === 1 ? 'hash' : 'hashes'}`;
 
 /** `position 9 (value 2 in byte 1)`. */
 export const positionText = (position: number): string =>

@@ -4,6 +4,7 @@ import type { Shape } from '#given/lab-08-pull-protocol';
 import { FILTER_BITS_MAX, FILTER_HASHES_MAX } from '#contracts/messages.ts';
 import { around } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import { functionsOf } from '../parts.ts';
 import { bestHashes, falsePositiveRate, HASHES, idsText, shapeText, thousands } from './ids.ts';
 import { sideEffectOf, watch, type Sharing, type SideEffect } from './side-effects.ts';
@@ -55,7 +56,7 @@ export const refusalOf = (shape: Shape): Omit<Finding, 'saw'> | undefined => {
   if (!HASHES.includes(shape.hashes)) {
     return {
       diagnosis: 'no-number-of-hashes',
-      headline: `Peers refuse a filter with ${shape.hashes} hashes`,
+      headline: `Peers refuse a filter with ${literalOf(shape.hashes)} hashes`,
       expected: `a whole number of hashes from 1 to ${FILTER_HASHES_MAX}`,
       because: 'each id needs at least one position, and each position costs time',
     };
@@ -119,7 +120,7 @@ export const shapeCheck: Check = check({
     const { result, sideEffect } = watch(asked, {
       given: [],
       call: () => shapeOf(count),
-      copy: ({ bits, hashes }) => ({ bits: String(bits), hashes: String(hashes) }),
+      copy: ({ bits, hashes }) => ({ bits: literalOf(bits), hashes: literalOf(hashes) }),
       callAgain: () => shape(count + 1_000),
     });
     return { count, ...result, sideEffect };

@@ -23,7 +23,7 @@ export const shape = (count: number): Shape => {
 };
 
 /**
- * 08.3 and 08.4 Builds the filter of these ids, in a shape that peers accept: `shape` gives one.
+ * 08.3 and 08.4 Builds the filter of these ids, in a shape that peers accept. Call `shape` to get one.
  *
  * A bit is 1 if it is at a position of one of the ids, and 0 if it is not. The filter has the salt that it is given, so
  * that a false positive does not last for ever.

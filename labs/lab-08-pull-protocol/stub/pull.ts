@@ -5,12 +5,14 @@
  */
 import { todo } from '#checkpoint';
 import type { Entry, Filter } from '#given/lab-08-pull-protocol';
+import { has } from './filter.ts';
 
 /**
  * 08.5 and 08.6 The entries of your log that the peer certainly lacks, each once, in topological order: parents first.
  * The log is in such an order too, and has the parents of all its entries.
  *
- * An entry that the peer lacks can be a false positive of its filter. The filter has no false negatives.
+ * Call `has(filter, id)` to look an id up, so that a slip in reading bits costs only the points of 08.3. An entry that
+ * the peer lacks can be a false positive of its filter. The filter has no false negatives.
  *
  * Very many paths can lead from an entry to an ancestor: too many to follow each of them.
  */

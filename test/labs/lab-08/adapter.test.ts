@@ -62,6 +62,19 @@ it('asks with the filter that the learner made', () => {
   expect(ask()).toEqual({ topic: asker.log.topic, ranges: [] });
 });
 
+it('gives an entry a size above 0, also if its record cannot be read', () => {
+  const sizes: number[] = [];
+  const portion = (entries) => {
+    sizes.push(...entries.map(({ bytes }) => bytes));
+    return entries;
+  };
+  const [asker, holder] = [holdingOf([]), holdingOf(common)];
+  const request = asker.reconciliation.request(asker.log, summaryOf(holder));
+  solution({ pull: { ...pull, portion } }).serve(holder.log, request, 1_000, () => undefined);
+  expect(sizes).not.toEqual([]);
+  expect(sizes).not.toContain(0);
+});
+
 it('says which function returned something else', () => {
   const layer = solution({ pull: { ...pull, portion: () => undefined } });
   const [asker, holder] = [holdingOf([]), holdingOf(common, layer)];
