@@ -1,6 +1,7 @@
 /** The functions that a learner writes in this lab, as checks and the adapter call them. */
 import type { Parts } from '#checkpoint';
 import { calling } from '../harness/checks/calling.ts';
+import { literalOf } from '../harness/world/value-text.ts';
 import type { Disk } from './given.ts';
 
 export interface Functions {
@@ -22,9 +23,5 @@ export const functionsOf = (parts: Parts): Functions => {
 };
 
 /** What came back, in words. */
-export const wordsOf = (value: unknown): string => {
-  if (value instanceof Uint8Array) return `${value.length} bytes`;
-  if (value instanceof Promise) return 'a promise';
-  if (typeof value === 'function') return 'a function';
-  return (JSON.stringify(value) ?? 'undefined').slice(0, 200);
-};
+export const wordsOf = (value: unknown): string =>
+ value instanceof Uint8Array ? `${value.length} bytes` : literalOf(value, 200);

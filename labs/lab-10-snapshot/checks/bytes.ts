@@ -10,6 +10,7 @@ import {
 import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
+import { copyOf, isUnsealedAgain } from './round-trips.ts';
 import {
   brief,
   drawState,
@@ -34,6 +35,8 @@ interface Loss {
   readonly came: string;
   /** If that is a string: the index of its first wrong character. */
   readonly differsAt?: number;
+  /** The string comes back if no other string was sealed before it. */
+  readonly isRightAlone: boolean;
 }
 
 interface Seen {
@@ -80,10 +83,10 @@ const roundText = ({ states, form }: RoundTrips): string =>
 /** What is special about an input. Plainer inputs come first, so these have passed. */
 const causeOf = (
   { states, form }: RoundTrips,
-  { index, differsAt }: Loss,
+  { index, differsAt, isRightAlone }: Loss,
 ): Pick<Finding, 'because' | 'place'> => {
   const state = states[index]!;
-  if (index > 0)
+  if (index > 0 && isRightAlone)
     return {
       because: 'alone, the last string comes back: seal or unseal remembers an earlier call',
     };
@@ -128,8 +131,14 @@ const smaller = ({ states, form }: RoundTrips): readonly RoundTrips[] => {
   return parts.map((part) => ({ states: part }));
 };
 
-const observe = (parts: Parts, { states, form }: RoundTrips): Seen => {
+const observe = (
+  parts: Parts,
+  { states, form }: RoundTrips,
+  _?: unknown,
+  start = () => parts,
+): Seen => {
   const { seal, unseal } = functionsOf(parts);
+  const readsPlain = isUnsealedAgain(start(), 'ann');
   let changedBy: Seen['changedBy'];
   for (const [index, text] of states.map(textOf).entries()) {
     const sealed = named('seal', () => seal(text));
@@ -139,15 +148,13 @@ const observe = (parts: Parts, { states, form }: RoundTrips): Seen => {
       if (!copy.equals(bytes)) changedBy = 'unseal';
       return came;
     };
-    // This slice copies a Buffer too.
-    const came = form
-      ? handOver(sealed, form, open)
-      : open(Uint8Array.prototype.slice.call(sealed));
-    if (typeof came !== 'string') return { loss: { index, came: wordsOf(came) } };
+    const came = form ? handOver(sealed, form, open) : open(copyOf(sealed, readsPlain));
     if (came !== text) {
+      const loss = { index, isRightAlone: isUnsealedAgain(start(), text) };
+      if (typeof came !== 'string') return { loss: { ...loss, came: wordsOf(came) } };
       let differsAt = 0;
       while (text[differsAt] === came[differsAt]) differsAt += 1;
-      return { loss: { index, came: shownAround(came, differsAt), differsAt } };
+      return { loss: { ...loss, came: shownAround(came, differsAt), differsAt } };
     }
     if (form) quietly(() => seal('x'.repeat(text.length)));
     if (!copy.equals(sealed)) changedBy = 'seal';

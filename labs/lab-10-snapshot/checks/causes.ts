@@ -2,6 +2,7 @@
 import type { Cause, Check, FailedInput, Finding, Replaceable } from '#checkpoint';
 import { functionsOf } from '../parts.ts';
 import { readerOf, tolerated } from './cuts.ts';
+import { copyOf, isUnsealedAgain } from './round-trips.ts';
 import { NODE_STATE } from './states.ts';
 
 /** A part of an observation. */
@@ -17,9 +18,9 @@ const BYTES: Replaceable = {
   checks: ['10.1', '10.2'],
   hasTheIdea(parts) {
     const { seal, unseal } = functionsOf(parts);
+    const readsPlain = isUnsealedAgain(parts, 'ann 5');
     return ['ann 5', 'ben 12'].every((text) => {
-      // This slice copies a Buffer too.
-      const file = Uint8Array.prototype.slice.call(seal(NODE_STATE));
+      const file = copyOf(seal(NODE_STATE), readsPlain);
       file.set(seal(text));
       return unseal(file) === text;
     });

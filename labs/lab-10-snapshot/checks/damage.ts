@@ -203,7 +203,7 @@ export const damageCheck: Check = check<Texts, Seen>({
       headline: threw
         ? 'unseal throws if bytes are damaged'
         : `unseal ${isString ? 'returns a string' : 'does not return undefined'} for damaged bytes`,
-      expected: 'undefined',
+      expected: kind === 'torn' ? 'undefined, or a string that was really sealed' : 'undefined',
     };
   },
   // Short strings come first. If only a long one is lost without any damage, its length is the cause.

@@ -44,7 +44,9 @@ const partOf = (loss: Loss, { first, last }: Ends, answer: unknown): Part => {
       because:
         steps.length > STEPS_MAX
           ? `these are ${steps.length} steps, and ${STEPS_MAX} are allowed`
-          : 'the question lists all steps, and `write state` is not one of them',
+          : strange === undefined
+            ? 'a program is a list with at least one step'
+            : 'the question lists all steps, and this is not one of them',
     };
   }
   let cuts: ReturnType<typeof cutsOf>;

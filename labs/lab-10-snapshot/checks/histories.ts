@@ -130,6 +130,16 @@ export const withoutFaults = ({ plain, saves }: History): History => ({
   }),
 });
 
+/** Takes out a refused fsync after SIGKILL, which `labs/marks.md` leaves open. It can arise when a save is left out. */
+const withoutOpenCase = (saves: readonly Save[]): readonly Save[] => {
+  let isAfterKill = false;
+  return saves.map((save) => {
+    const refusal = isAfterKill && save.refusal?.method === 'sync' ? undefined : save.refusal;
+    if (!refusal) isAfterKill = save.crash?.event === 'SIGKILL';
+    return { ...save, refusal };
+  });
+};
+
 /** Histories with fewer saves, then with plainer ones. */
 export const shorterThan = ({ plain, saves }: History): readonly History[] => {
   const plainer = (save: Save): readonly Save[] => [
@@ -147,7 +157,9 @@ export const shorterThan = ({ plain, saves }: History): readonly History[] => {
     plainer(save).map((each) => saves.with(index, each)),
   );
   return [
-    ...lists.filter(({ length }) => length > 0).map((each) => ({ plain, saves: each })),
+    ...lists
+      .filter(({ length }) => length > 0)
+      .map((each) => ({ plain, saves: withoutOpenCase(each) })),
     ...[0, 1, plain >> 1].filter((less) => less < plain).map((less) => ({ plain: less, saves })),
     ...edits.map((each) => ({ plain, saves: each })),
   ];

@@ -12,6 +12,13 @@ export const isUnsealedAgain = (parts: Parts, text: string): boolean => {
   return gives(text, () => unseal(new Uint8Array(seal(text))));
 };
 
+/**
+ * Copies sealed bytes for `unseal`. The page promises a plain Uint8Array. Only code that cannot read one gets the kind
+ * that its `seal` has made, such as a Buffer, because 10.2 charges that mistake.
+ */
+export const copyOf = (sealed: Uint8Array, readsPlain: boolean): Uint8Array =>
+  readsPlain ? new Uint8Array(sealed) : Uint8Array.prototype.slice.call(sealed);
+
 /** Saves the states on a new disk, and loads each of them in another program. */
 const areLoadedAgain = (start: Start, texts: readonly string[], isRestarted: boolean): boolean => {
   const [program, disk] = [start(), createDisk()];

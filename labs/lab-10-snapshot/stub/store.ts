@@ -2,10 +2,11 @@
  * The store: the newest state on a disk that can lose power at any moment.
  *
  * The lab page lists the five calls of a disk. Which files you use, and in which order you write, sync and rename them,
- * is your decision.
+ * is your decision. Call `seal` and `unseal` for the bytes of a file, so that a slip there costs no points here.
  */
 import { todo } from '#checkpoint';
 import type { Disk } from '#given/lab-10-snapshot';
+import { seal, unseal } from './bytes.ts';
 
 /**
  * 10.3 to 10.6 Saves a state.
