@@ -124,6 +124,8 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   'state-outside-create': [
     'Move the declaration of each variable that changes into createInbox. Resetting it there is not enough, because the first inbox still uses it.',
   ],
+  'returns-no-list': [
+'Return an array on every path. `[...items.values()]` makes one of an iterator.'],
   'item-changed': [
     'Keep your own data, such as the time, in an object around the item. list then returns the item untouched.',
   ],

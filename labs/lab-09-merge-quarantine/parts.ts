@@ -1,5 +1,6 @@
 /** The functions that a learner writes in this lab, as the checks call them. Anything may come back. */
 import type { Parts } from '#checkpoint';
+import { literalOf } from '../harness/world/value-text.ts';
 import type { CreateInbox, Entry, Rule } from './given.ts';
 
 interface Functions {
@@ -20,8 +21,8 @@ export const functionsOf = (parts: Parts): Functions => {
   };
 };
 
-/** A list or a set of ids, as a list; undefined for anything else. */
+/** A list or a set of ids, as a list; undefined for anything else. An item that is no string becomes a literal. */
 export const idsIn = (value: unknown): readonly string[] | undefined =>
   typeof value === 'object' && value !== null && Symbol.iterator in value
-    ? [...(value as Iterable<unknown>)].map(String)
+    ? [...(value as Iterable<unknown>)].map((id) => (typeof id === 'string' ? id : literalOf(id)))
     : undefined;

@@ -1,6 +1,7 @@
 /** A part of 09.2: what a call returns, and what it leaves behind for the next one. */
 import type { Finding, Parts, Probe } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import { signs, type Entry } from '../given.ts';
 import { functionsOf, idsIn } from '../parts.ts';
 import { changesTheList, disguised } from './counting.ts';
@@ -20,6 +21,8 @@ export interface Called {
   readonly alone: string;
   readonly after: string;
   readonly isSetOfIds: boolean;
+  /** The result without the earlier call, as a literal. */
+  readonly returned: string;
   readonly isListChanged: boolean;
   readonly isResultChanged: boolean;
 }
@@ -36,6 +39,7 @@ export const observeCalls = (
   const isKnown = (id: string): boolean => entries.some((entry) => entry.id === id);
   const alone = {
     alone: textOf(result),
+    returned: literalOf(result),
     isSetOfIds: idsIn(result)?.every(isKnown) === true && 'has' in (result as object),
     isListChanged: JSON.stringify(list) !== JSON.stringify(copy()),
   };
@@ -61,14 +65,14 @@ const about = (calls: Calls): Pick<Finding, 'input' | 'place'> => ({
 
 export const judgeCalls = (
   calls: Calls,
-  { alone, after, isSetOfIds }: Called,
+  { alone, after, isSetOfIds, returned }: Called,
 ): Finding | undefined => {
   if (calls.symbol === 'standing' && !isSetOfIds) {
     return {
       ...about(calls),
       diagnosis: 'returns-no-set',
       headline: 'standing does not return a Set of ids',
-      saw: 'no Set, or a Set with something else in it',
+      saw: returned,
       expected: 'a Set with the ids of the entries that count',
       because: 'the node asks this set about each entry',
     };

@@ -3,6 +3,7 @@ import type { Located } from '#labs/harness/checks/located.ts';
 import { createHash } from 'node:crypto';
 import type { Finding, Parts } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { signs, type Entry } from '../given.ts';
 import { functionsOf, idsIn } from '../parts.ts';
@@ -80,8 +81,10 @@ export type Counting = readonly string[];
 /** `call` is the name under which the call prints. */
 export const countingIn = (parts: Parts, history: History, call = 'standing'): Counting => {
   const { list, nameOf } = disguised(history);
-  const ids = idsIn(named(call, () => functionsOf(parts).standing(list)));
-  if (!ids) throw new TypeError('standing must return a Set of ids');
+  const result = named(call, () => functionsOf(parts).standing(list));
+  const ids = idsIn(result);
+  if (!ids)
+    throw new TypeError(`standing must return a Set of ids, and returned ${literalOf(result)}`);
   return ids.map(nameOf).toSorted();
 };
 

@@ -8,6 +8,7 @@ import {
   type Replaceable,
 } from '#checkpoint';
 import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
+import { valueText } from '#labs/harness/world/value-text.ts';
 import { families, signs, type Entry } from '../given.ts';
 import { functionsOf, idsIn } from '../parts.ts';
 import {
@@ -44,7 +45,8 @@ const said = (forks: Forks): string =>
 const foundIn = (parts: Parts, history: History): Forks | null => {
   const { list, nameOf } = disguised(history);
   const forks = functionsOf(parts).forksIn(list);
-  return Array.isArray(forks) ? forks.map((fork) => textOf(idsIn(fork)?.map(nameOf) ?? [])) : null;
+  if (!Array.isArray(forks)) return null;
+  return forks.map((fork) => textOf(idsIn(fork)?.map(nameOf) ?? [`no list: ${valueText(fork)}`]));
 };
 
 /** `forksIn` has the idea if it finds the plainest fork. */

@@ -68,8 +68,23 @@ export interface Seen {
   readonly inherited?: readonly Earlier[];
 }
 
+const SHARED_STATE: Omit<Why, 'because'> = {
+  diagnosis: 'state-outside-create',
+  headline: 'Two inboxes of one program share their state',
+  place: placeOf(TOP),
+};
+
+const NO_LIST: Why = {
+  diagnosis: 'returns-no-list',
+  headline: 'list does not return an array',
+  because: 'the node expects an array of items, also if the inbox is empty',
+  place: LIST,
+};
+
 /** What is wrong whatever the check is about. */
-const whyAtAll = ({ play: { itemsMax }, list }: Wrong): Why | undefined => {
+const whyAtAll = ({ play: { itemsMax, beside }, list }: Wrong): Why | undefined => {
+  if (beside && list.includes('z'))
+    return { ...SHARED_STATE, because: 'only the other inbox got item z' };
   if (list.includes(CHANGED)) {
     return {
       diagnosis: 'item-changed',
@@ -91,11 +106,9 @@ const whyAtAll = ({ play: { itemsMax }, list }: Wrong): Why | undefined => {
 const whyBy = (cause: Cause, { diagnosis }: Why): Partial<Why> => {
   if (cause === 'beside') {
     return {
-      diagnosis: 'state-outside-create',
-      headline: 'Two inboxes of one program share their state',
+      ...SHARED_STATE,
       because:
         'alone, this inbox is right; variables outside createInbox belong to all inboxes together',
-      place: placeOf(TOP),
     };
   }
   if (cause === 'saves') {
@@ -167,7 +180,7 @@ export const inboxCheck = ({ id, inputs, why, proves, ...rest }: Inboxes): Check
         lost: right.find((letter) => !list.includes(letter)),
         extra: list.find((letter) => !right.includes(letter)),
       };
-      const explained = whyAtAll(wrong) ?? why(wrong);
+      const explained = lists[last] ? (whyAtAll(wrong) ?? why(wrong)) : NO_LIST;
       return {
         ...explained,
         ...(cause && whyBy(cause, explained)),

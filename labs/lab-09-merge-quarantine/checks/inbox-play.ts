@@ -72,7 +72,7 @@ export const playInbox = (parts: Parts, play: Play): Lists => {
   const useAnother = () => quietly(() => createInbox({ ...others }).add(beginMs, itemOf('z')));
   if (beside) useAnother();
   let inbox = createInbox({ ...limits });
-  const letters = new Map<string, string>();
+  const letters = new Map<string, string>(beside ? [[textOf(itemOf('z')), 'z']] : []);
   const playStep = (step: Step): Lists[number] => {
     const now = beginMs + timeOf(step);
     if (beside === 'between') useAnother();
@@ -188,8 +188,8 @@ export const limitsText = (play: Play): string => {
     `itemsMax is ${itemsMax}, and ttlMs is ${Number.isInteger(days) ? counted(days, 'day') : ttlOf(play)}`,
     ...(isFromZero ? ['on day 0, now is 0'] : []),
     ...(hasLongKeys ? ['the keys have 64 digits, and differ in the last one'] : []),
-    ...(beside === 'before' ? ['another inbox was made before, and got an item'] : []),
-    ...(beside === 'between' ? ['an inbox with other limits gets an item before each step'] : []),
+    ...(beside === 'before' ? ['another inbox was made before, and got item z'] : []),
+    ...(beside === 'between' ? ['an inbox with other limits gets item z before each step'] : []),
   ].join('; ');
 };
 

@@ -229,9 +229,9 @@ const whyAgain = (wrong: Wrong): Why => {
       adds !== undefined && steps.findIndex((step) => step.adds === adds) < index,
   );
   if (again < 0) {
-    const isForged = steps.some(
-      ({ id }, index) => id !== undefined && steps.findIndex((step) => step.id === id) < index,
-    );
+    const idOf = (letter?: string): string | undefined =>
+      steps.find(({ adds }) => adds === letter)?.id;
+    const isForged = idOf(lost) !== undefined && list.some((letter) => idOf(letter) === idOf(lost));
     if (!isForged) return whyFull(wrong);
     return {
       diagnosis: 'forgery-replaces',

@@ -21,6 +21,8 @@ export const forksIn = (entries: readonly Entry[]): readonly (readonly string[])
  * The fork choice rule. It returns the ids of the entries that "still stand", or count: their hours are in the balances.
  * The list has every entry that is referenced in `previous` or `parents`. An entry can come before one that it references.
  *
+ * Call `forksIn` to find the forks, so that a slip there costs only the points of 09.1.
+ *
  * Which of the conflicting entries count is your decision: one of them, none, or all. The lab page has a harder goal.
  *
  * 09.2 Two nodes with the same entries give the same answer, whatever came first. Without a fork, every entry counts.

@@ -64,6 +64,13 @@ export const inboxMutants: readonly Mutant[] = [
     diagnosis: 'state-outside-create',
   },
   {
+    name: 'lists-an-iterator',
+    misconception: 'What `values()` returns is a list.',
+    edits: inInbox('.reverse(),', '.reverse().values() as never,'),
+    killedBy: '09.6',
+    diagnosis: 'returns-no-list',
+  },
+  {
     name: 'forgets-the-id',
     misconception: 'The key is the true id of an item.',
     edits: inInbox('({ item }) => item', '({ item }) => ({ ...item, id: item.key })'),
