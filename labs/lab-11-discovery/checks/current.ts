@@ -2,6 +2,7 @@
 import { check, type Check, type Finding } from '#checkpoint';
 import { around, BEYOND, INHERITED_NAMES, WALL_CLOCK_MS } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import { PEERS_MAX, type Claim, type Table } from '../given.ts';
 import { functionsOf } from '../parts.ts';
 import { SLOTS_MAX } from './plays.ts';
@@ -22,7 +23,7 @@ const claimOf = (index: number, untilMs: number): Claim => ({
 });
 
 const textOf = ({ did, address, untilMs }: Claim): string =>
-  `${did} at ${address} until ${untilMs} ms`;
+  `${did} at ${address} until ${literalOf(untilMs)} ms`;
 
 const listText = (claims: readonly string[]): string =>
   claims.length > 8 ? `${claims.length} claims` : claims.join(', ') || 'an empty table';

@@ -3,6 +3,7 @@
  */
 import type { Check, TraceLine } from '#checkpoint';
 import { printed, witnessing } from '#labs/harness/checks/answering.ts';
+import { valueText } from '#labs/harness/world/value-text.ts';
 import { take } from '#reference/layers/discovery/table.ts';
 
 const SECONDS = 200;
@@ -74,11 +75,12 @@ export const explainCheck: Check = witnessing<Asked, readonly number[]>({
     if (claims.length >= 1 && claims.length <= CLAIMS_MAX && claims.every(isSecond)) {
       return { witness: claims };
     }
+    const strange = claims.findIndex((each) => !isSecond(each));
     return {
       diagnosis: 'witness-no-seconds',
       headline: `Your answer must be a list of 1 to ${CLAIMS_MAX} times, in seconds`,
       input: printed(answer),
-      saw: printed(claims.find((each) => !isSecond(each)) ?? `${claims.length} values`),
+      saw: strange < 0 ? valueText(answer) : printed(claims[strange]),
       expected: `1 to ${CLAIMS_MAX} whole numbers from 0 to ${SECONDS - 1}`,
       because: 'you send an announcement at each of these seconds',
     };

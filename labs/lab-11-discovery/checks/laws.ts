@@ -15,6 +15,7 @@ import {
   secondsText,
   SLOTS_MAX,
   tableText,
+  untilText,
   type Step,
 } from './plays.ts';
 
@@ -95,7 +96,7 @@ export const ended: Law = ({ sighting }, { before, table, expired }) => {
     return {
       diagnosis: 'goodbye-ignored',
       headline: `${did} has said goodbye, and is still in the table`,
-      saw: `${did} at ${address} until ${left.untilMs} ms`,
+      saw: `${did} at ${address} until ${untilText(left)} ms`,
       expected: `no claim with ${did} and ${address}`,
       because: 'a goodbye works at once, or the node would dial a peer that has gone',
       mark: `${did} is still there`,
@@ -137,20 +138,21 @@ export const others: Law = (step, { before, table, expired }) => {
   };
 };
 
+const changeText = (laterMs: number): string => {
+  if (Number.isNaN(laterMs)) return 'gets another untilMs';
+  return laterMs > 0 ? 'lasts longer' : 'ends earlier';
+};
+
 /** Nothing but the announced address is added, or gets another end. */
 export const unchanged: Law = ({ sighting }, { before, table, expired }) => {
   for (const claim of [...table, ...expired].filter((each) => !isSame(each, sighting))) {
     const old = findIn(before, claim);
     if (old ? claim.untilMs === old.untilMs : expired.includes(claim)) continue;
-    const change = old
-      ? claim.untilMs > old.untilMs
-        ? 'lasts longer'
-        : 'ends earlier'
-      : 'is added';
+    const change = old ? changeText(Number(untilText(claim)) - old.untilMs) : 'is added';
     return {
       diagnosis: 'unannounced-address',
       headline: `An address that was not announced ${change}`,
-      saw: `${claim.did} at ${claim.address} until ${claim.untilMs} ms`,
+      saw: `${claim.did} at ${claim.address} until ${untilText(claim)} ms`,
       expected: old ? `until ${old.untilMs} ms, as before` : 'no such claim',
       because: 'only an announcement of this very address and DID sets its TTL',
       mark: `the packet is not about ${claim.address}`,
@@ -168,8 +170,11 @@ export const lifetime: Law = (step, { before, table, expired }) => {
   if (isGoodbye(step) || !claim || copies.some(({ untilMs }) => untilMs === right))
     return undefined;
   const lastsMs = claim.untilMs - atMs;
+  const after = Number.isFinite(claim.untilMs)
+    ? `, which is ${secondsText(lastsMs)} after now`
+    : '';
   const found = {
-    saw: `untilMs is ${claim.untilMs}, which is ${secondsText(lastsMs)} after now`,
+    saw: `untilMs is ${untilText(claim)}${after}`,
     expected: `${right}, which is ${secondsText(right - atMs)} after now`,
     mark: 'a wrong untilMs',
   };
@@ -247,7 +252,7 @@ export const swept: Law = ({ atMs }, { expired: [claim] }) =>
   claim && {
     diagnosis: 'returns-ghosts',
     headline: 'take returns an address that has expired',
-    saw: `${claim.did} at ${claim.address} until ${claim.untilMs} ms, and now is ${atMs}`,
+    saw: `${claim.did} at ${claim.address} until ${untilText(claim)} ms, and now is ${atMs}`,
     expected: 'no expired address, whatever the packet is',
     because: 'a caller that does not call current first would dial it',
     mark: 'the result also has an expired claim',

@@ -2,6 +2,7 @@
 import type { Parts, Replaceable } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { passesQuietly, quietly } from '#labs/harness/checks/quietly.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import type { Claim, Table } from '../given.ts';
 import { functionsOf, type Functions } from '../parts.ts';
 import {
@@ -15,6 +16,7 @@ import {
   peersIn,
   QUOTED,
   type Play,
+  type ShownClaim,
   type Step,
 } from './plays.ts';
 
@@ -154,8 +156,13 @@ const startOf = (parts: Parts, play: Play): Table => {
 const NAMES = new Map(Object.values(QUOTED).map((name) => [JSON.parse(name) as string, name]));
 
 /** Copies of these claims, without any fields that the learner has added. */
-export const shown = (claims: Table): Table =>
-  claims.map(({ did, address, untilMs }) => ({ did: NAMES.get(did) ?? did, address, untilMs }));
+export const shown = (claims: Table): readonly ShownClaim[] =>
+  claims.map(({ did, address, untilMs }) => ({
+    did: NAMES.get(did) ?? did,
+    address,
+    untilMs,
+    ...((!Number.isFinite(untilMs) || Object.is(untilMs, -0)) && { literal: literalOf(untilMs) }),
+  }));
 
 const unquoted = ({ atMs, sighting }: Step): Step => {
   const did = sighting.did.startsWith('"') ? (JSON.parse(sighting.did) as string) : sighting.did;

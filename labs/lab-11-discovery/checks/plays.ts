@@ -78,6 +78,14 @@ export const claimOf = ({ atMs, sighting: { did, address, ttlSeconds } }: Step):
   untilMs: atMs + Math.min(ttlSeconds, DAY_SECONDS) * 1_000,
 });
 
+/** A claim in an observation. JSON changes NaN, Infinity and -0, so such an `untilMs` also comes as a literal. */
+export interface ShownClaim extends Claim {
+  readonly literal?: string;
+}
+
+/** The `untilMs` of a claim, as the code has made it. */
+export const untilText = ({ untilMs, literal }: ShownClaim): string => literal ?? String(untilMs);
+
 export const secondsText = (ms: number): string => `${Number((ms / 1_000).toFixed(3))} s`;
 
 export const sightingText = ({ did, address, ttlSeconds }: Sighting): string =>

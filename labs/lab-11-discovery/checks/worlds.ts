@@ -39,6 +39,15 @@ export interface Outcome {
   readonly lostSeconds: number;
   /** Dials to false addresses, if the node dials each address in the table every 5 s. */
   readonly wastedDials: number;
+  /** The loss of her address during which `lostSeconds` goes over the limit, if it does. */
+  readonly breach?: Breach;
+}
+
+export interface Breach {
+  /** The index of the moment at which this loss begins. */
+  readonly index: number;
+  /** The first second that is one too many. */
+  readonly second: number;
 }
 
 export type Take = (table: Table, now: number, sighting: Sighting) => Table;
@@ -94,34 +103,14 @@ const truthAt = (second: number, world: World, home: string): Sighting | undefin
   return isTime || second === movesAtSecond ? comesAt(home, TTL_SECONDS) : undefined;
 };
 
+const addressesText = (table: Table): string =>
+  table.map(({ address }) => address).join(', ') || 'nothing';
+
 /** An event, and the table after it. */
 export const lineOf = ({ second, cause, live }: Moment): TraceLine => ({
   atMs: second * 1_000,
-  text: `${cause}; table: ${live.map(({ address }) => address).join(', ') || 'nothing'}`,
+  text: `${cause}; table: ${addressesText(live)}`,
 });
-
-/** Writes down each change of the table, up to the first one that loses ann, and the one after it. */
-const createNotes = () => {
-  const lines: TraceLine[] = [];
-  let shown = '';
-  let bad: number | undefined;
-  return {
-    lines: () => lines.slice(-LINES_MAX),
-    look(moment: Moment): void {
-      const { live, isLost } = moment;
-      if (bad !== undefined && lines.length > bad + 1) return;
-      const text = live.map(({ address }) => address).join(', ');
-      const isBad = isLost && bad === undefined;
-      if (text === shown && !isBad) return;
-      shown = text;
-      if (isBad) bad = lines.length;
-      lines.push({
-        ...lineOf(moment),
-        ...(isBad && { bad: true, mark: 'ann cannot be dialled' }),
-      });
-    },
-  };
-};
 
 /** Plays the world with this `take`. */
 export const playWorld = (
@@ -131,7 +120,10 @@ export const playWorld = (
 ): Outcome => {
   const { fromSecond, movesAtSecond = Infinity, homes = HOMES, lies } = world;
   let table: Table = [];
-  let [lostSeconds, wastedDials] = [0, 0];
+  let [lostSeconds, wastedDials, moments] = [0, 0, 0];
+  /** The index of the moment since which ann is lost. */
+  let lostSince: number | undefined;
+  let breach: Breach | undefined;
   /** Whether ann's address is missing, how many others there are, and the moment at which the next one expires. */
   const look = (
     second: number,
@@ -144,6 +136,10 @@ export const playWorld = (
     const addresses = live.map(({ address }) => address);
     const isLost = isAnnounced && !addresses.includes(home);
     notes?.look({ second, cause, home, live, isLost, sighting });
+    // In the second of her move, no table can have her address before she has announced it.
+    const isAvoidable = isLost && (second !== movesAtSecond || sighting?.address === home);
+    lostSince = isAvoidable ? (lostSince ?? moments) : undefined;
+    moments += 1;
     const wrong = addresses.filter((address) => address !== home).length;
     return { isLost, wrong, untilMs: Math.min(...live.map(({ untilMs }) => untilMs)) };
   };
@@ -164,16 +160,28 @@ export const playWorld = (
       seen = look(second, home, `ann is announced at ${home}`, true, truth);
     }
     if (seen.isLost) lostSeconds += 1;
+    if (lostSeconds > TTL_SECONDS) breach ??= { index: lostSince!, second };
     if (second % DIAL_SECONDS === 0) wastedDials += seen.wrong;
   }
-  return { lostSeconds, wastedDials };
+  return { lostSeconds, wastedDials, ...(breach && { breach }) };
 };
 
-/** Plays the world again, and shows how ann is lost. */
+/** Plays the world again, and shows the changes of the table up to the loss that breaks the limit, and one more. */
 export const traceOf = (take: Take, world: World): readonly TraceLine[] => {
-  const notes = createNotes();
-  playWorld(take, world, notes);
-  return notes.lines();
+  const moments: Moment[] = [];
+  const { breach } = playWorld(take, world, { look: (moment) => moments.push(moment) });
+  if (!breach) return [];
+  const bad = moments[breach.index]!;
+  const changes = moments.filter(
+    (moment, index) =>
+      moment === bad ||
+      addressesText(moment.live) !== addressesText(moments[index - 1]?.live ?? []),
+  );
+  const mark = `ann is lost; over the limit at ${breach.second} s`;
+  return changes
+    .slice(0, changes.indexOf(bad) + 2)
+    .slice(-LINES_MAX)
+    .map((moment) => ({ ...lineOf(moment), ...(moment === bad && { bad: true, mark }) }));
 };
 
 /** Hosts of attackers: 10.0.0.66, 10.0.0.67 and so on. */

@@ -11,6 +11,7 @@ import {
   peersIn,
   playText,
   sightingText,
+  untilText,
   type Play,
 } from '../checks/plays.ts';
 import { PEERS_MAX, type Claim, type Sighting, type Table } from '../given.ts';
@@ -69,10 +70,11 @@ const chipOf = ({ atMs, claims, sighting }: Frame, lane: Lane): Chip | null => {
     return sighting && isSame(sighting, lane) ? { text: 'not in table' } : null;
   if (copies.length > 1) return { text: `${copies.length} claims`, tone: 'active' };
   const { untilMs } = copies[0]!;
-  if (!Number.isFinite(untilMs)) return { text: 'untilMs not finite' };
+  const until = untilText(copies[0]!);
+  if (!Number.isFinite(untilMs)) return { text: `untilMs is ${until}` };
   return atMs < untilMs
-    ? { text: `until ${untilMs} ms`, tone: 'active' }
-    : { text: `expired at ${untilMs} ms`, tone: 'off' };
+    ? { text: `until ${until} ms`, tone: 'active' }
+    : { text: `expired at ${until} ms`, tone: 'off' };
 };
 
 export const drawPlay = (play: Play, played: Played, finding?: Finding): Timeline => {

@@ -1,4 +1,4 @@
-/** Draws a world of 11.7: ann's addresses and the spoofed ones, around the moment at which she is lost or moves. */
+/** Draws a world of 11.7: ann's addresses and the spoofed ones, around her move or the loss that breaks the limit. */
 import type { Finding } from '#checkpoint';
 import type { Chip, Timeline, TimelineRow } from '#reference/picture/drawing.ts';
 import type { Answered } from '../checks/places.ts';
@@ -61,17 +61,12 @@ const spoofedChip = ({ address, untilMs }: Claim): Chip => ({
 
 export const drawWorld = (
   world: World,
-  { moments, lostSeconds }: Answered,
+  { moments, lostSeconds, breach }: Answered,
   finding?: Finding,
 ): Timeline => {
   const { homes = HOMES, movesAtSecond } = world;
   const all = thinned(moments, homes);
-  // A loss that ends within its second costs nothing. After a move, take is not asked before her announcement.
-  const isCounted = ({ second, isLost, sighting, home }: Moment): boolean =>
-    isLost &&
-    (second !== movesAtSecond || sighting?.address === home) &&
-    moments.findLast((each) => each.second === second)!.isLost;
-  const loss = finding && all.find(isCounted);
+  const loss = finding && breach && moments[breach.index];
   const focus = all.findIndex((moment) =>
     loss ? moment === loss : moment.second === movesAtSecond,
   );
@@ -99,7 +94,7 @@ export const drawWorld = (
       ],
       wrong:
         moment === loss
-          ? `ann cannot be dialled, for ${lostSeconds} s in all; expected: at most ${TTL_SECONDS} s`
+          ? `ann is lost, and at ${breach!.second} s she has been missing for more than ${TTL_SECONDS} s in all`
           : undefined,
     };
   });

@@ -3,6 +3,8 @@
  *
  * Each row is a `Claim`: an advertised address, which nobody has verified. The node dials the addresses in the table,
  * and only the handshake shows who answers. The comments say what must hold, not how to get there.
+ *
+ * Keep no state outside the table. The checks call these functions for many tables in turn, each with its own clock.
  */
 import { todo } from '#checkpoint';
 import { PEERS_MAX, hostOf, type Claim, type Sighting, type Table } from '#given/lab-11-discovery';
@@ -42,7 +44,8 @@ export const places = (known: Table, fresh: Claim): Table => {
  * 11.5 A table has room for `PEERS_MAX` peers, and a new peer evicts none. A peer that is in a full table can still
  * refresh its address, and leave.
  *
- * 11.6 An expired address takes no slot. It is good practice to leave it out of the new table.
+ * 11.6 An expired address takes no slot. It is good practice to leave it out of the new table. Call `current` for this,
+ * so that a slip there costs only the points of 11.1.
  *
  * 11.7 A peer has at most four addresses. Ask `places` which ones stay.
  *

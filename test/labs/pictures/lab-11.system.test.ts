@@ -31,16 +31,18 @@ it('shows an evicted peer from the beginning', async () => {
   ]);
 });
 
-it('marks the spoofed packet that takes the last slot', async () => {
+it('marks the spoofed packet that takes the last slot, in the loss that breaks the limit', async () => {
   const failure = await drawn.mutant('four-newest');
-  expect(marksIn(failure)).toEqual([expect.stringMatching(/^spoofed at 10.0.0.66:8035.* 285 s/)]);
+  expect(marksIn(failure)).toEqual([
+    expect.stringMatching(/^spoofed at 10.0.0.66:8265.* at 275 s/),
+  ]);
   const { states } = timelinesIn(failure)[0]!.rows.find(({ wrong }) => wrong)!;
-  expect(states.map((chip) => chip!.text.split(' ')[0])).toEqual([
+  expect(states.map((chip) => chip!.text.split(' ')[0]).sort()).toEqual([
+    ':8250',
+    ':8255',
+    ':8260',
+    ':8265',
     'missing',
-    ':8020',
-    ':8025',
-    ':8030',
-    ':8035',
   ]);
 });
 
