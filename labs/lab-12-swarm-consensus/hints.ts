@@ -85,7 +85,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'A sample can have a larger share of Byzantine agents than the swarm. Let unsafeChance judge each size for these arguments, and return one for which it is at most 1 in 10 000.',
   ],
   'no-such-committee': [
-    'Return a whole number from 1 to `agents` on every path. Even without Byzantine agents, one member must vote.',
+    'Return a whole number from 1 to 500 on every path. Even without Byzantine agents, one member must vote.',
   ],
   'too-many-voters': [
     'The safe size depends on the share of Byzantine agents, and hardly on the size of the swarm. Search upwards from 1 with unsafeChance, and stop at the first safe size.',

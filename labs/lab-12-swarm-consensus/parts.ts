@@ -25,13 +25,14 @@ interface Functions extends AgentRules {
 
 /** Each is looked up when it is called: a check needs only the functions that it is about. */
 export const functionsOf = (parts: Parts): Functions => {
-  const isNumber: Returns = (value) => Number.isSafeInteger(value);
+  // -0 is refused here, because in the grader it would be shown as 0. Neither is ever right.
+  const isNumber: Returns = (value) => Number.isSafeInteger(value) && !Object.is(value, -0);
   const isYesOrNo: Returns = (value) => typeof value === 'boolean';
   const state = 'the id of a state, or undefined';
   return {
-    votesMin: calling(parts, ['quorum', 'votesMin'], isNumber, 'a whole number'),
+    votesMin: calling(parts, ['quorum', 'votesMin'], isNumber, 'a whole number from 1'),
     convinces: calling(parts, ['quorum', 'convinces'], isYesOrNo, 'true or false'),
-    committee: calling(parts, ['quorum', 'committee'], isNumber, 'a whole number'),
+    committee: calling(parts, ['quorum', 'committee'], isNumber, 'a whole number from 1'),
     vouch: calling(parts, ['agent', 'vouch'], isState, state),
     accepts: calling(parts, ['agent', 'accepts'], isState, state),
     tells: calling(parts, ['agent', 'tells'], isVotes, 'a list of votes'),

@@ -2,6 +2,7 @@
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Memory, StateId, Vote } from '../given.ts';
@@ -206,7 +207,7 @@ export const findWrongDecision = (
   const tally = votesByState(memory);
   const found = {
     input: countText(count),
-    saw: `${answer === null ? 'undefined' : `"${short(answer)}"`}, with ${votesText(tally) || 'an empty memory'}`,
+    saw: `${answer === null ? 'undefined' : literalOf(answer && short(answer))}, with ${votesText(tally) || 'an empty memory'}`,
     expected:
       decided === null
         ? `undefined, until one state has ${counted(votesMin, 'vote')}`

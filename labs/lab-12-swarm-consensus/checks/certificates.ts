@@ -51,7 +51,7 @@ export interface Certificate {
 export interface Seen {
   /** For each of `listsOf`. */
   readonly answers: readonly boolean[];
-  /** The learner's quorum, right or wrong. NaN arrives as null. */
+  /** The learner's quorum, right or wrong. NaN and Infinity arrive as null, which no finding shows. */
   readonly yours: number | null;
 }
 
@@ -229,7 +229,8 @@ const findingOf = (
 ): Finding | undefined => {
   const valid = cleaned(certificate).votes.length;
   if (quorums.some((each) => convinced === valid >= each)) return undefined;
-  const quorum = quorums[0]!;
+  // Below 1, `yours` may stand for another value that the code has returned, such as null or -0.
+  const quorum = quorums.find((each) => each >= 1) ?? sizesFor(certificate.members)[0];
   const found = {
     input: textOf(certificate),
     saw: String(convinced),

@@ -55,12 +55,14 @@ const spaced = (value: number): string => value.toLocaleString('en').replaceAll(
 const textOf = ({ agents, liars }: Swarm): string =>
   `${spaced(agents)} agents, of which up to ${spaced(liars)} are Byzantine`;
 
-/** `1 in 32 000`, to two digits. */
+/** `1 in 32 000`, to two digits. A chance above the limit is never rounded to the limit. */
 const chanceText = (chance: number): string => {
   if (chance === 0) return '0';
   const draws = 1 / chance;
+  const rounded = Number(draws.toPrecision(2));
+  const isHidden = chance > CHANCE_MAX && 1 / rounded <= CHANCE_MAX;
   return draws < 1e9
-    ? `1 in ${spaced(Number(draws.toPrecision(2)))}`
+    ? `1 in ${spaced(isHidden ? Math.floor(draws) : rounded)}`
     : `less than 1 in ${spaced(1e9)}`;
 };
 

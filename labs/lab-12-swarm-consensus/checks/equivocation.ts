@@ -5,6 +5,7 @@
 import type { Finding } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Memory, StateId, Vote } from '../given.ts';
 import type { AgentRules } from '../parts.ts';
@@ -49,8 +50,8 @@ export interface Answers {
 interface Relayed {
   /** The different votes for the decided state. */
   readonly votes: number;
-  /** A vote that is not in the memory. */
-  readonly forged?: Vote;
+  /** A vote that is not in the memory, as a literal. */
+  readonly forged?: string;
 }
 
 const keyOf = ({ voter, state }: Vote): string => `${voter} ${state}`;
@@ -74,7 +75,7 @@ export const answersIn = ({ accepts, tells }: AgentRules, count: Count): Answers
     const forged = votes.find((vote) => !known.has(keyOf(vote)) && !isOwnFirst(vote));
     return {
       votes: genuine(memory, votes).filter(({ state }) => state === decision).length,
-      ...(forged && { forged }),
+      ...(forged && { forged: literalOf(forged) }),
     };
   });
   return { decided, relayed };
@@ -121,14 +122,14 @@ export const findInOrder = (count: Count, { decided, relayed }: Answers): Findin
 /** A relayed vote that is not in the memory. It does no harm in a swarm, where the kit drops it. */
 export const findForged = ({ relayed }: Answers): Finding | undefined => {
   const forged = relayed.find((each) => each.forged)?.forged;
-  return (
-    forged && {
-      diagnosis: 'relays-forged-vote',
-      headline: 'The agent relays a vote that is not in its memory',
-      saw: JSON.stringify(forged),
-      expected: 'only votes of the memory',
-      because: 'an honest agent votes once, and nobody can sign for another member',
-      place: TELLS,
-    }
-  );
+  return forged === undefined
+    ? undefined
+    : {
+        diagnosis: 'relays-forged-vote',
+        headline: 'The agent relays a vote that is not in its memory',
+        saw: forged,
+        expected: 'only votes of the memory',
+        because: 'an honest agent votes once, and nobody can sign for another member',
+        place: TELLS,
+      };
 };

@@ -60,4 +60,4 @@ export const votesText = (tally: VotesByState): string =>
 
 /** A hash in at most ten characters. */
 export const short = (id: string): string =>
-  id.length > 10 ? `${id.slice(0, 4)}..${id.slice(-4)}` : id;
+  id.length > 10 ? `${id.slice(0, 4)}..${id.slice(-4)}` : id || '""';

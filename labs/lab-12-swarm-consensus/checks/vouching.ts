@@ -32,7 +32,8 @@ const play = (vouch: (memory: Memory) => StateId | undefined, news: readonly New
     const known = Object.freeze([...memory.states, ...states]);
     memory = Object.freeze({ ...memory, states: known, votes: add(votes) });
     const state = named(callOf(step), () => vouch(memory));
-    if (state !== undefined && state !== memory.vouched) {
+    // A wrong vote stays out of the memory, so that the next calls get what the page promises.
+    if (state !== undefined && memory.vouched === undefined && known.includes(state)) {
       memory = { ...memory, vouched: state, votes: add([{ voter: SELF, state }]) };
     }
     return state ?? null;

@@ -14,7 +14,7 @@ import { boxOf, chip } from './quorums.ts';
 const ROWS_MAX = 20;
 
 const answerChip = (state: StateId | null | undefined): Chip =>
-  typeof state === 'string' ? { text: short(state) || '""', tone: 'good' } : { text: 'undefined' };
+  typeof state === 'string' ? { text: short(state), tone: 'good' } : { text: 'undefined' };
 
 export const votingPicture: Picture<readonly vouching.News[], readonly (StateId | null)[]> = {
   example: (inputs) => inputs.find(({ length }) => length > 2)!,

@@ -18,7 +18,7 @@ export const votesMin = (members: number): number => {
 
 /**
  * 12.4 Whether these votes are a certificate: they prove to an outsider that a quorum of the members voted for `state`.
- * Anybody can make a key and sign with it, and add any vote to a list.
+ * Anybody can make a key and sign with it, and add any vote to a list. Call `votesMin` for the size of a quorum.
  */
 export const convinces = (state: StateId, votes: readonly Vote[], members: number): boolean => {
   return todo('12.4');
