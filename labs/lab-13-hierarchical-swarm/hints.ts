@@ -108,6 +108,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'Draw your levels, and follow the update upwards from its group. Where could it cross to the group that it misses?',
     'Every group needs super-peers one level up, until a level is a single group. If you reach a third level, make it one group, however large.',
   ],
+  'spreads-too-slowly': ['A chain or a ring of groups passes the update on one group at a time. With one group at the top, each way has at most five groups.'],
   'cut-off-by-silence': [
     'One super-peer crashes with a chance of 1 in 10. How likely is it that all k of a group crash?',
     'Each further super-peer divides the risk by 10, and with three levels an agent depends on two groups. Raise `ambassadors` until both risks together are below 1 in 2 000.',

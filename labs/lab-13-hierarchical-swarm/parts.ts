@@ -1,8 +1,8 @@
 /**
  * The functions that a learner writes in this lab, as the kit calls them. If one returns something else, it says so.
  */
-import { inspect } from 'node:util';
 import type { Parts } from '#checkpoint';
+import { calling } from '../harness/checks/calling.ts';
 import type { Design, Group, Rank } from './given.ts';
 
 export interface Functions {
@@ -27,47 +27,16 @@ const isGroup = (value: unknown): boolean => {
 };
 const isLevel = (value: unknown): boolean => isListOf(value, isGroup);
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) > 0;
-
-const WORDS_MAX = 80;
-
-/** As `console.log` shows it: holes and `NaN` have no JSON. */
-const wordsOf = (value: unknown): string => {
-  if (value instanceof Promise) return 'a promise';
-  const words = inspect(value, { customInspect: false, breakLength: Infinity, compact: true });
-  return words.length > WORDS_MAX ? `${words.slice(0, WORDS_MAX)}...` : words;
-};
-
-const right = <Value>(
-  name: keyof Functions,
-  value: Value,
-  isRight: boolean,
-  expected: string,
-): Value => {
-  if (isRight) return value;
-  throw new TypeError(`${name} must return ${expected}, and returned ${wordsOf(value)}`);
+const isLevels = (value: unknown): boolean => isListOf(value, isLevel) && (value as unknown[]).length > 0;
+const isDesign = (value: unknown): boolean => {
+  const { size, ambassadors } = (value ?? {}) as Partial<Design>;
+  return isCount(size) && isCount(ambassadors);
 };
 
 /** Each is looked up when it is called: a check needs only the functions that it is about. */
-export const functionsOf = (parts: Parts): Functions => {
-  const written = parts['overlay'] as unknown as Functions;
-  return {
-    groups(members, size) {
-      const found = written.groups(members, size);
-      return right('groups', found, isLevel(found), 'a list of groups');
-    },
-    ambassadors(group, count, rank) {
-      const found = written.ambassadors(group, count, rank);
-      return right('ambassadors', found, isGroup(found), 'a list of agents');
-    },
-    levels(agents, design, rank) {
-      const found = written.levels(agents, design, rank);
-      const isRight = isListOf(found, isLevel) && found.length > 0;
-      return right('levels', found, isRight, 'a list of levels, each a list of groups');
-    },
-    design() {
-      const found = written.design();
-      const isRight = isCount(found?.size) && isCount(found.ambassadors);
-      return right('design', found, isRight, '{ size, ambassadors }, whole numbers from 1');
-    },
-  };
-};
+export const functionsOf = (parts: Parts): Functions => ({
+  groups: calling(parts, ['overlay', 'groups'], isLevel, 'a list of groups'),
+  ambassadors: calling(parts, ['overlay', 'ambassadors'], isGroup, 'a list of agents'),
+  levels: calling(parts, ['overlay', 'levels'], isLevels, 'a list of levels, each a list of groups'),
+  design: calling(parts, ['overlay', 'design'], isDesign, '{ size, ambassadors }, whole numbers from 1'),
+});

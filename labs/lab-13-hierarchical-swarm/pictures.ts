@@ -125,7 +125,7 @@ const overlayGraph = (levels: Levels, view: View): Graph => {
   const frame = {
     kind: 'graph',
     title: 'The overlay',
-    legend: { active: 'super-peer', good: 'gets the update', off: 'never gets it' },
+    legend: { active: 'super-peer', good: 'gets the update', off: 'does not get it' },
   } as const;
   const shown = shownIn(levels, view);
   const nameOf = (group: Group, level: number): string =>
@@ -189,11 +189,15 @@ const updatePicture: Picture<Begun, Levels> = {
   example: () => ({ ...EXAMPLE, ambassadors: 1, source: EXAMPLE.agents - 1 }),
   draw(begun, levels, finding) {
     const view = { caption: begunText(begun), agent: begun.source };
-    const { roundOf } = play(begun, levels);
+    const { roundOf, isSpreading } = play(begun, levels);
     const firstRoundOf = (group: Group): number =>
       group.reduce((first, agent) => Math.min(first, roundOf(agent) ?? Infinity), Infinity);
     const group = levels[0]!.find((each) => each.length > 0 && firstRoundOf(each) === Infinity);
-    const text = group ? `no path to agent ${begun.source}` : 'some agents never get the update';
+    const text = isSpreading
+      ? 'the update does not arrive in time'
+      : group
+        ? `no path to agent ${begun.source}`
+        : 'some agents never get the update';
     const details = (each: Group): Pick<Box, 'lines' | 'tone'> => {
       const round = firstRoundOf(each);
       if (round === Infinity) return { tone: 'off' };

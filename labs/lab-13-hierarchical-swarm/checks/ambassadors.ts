@@ -3,6 +3,7 @@ import { check, type Check, type Finding, type Parts, type Probe } from '#checkp
 import { around } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { rankBy, type Group, type Rank } from '../given.ts';
 import { functionsOf } from '../parts.ts';
@@ -24,8 +25,8 @@ interface Asked {
 interface Seen {
   /** The super-peers by seed, up to the first wrong answer. */
   readonly all: readonly Group[];
-  /** The group after a call that changed it. */
-  readonly changed: Group | null;
+  /** The group after a call that changed it, as a literal for each item. */
+  readonly changed: readonly string[] | null;
   /** A seed for which a new copy of the code, in its first call, chooses other members. */
   readonly alone?: { readonly seed: number; readonly chosen: Group };
 }
@@ -145,7 +146,7 @@ const biasIn = (asked: Asked, all: readonly Group[]): Mistake | undefined => {
     return (
       tenth && {
         diagnosis: 'part-is-never-chosen',
-        headline: `In a group of ${group.length}, the agents ${tenth[0]} to ${tenth.at(-1)} are never super-peers`,
+        headline: `In a group of ${group.length}, no seed that was tried chooses one of agents ${tenth[0]} to ${tenth.at(-1)}`,
         saw: `with ${all.length} seeds, none of them is chosen`,
         expected: 'the same chance for each member, also in a large group',
         because: GUESSED,
@@ -162,7 +163,7 @@ const biasIn = (asked: Asked, all: readonly Group[]): Mistake | undefined => {
   };
   const known = times.findIndex((each) => each === 0 || each === all.length);
   if (known >= 0) {
-    const headline = `Agent ${group[known]} is ${times[known] === 0 ? 'never' : 'always'} a super-peer, whatever the seed is`;
+    const headline = `Agent ${group[known]} is a super-peer with ${times[known] === 0 ? 'none' : 'each'} of ${all.length} seeds`;
     return { ...found, diagnosis: 'known-before-the-seed', headline };
   }
   const deviation = Math.sqrt(mean * (1 - chance));
@@ -186,7 +187,7 @@ const disagreementIn = ({ all, alone }: Seen): Mistake | undefined =>
   };
 
 /** A list that is not as it was before the call. */
-const changeIn = ({ group }: Asked, changed: Group | null): Mistake | undefined =>
+const changeIn = ({ group }: Asked, changed: Seen['changed']): Mistake | undefined =>
   changed === null
     ? undefined
     : {
@@ -220,7 +221,7 @@ const observeAsked = (parts: Parts, asked: Asked, load: () => Parts): Seen => {
     const isChanged =
       given.length !== group.length || given.some((agent, index) => agent !== group[index]);
     if (isChanged || mistakeIn(asked, all.at(-1)!))
-      return { all, changed: isChanged ? given : null };
+      return { all, changed: isChanged ? Array.from(given, (agent) => literalOf(agent)) : null };
   }
   for (const seed of [...all.keys()].slice(biasIn(asked, all) ? -SEEDS_ALONE : -1)) {
     const chosen = named(`${callOf(seed)} alone`, () =>

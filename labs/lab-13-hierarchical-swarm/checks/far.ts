@@ -59,10 +59,12 @@ const referenceRow = remembering((code: typeof reference) => rowOf(build(code, c
 const roundsOf = ({ rounds = Infinity }: Row): number => Number(rounds.toFixed(1));
 
 const why = (own: Row, seen: Seen): Omit<Finding, 'trace'> => {
+  // Close to the limit, one decimal would show the limit itself.
+  const far = own.far < FAR_MAX + 0.05 ? own.far.toFixed(3) : own.far.toFixed(1);
   const common = {
-    headline: `An agent makes ${own.far.toFixed(1)} cross-site contacts; the limit is ${FAR_MAX}`,
+    headline: `An agent makes ${far} cross-site contacts; the limit is ${FAR_MAX}`,
     input: `${grouped(AGENTS)} agents in sites of ${SITE_AGENTS}; ${designText(own)}`,
-    saw: `${own.far.toFixed(1)} cross-site contacts of an agent, on average`,
+    saw: `${far} cross-site contacts of an agent, on average`,
     expected: `at most ${FAR_MAX}`,
   };
   if (seen.areStrangers) {

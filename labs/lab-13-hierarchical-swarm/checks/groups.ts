@@ -3,6 +3,7 @@ import { check, type Check, type Finding, type Parts, type Probe } from '#checkp
 import { around, BEYOND } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
+import { literalOf } from '#labs/harness/world/value-text.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Group } from '../given.ts';
 import { functionsOf, type Functions } from '../parts.ts';
@@ -18,9 +19,9 @@ export interface Asked {
 }
 
 export interface Seen {
-  /** The members of the last call, before and after it. */
+  /** The members of the last call: before it, and after it as literals. */
   readonly members: Group;
-  readonly given: Group;
+  readonly given: readonly string[];
   readonly found: readonly Group[];
   /** The result of the earlier call, before and after the last one. */
   readonly kept?: readonly [before: string, after: string];
@@ -148,7 +149,12 @@ const ask = ({ groups }: Functions, { members, size, earlier }: Asked): Seen => 
   if (earlier) given.splice(0, given.length, ...members);
   const before = first && groupsText(first);
   const found = groups(given, size);
-  return { members, given, found, ...(first && { kept: [before!, groupsText(first)] }) };
+  return {
+    members,
+    given: Array.from(given, (agent) => literalOf(agent)),
+    found,
+    ...(first && { kept: [before!, groupsText(first)] }),
+  };
 };
 
 const findingOf = (asked: Asked, { members, found }: Seen): Finding | undefined => {

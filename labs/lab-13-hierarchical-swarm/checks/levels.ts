@@ -212,7 +212,8 @@ export const mistakeIn = (asked: Asked, levels: Levels): Mistake | undefined => 
 
 const FORESEEN = {
   diagnosis: 'levels-ignore-the-seed',
-  expected: 'in each level, the members that ambassadors chooses with the given rank',
+  expected:
+    'in each level, super-peers that are chosen with the given rank, or with ranks derived from it',
   because: 'nobody may know the super-peers of any level before the seed',
 } as const;
 
@@ -220,14 +221,14 @@ const foreseenIn = ({ neverAtTop: never, rigged }: Seen): Mistake | undefined =>
   if (rigged) {
     return {
       ...FORESEEN,
-      headline: `A group of level ${rigged.level} has the same super-peers, whatever the seed is`,
+      headline: `A group of level ${rigged.level} has the same super-peers with each of ${RIGGED_SEEDS + 1} seeds`,
       saw: `with ${RIGGED_SEEDS + 1} rank functions, the group [${listText(rigged.group)}] always sends [${listText(rigged.sent)}]`,
     };
   }
   if (never === undefined) return undefined;
   return {
     ...FORESEEN,
-    headline: `Agent ${never} is never in the highest level, whatever the seed is`,
+    headline: `Agent ${never} is in the highest level with none of ${SAMPLED_SEEDS} seeds`,
     saw: `with ${SAMPLED_SEEDS} different rank functions, the highest level never has agent ${never}`,
   };
 };

@@ -1,5 +1,6 @@
 /** Plays an update through the learner's levels, without crashes. */
 import type { Finding, TraceLine } from '#checkpoint';
+import { ROUNDS_MAX } from '#reference/swarm/sizing/oracle.ts';
 import { overlayOf, spread, type Levels } from '../swarm.ts';
 import { listText } from './groups.ts';
 import { askedText, levelsText, type Asked } from './swarms.ts';
@@ -27,13 +28,19 @@ export const play = ({ agents, source, seed }: Begun, levels: Levels) => {
   return {
     informed,
     roundOf,
+    /** A group has members with the update and without it, so more rounds would help. */
+    isSpreading: known.flat().some((group) => group.some(isDark) && !group.every(isDark)),
     dark: known[0]!.find((group) => group.length > 0 && group.every(isDark)),
   };
 };
 
 /** Rounds that show how a run came to its end. */
-const linesOf = (informed: readonly number[], agents: number): readonly TraceLine[] => {
-  const last = informed.findIndex((count) => count === informed.at(-1));
+const linesOf = (
+  informed: readonly number[],
+  agents: number,
+  isSpreading: boolean,
+): readonly TraceLine[] => {
+  const last = isSpreading ? informed.length - 1 : informed.indexOf(informed.at(-1)!);
   const step = Math.max(1, Math.ceil(last / 5));
   const shown = informed.flatMap((count, index): TraceLine[] =>
     index < last && index % step === 0
@@ -41,22 +48,35 @@ const linesOf = (informed: readonly number[], agents: number): readonly TraceLin
       : [],
   );
   const end = `round ${last + 1}: ${informed[last]} of ${agents} agents have it`;
-  return [...shown, { text: end, bad: true, mark: 'it reaches nobody else' }];
+  return [
+    ...shown,
+    { text: end, bad: true, mark: isSpreading ? 'the last round' : 'it reaches nobody else' },
+  ];
 };
 
-/** A finding if some agents never get the update. */
+/** A finding if some agents do not get the update, ever or in time. */
 export const unreachedIn = (begun: Begun, levels: Levels): Finding | undefined => {
   const { agents, unreachedMax = 0 } = begun;
-  const { informed, dark } = play(begun, levels);
+  const { informed, dark, isSpreading } = play(begun, levels);
   const last = informed.at(-1) ?? 1;
   if (agents - last <= unreachedMax) return undefined;
+  const common = { input: begunText(begun), trace: linesOf(informed, agents, isSpreading) };
+  if (isSpreading) {
+    return {
+      ...common,
+      diagnosis: 'spreads-too-slowly',
+      headline: `After ${informed.length} rounds, ${agents - last} of ${agents} agents do not have the update`,
+      saw: `from the lowest level to the highest: ${levelsText(levels)}; the update is still spreading`,
+      expected: `everybody has the update within ${ROUNDS_MAX} rounds`,
+      because: 'an update needs at least one round for each group on its way',
+    };
+  }
   return {
+    ...common,
     diagnosis: 'never-hears-it',
     headline: `${agents - last} of ${agents} agents never get the update, and none has crashed`,
-    input: begunText(begun),
     saw: `from the lowest level to the highest: ${levelsText(levels)}${dark ? `; it never reaches the group [${listText(dark)}]` : ''}`,
     expected: 'everybody gets the update',
     because: `only shared members carry an update between groups, ${levels.at(-1)!.length === 1 ? 'so each group needs a member in the next level' : 'and the highest level is not one group'}`,
-    trace: linesOf(informed, agents),
   };
 };

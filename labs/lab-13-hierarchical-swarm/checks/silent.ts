@@ -6,6 +6,7 @@ import { AGENTS, CUT_OFF_MAX, designText } from '../curve.ts';
 import { rankBy, type Design, type Group } from '../given.ts';
 import { functionsOf } from '../parts.ts';
 import { cutOffShare, SILENT_SHARE, type Levels } from '../swarm.ts';
+import { listText } from './groups.ts';
 import { AMBASSADORS, GROUPS } from './slips.ts';
 
 interface Seen {
@@ -45,7 +46,9 @@ const oneIn = (share: number): string => `1 in ${grouped(1 / share)}`;
 const darkLine = ({ group, ambassadors }: Dark): TraceLine => {
   const cause =
     ambassadors.length === 0 ? 'no super-peers' : `crashed super-peers: ${ambassadors.join(', ')}`;
-  return { text: `agents ${group[0]} to ${group.at(-1)} are cut off; ${cause}` };
+  const isRange = group.every((agent, index) => agent === group[0]! + index);
+  const agents = isRange ? `${group[0]} to ${group.at(-1)}` : listText(group);
+  return { text: `agents ${agents} are cut off; ${cause}` };
 };
 
 /** How many agents are cut off on average, after some examples if they are too many. */

@@ -22,7 +22,7 @@ export const versus: Comparison = comparison<Asked>({
     const some = everybody.map((agent) => 3 * agent + 1);
     const made = groups(some, size);
     const sent = ambassadors(everybody.slice(0, size), asked.ambassadors, rank);
-    const built = levels(agents, asked, rank);
+    const built = levels(agents, { size, ambassadors: asked.ambassadors }, rank);
     const run = spread(overlayOf(agents, built), { source: 0, seed });
     const rounds = [...run.rounds()];
     const far = agents * farPerRoundIn(agents, built) * rounds.length;

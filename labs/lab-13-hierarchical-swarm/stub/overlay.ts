@@ -9,7 +9,7 @@ import type { Design, Group, Rank } from '#given/lab-13-hierarchical-swarm';
 
 /**
  * These members in groups. There can be a million members, in any order. Their numbers are different,
- * and below a million.
+ * and below a million. `size` is at least 1.
  *
  * 13.1 Each member is in exactly one group. No group has more than `size` members, and there are no more groups than
  * needed.
@@ -25,7 +25,7 @@ export const groups = (members: Group, size: number): readonly Group[] => {
  *
  * There are `count` of them, which is at least 1, or all members if the group is smaller. Each member has the same
  * chance. Nobody can know them before the seed, and the same list with the same ranks gives the same super-peers. The
- * list `group` stays as it is. `rank(agent)` is a random number for this agent, which the seed determines.
+ * list `group` stays as it is. `rank(agent)` is a random whole number from 0 to 2 ** 32 - 1, which the seed determines.
  */
 export const ambassadors = (group: Group, count: number, rank: Rank): Group => {
   return todo('13.2');
@@ -33,12 +33,13 @@ export const ambassadors = (group: Group, count: number, rank: Rank): Group => {
 
 /**
  * The groups of each level, for up to a million agents and for any `design`. The lowest level comes first.
+ * Call `groups` and `ambassadors`, so that a slip in one of them costs no points here.
  *
  * 13.3 The lowest level has all agents from 0 to `agents - 1`, in groups of at most `design.size` unless it is the only
  * level. Each higher level has the super-peers of all groups of the level below, once each, and nobody else. They are
  * chosen with `rank`, or with ranks that you derive from it. There are at most three levels.
  *
- * 13.4 An update that begins anywhere reaches everybody.
+ * 13.4 An update that begins anywhere reaches everybody within 250 rounds.
  */
 export const levels = (
   agents: number,

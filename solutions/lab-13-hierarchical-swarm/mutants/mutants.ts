@@ -374,6 +374,19 @@ export const mutants: readonly Mutant[] = [
     diagnosis: 'never-hears-it',
   },
   {
+    name: 'a-ring-of-groups',
+    misconception: 'Two super-peers are enough to connect a group with its two neighbours.',
+    edits: inOverlay(
+      'all.push(all.length === 2',
+      `if (count === 2 && size > 2 && agents % size === 0) {
+      return [all[0]!, groups([...members.slice(1), members[0]!], 2)];
+    }
+    all.push(all.length === 2`,
+    ),
+    killedBy: '13.4',
+    diagnosis: 'spreads-too-slowly',
+  },
+  {
     name: 'stops-if-nobody-stays-below',
     misconception: 'A level that is not smaller than the one below is useless.',
     edits: inOverlay(MORE, `${MORE} && count < size`),

@@ -80,7 +80,7 @@ it('shows the holes in a list', async () => {
     id: '13.1',
     verdict: 'fail',
     reason: expect.stringContaining(
-      'groups must return a list of groups, and returned [ <3 empty items>, [ 7 ]',
+      'groups must return a list of groups, and returned [undefined,undefined,undefined,[7]',
     ),
   });
 });
