@@ -51,7 +51,7 @@ describe('the hierarchy of the functions of a learner', () => {
   it('says what a function returned that makes no levels', () => {
     const wrong = adapter(partsWith({ levels: () => [[1, 2]] })).hierarchy!();
     expect(() => wrong.overlay({ ...options, agents: 2 })).toThrow(
-      'levels must return a list of levels, each a list of groups, and returned [ [ 1, 2 ] ]',
+      'levels must return a list of levels, each a list of groups, and returned [[1,2]]',
     );
   });
 });
