@@ -35,6 +35,6 @@ export const readSteps = <Step>(
     input,
     saw: printed(steps[strange]),
     expected: `a step such as ${examples}`,
-    because: 'a schedule consists of the steps that the lab page lists',
+    because: 'a schedule has only the kinds of steps that the lab describes',
   };
 };
