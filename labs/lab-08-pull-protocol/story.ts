@@ -108,8 +108,13 @@ const away = async (cast: Cast): Promise<void> => {
   const before = await pullsOf(yours);
   await askTap(yours, 'forget');
   await yours.ask('network.fault', { heal: true });
-  // A wrong request is also the best explanation if the node never catches up.
-  const records = await sameOn(actors).finally(() => tellRanges(cast));
+  let records: number;
+  try {
+    records = await sameOn(actors);
+  } finally {
+    // A wrong request is also the best explanation if the node never catches up.
+    await tellRanges(cast);
+  }
   const pulls = (await pullsOf(yours)) - before;
   say(`${pad('yours')} is back, and has all ${records} entries after ${counted(pulls, 'pull')}`);
 };
@@ -149,7 +154,11 @@ const forked = async (cast: Cast): Promise<void> => {
   await askTap(yours, 'forget');
   await yours.ask('network.fault', { heal: true });
   say('your node connects to ben: their version vectors are equal, and their entries are not');
-  await sameOn([yours, ben]).finally(() => tellFilter(cast));
+  try {
+    await sameOn([yours, ben]);
+  } finally {
+    await tellFilter(cast);
+  }
   const filters = (await filtersAt(ben)) - before;
   // A gossip of lab 07 asks for what version vectors show, and for single entries by id.
   const isOtherGossip = labs.includes('07');

@@ -40,15 +40,18 @@ export const whyAfterOldAnswer = (
 ): Pick<Diagnosed, 'diagnosis' | 'because' | 'about'> | undefined => {
   if (!why || !ENDINGS.has(why.diagnosis)) return undefined;
   const pulls: { readonly peer: string; readonly nonce: string | undefined }[] = [];
+  const answered = new Set<string | undefined>();
   for (const [index, event] of events.entries()) {
     if (event.on === 'say' && event.node === node && event.said.type === 'pull-request') {
       pulls.push({ peer: event.to, nonce: event.said.nonce });
     }
     if (event.on !== 'hear' || event.node !== node) continue;
     const { node: peer, said } = sendOf(events, event);
+    if (said.type !== 'pull-response') continue;
+    if (said.done) answered.add(said.nonce);
     const nonces = pulls.filter((pull) => pull.peer === peer).map(({ nonce }) => nonce);
     const isOld = nonces.includes(said.nonce) && said.nonce !== nonces.at(-1);
-    if (said.type !== 'pull-response' || !isOld || !actsOn(events, index)) continue;
+    if (!isOld || answered.has(nonces.at(-1)) || !actsOn(events, index)) continue;
     return {
       diagnosis: 'ended-by-an-old-answer',
       because: `${node} took the answer to an earlier pull (nonce ${nonceText(said.nonce)}) while a later one (${nonceText(nonces.at(-1))}) was open, and the pulling ended too early`,

@@ -37,7 +37,7 @@ it('marks the spoofed packet that takes the last slot, in the loss that breaks t
     expect.stringMatching(/^spoofed at 10.0.0.66:8265.* at 275 s/),
   ]);
   const { states } = timelinesIn(failure)[0]!.rows.find(({ wrong }) => wrong)!;
-  expect(states.map((chip) => chip!.text.split(' ')[0]).sort()).toEqual([
+  expect(states.map((chip) => chip!.text.split(' ')[0]!).sort()).toEqual([
     ':8250',
     ':8255',
     ':8260',

@@ -2,8 +2,8 @@
  * Feedback: what a learner reads. It renders the data of `verdictOf` as lines, with no clock, disk or terminal.
  *
  * In this order: what was graded; the verdicts of all checks; the first check that does not pass, in full; one next
- * command. Without the word `all`, it is folded to fit one screen, and a failure comes without remarks and without notes about
- * other checks.
+ * command. Without the word `all`, it is folded to fit one screen, and a failure comes without remarks and
+ * without notes about other checks.
  */
 import {
   COLUMNS_MAX,

@@ -7,7 +7,7 @@ const WORD_ALL = /add\s+the\s+word\s+"all"/g;
 const WORD_JSON = /;\s+the\s+word\s+json\s+shows\s+them/g;
 
 const STEP_PAGE = /(?<=^ +step \d+\/\d+ +)\S.*/gm;
-const DIFF = /:lab\s+\d+\s+diff\b/g;
+const DIFF = /(?<=solution:\s+):lab\s+\d+\s+diff\b/g;
 
 const keepingBreak =
   (replacement: string) =>
