@@ -51,6 +51,11 @@ it.each([
   expect(cut.map((row) => row.trimEnd())).toEqual(rows);
 });
 
+it('keeps the last folders of a path that is too long for a row', () => {
+  const page = 'node_modules/murmuration-kit/reference/README.md#lab-13';
+  expect(cutToRows([page], 40)).toEqual(['.../reference/README.md#lab-13']);
+});
+
 it('keeps a path whole in a wrapped text, and cuts other long words', () => {
   expect(wrap(`see ${SOURCE}, too`, 20)).toEqual(['see', `${SOURCE},`, 'too']);
   expect(wrap('ab/'.repeat(10), 20)).toHaveLength(2);

@@ -4,14 +4,12 @@ import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 import { isPath, NARROW_COLUMN } from '../../context/layout.ts';
 
-/** The folders of a path, and the separator after them. */
-const FOLDERS = /^.*([\\/])(?=[^\\/]+[\\/]?$)/;
-
-/** A path that no row can hold loses its folders: `.../gossip.ts:163`. */
-const shortened = (word: string, columns: number): string =>
-  stringWidth(word) > columns && isPath(stripVTControlCharacters(word))
-    ? word.replace(FOLDERS, '...$1')
-    : word;
+/** A path that no row can hold loses its first folders: `.../reference/README.md`. */
+const shortened = (word: string, columns: number): string => {
+  if (stringWidth(word) <= columns || !isPath(stripVTControlCharacters(word))) return word;
+  const tails = [...word.matchAll(/[\\/](?=\w)/g)].map(({ index }) => `...${word.slice(index)}`);
+  return tails.find((tail) => stringWidth(tail) <= columns - NARROW_COLUMN) ?? tails.at(-1) ?? word;
+};
 
 const rowsOfLine = (line: string, columns: number): string[] => {
   if (stringWidth(line) <= columns) return [line];
