@@ -123,7 +123,7 @@ try {
   type(project, 'npx --no murmuration-kit lab 07 of solution');
   for (const [name, code] of examplesIn(project)) {
     writeFileSync(path.join(project, name), code);
-    type(project, `npx --no tsx ${name}`);
+    type(project, `npx --no tsx ${name}`, code.includes('process.exitCode = 1') ? 1 : 0);
   }
 
   type(folder, `npx --yes --package=./${tarball} murmuration-kit new my-course`);

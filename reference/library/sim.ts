@@ -2,9 +2,13 @@
  * `murmuration-kit/sim`: distributed systems in virtual time. All random numbers come from a seed, so a run can be
  * repeated.
  *
- * - `createSimulation` simulates a protocol of your own.
+ * - `explore` searches for the smallest run in which a protocol of your own breaks a law.
+ * - `createSimulation` plays one run that you direct yourself.
  * - `simulateCluster` simulates the nodes of this kit.
  */
+export { answered, linearizable } from '#reference/sim/protocol/laws.ts';
+export type * from '#reference/sim/protocol/types.ts';
+export { explore, type ExploreOptions, type Failure } from './simulation/explore.ts';
 export { createSimulation } from './simulation/protocol.ts';
 export type {
   Random,

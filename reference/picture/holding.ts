@@ -1,5 +1,5 @@
 /** What one node holds at a moment of a run, as rows of numbered slots: a row for each author. */
-import type { Claimed, Entry, Replica } from './recording.ts';
+import type { Card, Claimed, Entry, Replica } from './recording.ts';
 
 /** Entries of one author: the numbers `from` to `upTo` without a gap, and those `beyond` the first gap. */
 export interface HeldRange {
@@ -26,6 +26,8 @@ export interface NodeState {
   readonly claimed?: Claimed;
   /** A server of a replicated log has this in place of rows. */
   readonly replica?: Replica;
+  /** And a node of any other protocol has this. */
+  readonly card?: Card;
 }
 
 /** The author and the number in a name; a forked entry such as `ann#3b` has the number 0. */

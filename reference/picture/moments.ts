@@ -25,6 +25,8 @@ import {
   changeSentence,
   codeSentence,
   endSentence,
+  laneSentence,
+  missSentence,
   sayingSentence,
   spanned,
   stepSentence,
@@ -47,7 +49,7 @@ export const momentsOf = (recording: Recording): Moments => {
   /** Who told whom in the last quiet moment. */
   let told: Told = new Map();
   /** A reader who looks for a fault needs every message. */
-  const canFold = finding !== undefined || recording.held !== undefined;
+  const canFold = !recording.cards && (finding !== undefined || recording.held !== undefined);
   let overdue: number | undefined;
   let [atMs, steps, settled] = [0, 0, 0];
 
@@ -79,8 +81,9 @@ export const momentsOf = (recording: Recording): Moments => {
     add({ kind: 'quiet', words, event: goesOn ? before.event : event });
   };
 
-  const react = (given: Omit<Given, 'words'>, { words, replica }: Reaction): void => {
-    if (replica) nodes.replace(given.node!, replica);
+  const react = (given: Omit<Given, 'words'>, { words, replica, card }: Reaction): void => {
+    if (replica) nodes.replace(given.node!, { replica });
+    if (card) nodes.replace(given.node!, { card });
     add({ ...given, words: `${words}.` });
   };
 
@@ -145,10 +148,7 @@ export const momentsOf = (recording: Recording): Moments => {
         return;
       }
       case 'miss': {
-        const words =
-          recording.replicas && nodes.get(event.node)?.runs === false
-            ? `${event.node} is stopped, and the message is lost.`
-            : `The message to ${event.node} that was held back is lost.`;
+        const words = missSentence(recording, event, nodes.get(event.node)?.runs === false);
         add({ kind: 'miss', words, event: at, node: event.node });
         return;
       }
@@ -160,6 +160,9 @@ export const momentsOf = (recording: Recording): Moments => {
       case 'timer':
       case 'invoke':
       case 'return':
+        if (!recording.cards) return;
+        if (event.on === 'invoke') steps++;
+        add({ kind: 'change', words: laneSentence(event), event: at, node: event.node });
         return;
       case 'write':
       case 'store':
@@ -174,9 +177,11 @@ export const momentsOf = (recording: Recording): Moments => {
   for (const [at, event] of events.entries()) {
     // The moment at which a message is sent says enough, if nothing else comes of it or of its timer.
     const isSilent =
-      event.on === 'act' ? !event.reaction.replica : 'of' in event && idle.has(event.of);
+      event.on === 'act'
+        ? !event.reaction.replica && !event.reaction.card
+        : 'of' in event && idle.has(event.of);
     if (isSilent && about?.event !== at) continue;
-    if (event.on !== 'timer' && event.on !== 'state') pass(event.atMs, at);
+    if (recording.cards || (event.on !== 'timer' && event.on !== 'state')) pass(event.atMs, at);
     read(at);
   }
   pass(endMs, events.length);

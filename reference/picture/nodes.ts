@@ -1,7 +1,7 @@
 /** The nodes of a run while its events are read: a new state for every change, the old one where there is none. */
 import { lookAhead, saidIn, type Lookahead } from './lookahead.ts';
 import { afterForgetting, holds, withEntry, withoutEntry, type NodeState } from './holding.ts';
-import type { Claimed, StepEvent, Entry, Event, Pair, Recording, Replica } from './recording.ts';
+import type { Claimed, StepEvent, Entry, Event, Pair, Recording } from './recording.ts';
 
 /** What follows at one node from one event. */
 export interface EventOutcome {
@@ -20,8 +20,8 @@ export interface Nodes {
   readonly onStep: (deed: StepEvent) => void;
   /** A node says what it holds. */
   readonly claim: (name: string, claimed: Claimed) => void;
-  /** A server of a replicated log has changed. */
-  readonly replace: (name: string, replica: Replica) => void;
+  /** A node that holds no entries has changed. */
+  readonly replace: (name: string, state: Pick<NodeState, 'replica' | 'card'>) => void;
   /** What happens to a node from the event `at` on, before something else happens. */
   readonly settle: (name: string, at: number) => EventOutcome;
 }
@@ -47,7 +47,8 @@ const atFirst = (name: string): NodeState => ({
   dropped: NONE,
 });
 
-export const createNodes = ({ names, events, apart = NONE, replicas = {} }: Recording): Nodes => {
+export const createNodes = (recording: Recording): Nodes => {
+  const { names, events, apart = NONE, replicas = {}, cards = {} } = recording;
   const placeOf = new Map(names.map((name, place) => [name, place]));
   const lookaheads = lookAhead(events);
   const stored = new Set<string>();
@@ -68,8 +69,8 @@ export const createNodes = ({ names, events, apart = NONE, replicas = {} }: Reco
     }
   };
   link(apart, true);
-  const replace = (name: string, replica: Replica): void => change(name, { replica });
-  for (const [name, replica] of Object.entries(replicas)) replace(name, replica);
+  for (const [name, replica] of Object.entries(replicas)) change(name, { replica });
+  for (const [name, card] of Object.entries(cards)) change(name, { card });
 
   /** Entries that entered and were not stored before. */
   const unstored = new Map<string, Entry[]>();
@@ -84,7 +85,7 @@ export const createNodes = ({ names, events, apart = NONE, replicas = {} }: Reco
   return {
     all: () => all,
     get,
-    replace,
+    replace: change,
     onStep({ cut = NONE, mended = NONE, stopped = NONE, started = NONE }) {
       link(cut, true);
       link(mended, false);

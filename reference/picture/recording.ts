@@ -24,7 +24,7 @@ export interface Said {
   readonly done?: boolean;
   /** What a pull or its answer says without ranges and entries: by a filter, by prefixes, by a delay. */
   readonly otherwise?: string;
-  /** In a replicated log: the whole message in words, and the few that fit on its arrow. */
+  /** Except in gossip: the whole message in words, and the few that fit on its arrow. */
   readonly text?: string;
   readonly label?: string;
 }
@@ -55,12 +55,24 @@ export interface Replica {
   readonly commitIndex: number;
 }
 
-/** What a server or a client of a replicated log makes of an event. */
+/** What a node makes of an event, in a replicated log or in a run of any protocol. */
 export interface Reaction {
   /** Cause and effect, as a sentence without its full stop. */
   readonly words: string;
   /** The server afterwards, if it has changed. */
   readonly replica?: Replica;
+  /** In a run of any protocol: what the node does, and its card afterwards. The words begin with its name. */
+  readonly effect?: 'store' | 'emit' | 'view';
+  readonly card?: Card;
+}
+
+/** What the card of a node shows, in a run of any protocol. */
+export interface Card {
+  /** What the node shows of its state, a line for each field. */
+  readonly view: readonly string[];
+  /** What is on its disk, and its latest output. */
+  readonly stored?: string;
+  readonly emitted?: string;
 }
 
 /** Two nodes. */
@@ -108,8 +120,14 @@ export type Happening =
     }
   /** A server acts without a message: it starts, its timer runs out, or it gets a command. */
   | { readonly on: 'act'; readonly node: string; readonly reaction: Reaction }
-  /** The history of a client, which has no lane: its operation begins, or ends with this result. */
-  | { readonly on: 'invoke' | 'return'; readonly node: string; readonly text: string }
+  /** An operation begins, or ends with this result. A client of a replicated log has no lane. */
+  | {
+      readonly on: 'invoke' | 'return';
+      readonly node: string;
+      readonly text: string;
+      /** The place of the `invoke` that a `return` ends. Without it, that is the node's latest. */
+      readonly invokedAt?: number;
+    }
   /** A message that was held back, or is for a stopped node, is lost now: `of` as above, `node` would have heard it. */
   | { readonly on: 'miss'; readonly node: string; readonly of: number }
   | { readonly on: 'timer'; readonly node: string; readonly timer: string }
@@ -170,6 +188,8 @@ export interface Recording {
   readonly apart?: readonly Pair[];
   /** Only of a replicated log: each server at the beginning. */
   readonly replicas?: { readonly [name: string]: Replica };
+  /** Only of a run of `explore`: each node at the beginning. */
+  readonly cards?: { readonly [name: string]: Card };
   /** Every entry that exists. A `bad` one no node may hold. */
   readonly written: {
     readonly [entry: Entry]: {

@@ -100,6 +100,27 @@ export const changeSentence = (node: string, { taken, forgotten }: EventOutcome)
   return `${node} ${parts.join(' and ')}.`;
 };
 
+export const missSentence = (
+  { replicas, cards, events }: Recording,
+  { node, of }: Extract<Event, { readonly on: 'miss' }>,
+  isStopped: boolean,
+): string => {
+  if (isStopped && (replicas ?? cards)) return `${node} is stopped, and the message is lost.`;
+  const say = events[of];
+  return cards && say?.on === 'say'
+    ? `The message ${say.said.text!} from ${say.node} to ${node} is lost.`
+    : `The message to ${node} that was held back is lost.`;
+};
+
+/** What has a moment only in a run of any protocol. */
+export const laneSentence = (
+  event: Extract<Event, { readonly on: 'timer' | 'invoke' | 'return' }>,
+): string => {
+  if (event.on === 'timer') return `The timer ${event.timer} of ${event.node} runs out.`;
+  const words = `${event.node} ${event.on === 'invoke' ? 'is asked:' : 'answers'} ${event.text}`;
+  return `${words.trim()}.`;
+};
+
 type OfCode = Extract<Event, { readonly on: 'print' | 'malformed' | 'unusable' }>;
 
 export const codeSentence = (event: OfCode): string => {

@@ -4,14 +4,14 @@
  * back to the event loop, so nobody else's question is met.
  */
 
-const stop = (name: string) => (): never => {
+const stopping = (advice: string) => (name: string) => (): never => {
   throw new Error(
-    `${name} cannot be used in a simulation, because its result does not depend on the seed. Take time and chance from the simulation`,
+    `${name} cannot be used in a simulation, because its result does not depend on the seed. ${advice}`,
   );
 };
 
 /** The clock that dates are made of; a date of given numbers is none. */
-const guardedDate = (real: DateConstructor): DateConstructor =>
+const guardedDate = (real: DateConstructor, stop: ReturnType<typeof stopping>): DateConstructor =>
   new Proxy(real, {
     apply: stop('Date'),
     construct: (target, given, made) =>
@@ -36,13 +36,14 @@ const replace = (object: object, replacements: { readonly [name: string]: unknow
   };
 };
 
-/** Begins to guard; gives what ends it. */
-export const guard = (): (() => void) => {
+/** Begins to guard; gives what ends it. `advice` ends each error. */
+export const guard = (advice = 'Take time and chance from the simulation'): (() => void) => {
   // The process in which labs are graded has neither clock nor chance, and is frozen.
   if (Object.isFrozen(globalThis)) return () => undefined;
+  const stop = stopping(advice);
   const undo = [
     replace(globalThis, {
-      Date: guardedDate(globalThis.Date),
+      Date: guardedDate(globalThis.Date, stop),
       setTimeout: stop('setTimeout'),
       setInterval: stop('setInterval'),
       setImmediate: stop('setImmediate'),

@@ -34,17 +34,18 @@ const benches: { readonly [name: string]: () => Promise<Bench> } = {
   workbench: async () => (await import('./workbench.ts')).workbench,
   swarm: async () => (await import('./swarm.ts')).swarm,
   history: async () => (await import('./history.ts')).history,
+  explore: async () => (await import('./explore.ts')).explore,
   rest: async () => (await import('./rest.ts')).rest,
   soak: async () => (await import('./soak.ts')).soak,
 };
 
 /** They take minutes: run when they are named. */
-const PATIENT: readonly string[] = ['delivery', 'rest', 'soak', 'workbench'];
+const PATIENT: readonly string[] = ['delivery', 'explore', 'rest', 'soak', 'workbench'];
 
 const optionSpec: OptionSpec = {
   full: {
     summary:
-      'merge, start and reconcile with 100 000 entries, digest with 1 000 000, spread with 1 000, lab and workbench with every lab',
+      'merge, start and reconcile with 100 000 entries, digest with 1 000 000, spread with 1 000, lab and workbench with every lab, explore with a minute for each correct program',
   },
   million: { summary: 'as full, but merge and start with 1 000 000 entries' },
   minutes: { value: 'N', summary: 'how long soak runs', byDefault: '3' },

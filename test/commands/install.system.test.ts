@@ -164,9 +164,9 @@ describe('the library', () => {
     },
   );
 
-  it.each(examples)('runs the example of $name', async ({ name, output }) => {
+  it.each(examples)('runs the example of $name', async ({ name, output, exitCode }) => {
     const { ended } = launch(process.execPath, [`out/${name}.js`], { cwd: folder() });
-    expect(await within(name, ended)).toEqual({ code: 0, out: output, err: '' });
+    expect(await within(name, ended)).toEqual({ code: exitCode, out: output, err: '' });
   });
 
   it('names the line that a person wrote where it throws', async () => {

@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import { build } from 'esbuild';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { ROOT, scriptOptions } from '#start/bundle.mjs';
+import { launch, within } from '#test/support/command.ts';
 import { examples } from './examples.ts';
 
 // Scripts find the packages that they import from a folder of the project.
@@ -39,9 +40,7 @@ it('the example of linearizability judges the file that it is given, if it can r
   });
 });
 
-it.each(examples)('the example of $name', async ({ name, output }) => {
-  const script = path.join(folder, `${name}.mjs`);
-  const { stdout, stderr } = await promisify(execFile)(process.execPath, [script], { cwd: folder });
-  expect(stderr).toBe('');
-  expect(stdout).toBe(output);
+it.each(examples)('the example of $name', async ({ name, output, exitCode }) => {
+  const { ended } = launch(process.execPath, [`${name}.mjs`], { cwd: folder });
+  expect(await within(name, ended)).toEqual({ code: exitCode, out: output, err: '' });
 });

@@ -11,15 +11,23 @@ export interface Example {
   readonly code: string;
   /** Exactly what it prints. */
   readonly output: string;
+  /** 1 for a test that is meant to fail. */
+  readonly exitCode: number;
 }
 
 const SECTION = /^## murmuration-kit\/([a-z]+)\n((?:(?!## ).*\n)*)/gm;
 const EXAMPLE = /^```ts\n([^]*?)^```\n\n```text\n([^]*?)^```$/gm;
 
 const examplesIn = ([, path = '', section = '']: readonly string[]): readonly Example[] =>
-  Array.from(section.matchAll(EXAMPLE), ([, code = '', output = '']) => ({ code, output })).map(
-    (example, place) => ({ path, name: place === 0 ? path : `${path}-${place + 1}`, ...example }),
-  );
+  Array.from(section.matchAll(EXAMPLE), ([, code = '', output = '']) => ({
+    code,
+    output,
+    exitCode: code.includes('process.exitCode = 1') ? 1 : 0,
+  })).map((example, place) => ({
+    path,
+    name: place === 0 ? path : `${path}-${place + 1}`,
+    ...example,
+  }));
 
 /** Every example, in the order of the page. */
 export const examples: readonly Example[] = Array.from(

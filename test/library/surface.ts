@@ -71,7 +71,9 @@ export const surfaceOf = (path: string): string => {
 /** Types that a surface uses and that no path exports: nobody could write their names. */
 export const unnamedIn = (surface: string): readonly string[] => {
   const text = surface.replaceAll(/'[^']*'/g, '');
-  const parameters = text.matchAll(/[<,] ?([A-Z]\w+)(?: extends| = |>\()|^type \w+<([A-Z]\w+)/gm);
+  const parameters = text.matchAll(
+    /[<,[] ?([A-Z]\w+)(?: extends| = | in |(?=(?:, \w+)*>\())|^type \w+<([A-Z]\w+)/gm,
+  );
   const declared = new Set(Array.from(parameters, ([, first, second]) => first ?? second));
   const used = new Set(text.match(/(?<![.\w])[A-Z]\w+\b(?!\??:)/g));
   const isGlobal = (name: string): boolean =>

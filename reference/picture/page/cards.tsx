@@ -5,6 +5,7 @@ import { listed } from '../sentences.ts';
 import { Buttons, type ButtonAction } from './buttons.tsx';
 import type { Layout } from './layout.ts';
 import { lookOf, type Look } from './look.ts';
+import { NodeCard } from './protocol/node.tsx';
 import { ServerCard } from './replicas/server.tsx';
 import { authorsOf, compactSlot, countOf, slotsOf, topsOf, type Slot } from './slots.ts';
 import { cutFrom } from './trouble.tsx';
@@ -64,7 +65,9 @@ export const Cards = ({ all, at, layout, ofNode }: CardsProps) => {
             <h3>
               <span>{name}</span> <Condition node={node} all={all} isShort={cardPx < 190} />
             </h3>
-            {node.replica ? (
+            {node.card ? (
+              <NodeCard all={all} node={node} />
+            ) : node.replica ? (
               <ServerCard replica={node.replica} />
             ) : areMany ? (
               <Total {...given} />

@@ -10,6 +10,7 @@ import { DIFFERENCE_PX, STEP_PX, type Layout, type DrawingRow } from './layout.t
 import { toneOf } from './headline.ts';
 import { lookOf, type Look } from './look.ts';
 import { Note } from './note.tsx';
+import { NodeDeed } from './protocol/node.tsx';
 import { MessageLabels, MessageLines } from './replicas/message.tsx';
 import { LeaderLines, ServerChange } from './replicas/server.tsx';
 import { Trouble } from './trouble.tsx';
@@ -38,9 +39,10 @@ export const Lanes = (props: LanesProps) => {
   const isNear = (top: number, bottom: number): boolean => bottom > span.from && top < span.to;
   const shown = rows.slice(rowAt(rows, span.from), rowAt(rows, span.to) + 1);
   const near = arrows.filter(({ top, bottom }) => isNear(top - 40, bottom + 40));
-  const [Lines, Label] = all.recording.replicas
-    ? [MessageLines, MessageLabels]
-    : [ArrowLines, ArrowLabel];
+  const [Lines, Label] =
+    (all.recording.replicas ?? all.recording.cards)
+      ? [MessageLines, MessageLabels]
+      : [ArrowLines, ArrowLabel];
   const chosen = layout.rowOf(at);
   const laterPx = chosen.bottom + (at === all.bad ? notePx : 0);
   const waiting = near.filter(({ moment, ends }) => moment <= at && ends[0]?.as === 'waits');
@@ -195,6 +197,7 @@ const RowWords = ({
   if (kind === 'step') return across(isWait(moment, all) ? 'pause strong' : 'step', text);
   if (kind === 'pause' || kind === 'quiet' || kind === 'code') return across(kind, text);
   if (kind === 'end') return across(`end ${toneOf(all.recording)}`, text);
+  if (all.recording.cards) return <NodeDeed {...{ all, layout, row }} />;
   if (all.recording.replicas) return <ServerChange {...{ all, layout, row }} />;
   return (
     <>

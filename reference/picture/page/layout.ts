@@ -1,5 +1,6 @@
 /** Where everything of a drawing stands, in pixels: a lane for each node, and time runs down. Pure. */
 import { momentAt, partsOf, type Moments } from '../moments.ts';
+import { extraHeightPx } from './protocol/heights.ts';
 
 export interface Lane {
   readonly name: string;
@@ -80,16 +81,22 @@ const HEIGHTS = {
 const sizeOf = (height: number, middlePx = height / 2) => ({ height, middlePx });
 
 /** The height of a moment's row, and where in it arrows begin and end. `end` is that of the message that it sends. */
-const rowSizeOf = ({ moments, recording }: Moments, place: number, end: End | undefined) => {
-  const { kind, landed, event } = moments[place]!;
+const rowSizeOf = (all: Moments, place: number, end: End | undefined, widthPx: number) => {
+  const { replicas, cards, events } = all.recording;
+  const { kind, landed, event, words } = all.moments[place]!;
+  const happened = events[event];
   if (kind === 'write') return sizeOf(HEIGHTS.write, STEP_PX + 13);
-  if (!recording.replicas || !['say', 'hear', 'miss'].includes(kind)) {
+  if (cards && kind === 'change') return sizeOf(26 + extraHeightPx(words, widthPx));
+  if (!(replicas ?? cards) || !['say', 'hear', 'miss'].includes(kind)) {
     return sizeOf(kind === 'hear' && landed.length > 0 ? 38 : HEIGHTS[kind]);
   }
-  // Between servers, a message is drawn where it ends: with its label above it, and its effect below.
+  // Except in gossip, a message is drawn where it ends: with its label above it, and its effect below.
   if (end && end.moment > place) return sizeOf(6);
-  const happened = recording.events[event];
-  return sizeOf(happened?.on === 'hear' && happened.reaction?.replica ? 50 : 28, 21);
+  const say = happened && 'of' in happened ? events[happened.of] : happened;
+  const extraPx =
+    cards && say?.on === 'say' ? extraHeightPx(`${say.said.text!}, held back`, widthPx) : 0;
+  const heightPx = happened?.on === 'hear' && happened.reaction?.replica ? 50 : 28;
+  return sizeOf(heightPx + extraPx, 21 + extraPx);
 };
 
 interface Sizes {
@@ -130,7 +137,9 @@ export const layoutOf = (
       if (isDifferent) top += DIFFERENCE_PX;
       const end = moment.kind === 'say' ? endsOf.get(moment.event)?.[0] : undefined;
       const waits = end?.as === 'waits';
-      const { height, middlePx } = isFolded ? sizeOf(HEIGHTS.quiet) : rowSizeOf(all, place, end);
+      const { height, middlePx } = isFolded
+        ? sizeOf(HEIGHTS.quiet)
+        : rowSizeOf(all, place, end, widthPx);
       const middle = top + middlePx;
       const bottom = top + height + (waits && !isFolded ? buttonsPx : 0);
       const row = rows.length;

@@ -3,7 +3,7 @@ import type { ComponentChildren, TargetedKeyboardEvent } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { momentAt } from '../moments.ts';
 import type { Recording } from '../recording.ts';
-import { capital, stepSentence } from '../sentences.ts';
+import { capital, laneSentence, stepSentence } from '../sentences.ts';
 import { headlineOf, seenIn, toneOf } from './headline.ts';
 import { momentsOf } from './moments.ts';
 import { History, Logs } from './replicas/overview.tsx';
@@ -55,8 +55,11 @@ const Steps = ({ recording, at, choose }: Omit<StoryProps, 'children'>) => {
   }, [begun]);
   // Long runs have thousands of steps: they are drawn again only when another one is chosen.
   const items = useMemo(() => {
-    const steps = events.flatMap((event, place) => (event.on === 'step' ? [{ event, place }] : []));
-    return steps.map(({ event, place }, index) => (
+    const steps = events.flatMap((event, place) => {
+      if (event.on === 'step') return { words: stepSentence(event, names), place };
+      return event.on === 'invoke' && recording.cards ? { words: laneSentence(event), place } : [];
+    });
+    return steps.map(({ words, place }, index) => (
       <li key={place}>
         <button
           type="button"
@@ -64,7 +67,7 @@ const Steps = ({ recording, at, choose }: Omit<StoryProps, 'children'>) => {
           aria-current={index + 1 === begun ? 'step' : undefined}
           onClick={() => choose(momentAt(moments, place))}
         >
-          {stepSentence(event, names).replace(/\.$/, '')}
+          {words.replace(/\.$/, '')}
         </button>
       </li>
     ));

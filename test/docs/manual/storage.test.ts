@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { replayText } from '#reference/sim/protocol/steps.ts';
 import { SNAPSHOT_VERSION, type CoordinationState } from '#contracts/snapshot.ts';
 import { keyFileText } from '#reference/host/key-file.ts';
 import { referenceLayers as layers } from '#reference/layers/layers.ts';
@@ -220,6 +221,7 @@ describe('with real data directories', () => {
         codesIn(version).map((each) => [format.replace(/^\[(.*)\].*/, '$1'), each]),
     );
     expect(Object.fromEntries(versions)).toEqual({
+      'replay of `explore`': replayText({ seed: 1, steps: [] }).split(' ')[0],
       'key file': field(read('./alice', 'key.json')),
       'founding document': field(read('./alice', 'network.json')),
       store: field(stored().get('format')!, 'version'),

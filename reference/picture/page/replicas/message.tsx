@@ -1,5 +1,6 @@
 /**
- * A message between servers. It runs down beside its sender's lane, and crosses over with its label in the row where it
+ * A message between servers, or between the nodes of any protocol.
+ * It runs down beside its sender's lane, and crosses over with its label in the row where it
  * ends. A server sends to all others at once, so straight arrows would hide each other.
  */
 import { CROSS, line, placesOf, tip, type ArrowProps } from '../arrows.tsx';
@@ -12,6 +13,8 @@ const crossingOf = (props: ArrowProps, { as, moment }: End) => {
   const { fromPx, toPx, direction } = placesOf(props);
   const y = props.layout.rowOf(moment).middle;
   const shortPx = { arrives: 6, lost: 14, waits: 14 }[as];
+  // A message of a node to itself runs down further from the lane, so that there is room for its arrow.
+  if (fromPx === toPx) return { from: { x: fromPx - 26, y }, to: { x: toPx - shortPx, y } };
   return { from: { x: fromPx + 10 * direction, y }, to: { x: toPx - shortPx * direction, y } };
 };
 
@@ -34,12 +37,21 @@ export const MessageLines = (props: ArrowProps) => {
   });
 };
 
+/** The page of a user's own protocol has no lab that explains its signs. */
+const remarkOn = ({ as, isCopy }: End): string =>
+  ({ arrives: isCopy ? ', again' : '', lost: ', lost', waits: ', held back' })[as];
+
 export const MessageLabels = (props: ArrowProps) => {
   const { said, fate } = placesOf(props).said;
   const isWide = props.layout.betweenPx >= WIDE_PX && said.type !== 'other';
   return props.arrow.ends.map((end, place) => {
     const { from, to } = crossingOf(props, end);
     const isLate = end.isCopy || fate === 'comes late';
+    const remark = props.all.recording.cards
+      ? remarkOn(end)
+      : isLate
+        ? ', late'
+        : place > 0 && ', again';
     return (
       <div
         class="message"
@@ -50,8 +62,10 @@ export const MessageLabels = (props: ArrowProps) => {
           '--width': `${props.layout.widthPx}px`,
         }}
       >
-        {isWide ? said.text : said.label}
-        {isLate ? ', late' : place > 0 && ', again'}
+        <span>
+          {isWide ? said.text : said.label}
+          {remark}
+        </span>
       </div>
     );
   });

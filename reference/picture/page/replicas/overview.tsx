@@ -90,8 +90,10 @@ export const History = ({ recording, choose }: OverviewProps) => {
             data-wrong={response?.isWrong || undefined}
             onClick={() => choose(momentAt(momentsOf(recording).moments, event))}
           >
-            {text} → {response?.text ?? 'no answer'}
-            {response?.isWrong && <strong> No order explains this</strong>}
+            {text} → {response ? response.text || 'done' : 'no answer'}
+            {response?.isWrong && (
+              <strong> {recording.cards ? 'This breaks the law' : 'No order explains this'}</strong>
+            )}
             <span
               class="call"
               data-open={!response || undefined}
@@ -101,10 +103,12 @@ export const History = ({ recording, choose }: OverviewProps) => {
         ))}
         <p aria-hidden="true">time →</p>
       </div>
-      <p class="log-legend">
-        An answer is the client's balance. Each operation must take effect at one point of its bar;
-        without an answer, it need not.
-      </p>
+      {recording.replicas && (
+        <p class="log-legend">
+          An answer is the client's balance. Each operation must take effect at one point of its
+          bar; without an answer, it need not.
+        </p>
+      )}
     </section>
   );
 };

@@ -1,0 +1,99 @@
+/** `explore`: the search for a failing run, guarded against the real clock, real chance and promises. */
+import { promiseHooks } from 'node:v8';
+import { guard } from '#reference/sim/guard.ts';
+import { promiseMisuse } from '#reference/sim/protocol/broken.ts';
+import type { Caller } from '#reference/sim/protocol/nodes.ts';
+import { replay, search } from '#reference/sim/protocol/search/search.ts';
+import { recordingOf } from '#reference/sim/protocol/show/recording.ts';
+import { failureText } from '#reference/sim/protocol/show/text.ts';
+import { parseReplay, replayText } from '#reference/sim/protocol/steps.ts';
+import type { Protocol, ProtocolTypes } from '#reference/sim/protocol/types.ts';
+import { demandFields, validate } from '#reference/sim/protocol/validate.ts';
+import type { World } from '#reference/sim/protocol/world.ts';
+import { seedText, whole } from './ranges.ts';
+
+/** Which runs `explore` plays. */
+export interface ExploreOptions {
+  /** With one version of the kit, the same seed gives the same result. Default: 1. */
+  readonly seed?: string | number | undefined;
+  /** How many runs are tried. It is no time, so that every machine gets the same result. Default: 2 000. */
+  readonly runs?: number | undefined;
+  /** Plays only the run of this `Failure.replay`. */
+  readonly replay?: string | undefined;
+}
+
+/** The smallest failing run that `explore` has found. */
+export interface Failure {
+  /** The name of the law that is broken: one of yours, or one that every node must keep, such as `no node throws`. */
+  readonly law: string;
+  /** What is wrong, and the run line by line. It is for people, and its wording may change. */
+  readonly text: string;
+  /** The steps of the run, for the option `replay`. Later versions of the kit read it too. */
+  readonly replay: string;
+  /** A page on which one steps through the run. It is one file, and needs no network. */
+  html(): Promise<string>;
+}
+
+/** Gives `play` a way to call the code of a node that sees every promise, also one that a handler does not return. */
+const guarded = <Value>(play: (call: Caller) => Value): Value => {
+  let isInNode = false;
+  let promised: Error | undefined;
+  const unwatch = promiseHooks.onInit(() => {
+    // Made here, so that its stack leads to the line that made the promise.
+    if (isInNode) promised ??= promiseMisuse();
+  });
+  const unguard = guard('Use host.now(), host.random() and host.setTimer()');
+  try {
+    return play((code) => {
+      [isInNode, promised] = [true, undefined];
+      try {
+        code();
+      } catch (error) {
+        throw promised ?? error;
+      } finally {
+        isInNode = false;
+      }
+      if (promised) throw promised;
+    });
+  } finally {
+    unguard();
+    unwatch();
+  }
+};
+
+const failureOf = (world: World): Failure => ({
+  law: world.broken!.law,
+  text: failureText(world),
+  replay: replayText(world),
+  async html() {
+    const { pageFile } = await import('#reference/picture/document.ts');
+    return pageFile([{ label: 'Your code', recording: recordingOf(world) }]);
+  },
+});
+
+/**
+ * Searches for a run in which the protocol breaks one of its laws, and shrinks it. Returns undefined if it finds none,
+ * which is evidence and no proof.
+ *
+ * A run also fails if a node throws, makes a promise, uses the real clock or `Math.random`, sends what is no JSON or to
+ * an unknown name, or sends without end.
+ *
+ * Throws a `RangeError` for a field that does not fit, and for a replay with a step that can no longer be taken. Throws
+ * a `SyntaxError` for a replay that it cannot read, and a `TypeError` for a law, a view or a request that it cannot use.
+ */
+export const explore = <const Roles extends { [Name in keyof Roles]: ProtocolTypes }>(
+  protocol: Protocol<Roles>,
+  options: ExploreOptions = {},
+): Failure | undefined => {
+  const plain = protocol as unknown as Protocol;
+  validate(plain);
+  demandFields('options', options, ['seed', 'runs', 'replay']);
+  const seed = seedText(options.seed ?? 1);
+  const runs = whole('runs', options.runs ?? 2_000, 1, Number.MAX_SAFE_INTEGER);
+  const given = options.replay === undefined ? undefined : parseReplay(options.replay);
+  const world = guarded((call) => {
+    const subject = { protocol: plain, call };
+    return given ? replay(subject, given) : search(subject, seed, runs);
+  });
+  return world?.broken && failureOf(world);
+};

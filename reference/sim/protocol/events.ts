@@ -1,0 +1,42 @@
+/** What happens in a run. A _turn_ is one call of a node's code: an event that causes it, then its effects. */
+
+export interface Message {
+  readonly from: string;
+  readonly to: string;
+  /** The number of this pair of sender and receiver, counted by sender first. */
+  readonly link: number;
+  /** The first message on a link has 1. */
+  readonly serial: number;
+  /** A copy that no node has. */
+  readonly body: unknown;
+  /** The places among the events at which the sender's turn began, and at which the message was sent. */
+  readonly turnAt: number;
+  readonly sentAt: number;
+  /** The scheduler holds it back. */
+  isHeld: boolean;
+}
+
+/** What comes to a node from outside. */
+export type Cause =
+  | { readonly on: 'start' | 'stop' | 'restart' }
+  | { readonly on: 'calm'; readonly down: readonly string[] }
+  | { readonly on: 'receive' | 'copy' | 'lose'; readonly message: Message }
+  | { readonly on: 'request'; readonly value: unknown }
+  | { readonly on: 'timer'; readonly name: string }
+  | { readonly on: 'clock'; readonly aheadMs: number; readonly rate: number };
+
+/** What a node does in its turn. A crash can come between any two actions. */
+export type Action =
+  | { readonly on: 'send'; readonly message: Message }
+  | { readonly on: 'store' | 'emit'; readonly value: unknown }
+  | { readonly on: 'answer'; readonly value: unknown; readonly invokedAt: number };
+
+/** A `view` is noted only in the run that is shown, when it has changed. */
+export type Effect =
+  Action | { readonly on: 'crash' } | { readonly on: 'view'; readonly value: unknown };
+
+export interface Event {
+  readonly node: string;
+  readonly atMs: number;
+  readonly what: Cause | Effect;
+}

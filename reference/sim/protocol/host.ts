@@ -1,0 +1,73 @@
+/** The host that a node gets. It checks every argument, because a wrong one would otherwise fail far from its line. */
+import { Misuse } from './broken.ts';
+import type { Chance } from './chance.ts';
+import { copyIfAny, copyOf, NoJson } from './json.ts';
+import type { Member } from './member.ts';
+import type { Protocol, ProtocolHost } from './types.ts';
+
+/** What one start of a node can do to the world. After its crash, all of it does nothing. */
+export interface Effects {
+  /** Whether the node still runs. Throws if it is not the node's turn. */
+  isLive(): boolean;
+  send(to: string, body: unknown): void;
+  store(value: unknown): void;
+  emit(value: unknown): void;
+  nowMs(): number;
+}
+
+/** A copy of a node's data. `deed` says what the node does with it: `sends a message`. */
+export const checkedCopy = (value: unknown, deed: string): unknown => {
+  try {
+    return copyOf(value);
+  } catch (error) {
+    if (!(error instanceof NoJson)) throw error;
+    throw new Misuse(
+      `${deed} that is no JSON: ${error.reason}. Use plain objects, arrays, strings, finite numbers, booleans and null`,
+    );
+  }
+};
+
+const unknownName = (deed: string, name: unknown, kind: string, known: readonly string[]): Misuse =>
+  new Misuse(
+    `${deed} ${typeof name === 'string' ? `"${name}"` : String(name)}, which is no ${kind}. The ${kind}s are ${known.join(', ')}`,
+  );
+
+export const createHost = (
+  roles: Protocol['roles'],
+  names: readonly string[],
+  member: Member,
+  effects: Effects,
+  chance: Chance,
+): ProtocolHost => {
+  return {
+    self: member.name,
+    stored: copyIfAny(member.disk),
+    nodes(role) {
+      if (role === undefined) return [...names];
+      if (Object.hasOwn(roles, role)) return [...roles[role]!.names];
+      throw unknownName('asks for the nodes of', role, 'role', Object.keys(roles));
+    },
+    send(to, message) {
+      if (!names.includes(to)) throw unknownName('sends to', to, 'node', names);
+      effects.send(to, checkedCopy(message, 'sends a message'));
+    },
+    store: (state) => effects.store(checkedCopy(state, 'stores a state')),
+    emit: (output) => effects.emit(checkedCopy(output, 'emits an output')),
+    setTimer(name, delayMs) {
+      if (typeof name !== 'string' || !Number.isFinite(delayMs) || delayMs < 0)
+        throw new Misuse(
+          `calls setTimer(${name}, ${delayMs}), which needs a name and a delay of 0 ms or more`,
+        );
+      if (effects.isLive()) member.setTimer(name, effects.nowMs(), delayMs);
+    },
+    cancelTimer(name) {
+      if (effects.isLive()) member.timers.delete(name);
+    },
+    now: () => member.clockAt(effects.nowMs()),
+    random() {
+      // A view must not draw a number, because only some runs call it.
+      effects.isLive();
+      return chance();
+    },
+  };
+};

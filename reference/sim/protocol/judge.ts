@@ -1,0 +1,85 @@
+/** Checks laws against what has happened so far. */
+import { Broken } from './broken.ts';
+import type { Event } from './events.ts';
+import { valueText } from './json.ts';
+import type { Nodes } from './nodes.ts';
+import type { Laws, ProtocolCall, ProtocolRun } from './types.ts';
+
+/** The first event at each node that a chain of messages from this call reaches. */
+const reachOf = (events: readonly Event[], { node, invokedAt }: ProtocolCall) => {
+  const reached = new Map([[node, invokedAt]]);
+  for (let at = invokedAt; at < events.length; at++) {
+    const { node: to, what } = events[at]!;
+    if ((what.on !== 'receive' && what.on !== 'copy') || reached.has(to)) continue;
+    if ((reached.get(what.message.from) ?? Infinity) < what.message.sentAt) reached.set(to, at);
+  }
+  return reached;
+};
+
+/** The place of the answer or the crash that ends a call. */
+const endOf = (events: readonly Event[], call: ProtocolCall): number => {
+  if (!call.crashed) return call.response?.at ?? Infinity;
+  return events.findIndex(
+    ({ node, what: { on } }, at) =>
+      at > call.invokedAt && node === call.node && (on === 'crash' || on === 'stop'),
+  );
+};
+
+/** A law cannot be checked as it is written. That is no failure of a run, so it ends the search. */
+class Unusable extends TypeError {}
+
+/** A law gets copies of the lists, so it may sort them. */
+const runOf = (nodes: Nodes, faultless: boolean, hasViews: boolean): ProtocolRun => {
+  const reaches = new Map<number, ReadonlyMap<string, number>>();
+  return {
+    faultless,
+    history: [...nodes.history],
+    outputs: [...nodes.outputs],
+    get views() {
+      if (!hasViews)
+        throw new Unusable(
+          'A law in "always" reads views. Move it to "invariants", which are checked after every handler.',
+        );
+      try {
+        return Object.fromEntries(nodes.views());
+      } catch (error) {
+        throw new Unusable((error as Error).message, { cause: (error as Error).cause });
+      }
+    },
+    mayKnow(first, second) {
+      const reached = reaches.get(first.invokedAt) ?? reachOf(nodes.events, first);
+      reaches.set(first.invokedAt, reached);
+      return (reached.get(second.node) ?? Infinity) < endOf(nodes.events, second);
+    },
+  };
+};
+
+/** What an assertion says is what the law saw. Any other exception may be a bug in the law. */
+const thrownText = (thrown: unknown): string =>
+  thrown instanceof Error && /^(?:Assertion|JestExtend)?Error$/.test(thrown.name)
+    ? thrown.message
+    : `the law itself throws ${String(thrown)}`;
+
+/** Throws `Broken` for the first law that is broken. */
+export const judge = (
+  laws: Laws<ProtocolRun> | undefined,
+  nodes: Nodes,
+  { isFaultless, hasViews }: { readonly isFaultless: boolean; readonly hasViews: boolean },
+): void => {
+  for (const [name, law] of Object.entries(laws ?? {})) {
+    let verdict: unknown;
+    try {
+      verdict = law(runOf(nodes, isFaultless, hasViews));
+    } catch (thrown) {
+      if (thrown instanceof Unusable) throw thrown;
+      throw new Broken(name, `Broken: ${name}`, thrownText(thrown), thrown);
+    }
+    if (verdict === true || verdict === undefined || verdict === '') continue;
+    if (verdict === false) throw new Broken(name, `Broken: ${name}`);
+    if (typeof verdict === 'string') throw new Broken(name, `Broken: ${name}`, verdict);
+    if (verdict instanceof Promise) verdict.catch(() => undefined);
+    throw new Unusable(
+      `The law "${name}" returns ${verdict instanceof Promise ? 'a promise' : valueText(verdict)}. Return true, false, or a text that says what is wrong.`,
+    );
+  }
+};

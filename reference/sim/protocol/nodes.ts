@@ -1,0 +1,202 @@
+/** Runs the code of the nodes, one turn at a time, and notes what they do. */
+import { brokenByCode, Misuse, promiseMisuse } from './broken.ts';
+import { chanceOf, seedOf } from './chance.ts';
+import type { Action, Cause, Effect, Event, Message } from './events.ts';
+import { checkedCopy, createHost } from './host.ts';
+import { copyIfAny, copyOf } from './json.ts';
+import { Member, type Call } from './member.ts';
+import type { Protocol, ProtocolHandlers } from './types.ts';
+
+/** More actions in one turn are taken for an endless loop. */
+const ACTIONS_MAX = 10_000;
+
+/** Whether the node crashes now, between the actions that it has `done` in this turn and the `next` one. */
+export type Trap = (member: Member, done: readonly Action['on'][], next: Action['on']) => boolean;
+
+/** Calls the code of a node. It may throw a `Misuse` for what only the platform can see. */
+export type Caller = (code: () => unknown) => unknown;
+
+const handlersOf = (value: unknown): ProtocolHandlers => {
+  if (typeof (value as Partial<ProtocolHandlers> | undefined)?.receive === 'function')
+    return value as ProtocolHandlers;
+  throw new Misuse('returns no object with a function receive(from, message)');
+};
+
+export class Nodes {
+  readonly members: readonly Member[];
+  readonly names: readonly string[];
+  /** The messages in the network, oldest first. */
+  readonly waiting: Message[] = [];
+  readonly events: Event[] = [];
+  readonly history: Call[] = [];
+  readonly outputs: { node: string; value: unknown; at: number }[] = [];
+  nowMs = 0;
+  trap: Trap | undefined;
+
+  private readonly protocol: Protocol;
+  private readonly seed: number;
+  private readonly call: Caller;
+  private readonly serials: number[] = [];
+  private turn: { member: Member; at: number; done: Action['on'][] } | undefined;
+
+  constructor(protocol: Protocol, seed: number, call: Caller) {
+    [this.protocol, this.seed, this.call] = [protocol, seed, call];
+    this.members = Object.values(protocol.roles).flatMap((role) =>
+      role.names.map((name) => new Member(name, role)),
+    );
+    this.names = this.members.map(({ name }) => name);
+  }
+
+  named(name: string): Member | undefined {
+    return this.members[this.names.indexOf(name)];
+  }
+
+  /** Returns the place of the event. */
+  note(node: string, what: Cause | Effect): number {
+    return this.events.push({ node, atMs: this.nowMs, what }) - 1;
+  }
+
+  /** The timer that runs out first. */
+  nextTimer(): { member: Member; name: string; dueMs: number } | undefined {
+    let next;
+    for (const member of this.members)
+      for (const [name, dueMs] of member.timers)
+        if (!next || dueMs < next.dueMs) next = { member, name, dueMs };
+    return next;
+  }
+
+  start(member: Member, on: 'start' | 'restart'): void {
+    const { name, crashes } = member;
+    const host = createHost(
+      this.protocol.roles,
+      this.names,
+      member,
+      {
+        isLive: () => this.isLive(member, crashes),
+        nowMs: () => this.nowMs,
+        send: (to, body) => this.act(member, crashes, 'send', () => this.send(name, to, body)),
+        store: (value) =>
+          this.act(member, crashes, 'store', () => {
+            member.disk = value;
+            this.note(name, { on: 'store', value });
+          }),
+        emit: (value) =>
+          this.act(member, crashes, 'emit', () => {
+            const at = this.note(name, { on: 'emit', value });
+            this.outputs.push({ node: name, value: copyOf(value), at });
+          }),
+      },
+      chanceOf(seedOf(this.seed, name, crashes)),
+    );
+    this.play(member, { on }, () => {
+      const made = member.role.code(host);
+      if (made instanceof Promise) return made;
+      const handlers = handlersOf(made);
+      if (member.crashes === crashes) member.handlers = handlers;
+      return undefined;
+    });
+  }
+
+  stop(member: Member): void {
+    member.crash();
+    this.note(member.name, { on: 'stop' });
+  }
+
+  /** A message to a node that is down is lost. */
+  deliver(message: Message, on: 'receive' | 'copy'): void {
+    const member = this.named(message.to)!;
+    const { handlers } = member;
+    if (!handlers) return void this.note(member.name, { on: 'lose', message });
+    this.play(member, { on, message }, () => handlers.receive(message.from, copyOf(message.body)));
+  }
+
+  elapse(member: Member, name: string): void {
+    member.timers.delete(name);
+    const handlers = member.handlers!;
+    this.play(member, { on: 'timer', name }, () => {
+      if (!handlers.elapsed) throw new Misuse('sets a timer, but has no function elapsed(timer)');
+      return handlers.elapsed(name);
+    });
+  }
+
+  request(member: Member, operation: unknown, last: boolean): void {
+    const { name: node, crashes } = member;
+    const [handlers, invokedAt] = [member.handlers!, this.events.length];
+    const call: Call = { node, input: copyOf(operation), invokedAt, crashed: false, last };
+    this.history.push(call);
+    member.open = [...member.open, call];
+    const answer = (result: unknown): void => {
+      if (call.response) throw new Misuse('answers one request twice');
+      const value = result === undefined ? undefined : checkedCopy(result, 'gives an answer');
+      this.act(member, crashes, 'answer', () => {
+        const at = this.note(node, { on: 'answer', value, invokedAt });
+        call.response = { output: copyIfAny(value), at };
+        member.open = member.open.filter((other) => other !== call);
+      });
+    };
+    this.play(member, { on: 'request', value: operation }, () => {
+      if (!handlers.request) throw new Misuse('has no function request(operation, answer)');
+      return handlers.request(copyOf(operation), answer);
+    });
+  }
+
+  /** Copies of the views of the running nodes. A mistake in a view is no failure of the run, so it ends the search. */
+  views(): [node: string, view: unknown][] {
+    return this.members.flatMap(({ name, handlers }) => {
+      if (!handlers?.view) return [];
+      try {
+        const view = handlers.view();
+        return [[name, view === undefined ? undefined : checkedCopy(view, 'returns a value')]];
+      } catch (error) {
+        const deed = error instanceof Misuse ? error.message : `throws ${String(error)}`;
+        throw new TypeError(`The function view() of ${name} ${deed}.`, { cause: error });
+      }
+    });
+  }
+
+  private play(member: Member, cause: Cause, code: () => unknown): void {
+    this.turn = { member, at: this.note(member.name, cause), done: [] };
+    try {
+      this.call(() => {
+        const result = code();
+        if (!(result instanceof Promise)) return;
+        // The rest of the handler runs after the search, and must not end the process.
+        result.catch(() => undefined);
+        throw promiseMisuse();
+      });
+    } catch (error) {
+      throw brokenByCode(member.name, error);
+    } finally {
+      this.turn = undefined;
+    }
+  }
+
+  private isLive(member: Member, crashes: number): boolean {
+    if (this.turn?.member === member) return member.crashes === crashes;
+    throw new Misuse(`uses the host of ${member.name} outside of that node's handlers`);
+  }
+
+  /** After a crash the handler runs on to its end, but without effect. */
+  private act(member: Member, crashes: number, action: Action['on'], perform: () => void): void {
+    const isLive = this.isLive(member, crashes);
+    const { done } = this.turn!;
+    if (done.length >= ACTIONS_MAX)
+      throw new Misuse(`takes more than ${ACTIONS_MAX} actions in one handler`);
+    const isTrapped = isLive && done.length > 0 && this.trap?.(member, done, action);
+    done.push(action);
+    if (!isLive) return;
+    if (!isTrapped) perform();
+    if (!isTrapped && --member.actionsLeft > 0) return;
+    member.crash();
+    this.note(member.name, { on: 'crash' });
+  }
+
+  private send(from: string, to: string, body: unknown): void {
+    const link = this.names.indexOf(from) * this.names.length + this.names.indexOf(to);
+    const serial = (this.serials[link] = (this.serials[link] ?? 0) + 1);
+    const sentAt = this.events.length;
+    const message = { from, to, link, serial, body, turnAt: this.turn!.at, sentAt, isHeld: false };
+    this.note(from, { on: 'send', message });
+    this.waiting.push(message);
+  }
+}

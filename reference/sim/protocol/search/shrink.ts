@@ -1,0 +1,85 @@
+/**
+ * Makes a failing run smaller until no single change below keeps it failing in the same way. The result is a local
+ * minimum: a smaller run of another shape may exist.
+ */
+import type { Step } from '../steps.ts';
+import { World } from '../world.ts';
+
+/** Shrinking ends when its runs have had so many events, because the runs of some protocols are very long. */
+const EVENTS_MAX = 3_000_000;
+
+/** Plays the steps that can be taken, and leaves the others out. */
+export const playSteps = (like: World, steps: readonly Step[], isShown = false): World =>
+  new World(like.subject, like.seed, isShown).play((world) => {
+    for (const step of steps) world.perform(step);
+  });
+
+/** A fault weighs more than a delivery, and `calm` most, because it stands for many steps. */
+const weightOf = (step: Step): number => {
+  if (step.verb === 'calm') return 9 + step.down.length;
+  if (step.verb === 'wait') return 2 + Math.min(0.9, step.ms / 100_000);
+  if (step.verb === 'clock') return 2 + Number(step.aheadMs > 0) + Number(step.rate !== 1);
+  return step.verb === 'pass' ? 1 : 'actions' in step ? 2.5 : 2;
+};
+
+const weigh = ({ steps }: World): number => steps.reduce((sum, step) => sum + weightOf(step), 0);
+
+const isAt = (step: Step, name: string): boolean =>
+  'serial' in step ? step.from === name || step.to === name : 'node' in step && step.node === name;
+
+const shorter = (ms: number, next: Step | undefined): (Step | undefined)[][] =>
+  [0.9, 0.5].map((share) => [{ verb: 'wait', ms: Math.floor((ms * share) / 100) * 100 }, next]);
+
+/** Lighter steps that may do the same as this one and the next. */
+const simplerPairs = (step: Step, next: Step | undefined): (Step | undefined)[][] => {
+  if (step.verb === 'calm') return [[{ ...step, down: [] }, next]];
+  if (step.verb === 'trip') return [[next, { verb: 'stop', node: step.node }]];
+  if (step.verb === 'clock')
+    return [{ aheadMs: 0 }, { rate: 1 }].map((change) => [{ ...step, ...change }, next]);
+  if (step.verb !== 'wait') return [];
+  if (next?.verb === 'wait')
+    return [[{ ...step, ms: step.ms + next.ms }], ...shorter(step.ms, next)];
+  return shorter(step.ms, next);
+};
+
+/** Large cuts first. Each is made from the steps that are best at that time. */
+function* candidates(best: () => World): Generator<readonly Step[]> {
+  const steps = (): readonly Step[] => best().steps;
+  for (const verb of ['calm', 'clock', 'copy', 'lose', 'trip', 'stop', 'wait'])
+    yield steps().filter((step) => step.verb !== verb);
+  for (const { name } of best().nodes.members) yield steps().filter((step) => !isAt(step, name));
+  for (
+    let size = Math.max(1, steps().length >> 1);
+    size > 0;
+    size = size > 4 ? size >> 1 : size - 1
+  )
+    for (let at = steps().length - size; at >= 0; at -= size > 4 ? size : 1)
+      yield steps().toSpliced(at, size);
+  for (let at = steps().length - 1; at >= 0; at--) {
+    const [before, step] = [steps(), steps()[at]];
+    for (const pair of step ? simplerPairs(step, before[at + 1]) : [])
+      yield before.toSpliced(at, 2, ...pair.filter((each) => each !== undefined));
+  }
+}
+
+const shrinkSteps = (failing: World): World => {
+  let [best, eventsLeft] = [failing, EVENTS_MAX];
+  for (let before; before !== best;) {
+    before = best;
+    for (const steps of candidates(() => best)) {
+      if (eventsLeft <= 0) return best;
+      const played = playSteps(best, steps);
+      eventsLeft -= played.nodes.events.length;
+      if (failing.broken!.isSameAs(played.broken) && weigh(played) < weigh(best)) best = played;
+    }
+  }
+  return best;
+};
+
+export const shrink = (failing: World): World => {
+  const small = shrinkSteps(failing);
+  if (small.steps.at(-1)?.verb !== 'calm') return small;
+  // A safety law that breaks after the faults have ended needs only a few of the messages that `calm` delivers.
+  const unfolded = playSteps(small, playSteps(small, small.steps, true).singleSteps);
+  return failing.broken!.isSameAs(unfolded.broken) ? shrinkSteps(unfolded) : small;
+};

@@ -1,0 +1,158 @@
+/** A failing run as a recording, from which `picture/` draws it. */
+import type { Card, Event, Happening, Recording } from '#reference/picture/recording.ts';
+import type { Cause, Effect, Message } from '../events.ts';
+import { tagOf, valueLines, valueText } from '../json.ts';
+import type { World } from '../world.ts';
+import { causeText, effectText, sentIn, storyOf, type Story, type Turn } from './story.ts';
+
+const cardAfter = (card: Card, effect: Effect): Card => {
+  if (effect.on === 'view')
+    return { ...card, view: effect.value === undefined ? [] : valueLines(effect.value) };
+  if (effect.on === 'store') return { ...card, stored: valueText(effect.value) };
+  return effect.on === 'emit' ? { ...card, emitted: valueText(effect.value) } : card;
+};
+
+/** What becomes of each message first. One without a fate is still in the network when the run ends. */
+const fatesIn = (causes: readonly (Cause | Effect | undefined)[]): ReadonlyMap<Message, string> =>
+  new Map(
+    causes
+      .toReversed()
+      .flatMap((cause) =>
+        cause && 'message' in cause && cause.on !== 'send' ? [[cause.message, cause.on]] : [],
+      ),
+  );
+
+const breaksAlways = ({ subject, broken }: World): boolean =>
+  Object.hasOwn(subject.protocol.always ?? {}, broken!.law);
+
+/** The nodes that take part, because the others would only take room. A law that reads views is about all nodes. */
+const namesIn = (world: World, { turns }: Story): readonly string[] => {
+  const active = new Set(turns.flatMap((turn) => [turn.node, ...sentIn(turn).map(({ to }) => to)]));
+  const kept = world.nodes.names.filter((name) => active.has(name));
+  return breaksAlways(world) && kept.length > 0 ? kept : world.nodes.names;
+};
+
+export const recordingOf = (world: World): Recording => {
+  const story = storyOf(world);
+  const names = namesIn(world, story);
+  const cards = new Map<string, Card>(names.map((name) => [name, { view: [] }]));
+  for (const { node, effects } of story.starts)
+    if (cards.has(node)) cards.set(node, effects.reduce(cardAfter, { view: [] }));
+  const firstCards = Object.fromEntries(cards);
+  const trueFates = fatesIn(world.nodes.events.map(({ what }) => what));
+  const shownFates = fatesIn(story.turns.map(({ cause }) => cause));
+  const events: Event[] = [];
+  /** The places in the recording of messages, and of requests by their place in the run. */
+  const places = new Map<Message | number, number>();
+  let atMs = 0;
+  const add = (happening: Happening): number => events.push({ atMs, ...happening }) - 1;
+
+  /** Notes the sending, which may belong to a turn that is left out. */
+  const placeOf = (message: Message): number => {
+    const { from: node, to, body } = message;
+    const text = valueText(body);
+    const said = { type: tagOf(body) ?? 'message', entries: [], ids: [], text, label: text };
+    const end = trueFates.get(message);
+    const fate =
+      end === undefined
+        ? 'waits'
+        : end === 'lose' && !shownFates.has(message)
+          ? 'is lost'
+          : 'arrives';
+    const place = places.get(message) ?? add({ on: 'say', node, to, said, fate });
+    places.set(message, place);
+    return place;
+  };
+
+  const addCause = ({ at, node }: Turn, cause: Cause): unknown => {
+    const words = causeText(node, cause);
+    const step = { on: 'step', step: `${cause.on} ${node}`.trim(), words } as const;
+    switch (cause.on) {
+      case 'receive':
+      case 'copy': {
+        const isCopy = cause.on === 'copy' && { isCopy: true as const };
+        return add({
+          on: 'hear',
+          node,
+          of: placeOf(cause.message),
+          reaction: { words },
+          ...isCopy,
+        });
+      }
+      case 'lose':
+        return add({ on: 'miss', node, of: placeOf(cause.message) });
+      case 'request':
+        return places.set(at, add({ on: 'invoke', node, text: valueText(cause.value) }));
+      case 'timer':
+        return add({ on: 'timer', node, timer: cause.name });
+      case 'stop':
+        return add({ ...step, stopped: [node] });
+      case 'restart':
+        return add({ ...step, started: [node] });
+      default:
+        return add(step);
+    }
+  };
+
+  const addEffect = (node: string, effect: Effect): unknown => {
+    if (effect.on === 'send') {
+      const { message } = effect;
+      const isLeftOut = trueFates.get(message) === 'receive' && !shownFates.has(message);
+      return isLeftOut || placeOf(message);
+    }
+    if (effect.on === 'crash')
+      return add({
+        on: 'step',
+        step: `stop ${node}`,
+        words: `${node} crashes before its next action`,
+        stopped: [node],
+      });
+    if (effect.on === 'answer')
+      return add({
+        on: 'return',
+        node,
+        text: effect.value === undefined ? '' : valueText(effect.value),
+        invokedAt: places.get(effect.invokedAt)!,
+      });
+    const card = cardAfter(cards.get(node)!, effect);
+    cards.set(node, card);
+    const words = `${node} ${effectText(effect)}`;
+    return add({ on: 'act', node, reaction: { words, effect: effect.on, card } });
+  };
+
+  const addGap = (place: number): unknown =>
+    place === story.gap?.before && add({ on: 'step', step: 'gap', words: story.gap.words });
+  let lastTurnAt = 0;
+  for (const [place, turn] of story.turns.entries()) {
+    addGap(place);
+    [atMs, lastTurnAt] = [turn.atMs, events.length];
+    if (turn.cause) addCause(turn, turn.cause);
+    for (const effect of turn.effects) addEffect(turn.node, effect);
+  }
+  addGap(story.turns.length);
+
+  const { message: headline, saw, where } = world.broken!;
+  // Laws see answers and outputs, so the last of these in the turn is what breaks one.
+  const seenAt = events.findLastIndex(
+    (event) => event.on === 'return' || (event.on === 'act' && event.reaction.effect === 'emit'),
+  );
+  const isSeen = seenAt >= lastTurnAt && breaksAlways(world);
+  const node = story.turns.at(-1)?.node;
+  return {
+    format: 'run/1',
+    title: 'The smallest failing run',
+    names,
+    cards: firstCards,
+    written: {},
+    events,
+    endMs: world.nodes.nowMs,
+    finding: {
+      headline,
+      ...(saw !== undefined && { saw }),
+      // People pass pages on, so a page names no folder.
+      ...(where !== undefined && { where: where.replace(/^.*[\\/]/, '') }),
+      ...(world.endsInTurn &&
+        node && { about: { node, event: isSeen ? seenAt : events.length - 1 } }),
+    },
+  };
+};

@@ -1,0 +1,82 @@
+/** A failing run as text: what is wrong, a line for each turn, and the option that plays it again. */
+import { printable } from '#reference/terminal/printable.ts';
+import type { Effect } from '../events.ts';
+import { valueText } from '../json.ts';
+import { replayText } from '../steps.ts';
+import type { World } from '../world.ts';
+import { causeText, effectText, storyOf, type Turn } from './story.ts';
+
+const COLUMNS = 80;
+/** More losses in a row are one line. */
+const LOSSES_MAX = 4;
+
+/** The sends of a broadcast are one phrase. */
+const phrasesOf = (effects: readonly Effect[]): string[] => {
+  const phrases: string[] = [];
+  for (const [place, effect] of effects.entries()) {
+    const before = effects[place - 1];
+    const isBroadcast =
+      effect.on === 'send' &&
+      before?.on === 'send' &&
+      JSON.stringify(before.message.body) === JSON.stringify(effect.message.body);
+    phrases.push(isBroadcast ? `${phrases.pop()!}, ${effect.message.to}` : effectText(effect));
+  }
+  return phrases;
+};
+
+/** One line if it has room, or else a line for each effect. */
+const turnLines = ({ node, cause, effects }: Turn, room: number): string[] => {
+  const phrases = phrasesOf(effects);
+  if (!cause) return [`${node} ${phrases.join('; ')}`];
+  const head = causeText(node, cause);
+  const whole = [head, ...phrases].join('; ');
+  return whole.length <= room ? [whole] : [head, ...phrases.map((phrase) => `  ${phrase}`)];
+};
+
+/** Says for all of many losses in a row what the first one stands for, and nothing for the others. */
+const lossLines = (turns: readonly Turn[], place: number): string[] | undefined => {
+  const isOther = ({ cause }: Turn): boolean => cause?.on !== 'lose';
+  const first = turns.findLastIndex((turn, at) => at <= place && isOther(turn)) + 1;
+  const end = turns.findIndex((turn, at) => at >= place && isOther(turn));
+  const losses = turns.slice(first, end < 0 ? undefined : end);
+  if (losses.length <= LOSSES_MAX) return undefined;
+  const receivers = [...new Set(losses.map(({ node }) => node))].join(', ');
+  return place === first ? [`${losses.length} messages to ${receivers} are lost`] : [];
+};
+
+const traceLines = (world: World): string[] => {
+  const { turns, gap } = storyOf(world);
+  const digits = turns.every(({ atMs }) => atMs % 100 === 0) ? 1 : 3;
+  const timeOf = (atMs: number): string => `${(atMs / 1_000).toFixed(digits)} s  `;
+  const endMs = turns.at(-1)?.atMs ?? 0;
+  const width = endMs > 0 ? timeOf(endMs).length : 0;
+  const margin = ' '.repeat(2 + width);
+  const blocks = turns.map((turn, place) => {
+    const mark = world.endsInTurn && place === turns.length - 1 ? '> ' : '  ';
+    const time = width > 0 && turn.atMs !== turns[place - 1]?.atMs ? timeOf(turn.atMs) : '';
+    const lines = lossLines(turns, place) ?? turnLines(turn, COLUMNS - margin.length);
+    return lines.map((line, row) => (row === 0 ? mark + time.padStart(width) : margin) + line);
+  });
+  if (gap) blocks.splice(gap.before, 0, [`${margin}(${gap.words})`]);
+  return blocks.flat();
+};
+
+/** A liveness law judges the end of the run. */
+const endLines = ({ endsInTurn, nodes }: World): string[] =>
+  endsInTurn
+    ? []
+    : nodes.views().map(([node, view]) => `In the end, ${node} shows ${valueText(view)}`);
+
+/** The replay is printed as a string of JavaScript, so that it can be pasted. */
+export const failureText = (world: World): string => {
+  const { message, saw, where } = world.broken!;
+  return [
+    ...`${message}${saw === undefined ? '' : `\nSeen: ${saw}`}`.split('\n'),
+    ...(where === undefined ? [] : [`Look at ${where}`]),
+    ...traceLines(world),
+    ...endLines(world),
+    `replay: '${replayText(world).replaceAll(/['\\]/g, String.raw`\$&`)}'`,
+  ]
+    .map(printable)
+    .join('\n');
+};

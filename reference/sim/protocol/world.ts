@@ -1,0 +1,299 @@
+/**
+ * A world for any protocol, which is played step by step. It takes no step that the protocol's faults do not allow, so
+ * a run from which steps are cut is still a run that the protocol must survive.
+ *
+ *   types.ts                   what the user writes
+ *   nodes.ts, host.ts          the turns of the nodes
+ *   steps.ts                   the steps, and the text that replays them
+ *   judge.ts, laws.ts          the laws
+ *   search/                    chooses steps until a run fails, and shrinks that run
+ *   show/                      a failing run as text and as a picture
+ */
+import { Broken, endless } from './broken.ts';
+import type { Message } from './events.ts';
+import { judge } from './judge.ts';
+import { copyOf, NoJson, tagOf } from './json.ts';
+import type { Member } from './member.ts';
+import { Nodes, type Caller, type Trap } from './nodes.ts';
+import type { Move, Step } from './steps.ts';
+import type { Protocol, ProtocolFault } from './types.ts';
+
+const SETTLE_MS = 10_000;
+
+/** A protocol, and how its code is called. */
+export interface Subject {
+  readonly protocol: Protocol;
+  readonly call: Caller;
+}
+
+/** An operation as the step `ask` has it. */
+export const operationJson = (operation: unknown, node: string): string => {
+  try {
+    return JSON.stringify(copyOf(operation));
+  } catch (error) {
+    if (!(error instanceof NoJson)) throw error;
+    throw new TypeError(`A request to ${node} is no JSON: ${error.reason}.`, { cause: error });
+  }
+};
+
+export class World {
+  readonly subject: Subject;
+  readonly seed: number;
+  readonly nodes: Nodes;
+  /** The steps that were taken. */
+  readonly steps: Step[] = [];
+  /** The same with each `calm` replaced by its single steps. Only a world that is shown has them. */
+  readonly singleSteps: Step[] = [];
+  /** Why the run has ended early, or which law its end breaks. */
+  broken: Broken | undefined;
+  /** The run fails in its last turn, and not by what has never happened. */
+  endsInTurn = true;
+
+  /** The latest view of each node as JSON, in a world that is shown. */
+  private readonly views: Map<string, string | undefined> | undefined;
+  private phase: 'new' | 'starting' | 'faulty' | 'calm' = 'new';
+  private isFaultless = true;
+  /** The place of the first event of the current step. */
+  private stepAt = 0;
+
+  constructor(subject: Subject, seed: number, isShown = false) {
+    [this.subject, this.seed] = [subject, seed];
+    this.nodes = new Nodes(subject.protocol, seed, subject.call);
+    this.views = isShown ? new Map() : undefined;
+  }
+
+  /** Lets `drive` take steps, and then judges the run. */
+  play(drive: (world: World) => void): this {
+    const { always, eventually } = this.subject.protocol;
+    try {
+      drive(this);
+      this.start();
+      const { nodes, isFaultless } = this;
+      judge(always, nodes, { isFaultless, hasViews: false });
+      this.endsInTurn = false;
+      if (this.steps.at(-1)?.verb === 'calm')
+        judge(eventually, nodes, { isFaultless, hasViews: true });
+    } catch (error) {
+      if (!(error instanceof Broken)) throw error;
+      this.broken = error;
+    }
+    return this;
+  }
+
+  allows(fault: ProtocolFault): boolean {
+    return this.subject.protocol.faults.includes(fault);
+  }
+
+  /** A crash that `trap` asks for is noted as a `trip` before the current step, so a replay needs no trap. */
+  setTrap(trap: Trap | undefined): void {
+    this.nodes.trap =
+      trap &&
+      ((member, done, next) => {
+        if (!trap(member, done, next)) return false;
+        const node = member.name;
+        const actions = this.nodes.events
+          .slice(this.stepAt)
+          .filter((event) => event.node === node && ACTIONS.has(event.what.on)).length;
+        if (this.phase === 'starting') this.steps.push({ verb: 'trip-at-start', node, actions });
+        else this.steps.splice(-1, 0, { verb: 'trip', node, actions });
+        this.isFaultless = false;
+        return true;
+      });
+  }
+
+  /** Starts the nodes, unless they have been started. Any step but those that prepare the start does it too. */
+  start(): void {
+    if (this.phase !== 'new') return;
+    this.phase = 'starting';
+    for (const member of this.nodes.members) {
+      this.nodes.start(member, 'start');
+      this.noteViews();
+    }
+    this.phase = 'faulty';
+    this.inspect();
+  }
+
+  /** Takes a step, or returns why it cannot be taken. */
+  perform(step: Step): string | undefined {
+    const isPreparing = step.verb === 'clock' || step.verb === 'trip-at-start';
+    if (!isPreparing) this.start();
+    else if (this.phase !== 'new') return 'the nodes have started already';
+    if ('serial' in step) return this.tryMove(step);
+    const refusal = this.refusalOf(step);
+    if (refusal !== undefined) return refusal;
+    this.begin(step);
+    if (step.verb === 'wait') this.wait(step.ms);
+    else if (step.verb === 'calm') this.calm(step.down);
+    else this.actOn(this.nodes.named(step.node)!, step);
+    return undefined;
+  }
+
+  /** Delivers or loses a message that waits, or delivers an old one again. */
+  move(verb: Move['verb'], message: Message): void {
+    const { waiting } = this.nodes;
+    const { from, to, serial } = message;
+    this.begin({ verb, from, to, serial, like: message });
+    if (verb !== 'pass' || message !== waiting[0]) this.isFaultless = false;
+    if (verb !== 'copy') waiting.splice(waiting.indexOf(message), 1);
+    if (verb === 'lose') return void this.nodes.note(to, { on: 'lose', message });
+    if (verb === 'pass') this.nodes.named(to)!.delivered.push(message);
+    this.nodes.deliver(message, verb === 'pass' ? 'receive' : 'copy');
+    this.inspect();
+  }
+
+  private begin(step: Step): void {
+    this.stepAt = this.nodes.events.length;
+    if (this.phase !== 'calm') this.steps.push(step);
+    if (this.views && step.verb !== 'calm') this.singleSteps.push(step);
+  }
+
+  private tryMove({ verb, from, to, serial, like }: Move): string | undefined {
+    const fault = verb === 'copy' ? 'duplicate' : 'lose';
+    if (verb !== 'pass' && !this.allows(fault)) return `"${fault}" is not among the faults`;
+    const pool = verb === 'copy' ? (this.nodes.named(to)?.delivered ?? []) : this.nodes.waiting;
+    let open = pool.filter((each) => each.from === from && each.to === to);
+    if (verb !== 'lose' && !this.allows('reorder'))
+      open = verb === 'pass' ? open.slice(0, 1) : open.slice(-1);
+    const message = like
+      ? (open.find(({ body }) => JSON.stringify(body) === JSON.stringify(like.body)) ??
+        open.findLast(({ body }) => tagOf(body) === tagOf(like.body)))
+      : open.find((each) => each.serial === serial);
+    if (!message) return `the network has no such message from ${from} to ${to} to deliver or lose`;
+    this.move(verb, message);
+    return undefined;
+  }
+
+  private refusalOf(step: Exclude<Step, Move>): string | undefined {
+    if (step.verb === 'wait') return undefined;
+    const names = step.verb === 'calm' ? step.down : [step.node];
+    const stranger = names.find((name) => !this.nodes.named(name));
+    if (stranger !== undefined) return `no node is called "${stranger}"`;
+    if (step.verb === 'calm') return this.canDie(names) ? undefined : 'mayDie does not allow it';
+    const member = this.nodes.named(step.node)!;
+    if (step.verb === 'clock') {
+      const { drift = 0 } = this.subject.protocol;
+      const isSkewed = step.aheadMs > 0 && !this.allows('skew');
+      const isDrifting = step.rate > 1 + drift || step.rate < 1 - drift;
+      return isSkewed || isDrifting ? 'the faults allow no such clock' : undefined;
+    }
+    if (step.verb === 'restart' && member.isUp) return `${step.node} is not down`;
+    if ((step.verb === 'ask' || step.verb === 'stop') && !member.isUp)
+      return `${step.node} is down`;
+    if (step.verb === 'ask')
+      return member.canBeAsked ? undefined : `${step.node} has not answered its earlier requests`;
+    const mayCrash = this.allows('crash') || (step.verb !== 'restart' && this.canDie(names));
+    return mayCrash ? undefined : '"crash" is not among the faults';
+  }
+
+  /** Whether these nodes may stay down. Without the fault `crash`, so do all that have crashed or are about to. */
+  private canDie(names: readonly string[]): boolean {
+    const dead = this.nodes.members.filter(
+      ({ name, crashes, actionsLeft }) =>
+        names.includes(name) || (!this.allows('crash') && (crashes > 0 || actionsLeft < Infinity)),
+    );
+    return dead.every(
+      ({ role }) => dead.filter((other) => other.role === role).length <= (role.mayDie ?? 0),
+    );
+  }
+
+  private actOn(member: Member, step: Extract<Step, { node: string }>): void {
+    const { nodes } = this;
+    this.isFaultless &&=
+      step.verb === 'ask' &&
+      nodes.waiting.length === 0 &&
+      nodes.members.every(({ open }) => open.length === 0);
+    if ('actions' in step) return void (member.actionsLeft = step.actions);
+    if (step.verb === 'clock') {
+      const { aheadMs, rate } = Object.assign(member, { aheadMs: step.aheadMs, rate: step.rate });
+      return void nodes.note(member.name, { on: 'clock', aheadMs, rate });
+    }
+    if (step.verb === 'ask') nodes.request(member, JSON.parse(step.json), this.phase === 'calm');
+    else if (step.verb === 'stop') nodes.stop(member);
+    else nodes.start(member, 'restart');
+    this.inspect();
+  }
+
+  /** How many turns may follow each other without any time passing. A backlog of messages needs more of them. */
+  private turnsMax(): number {
+    const { members, waiting } = this.nodes;
+    return 2_000 + 10 * members.length ** 2 * (waiting.length + members.length);
+  }
+
+  private wait(ms: number): void {
+    const { nodes } = this;
+    const untilMs = nodes.nowMs + ms;
+    const advance = (toMs: number): void => {
+      if (toMs > nodes.nowMs && nodes.waiting.length > 0) this.isFaultless = false;
+      nodes.nowMs = toMs;
+    };
+    let turnsLeft = this.turnsMax();
+    for (let timer; (timer = nodes.nextTimer()) && timer.dueMs <= untilMs;) {
+      if (timer.dueMs > nodes.nowMs) turnsLeft = this.turnsMax();
+      if (turnsLeft-- === 0) throw endless('timers of 0 ms follow each other without end');
+      advance(timer.dueMs);
+      nodes.elapse(timer.member, timer.name);
+      this.inspect();
+    }
+    advance(untilMs);
+    this.inspect();
+  }
+
+  private calm(down: readonly string[]): void {
+    const { members } = this.nodes;
+    this.phase = 'calm';
+    for (const member of members) member.actionsLeft = Infinity;
+    for (const node of down) this.perform({ verb: 'stop', node });
+    for (const { name: node } of members)
+      if (!down.includes(node)) this.perform({ verb: 'restart', node });
+    const dead = members.filter(({ isUp }) => !isUp).map(({ name }) => name);
+    this.nodes.note('', { on: 'calm', down: dead });
+    this.settle(() => false);
+    for (const { name: node, role } of members)
+      for (const operation of role.lastRequests?.(node) ?? []) {
+        const refusal = this.perform({ verb: 'ask', node, json: operationJson(operation, node) });
+        const call = this.nodes.history.at(-1);
+        if (refusal === undefined) this.settle(() => call?.response !== undefined);
+      }
+    this.phase = 'faulty';
+  }
+
+  /** Messages arrive at once and in order, until `settleMs` has passed or the nodes are at rest and `isDone`. */
+  private settle(isDone: () => boolean): void {
+    const { nodes } = this;
+    const untilMs = nodes.nowMs + (this.subject.protocol.settleMs ?? SETTLE_MS);
+    let turnsLeft = this.turnsMax();
+    for (;;) {
+      if (turnsLeft-- === 0)
+        throw endless(
+          'messages cause further messages without end, while no time passes. Send repeats from a timer',
+        );
+      if (nodes.waiting[0]) {
+        this.move('pass', nodes.waiting[0]);
+        continue;
+      }
+      if (isDone() || nodes.nowMs === untilMs) return;
+      const ms = Math.min(nodes.nextTimer()?.dueMs ?? Infinity, untilMs) - nodes.nowMs;
+      this.perform({ verb: 'wait', ms });
+      if (ms > 0) turnsLeft = this.turnsMax();
+    }
+  }
+
+  private noteViews(): void {
+    if (!this.views) return;
+    for (const [node, value] of this.nodes.views()) {
+      const json = JSON.stringify(value);
+      if (this.views.get(node) !== json) this.nodes.note(node, { on: 'view', value });
+      this.views.set(node, json);
+    }
+  }
+
+  /** After each turn. */
+  private inspect(): void {
+    this.noteViews();
+    const { invariants } = this.subject.protocol;
+    if (invariants)
+      judge(invariants, this.nodes, { isFaultless: this.isFaultless, hasViews: true });
+  }
+}
+
+const ACTIONS: ReadonlySet<string> = new Set(['send', 'store', 'emit', 'answer']);
