@@ -42,7 +42,9 @@ const guarded = <Value>(play: (call: Caller) => Value): Value => {
     // Made here, so that its stack leads to the line that made the promise.
     if (isInNode) promised ??= promiseMisuse();
   });
-  const unguard = guard('Use host.now(), host.random() and host.setTimer()');
+  const unguard = guard(
+    'A node has host.now, host.random and host.setTimer, and a request has draw',
+  );
   try {
     return play((code) => {
       [isInNode, promised] = [true, undefined];

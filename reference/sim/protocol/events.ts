@@ -35,6 +35,9 @@ export type Action =
 export type Effect =
   Action | { readonly on: 'crash' } | { readonly on: 'view'; readonly value: unknown };
 
+export const isAction = (what: Cause | Effect): what is Action =>
+  what.on === 'send' || what.on === 'store' || what.on === 'emit' || what.on === 'answer';
+
 export interface Event {
   readonly node: string;
   readonly atMs: number;

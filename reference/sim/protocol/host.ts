@@ -5,6 +5,9 @@ import { copyIfAny, copyOf, NoJson } from './json.ts';
 import type { Member } from './member.ts';
 import type { Protocol, ProtocolHost } from './types.ts';
 
+/** As for `setTimeout`: almost 25 days. */
+const DELAY_MS_MAX = 2 ** 31 - 1;
+
 /** What one start of a node can do to the world. After its crash, all of it does nothing. */
 export interface Effects {
   /** Whether the node still runs. Throws if it is not the node's turn. */
@@ -54,9 +57,13 @@ export const createHost = (
     store: (state) => effects.store(checkedCopy(state, 'stores a state')),
     emit: (output) => effects.emit(checkedCopy(output, 'emits an output')),
     setTimer(name, delayMs) {
-      if (typeof name !== 'string' || !Number.isFinite(delayMs) || delayMs < 0)
+      if (
+        typeof name !== 'string' ||
+        typeof delayMs !== 'number' ||
+        !(delayMs >= 0 && delayMs <= DELAY_MS_MAX)
+      )
         throw new Misuse(
-          `calls setTimer(${name}, ${delayMs}), which needs a name and a delay of 0 ms or more`,
+          `calls setTimer(${name}, ${delayMs}), which needs a name and a delay from 0 to ${DELAY_MS_MAX} ms`,
         );
       if (effects.isLive()) member.setTimer(name, effects.nowMs(), delayMs);
     },

@@ -1,7 +1,6 @@
 /** Checks laws against what has happened so far. */
 import { Broken } from './broken.ts';
 import type { Event } from './events.ts';
-import { valueText } from './json.ts';
 import type { Nodes } from './nodes.ts';
 import type { Laws, ProtocolCall, ProtocolRun } from './types.ts';
 
@@ -60,6 +59,12 @@ const thrownText = (thrown: unknown): string =>
     ? thrown.message
     : `the law itself throws ${String(thrown)}`;
 
+const kindText = (value: unknown): string => {
+  if (value instanceof Promise) return 'a promise';
+  if (typeof value !== 'object' || value === null) return String(value);
+  return Array.isArray(value) ? 'a list' : 'an object';
+};
+
 /** Throws `Broken` for the first law that is broken. */
 export const judge = (
   laws: Laws<ProtocolRun> | undefined,
@@ -75,11 +80,13 @@ export const judge = (
       throw new Broken(name, `Broken: ${name}`, thrownText(thrown), thrown);
     }
     if (verdict === true || verdict === undefined || verdict === '') continue;
+    // The `expect` of Vitest and Chai returns this when it passes.
+    if (verdict?.constructor?.name === 'Assertion') continue;
     if (verdict === false) throw new Broken(name, `Broken: ${name}`);
     if (typeof verdict === 'string') throw new Broken(name, `Broken: ${name}`, verdict);
     if (verdict instanceof Promise) verdict.catch(() => undefined);
     throw new Unusable(
-      `The law "${name}" returns ${verdict instanceof Promise ? 'a promise' : valueText(verdict)}. Return true, false, or a text that says what is wrong.`,
+      `The law "${name}" returns ${kindText(verdict)}. Return true, false, or a text that says what is wrong.`,
     );
   }
 };

@@ -10,7 +10,7 @@
  *   show/                      a failing run as text and as a picture
  */
 import { Broken, endless } from './broken.ts';
-import type { Message } from './events.ts';
+import { isAction, type Message } from './events.ts';
 import { judge } from './judge.ts';
 import { copyOf, NoJson, tagOf } from './json.ts';
 import type { Member } from './member.ts';
@@ -80,6 +80,10 @@ export class World {
     return this;
   }
 
+  get settleMs(): number {
+    return this.subject.protocol.settleMs ?? SETTLE_MS;
+  }
+
   allows(fault: ProtocolFault): boolean {
     return this.subject.protocol.faults.includes(fault);
   }
@@ -93,7 +97,7 @@ export class World {
         const node = member.name;
         const actions = this.nodes.events
           .slice(this.stepAt)
-          .filter((event) => event.node === node && ACTIONS.has(event.what.on)).length;
+          .filter((event) => event.node === node && isAction(event.what)).length;
         if (this.phase === 'starting') this.steps.push({ verb: 'trip-at-start', node, actions });
         else this.steps.splice(-1, 0, { verb: 'trip', node, actions });
         this.isFaultless = false;
@@ -260,7 +264,7 @@ export class World {
   /** Messages arrive at once and in order, until `settleMs` has passed or the nodes are at rest and `isDone`. */
   private settle(isDone: () => boolean): void {
     const { nodes } = this;
-    const untilMs = nodes.nowMs + (this.subject.protocol.settleMs ?? SETTLE_MS);
+    const untilMs = nodes.nowMs + this.settleMs;
     let turnsLeft = this.turnsMax();
     for (;;) {
       if (turnsLeft-- === 0)
@@ -295,5 +299,3 @@ export class World {
       judge(invariants, this.nodes, { isFaultless: this.isFaultless, hasViews: true });
   }
 }
-
-const ACTIONS: ReadonlySet<string> = new Set(['send', 'store', 'emit', 'answer']);

@@ -49,10 +49,10 @@ interface RowProps {
 
 /** The words name the node, because on a phone they can cover all lanes. */
 export const NodeDeed = ({ all, layout, row }: RowProps) => {
-  const { node, event, words } = all.moments[row.last]!;
+  const { kind, node, event, words } = all.moments[row.last]!;
   const lane = layout.lanes.find(({ name }) => name === node);
   const happened = all.recording.events[event];
-  if (!lane) return null;
+  if (!lane || kind !== 'change') return null;
   return (
     <div
       class="change deed"

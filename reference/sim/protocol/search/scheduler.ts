@@ -158,13 +158,15 @@ export class Scheduler {
     if (others.length > 0) this.ask(this.users.next(others));
   }
 
-  /** Mostly until the next timer runs out. */
+  /** Mostly until the next timer runs out. Other times follow `settleMs`, which tells how slow the protocol is. */
   private wait(): void {
     const { world, chance } = this;
     const timer = world.nodes.nextTimer();
     const dueMs = (timer?.dueMs ?? Infinity) - world.nodes.nowMs;
-    let ms = timer && chance() < 0.8 ? dueMs : pickFrom(chance, [10, 100, 1_000]);
-    if (chance() < this.tactics.leapShare) ms = pickFrom(chance, [3_000, 10_000]);
+    const partOfSettling = (...shares: number[]): number =>
+      Math.ceil(world.settleMs * pickFrom(chance, shares));
+    let ms = timer && chance() < 0.8 ? dueMs : partOfSettling(0.001, 0.01, 0.1);
+    if (chance() < this.tactics.leapShare) ms = partOfSettling(0.3, 1);
     const takeStep = (): void => void world.perform({ verb: 'wait', ms });
     if (timer && ms === dueMs) this.turn(timer.member, takeStep);
     else takeStep();

@@ -54,11 +54,19 @@ export const smallest = (failing: World): World => {
   );
 };
 
-/** The first of so many runs that fails, shrunk. */
+/** The first of so many runs that fails, shrunk. Throws if nothing happens in any run, because every law then holds. */
 export const search = (subject: Subject, seed: string, runs: number): World | undefined => {
+  let isIdle = true;
   for (let run = 0; run < runs; run++) {
     const world = attempt(subject, seed, run);
     if (world.broken) return smallest(world);
+    isIdle &&= !world.nodes.events.some(
+      ({ what: { on } }) => on === 'request' || on === 'send' || on === 'timer',
+    );
   }
+  if (isIdle)
+    throw new RangeError(
+      'Nothing was tested: no run had a request, a message or a timer. Give a role the field request.',
+    );
   return undefined;
 };

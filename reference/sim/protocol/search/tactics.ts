@@ -50,7 +50,7 @@ export interface Tactics {
   /** Users wait while their node has so many open requests. */
   readonly openRequestsMax: number;
 
-  /** Time leaps by seconds, past all timeouts. */
+  /** Time leaps past all timeouts. */
   readonly leapShare: number;
   readonly waitWeight: number;
   readonly releaseWeight: number;

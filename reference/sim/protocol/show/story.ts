@@ -1,6 +1,6 @@
 /** The turns of a run that a reader needs, in words. The text and the picture tell the same story. */
 import { counted } from '#reference/terminal/printable.ts';
-import type { Cause, Effect, Event, Message } from '../events.ts';
+import { isAction, type Cause, type Effect, type Event, type Message } from '../events.ts';
 import { valueText } from '../json.ts';
 import type { World } from '../world.ts';
 
@@ -66,8 +66,8 @@ export const effectText = (effect: Effect): string => {
   return `${verbs[effect.on]} ${valueText(effect.value)}`;
 };
 
-const EFFECTS: ReadonlySet<string> = new Set(['send', 'store', 'emit', 'answer', 'crash', 'view']);
-const isEffect = (what: Cause | Effect): what is Effect => EFFECTS.has(what.on);
+const isEffect = (what: Cause | Effect): what is Effect =>
+  isAction(what) || what.on === 'crash' || what.on === 'view';
 
 const turnsOf = (events: readonly Event[]): Turn[] => {
   const turns: Turn[] = [];

@@ -1,0 +1,83 @@
+/** The page of a failure of `explore`, in a real browser at the width of a desktop and of a phone. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, afterEach, describe, expect, it } from 'vitest';
+import { explore } from '#reference/library/sim.ts';
+import { browserMissing, openPage } from '#test/support/browser.ts';
+import { cleanUp, temporary, until } from '#test/support/command.ts';
+import { commit } from '#test/support/protocols/commit.ts';
+
+let page;
+afterEach(() => page?.close());
+afterAll(cleanUp);
+
+const textsOf = (selector) =>
+  page.evaluate(`[...document.querySelectorAll('${selector}')].map((each) => each.textContent)`);
+
+const open = async (failure) => {
+  const file = join(temporary(), 'failure.html');
+  writeFileSync(file, await failure.html());
+  page = await openPage(pathToFileURL(file).href, { offline: true });
+  await until('the cards', async () => (await textsOf('.card'))[0]);
+};
+
+/** The texts of labels that lie on the next one. */
+const COVERED = `[...document.querySelectorAll('.deed, .message')]
+  .map((each) => [each.textContent, each.getBoundingClientRect()])
+  .sort(([, a], [, b]) => a.top - b.top)
+  .filter(([, box], at, all) => box.bottom > (all[at + 1]?.[1].top ?? Infinity) + 1)
+  .map(([text]) => text)`;
+
+describe.skipIf(browserMissing)('the picture of any protocol', () => {
+  it('has views on cards, fields on arrows, and the answer that breaks the law', async () => {
+    const replay = `v1 0; ask c2 {"kind":"pay","from":"ben","to":"dora","amount":1}; trip hill 1; pass c2 hill 1;
+      restart hill; pass hill c2 1; pass c2 valley 1; pass valley c2 1; ask hill {"kind":"read","account":"dora"}`;
+    await open(explore(commit.protocols('votes-before-it-logs')[0], { replay }));
+    for (const widthPx of [1280, 360]) {
+      await page.resize(widthPx, 1600);
+      await until('a page that fits', () =>
+        page.evaluate(`document.querySelector('.sheet').offsetWidth <= innerWidth || undefined`),
+      );
+      expect(await page.evaluate(COVERED)).toEqual([]);
+    }
+    expect(await textsOf('[data-shown] .in-memory')).toContain('locks: [ben]');
+    expect(await textsOf('.message')).toContain('commit {id: c2#1}, held back');
+    expect(await textsOf('.deed[data-kind=store]')).toContain(
+      'c2 stores {count: 1, committed: []}',
+    );
+    expect(await textsOf('.deed[data-wrong]')).toEqual(['hill answers 0']);
+    expect(await textsOf('.step')).toEqual([
+      'hill crashes before its next action',
+      'hill restarts',
+    ]);
+  });
+
+  it("shows a user's text as text", async () => {
+    const text = '</script><img/src=x>';
+    const code = (host) => ({
+      view: () => ({ [text]: text }),
+      request: () => host.send(text, text),
+      receive: () => host.emit(text),
+    });
+    const roles = { [text]: { code, names: [text], request: () => text } };
+    await open(
+      explore({
+        roles,
+        faults: [],
+        always: { [text]: ({ outputs }) => outputs.length === 0 || text },
+      }),
+    );
+    expect(await textsOf('img')).toEqual([]);
+    for (const selector of [
+      'h1',
+      '.card h3',
+      '.in-memory',
+      '.message',
+      '.deed',
+      '.note',
+      '.calls button',
+    ])
+      expect((await textsOf(selector))[0]).toContain(text);
+  });
+});
