@@ -116,7 +116,7 @@ export const missSentence = (
 export const laneSentence = (
   event: Extract<Event, { readonly on: 'timer' | 'invoke' | 'return' }>,
 ): string => {
-  if (event.on === 'timer') return `The timer ${event.timer} of ${event.node} runs out.`;
+  if (event.on === 'timer') return `The timer "${event.timer}" of ${event.node} runs out.`;
   const words = `${event.node} ${event.on === 'invoke' ? 'is asked:' : 'answers'} ${event.text}`;
   return `${words.trim()}.`;
 };

@@ -33,6 +33,9 @@ export class Broken extends Error {
   }
 }
 
+export const brokenLaw = (law: string, saw?: string, thrown?: unknown): Broken =>
+  new Broken(law, `The law "${law}" is broken`, saw, thrown);
+
 /** A wrong use of the host. Its message continues the sentence "The code of ann ...". */
 export class Misuse extends Error {}
 

@@ -1,5 +1,5 @@
 /** Checks laws against what has happened so far. */
-import { Broken } from './broken.ts';
+import { brokenLaw } from './broken.ts';
 import type { Event } from './events.ts';
 import type { Nodes } from './nodes.ts';
 import type { Laws, ProtocolCall, ProtocolRun } from './types.ts';
@@ -77,13 +77,13 @@ export const judge = (
       verdict = law(runOf(nodes, isFaultless, hasViews));
     } catch (thrown) {
       if (thrown instanceof Unusable) throw thrown;
-      throw new Broken(name, `Broken: ${name}`, thrownText(thrown), thrown);
+      throw brokenLaw(name, thrownText(thrown), thrown);
     }
     if (verdict === true || verdict === undefined || verdict === '') continue;
     // The `expect` of Vitest and Chai returns this when it passes.
     if (verdict?.constructor?.name === 'Assertion') continue;
-    if (verdict === false) throw new Broken(name, `Broken: ${name}`);
-    if (typeof verdict === 'string') throw new Broken(name, `Broken: ${name}`, verdict);
+    if (verdict === false) throw brokenLaw(name);
+    if (typeof verdict === 'string') throw brokenLaw(name, verdict);
     if (verdict instanceof Promise) verdict.catch(() => undefined);
     throw new Unusable(
       `The law "${name}" returns ${kindText(verdict)}. Return true, false, or a text that says what is wrong.`,

@@ -140,7 +140,7 @@ describe('a law', () => {
 
   it('may use assertions', () => {
     const { text } = withLaw(({ history }) => expect(history).toHaveLength(0));
-    expect(text).toMatch(/^Broken: mine\nSeen: expected .* length of \+0 but got 1\n/);
+    expect(text).toMatch(/^The law "mine" is broken\nSeen: expected .* length of \+0 but got 1\n/);
   });
 
   it('is not shrunk into a bug of its own', () => {

@@ -51,7 +51,7 @@ it('has cards, fields, stores, crashes, calls, and ends at the answer that break
     'b restarts.',
     'a receives done {number: 2} from b.',
     'a answers 2.',
-    'Broken: in order.',
+    'The law "in order" is broken.',
   ]);
   expect(moments[bad].words).toBe('a answers 2.');
   expect([0, bad].map((at) => moments[at].nodes[1].card)).toEqual([

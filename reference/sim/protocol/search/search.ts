@@ -5,6 +5,9 @@ import { World, type Subject } from '../world.ts';
 import { Scheduler } from './scheduler.ts';
 import { shrink } from './shrink.ts';
 
+/** Shrinking can end at a long run. Then a search goes on for so many runs, or until so many more have failed. */
+const [SHORT_STEPS_MAX, MORE_RUNS, MORE_FAILURES] = [12, 300, 3];
+
 /** Plays the run with this number, which depends on nothing but the subject and the seed. */
 export const attempt = (subject: Subject, seed: string, run: number): World => {
   const chance = chanceOf(seedOf(seed, run));
@@ -12,15 +15,13 @@ export const attempt = (subject: Subject, seed: string, run: number): World => {
   return world.play(() => new Scheduler(world, chance, run).drive());
 };
 
-/** A step of a replay cannot be taken. To leave it out would play another run, and a test would pass for no reason. */
-class Misfit extends RangeError {}
-
+/** To leave out a step that cannot be taken would play another run, and a test would pass for no reason. */
 const playExactly = (subject: Subject, { seed, steps }: Replay): World =>
   new World(subject, seed, true).play((world) => {
     for (const [place, step] of steps.entries()) {
       const refusal = world.perform(step);
       if (refusal !== undefined)
-        throw new Misfit(
+        throw new RangeError(
           `The replay no longer fits the protocol. Step ${place + 1} is "${stepText(step)}", but ${refusal}. Leave the option replay out to search again.`,
         );
     }
@@ -45,7 +46,7 @@ export const smallest = (failing: World): World => {
     const shown = replay(failing.subject, parseReplay(replayText(shrink(failing))));
     if (failing.broken!.isSameAs(shown.broken)) return shown;
   } catch (error) {
-    if (!(error instanceof Misfit)) throw error;
+    if (!(error instanceof RangeError)) throw error;
     cause = error;
   }
   throw new Error(
@@ -54,12 +55,26 @@ export const smallest = (failing: World): World => {
   );
 };
 
-/** The first of so many runs that fails, shrunk. Throws if nothing happens in any run, because every law then holds. */
+/** The shortest of the failing run with this number and the next few that fail in the same way, all shrunk. */
+const shortest = (first: World, seed: string, firstRun: number, runs: number): World => {
+  let [best, failures] = [smallest(first), 0];
+  for (let run = firstRun + 1; run < Math.min(runs, firstRun + MORE_RUNS); run++) {
+    if (best.steps.length <= SHORT_STEPS_MAX || failures === MORE_FAILURES) break;
+    const world = attempt(first.subject, seed, run);
+    if (!first.broken!.isSameAs(world.broken)) continue;
+    failures++;
+    const other = smallest(world);
+    if (other.steps.length < best.steps.length) best = other;
+  }
+  return best;
+};
+
+/** A failing run among so many, shrunk. Throws if nothing happens in any run, because every law then holds. */
 export const search = (subject: Subject, seed: string, runs: number): World | undefined => {
   let isIdle = true;
   for (let run = 0; run < runs; run++) {
     const world = attempt(subject, seed, run);
-    if (world.broken) return smallest(world);
+    if (world.broken) return shortest(world, seed, run, runs);
     isIdle &&= !world.nodes.events.some(
       ({ what: { on } }) => on === 'request' || on === 'send' || on === 'timer',
     );

@@ -37,7 +37,7 @@ export const causeText = (node: string, cause: Cause): string => {
     case 'request':
       return `${node} is asked: ${valueText(cause.value)}`;
     case 'timer':
-      return `the timer ${valueText(cause.name)} of ${node} runs out`;
+      return `the timer "${cause.name}" of ${node} runs out`;
     case 'clock': {
       const percent = Number((100 * Math.abs(cause.rate - 1)).toFixed(4));
       const parts = [
