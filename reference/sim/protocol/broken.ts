@@ -48,8 +48,10 @@ export const brokenByCode = (node: string, thrown: unknown): Broken => {
   return new Broken(law, `The code of ${node} ${deed}`, undefined, thrown);
 };
 
+export const COMES_TO_REST = 'the nodes come to rest';
+
 export const endless = (saw: string): Broken =>
-  new Broken('the nodes come to rest', 'The nodes never come to rest', saw);
+  new Broken(COMES_TO_REST, 'The nodes never come to rest', saw);
 
 /** What a handler that is not synchronous is told. */
 export const promiseMisuse = (): Misuse =>

@@ -135,10 +135,15 @@ export class World {
   /** Delivers or loses a message that waits, or delivers an old one again. */
   move(verb: Move['verb'], message: Message): void {
     const { waiting } = this.nodes;
-    const { from, to, serial } = message;
-    this.begin({ verb, from, to, serial, like: message });
     if (verb !== 'pass' || message !== waiting[0]) this.isFaultless = false;
     if (verb !== 'copy') waiting.splice(waiting.indexOf(message), 1);
+    this.carry(verb, message);
+  }
+
+  /** The same for a message that has been taken out of the network. */
+  private carry(verb: Move['verb'], message: Message): void {
+    const { from, to, serial } = message;
+    this.begin({ verb, from, to, serial, like: message });
     if (verb === 'lose') return void this.nodes.note(to, { on: 'lose', message });
     if (verb === 'pass') this.nodes.named(to)!.delivered.push(message);
     this.nodes.deliver(message, verb === 'pass' ? 'receive' : 'copy');
@@ -217,10 +222,14 @@ export class World {
     this.inspect();
   }
 
-  /** How many turns may follow each other without any time passing. A backlog of messages needs more of them. */
-  private turnsMax(): number {
-    const { members, waiting } = this.nodes;
-    return 2_000 + 10 * members.length ** 2 * (waiting.length + members.length);
+  /**
+   * How many events the run may have before time passes again. Each message that waits may have a few consequences, and
+   * the first hundred may each make all nodes send to all, several times.
+   */
+  private eventsMax(): number {
+    const { events, members, waiting } = this.nodes;
+    const floods = members.length + Math.min(waiting.length, 100);
+    return events.length + 4_000 + 100 * waiting.length + 10 * members.length ** 2 * floods;
   }
 
   private wait(ms: number): void {
@@ -230,10 +239,11 @@ export class World {
       if (toMs > nodes.nowMs && nodes.waiting.length > 0) this.isFaultless = false;
       nodes.nowMs = toMs;
     };
-    let turnsLeft = this.turnsMax();
+    let eventsMax = this.eventsMax();
     for (let timer; (timer = nodes.nextTimer()) && timer.dueMs <= untilMs;) {
-      if (timer.dueMs > nodes.nowMs) turnsLeft = this.turnsMax();
-      if (turnsLeft-- === 0) throw endless('timers of 0 ms follow each other without end');
+      if (timer.dueMs > nodes.nowMs) eventsMax = this.eventsMax();
+      if (nodes.events.length > eventsMax)
+        throw endless('timers of 0 ms follow each other without end');
       advance(timer.dueMs);
       nodes.elapse(timer.member, timer.name);
       this.inspect();
@@ -265,20 +275,20 @@ export class World {
   private settle(isDone: () => boolean): void {
     const { nodes } = this;
     const untilMs = nodes.nowMs + this.settleMs;
-    let turnsLeft = this.turnsMax();
+    let eventsMax = this.eventsMax();
     for (;;) {
-      if (turnsLeft-- === 0)
-        throw endless(
-          'messages cause further messages without end, while no time passes. Send repeats from a timer',
-        );
-      if (nodes.waiting[0]) {
-        this.move('pass', nodes.waiting[0]);
-        continue;
-      }
+      while (nodes.waiting.length > 0)
+        for (const message of nodes.waiting.splice(0)) {
+          if (nodes.events.length > eventsMax)
+            throw endless(
+              'each message causes another, while no time passes. Pass on only news, or send from a timer',
+            );
+          this.carry('pass', message);
+        }
       if (isDone() || nodes.nowMs === untilMs) return;
       const ms = Math.min(nodes.nextTimer()?.dueMs ?? Infinity, untilMs) - nodes.nowMs;
       this.perform({ verb: 'wait', ms });
-      if (ms > 0) turnsLeft = this.turnsMax();
+      if (ms > 0) eventsMax = this.eventsMax();
     }
   }
 

@@ -62,14 +62,14 @@ describe('the code of a node', () => {
 
   it.each([
     [
-      'messages cause',
+      'each message causes',
       (host) => ({
         request: () => host.send('b', 0),
         receive: (from, count) => host.send(from, count + 1),
       }),
     ],
     [
-      'messages cause',
+      'each message causes',
       (host) => ({
         request: () => host.send('b', 0),
         receive: () => host.nodes().forEach((to) => host.send(to, 0)),
@@ -84,6 +84,29 @@ describe('the code of a node', () => {
     expect(law).toBe('the nodes come to rest');
     expect(text).toContain(`Seen: ${words}`);
     expect(text.split('\n').length).toBeLessThan(40);
+  });
+
+  it('floods ten nodes for ever, or passes each message on only once', () => {
+    const flood = (isOnce) => (host) => {
+      const seen = new Set();
+      const tell = (news) => {
+        if (isOnce && seen.has(news)) return;
+        seen.add(news);
+        for (const to of host.nodes()) host.send(to, news);
+      };
+      return { request: tell, receive: (_, news) => tell(news) };
+    };
+    const run = (isOnce, replay?) =>
+      explore(
+        {
+          roles: { all: { code: flood(isOnce), names: 'abcdefghij'.split(''), request: () => 1 } },
+          faults: [],
+        },
+        { replay },
+      );
+    const asks = Array.from({ length: 100 }, (_, number) => `ask a ${number}`).join('; ');
+    expect(run(true, `v1 0; ${asks}; calm`)).toBeUndefined();
+    expect(run(false).replay).toMatch(/^v1 \d+; ask \w 1; calm$/);
   });
 
   it('may have a long cascade of messages that ends', () => {

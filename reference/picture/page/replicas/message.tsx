@@ -1,7 +1,7 @@
 /**
- * A message between servers, or between the nodes of any protocol.
- * It runs down beside its sender's lane, and crosses over with its label in the row where it
- * ends. A server sends to all others at once, so straight arrows would hide each other.
+ * A message between servers, or between the nodes of any protocol. It runs down beside its sender's lane, and crosses
+ * over with its label in the row where it ends. A server sends to all others at once, so straight arrows would hide
+ * each other.
  */
 import { CROSS, line, placesOf, tip, type ArrowProps } from '../arrows.tsx';
 import type { End } from '../layout.ts';

@@ -2,6 +2,7 @@
  * Makes a failing run smaller until no single change below keeps it failing in the same way. The result is a local
  * minimum: a smaller run of another shape may exist.
  */
+import { COMES_TO_REST } from '../broken.ts';
 import type { Step } from '../steps.ts';
 import { World } from '../world.ts';
 
@@ -9,7 +10,7 @@ import { World } from '../world.ts';
 const EVENTS_MAX = 3_000_000;
 
 /** Plays the steps that can be taken, and leaves the others out. */
-export const playSteps = (like: World, steps: readonly Step[], isShown = false): World =>
+const playSteps = (like: World, steps: readonly Step[], isShown = false): World =>
   new World(like.subject, like.seed, isShown).play((world) => {
     for (const step of steps) world.perform(step);
   });
@@ -42,9 +43,10 @@ const simplerPairs = (step: Step, next: Step | undefined): (Step | undefined)[][
   return shorter(step.ms, next);
 };
 
-/** Large cuts first. Each is made from the steps that are best at that time. */
+/** Large cuts first, beginning with all but the first steps and the last. Each is made from the steps that are best at that time. */
 function* candidates(best: () => World): Generator<readonly Step[]> {
   const steps = (): readonly Step[] => best().steps;
+  for (const size of [1, 3]) yield steps().toSpliced(size, Math.max(0, steps().length - size - 1));
   for (const verb of ['calm', 'clock', 'copy', 'lose', 'trip', 'stop', 'wait'])
     yield steps().filter((step) => step.verb !== verb);
   for (const { name } of best().nodes.members) yield steps().filter((step) => !isAt(step, name));
@@ -78,7 +80,8 @@ const shrinkSteps = (failing: World): World => {
 
 export const shrink = (failing: World): World => {
   const small = shrinkSteps(failing);
-  if (small.steps.at(-1)?.verb !== 'calm') return small;
+  const needsCalm = !small.endsInTurn || small.broken!.law === COMES_TO_REST;
+  if (needsCalm || small.steps.at(-1)?.verb !== 'calm') return small;
   // A safety law that breaks after the faults have ended needs only a few of the messages that `calm` delivers.
   const unfolded = playSteps(small, playSteps(small, small.steps, true).singleSteps);
   return failing.broken!.isSameAs(unfolded.broken) ? shrinkSteps(unfolded) : small;

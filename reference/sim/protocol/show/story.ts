@@ -86,14 +86,14 @@ export const sentIn = ({ effects }: Turn): Message[] =>
 const has = ({ effects }: Turn, ...kinds: Effect['on'][]): boolean =>
   effects.some(({ on }) => kinds.includes(on));
 
-/** The steps of the run with the timers that they depend on, its last turn, and the last view of each node. */
+/** The steps of the run with the timers that they depend on, its last turn, and the last change of each node's card. */
 const neededIn = (turns: readonly Turn[], endsInTurn: boolean): ReadonlySet<Turn> => {
   const calmAt = turns.findLast(({ cause }) => cause?.on === 'calm')?.at ?? Infinity;
   const early = turns.filter(({ at }) => at <= calmAt);
   const moved = new Set(early.map(({ cause }) => cause && 'message' in cause && cause.message));
-  const lastViews = new Map(
-    turns.filter((turn) => has(turn, 'view')).map((turn) => [turn.node, turn]),
-  );
+  const lastChanges = (['view', 'store', 'emit'] as const).flatMap((kind) => [
+    ...new Map(turns.filter((turn) => has(turn, kind)).map((turn) => [turn.node, turn])).values(),
+  ]);
   return new Set([
     ...early.filter(
       (turn) =>
@@ -102,7 +102,7 @@ const neededIn = (turns: readonly Turn[], endsInTurn: boolean): ReadonlySet<Turn
         sentIn(turn).some((message) => moved.has(message)),
     ),
     ...turns.filter((turn) => turn.cause?.on === 'request' || has(turn, 'answer')),
-    ...lastViews.values(),
+    ...lastChanges,
     ...(endsInTurn ? turns.slice(-1) : []),
   ]);
 };
