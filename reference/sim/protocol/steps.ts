@@ -14,6 +14,7 @@ export interface Move {
   readonly like?: Message;
 }
 
+/** One choice of the scheduler. Between two steps, no code of a node runs. */
 export type Step =
   | Move
   | { readonly verb: 'ask'; readonly node: string; readonly json: string }
@@ -31,6 +32,7 @@ export type Step =
   /** The faults end: all nodes run but those that stay `down`, all messages arrive, and the last requests are made. */
   | { readonly verb: 'calm'; readonly down: readonly string[] };
 
+/** All that it takes to play a run again. */
 export interface Replay {
   readonly seed: number;
   readonly steps: readonly Step[];
@@ -52,8 +54,10 @@ const wordsOf = (step: Step): readonly (string | number)[] => {
   return step.verb === 'calm' ? step.down : [step.node];
 };
 
+/** A step as its verb and its words, such as `pass a c 1`. */
 export const stepText = (step: Step): string => [step.verb, ...wordsOf(step)].join(' ');
 
+/** The text that `parseReplay` reads. */
 export const replayText = ({ seed, steps }: Replay): string =>
   [`v1 ${seed}`, ...steps.map(stepText)].join('; ');
 

@@ -3,7 +3,7 @@ import type { Card, Event, Happening, Recording } from '#reference/picture/recor
 import type { Cause, Effect, Message } from '../events.ts';
 import { tagOf, valueLines, valueText } from '../json.ts';
 import type { World } from '../world.ts';
-import { causeText, effectText, sentIn, storyOf, type Story, type Turn } from './story.ts';
+import { causeText, effectText, sentIn, storyOf, type Story } from './story.ts';
 
 const cardAfter = (card: Card, effect: Effect): Card => {
   if (effect.on === 'view')
@@ -42,91 +42,78 @@ export const recordingOf = (world: World): Recording => {
   const trueFates = fatesIn(world.nodes.events.map(({ what }) => what));
   const shownFates = fatesIn(story.turns.map(({ cause }) => cause));
   const events: Event[] = [];
-  /** The places in the recording of messages, and of requests by their place in the run. */
+  /** The places in the recording of messages, and of the causes of turns by their place in the run. */
   const places = new Map<Message | number, number>();
   let atMs = 0;
   const add = (happening: Happening): number => events.push({ atMs, ...happening }) - 1;
+
+  /** A loss in a turn that is shown is an event of its own, so that message is drawn up to its receiver. */
+  const fateOf = (message: Message): 'waits' | 'is lost' | 'arrives' => {
+    if (!trueFates.has(message)) return 'waits';
+    return trueFates.get(message) === 'lose' && !shownFates.has(message) ? 'is lost' : 'arrives';
+  };
 
   /** Notes the sending, which may belong to a turn that is left out. */
   const placeOf = (message: Message): number => {
     const { from: node, to, body } = message;
     const text = valueText(body);
     const said = { type: tagOf(body) ?? 'message', entries: [], ids: [], text, label: text };
-    const end = trueFates.get(message);
-    const fate =
-      end === undefined
-        ? 'waits'
-        : end === 'lose' && !shownFates.has(message)
-          ? 'is lost'
-          : 'arrives';
-    const place = places.get(message) ?? add({ on: 'say', node, to, said, fate });
+    const place = places.get(message) ?? add({ on: 'say', node, to, said, fate: fateOf(message) });
     places.set(message, place);
     return place;
   };
 
-  const addCause = ({ at, node }: Turn, cause: Cause): unknown => {
+  const happeningOf = (node: string, cause: Cause): Happening => {
     const words = causeText(node, cause);
     const step = { on: 'step', step: `${cause.on} ${node}`.trim(), words } as const;
     switch (cause.on) {
       case 'receive':
       case 'copy': {
         const isCopy = cause.on === 'copy' && { isCopy: true as const };
-        return add({
-          on: 'hear',
-          node,
-          of: placeOf(cause.message),
-          reaction: { words },
-          ...isCopy,
-        });
+        return { on: 'hear', node, of: placeOf(cause.message), reaction: { words }, ...isCopy };
       }
       case 'lose':
-        return add({ on: 'miss', node, of: placeOf(cause.message) });
+        return { on: 'miss', node, of: placeOf(cause.message) };
       case 'request':
-        return places.set(at, add({ on: 'invoke', node, text: valueText(cause.value) }));
+        return { on: 'invoke', node, text: valueText(cause.value) };
       case 'timer':
-        return add({ on: 'timer', node, timer: cause.name });
+        return { on: 'timer', node, timer: cause.name };
       case 'stop':
-        return add({ ...step, stopped: [node] });
+        return { ...step, stopped: [node] };
       case 'restart':
-        return add({ ...step, started: [node] });
+        return { ...step, started: [node] };
       default:
-        return add(step);
+        return step;
     }
   };
 
-  const addEffect = (node: string, effect: Effect): unknown => {
+  const addEffect = (node: string, effect: Effect): void => {
     if (effect.on === 'send') {
       const { message } = effect;
       const isLeftOut = trueFates.get(message) === 'receive' && !shownFates.has(message);
-      return isLeftOut || placeOf(message);
+      if (!isLeftOut) placeOf(message);
+    } else if (effect.on === 'crash') {
+      const words = `${node} crashes before its next action`;
+      add({ on: 'step', step: `stop ${node}`, words, stopped: [node] });
+    } else if (effect.on === 'answer') {
+      const text = effect.value === undefined ? '' : valueText(effect.value);
+      add({ on: 'return', node, text, invokedAt: places.get(effect.invokedAt)! });
+    } else {
+      const card = cardAfter(cards.get(node)!, effect);
+      cards.set(node, card);
+      const words = `${node} ${effectText(effect)}`;
+      add({ on: 'act', node, reaction: { words, effect: effect.on, card } });
     }
-    if (effect.on === 'crash')
-      return add({
-        on: 'step',
-        step: `stop ${node}`,
-        words: `${node} crashes before its next action`,
-        stopped: [node],
-      });
-    if (effect.on === 'answer')
-      return add({
-        on: 'return',
-        node,
-        text: effect.value === undefined ? '' : valueText(effect.value),
-        invokedAt: places.get(effect.invokedAt)!,
-      });
-    const card = cardAfter(cards.get(node)!, effect);
-    cards.set(node, card);
-    const words = `${node} ${effectText(effect)}`;
-    return add({ on: 'act', node, reaction: { words, effect: effect.on, card } });
   };
 
-  const addGap = (place: number): unknown =>
-    place === story.gap?.before && add({ on: 'step', step: 'gap', words: story.gap.words });
+  const addGap = (place: number): void => {
+    if (place === story.gap?.before) add({ on: 'step', step: 'gap', words: story.gap.words });
+  };
   let lastTurnAt = 0;
   for (const [place, turn] of story.turns.entries()) {
     addGap(place);
     [atMs, lastTurnAt] = [turn.atMs, events.length];
-    if (turn.cause) addCause(turn, turn.cause);
+    if (turn.cause) places.set(turn.at, add(happeningOf(turn.node, turn.cause)));
     for (const effect of turn.effects) addEffect(turn.node, effect);
   }
   addGap(story.turns.length);
