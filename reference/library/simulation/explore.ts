@@ -92,6 +92,8 @@ export const explore = <const Roles extends { [Name in keyof Roles]: ProtocolTyp
   demandFields('options', options, ['seed', 'runs', 'replay']);
   const seed = seedText(options.seed ?? 1);
   const runs = whole('runs', options.runs ?? 2_000, 1, Number.MAX_SAFE_INTEGER);
+  if (options.replay !== undefined && typeof options.replay !== 'string')
+    throw new RangeError('replay: expected a text, such as failure.replay');
   const given = options.replay === undefined ? undefined : parseReplay(options.replay);
   const world = guarded((call) => {
     const subject = { protocol: plain, call };

@@ -267,6 +267,7 @@ describe('a replay', () => {
 
   it.each([
     ['', 'expected a text that begins like'],
+    [{ replay: 'v1 5; calm' }, 'expected a text, such as failure.replay'],
     ['v2 5; calm', 'a newer version'],
     ['v1 5; calm; ask a {"cut', 'step 2 cannot be read'],
     ['v1 5; constructor', 'step 1 cannot be read'],
