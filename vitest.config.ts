@@ -71,6 +71,14 @@ export default defineConfig({
       project('long', [LONG]),
       // For `npx vitest` with the path of a learner's own test. No script of the kit runs this project.
       {
+        resolve: {
+          alias: [
+            {
+              find: /^murmuration-kit\/(\w+)$/,
+              replacement: `${import.meta.dirname}/reference/library/$1.ts`,
+            },
+          ],
+        },
         test: { name: 'mine', root: import.meta.dirname, dir: `${import.meta.dirname}/labs/mine` },
       },
     ],

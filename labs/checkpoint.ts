@@ -46,6 +46,8 @@ export interface Place {
   readonly symbol: string;
   /** The name that a released stub has for `symbol`. Learners who began with that stub still use it. */
   readonly formerSymbol?: string;
+  /** Other functions of the file that can be at fault instead, if the check cannot tell which one is. */
+  readonly or?: readonly string[];
 }
 
 /** The `symbol` of a place that means a file's top-level variables instead of a function. */
@@ -83,6 +85,8 @@ export interface Finding {
   readonly call?: string;
   /** The place that the learner should look at. The default is the check's `place`. */
   readonly place?: Place;
+  /** The stack trace of an error. If it has a line of the code under test, that line is shown instead of `place`. */
+  readonly stack?: string;
   /** The things to mark in the picture, if the finding is about a run of nodes. */
   readonly about?: About;
 }
@@ -252,8 +256,11 @@ export interface Check<Input = unknown, Observation = unknown> {
   readonly rules?: readonly Rule<Input, Observation>[];
   /** The probes that run after the check has passed. They have no points. */
   readonly probes?: readonly Probe<Input, Observation>[];
-  /** Returns smaller inputs, the most promising first, for shrinking: the search for the smallest failing input. */
-  smaller?(input: Input): readonly Input[];
+  /**
+   * Returns smaller inputs, the most promising first, for shrinking: the search for the smallest failing input. Only a
+   * check with `written` gets the observation, because the tokens of other checks are read without running any code.
+   */
+  smaller?(input: Input, observation?: Observation): readonly Input[];
   /** Describes an input on which the code threw or did not return. Runs in the grader. */
   inputText?(input: Input): string;
   /** Returns the question, for a check that tests `answers.ts`. Runs in the grader. */

@@ -21,9 +21,10 @@ export const print = (...lines: readonly string[]): void => {
 
 /** `labs/mine/lab-07-gossip-sync/gossip.ts:64  take`. */
 export const whereText = (
-  { file, line, symbol }: SourceLine,
+  { file, line, symbol, or = [] }: SourceLine,
   pathOf: (file: string) => string,
-): string => `${pathOf(file)}:${line}${symbol === undefined ? '' : `  ${symbol}`}`;
+): string =>
+  `${pathOf(file)}:${line}${symbol === undefined ? '' : `  ${[symbol, ...or].join(' or ')}`}`;
 
 /** A task that nobody has written, at its line. */
 export const unfinishedWords = (task: string, place: string): string =>

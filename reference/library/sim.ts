@@ -7,7 +7,7 @@
  * - `simulateCluster` simulates the nodes of this kit.
  */
 export { answered, linearizable } from '#reference/sim/protocol/laws.ts';
-export type * from '#reference/sim/protocol/types.ts';
+export type * from '#contracts/protocol.ts';
 export { explore, type ExploreOptions, type Failure } from './simulation/explore.ts';
 export { createSimulation } from './simulation/protocol.ts';
 export type {

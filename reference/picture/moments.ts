@@ -40,7 +40,7 @@ const NONE: readonly never[] = [];
 const PAUSE_MIN_MS = 300;
 
 export const momentsOf = (recording: Recording): Moments => {
-  const { names, events, endMs, finding, written } = recording;
+  const { names, events, endMs, finding, written, stepStarts } = recording;
   const about = finding?.about;
   const nodes = createNodes(recording);
   const moments: Moment[] = [];
@@ -55,8 +55,9 @@ export const momentsOf = (recording: Recording): Moments => {
 
   type Given = Pick<Moment, 'kind' | 'words' | 'event'> & Partial<Pick<Moment, 'node' | 'landed'>>;
   const add = ({ kind, words, event, node, landed = NONE }: Given): void => {
+    const begun = stepStarts ? stepStarts.findLastIndex((start) => start <= event) + 1 : steps;
     // All moments have the same fields in the same order: engines read such objects several times faster.
-    moments.push({ kind, words, atMs, event, steps, node, landed, nodes: nodes.all() });
+    moments.push({ kind, words, atMs, event, steps: begun, node, landed, nodes: nodes.all() });
   };
 
   const pass = (untilMs: number, event: number): void => {

@@ -188,7 +188,7 @@ export interface Recording {
   readonly apart?: readonly Pair[];
   /** Only of a replicated log: each server at the beginning. */
   readonly replicas?: { readonly [name: string]: Replica };
-  /** Only of a run of `explore`: each node at the beginning. */
+  /** Only of a run of any protocol: each node at the beginning. */
   readonly cards?: { readonly [name: string]: Card };
   /** Every entry that exists. A `bad` one no node may hold. */
   readonly written: {
@@ -200,6 +200,8 @@ export interface Recording {
     };
   };
   readonly events: readonly Event[];
+  /** Only of such a run that is played by hand: for each step of its schedule, the number of events before it. */
+  readonly stepStarts?: readonly number[];
   /** When the run ended: the last event may have been earlier. */
   readonly endMs: number;
   /** What is wrong with it; undefined: it keeps every law that was watched. */

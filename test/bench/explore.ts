@@ -1,6 +1,6 @@
 /** `explore`: which planted mistakes the search finds in a second, and whether correct protocols raise an alarm. */
 import { attempt, smallest } from '#reference/sim/protocol/search/search.ts';
-import type { Protocol } from '#reference/sim/protocol/types.ts';
+import type { Protocol } from '#contracts/protocol.ts';
 import type { World } from '#reference/sim/protocol/world.ts';
 import type { Sample } from '#test/support/protocols/sample.ts';
 import { SAMPLES } from '#test/support/protocols/samples.ts';

@@ -141,16 +141,18 @@ const wrongWith = (command: string, scripts: ReadonlySet<string>): string | unde
 
 // --- Lengths -----------------------------------------------------------------------------------------
 
-/** Lines of a function: up to the next thing that begins no deeper than it, or an empty line. */
+/** Lines of a function: up to the next thing that begins no deeper than it. */
 const lengthOf = (source = '', symbol: string): number => {
   const lines = source.slice(declarationOf(symbol).exec(source)?.index).split('\n');
   const depthOf = (line = ''): number => line.search(/\S/);
   const depth = depthOf(lines[0]);
   const next = lines.findIndex(
     (line, index) =>
-      index > 0 && (depthOf(line) < depth || (depthOf(line) === depth && !/^ *[)\]}]/.test(line))),
+      index > 0 &&
+      line !== '' &&
+      (depthOf(line) < depth || (depthOf(line) === depth && !/^ *[)\]}]/.test(line))),
   );
-  return next === -1 ? lines.length : next;
+  return lines.slice(0, next === -1 ? undefined : next).findLastIndex((line) => line !== '') + 1;
 };
 
 // --- Tables -------------------------------------------------------------------------------------------

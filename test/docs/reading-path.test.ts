@@ -37,53 +37,59 @@ const tasksOf = ({ name, files }: Lab): readonly string[] =>
     )
     .map((before) => [...before.matchAll(FUNCTION)].at(-1)![1]!);
 
-// A teacher's lab needs no row.
-describe.each([...LABS.slice(0, 13), ...ELECTIVES])('the row of lab $number', (lab) => {
-  const heading = `Lab ${ownNumberOf(lab)}`;
-  const paragraphOf = (lead: string): string =>
-    sectionOf(PAGE, heading)
-      .split('\n\n')
-      .find((text) => text.trim().startsWith(`**${lead}**`))!;
+const isInReference = (lab: Lab): boolean =>
+  Object.values(lab.reference).every((file) => file.startsWith('reference/'));
 
-  it('is linked from the lab page and from the chapter', () => {
-    for (const page of [`labs/${lab.name}/README.md`, lab.chapter]) {
-      expect(textOf(page)).toContain(`/${PAGE}#lab-${ownNumberOf(lab)})`);
-    }
-  });
+// A teacher's lab needs no row, and neither does an elective whose reference lies in its own folder.
+describe.each([...LABS.slice(0, 13), ...ELECTIVES.filter(isInReference)])(
+  'the row of lab $number',
+  (lab) => {
+    const heading = `Lab ${ownNumberOf(lab)}`;
+    const paragraphOf = (lead: string): string =>
+      sectionOf(PAGE, heading)
+        .split('\n\n')
+        .find((text) => text.trim().startsWith(`**${lead}**`))!;
 
-  it(`asks to read at most ${FILES_MAX} files with ${LINES_MAX} lines`, () => {
-    const [sentence = ''] = paragraphOf('Read').split(/\.\s/);
-    const files = [...sentence.matchAll(/\]\((.+?)\)/g)].map(([, path]) =>
-      textOf(`reference/${path}`),
-    );
-    expect(files.length).toBeGreaterThan(0);
-    expect(files.length).toBeLessThanOrEqual(FILES_MAX);
-    expect(files.join('').split('\n').length - 1).toBeLessThanOrEqual(LINES_MAX);
-  });
+    it('is linked from the lab page and from the chapter', () => {
+      for (const page of [`labs/${lab.name}/README.md`, lab.chapter]) {
+        expect(textOf(page)).toContain(`/${PAGE}#lab-${ownNumberOf(lab)})`);
+      }
+    });
 
-  it('has every function that the stub asks for', () => {
-    const listed = rowsUnder(PAGE, heading).flatMap(([yours = '']) => codesIn(yours));
-    expect(tasksOf(lab).length).toBeGreaterThan(0);
-    expect(tasksOf(lab).filter((name) => !listed.includes(name))).toEqual([]);
-  });
+    it(`asks to read at most ${FILES_MAX} files with ${LINES_MAX} lines`, () => {
+      const [sentence = ''] = paragraphOf('Read').split(/\.\s/);
+      const files = [...sentence.matchAll(/\]\((.+?)\)/g)].map(([, path]) =>
+        textOf(`reference/${path}`),
+      );
+      expect(files.length).toBeGreaterThan(0);
+      expect(files.length).toBeLessThanOrEqual(FILES_MAX);
+      expect(files.join('').split('\n').length - 1).toBeLessThanOrEqual(LINES_MAX);
+    });
 
-  it('links each name to the file that declares it', () => {
-    const links = [...sectionOf(PAGE, heading).matchAll(/\[`(\w+)`\]\((.+?)\)/g)];
-    expect(links.length).toBeGreaterThan(0);
-    const wrong = links.filter(
-      ([, name, path]) => !declarationOf(name!).test(textOf(`reference/${path}`)),
-    );
-    expect(wrong.map(([link]) => link)).toEqual([]);
-  });
+    it('has every function that the stub asks for', () => {
+      const listed = rowsUnder(PAGE, heading).flatMap(([yours = '']) => codesIn(yours));
+      expect(tasksOf(lab).length).toBeGreaterThan(0);
+      expect(tasksOf(lab).filter((name) => !listed.includes(name))).toEqual([]);
+    });
 
-  it('skips files that exist', () => {
-    const skipped = codesIn(paragraphOf('Skip')).filter((code) => /\.ts$|\/$/.test(code));
-    expect(skipped.length).toBeGreaterThan(0);
-    const isThere = (name: string): boolean =>
-      paths.some((path) => path.endsWith(`/${name.replace(/\/$/, '')}`));
-    expect(skipped.filter((name) => !isThere(name))).toEqual([]);
-  });
-});
+    it('links each name to the file that declares it', () => {
+      const links = [...sectionOf(PAGE, heading).matchAll(/\[`(\w+)`\]\((.+?)\)/g)];
+      expect(links.length).toBeGreaterThan(0);
+      const wrong = links.filter(
+        ([, name, path]) => !declarationOf(name!).test(textOf(`reference/${path}`)),
+      );
+      expect(wrong.map(([link]) => link)).toEqual([]);
+    });
+
+    it('skips files that exist', () => {
+      const skipped = codesIn(paragraphOf('Skip')).filter((code) => /\.ts$|\/$/.test(code));
+      expect(skipped.length).toBeGreaterThan(0);
+      const isThere = (name: string): boolean =>
+        paths.some((path) => path.endsWith(`/${name.replace(/\/$/, '')}`));
+      expect(skipped.filter((name) => !isThere(name))).toEqual([]);
+    });
+  },
+);
 
 describe('the walk of lab 07', () => {
   const section = sectionOf(PAGE, 'Lab 07');

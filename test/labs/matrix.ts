@@ -4,7 +4,7 @@
  * The feedback is recorded in `feedback/`. After a change of lab 07, type `npm run renew lab-07`, and read the
  * difference as a learner would.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { allLabs, findLab, type Lab } from '#labs/catalog.ts';
 import type { Check } from '#labs/checkpoint.ts';
@@ -162,7 +162,7 @@ const layers = new Set([
   ...allLabs().map(({ layer }) => `reference/layers/${layer}`),
   'reference/layers/reconciliation',
 ]);
-const sources = [...layers].flatMap((layer) =>
+const sources = [...layers].filter(existsSync).flatMap((layer) =>
   readdirSync(layer, { encoding: 'utf8', recursive: true })
     .filter((file) => file.endsWith('.ts'))
     .map((file) => `${layer}/${file}`),
@@ -315,13 +315,15 @@ export const describeMatrix = (number: string): void => {
       it('has a headline of one line, and a place that is there', options, async () => {
         const { finding } = await killOf(lab, mutant);
         expect(finding?.headline.length ?? 0).toBeLessThanOrEqual(90);
-        const where = /^ {5}where {5}(?<file>\S+):(?<line>\d+) {2}(?<symbol>\w+)$/m.exec(
-          (await linesOf(lab, mutant)).join('\n'),
-        )!.groups!;
+        const where =
+          /^ {5}where {5}(?<file>\S+):(?<line>\d+) {2}(?<symbol>\w+)(?: or \w+)*$/m.exec(
+            (await linesOf(lab, mutant)).join('\n'),
+          )!.groups!;
         expect(where['file']).toMatch(new RegExp(`^${folderOf(lab)}/\\w+\\.ts$`));
         const line = edited(lab, mutant, where['file']!).split('\n')[Number(where['line']) - 1];
         // Where the code throws, the line is that of the throw.
-        expect(line).toMatch(finding ? new RegExp(`\\b${where['symbol']}\\b`) : /\S/);
+        const isThrown = !finding || ['throws', 'misuses-host'].includes(finding.diagnosis);
+        expect(line).toMatch(isThrown ? /\S/ : new RegExp(`\\b${where['symbol']}\\b`));
       });
     });
 

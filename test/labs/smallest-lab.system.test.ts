@@ -8,7 +8,11 @@ import { textOf } from '#test/support/text.ts';
 import { cloneOf, write } from './class/clone.ts';
 
 const PAGE = textOf('labs/README.md');
-const FILES = [...PAGE.matchAll(/^`(\S+)`,.*:\n\n```\w+\n([^]*?)^```/gm)];
+const sectionOf = (heading) => PAGE.split(/^## /m).find((text) => text.startsWith(heading))!;
+const filesUnder = (heading) => [
+  ...sectionOf(heading).matchAll(/^`(\S+)`,.*:\n\n```\w+\n([^]*?)^```/gm),
+];
+const FILES = filesUnder('The smallest lab');
 const ROW = /^```ts\n( +\{\n[^]*?)^```/m.exec(PAGE)![1]!;
 const COMMANDS = /^```sh\n([^]*?)\n```/m.exec(PAGE)![1]!.split('\n');
 const NAME = 'lab-14-counter';
@@ -88,4 +92,29 @@ test.each([
     layers: [],
     labs: [{}, {}, { lab: '14', points: 100 }],
   });
+});
+
+test('with the two files for any protocol, it passes its reference and shrinks a wrong run', async () => {
+  addRow(ROW);
+  const files = filesUnder('A lab on any protocol');
+  for (const [, file, text] of files) write(kit, file!, text!);
+  expect(
+    typeErrors(
+      kit,
+      files.map(([, file]) => file!),
+    ),
+  ).toEqual([]);
+  expect(sectionOf('A lab on any protocol').split('\n').length).toBeLessThan(100);
+  const reference = files[0]![2]!;
+  write(home, 'right/counter.ts', reference);
+  write(
+    home,
+    'wrong/counter.ts',
+    reference.replace(/if \(!ids.*?\)\) /, '').replace('indexOf', 'lastIndexOf'),
+  );
+  expect(await lab('14 of ../right')).toMatchObject({ code: 0 });
+  const { code, out } = await lab('14 of ../wrong');
+  expect(code).toBe(1);
+  expect(out).toMatch(/input +ask ann count, pass ann s1, lose s1 ann, calm\n/);
+  expect(out).toContain('ann answers "count" with 2');
 });

@@ -5,7 +5,8 @@ import type { CheckResult, Result } from '../grading/result.ts';
 const text = z.string().exactOptional();
 const count = z.int().nonnegative();
 
-const where = z.object({ file: z.string(), line: count, symbol: text });
+const or = z.array(z.string()).exactOptional();
+const where = z.object({ file: z.string(), line: count, symbol: text, or });
 
 const traceLine = z.object({
   atMs: z.number().exactOptional(),
@@ -26,7 +27,7 @@ const finding = z.object({
   because: z.string(),
   trace: z.array(traceLine).exactOptional(),
   call: text,
-  place: z.object({ file: z.string(), symbol: z.string() }).exactOptional(),
+  place: z.object({ file: z.string(), symbol: z.string(), or }).exactOptional(),
   about: z.object({ node: z.string(), entry: text, event: count.exactOptional() }).exactOptional(),
 });
 

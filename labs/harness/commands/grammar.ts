@@ -3,7 +3,9 @@ import { envelope } from '#reference/terminal/envelope.ts';
 import type { OptionSpec } from '#reference/terminal/words.ts';
 
 /** The labs of the kit for which `html` draws something. */
-export const DRAWN_LABS = '03, 05, 07 to 13 and 15';
+export const DRAWN_LABS = '03, 05, 07 to 13, 15 and 16';
+/** Those whose checks are runs of nodes. */
+export const PLAYED_LABS = '07, 15 and 16';
 
 /** A learner needs these every day. The help begins with them. */
 export const DAILY: readonly string[] = ['watch', 'hint', 'questions', 'read'];
@@ -65,15 +67,14 @@ export const optionSpec: OptionSpec = {
       'shows a failing run again, with all its events; a failure names its TOKEN if there is more to see',
   },
   play: {
-    summary:
-      'labs 07 and 15: runs your nodes in the browser, where you decide about each message; `replay TOKEN play`: starts with that run',
+    summary: `labs ${PLAYED_LABS}: runs your nodes in the browser, where you decide about each message; \`replay TOKEN play\`: starts with that run`,
   },
   html: {
     summary: `labs ${DRAWN_LABS}: draws the failure, or else what your code does, in the browser; also with \`replay TOKEN\``,
   },
   to: { value: 'FILE', summary: 'with `html`: writes the page to this file' },
-  text: { summary: 'labs 07 and 15: prints the failing run as lines of text' },
-  mermaid: { summary: 'labs 07 and 15: prints the failing run as a Mermaid diagram' },
+  text: { summary: `labs ${PLAYED_LABS}: prints the failing run as lines of text` },
+  mermaid: { summary: `labs ${PLAYED_LABS}: prints the failing run as a Mermaid diagram` },
   of: {
     value: 'PATH',
     summary: 'grades that folder or zip file instead, or `solution`, or `reference`',

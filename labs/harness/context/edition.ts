@@ -14,6 +14,7 @@ const SHARED: readonly (readonly [folder: string, ...bases: string[]])[] = [
   ['harness/world'],
   ['harness/gossip-world', 'harness/world'],
   ['harness/raft-world', 'harness/world'],
+  ['harness/protocol-world', 'harness/world', '../reference/sim/protocol'],
 ];
 
 const decides = (file: string): boolean =>

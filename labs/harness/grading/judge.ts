@@ -64,11 +64,12 @@ export const judgeReply = (code: Code, check: Check, input: unknown, reply: Repl
   switch (reply.kind) {
     case 'observed': {
       try {
-        const finding = check.judge(input, reply.observation);
-        if (!finding) return { verdict: 'pass' };
-        const { place = check.place } = finding;
-        const where = whereIs(code.subject, code.bundle.texts, place);
-        return { verdict: 'fail', finding, where };
+        const found = check.judge(input, reply.observation);
+        if (!found) return { verdict: 'pass' };
+        const { stack, ...finding } = found;
+        const where = whereIs(code.subject, code.bundle.texts, finding.place ?? check.place);
+        const thrownAt = stack === undefined ? undefined : code.bundle.locate(stack);
+        return { verdict: 'fail', finding, where: { ...where, ...thrownAt } };
       } catch (error) {
         return { verdict: 'defect', reason: oneLine(`judge throws: ${messageOf(error)}`) };
       }

@@ -14,6 +14,8 @@ export interface SourceLine {
   /** Lines count from 1. */
   readonly line: number;
   readonly symbol?: string;
+  /** Other functions of the file that can be at fault instead. */
+  readonly or?: readonly string[];
 }
 
 export interface RuleResult {

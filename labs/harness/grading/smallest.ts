@@ -94,7 +94,8 @@ export const findSmallest = async (
 
   const step = async (): Promise<boolean> => {
     const text = JSON.stringify(input);
-    for (const [choice, candidate] of (check.smaller?.(input) ?? []).entries()) {
+    const observation = check.written && reply.kind === 'observed' ? reply.observation : undefined;
+    for (const [choice, candidate] of (check.smaller?.(input, observation) ?? []).entries()) {
       if (JSON.stringify(candidate) === text) continue;
       if (attempts++ >= ATTEMPTS_MAX || !mayTry([...choices, choice])) return false;
       const tried = await tryOut(code, runner, check, [candidate]);

@@ -51,13 +51,13 @@ const topOf = (file: string, texts: ReadonlyMap<string, string>): SourceLine => 
 export const whereIs = (
   subject: Subject,
   texts: ReadonlyMap<string, string>,
-  { file, symbol, formerSymbol }: Place,
+  { file, symbol, formerSymbol, or }: Place,
 ): SourceLine => {
   const name = fileOf(subject, file);
   if (symbol === TOP) return topOf(name, texts);
   for (const each of formerSymbol === undefined ? [symbol] : [symbol, formerSymbol]) {
     const line = lineOf(texts.get(name) ?? '', each);
-    if (line !== undefined) return { file: name, line, symbol: each };
+    if (line !== undefined) return { file: name, line, symbol: each, ...(or && { or }) };
   }
-  return { file: name, line: 1, symbol };
+  return { file: name, line: 1, symbol, ...(or && { or }) };
 };

@@ -7,7 +7,12 @@ import { ROOT } from '#start/built.mjs';
 import { type Mutants, NO_RESULT } from './mutant.ts';
 
 /** The checks of any lab may use the diagnoses in these folders. */
-const SHARED = ['labs/harness/checks', 'labs/harness/world', 'labs/harness/gossip-world'];
+const SHARED = [
+  'labs/harness/checks',
+  'labs/harness/world',
+  'labs/harness/gossip-world',
+  'labs/harness/protocol-world',
+];
 
 /** The names that an expression can give. A computed name stands as its source text, which no mutant declares. */
 const namesOf = (value: ts.Expression): readonly string[] => {

@@ -52,7 +52,14 @@ export const editedBy = (
   edits.flatMap(({ file, find }) => {
     if (!lab.files.includes(file)) return [];
     const text = readFileSync(path.join(solutionOf(lab), file), 'utf8');
-    const asked = askedIn(readFileSync(path.join(stubOf(lab), file), 'utf8'));
+    // A lab with several roles tells only the roles apart, and not their handlers.
+    const roles = checks.flatMap(({ place }) =>
+      place.file === file && place.or ? [place.symbol, ...place.or] : [],
+    );
+    const asked =
+      roles.length > 0
+        ? new Set(roles)
+        : askedIn(readFileSync(path.join(stubOf(lab), file), 'utf8'));
     const functions = functionsIn(text);
     const outside = around(functions, text.indexOf(find), find.length);
     const helper = outside.at(-1)?.name;

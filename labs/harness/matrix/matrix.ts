@@ -271,7 +271,8 @@ export const runMatrix = async (terms: MatrixTerms): Promise<Matrix> => {
 /** Whether a learner who wrote this mutant is shown a function that it changes. */
 export const isWellPlaced = ({ first, edited = [] }: MatrixRow): boolean => {
   const where = first && shownOf(first)?.where;
-  return edited.some(({ file, symbol }) => file === where?.file && symbol === where.symbol);
+  const symbols = [where?.symbol, ...(where?.or ?? [])];
+  return edited.some(({ file, symbol }) => file === where?.file && symbols.includes(symbol));
 };
 
 /** Whether everything is as it should be. */

@@ -50,15 +50,17 @@ const SILENT = ['pause', 'quiet', 'end'];
 
 /** The last step, and what followed from it. */
 export const newsOf = ({ moments, recording }: Moments): string => {
-  const { events } = recording;
-  const last = events.findLastIndex((event) => event.on === 'step' && event.step !== 'hold');
+  const { events, stepStarts } = recording;
+  const last =
+    stepStarts?.findLast((start) => start < events.length) ??
+    events.findLastIndex((event) => event.on === 'step' && event.step !== 'hold');
   const step = events[last];
-  if (step?.on !== 'step') return '';
+  if (!step) return '';
   const isNews = ({ kind, event }: Moment): boolean => {
     const happened = events[event];
     if (event < last || SILENT.includes(kind)) return false;
     // The step says already that the message is lost.
-    if (kind === 'miss' && step.step.startsWith('lose')) return false;
+    if (kind === 'miss' && step.on === 'step' && step.step.startsWith('lose')) return false;
     return happened?.on !== 'step' || happened.step !== 'hold';
   };
   const news = moments.filter(isNews);
@@ -76,13 +78,15 @@ export interface StepRow {
 
 export const stepRows = (
   steps: readonly string[],
-  { names, events, replicas }: Recording,
+  { names, events, replicas, cards }: Recording,
 ): readonly StepRow[] => {
   const told = events.flatMap((event) => (event.on === 'step' ? [event.words] : []));
   return steps.flatMap((step, place): StepRow[] => {
     // That messages wait belongs to the play. Nobody can remove it.
     if (step === 'hold') return [];
     const count = step === 'release' && steps[place + 1] === 'hold' ? 2 : 1;
+    // These labs show a step as a schedule has it, because their questions ask for schedules.
+    if (cards) return [{ place, count, text: step }];
     return [
       {
         place,

@@ -49,13 +49,16 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
   const { playCheck, own } = rules;
   const title = `Lab ${lab.number}, a schedule of your own`;
   const players = {
-    mine: createPlayer({
-      lab,
-      subject: subject.name,
-      folder: subject.folder,
-      ...(subject.sandbox && { sandbox: subject.sandbox }),
-    }),
-    reference: createPlayer({ lab, subject: 'reference', reference: true }),
+    mine: createPlayer(
+      {
+        lab,
+        subject: subject.name,
+        folder: subject.folder,
+        ...(subject.sandbox && { sandbox: subject.sandbox }),
+      },
+      rules.checkpoint,
+    ),
+    reference: createPlayer({ lab, subject: 'reference', reference: true }, rules.checkpoint),
   };
   // It gets ready while the browser opens; whoever plays first hears of a defect.
   players.mine.ready().catch(() => undefined);
@@ -103,7 +106,7 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
       const input = rules.inputOf(steps.slice(0, count));
       const { reply, judgement } = await perform(loaded, playCheck, input);
       if (reply.kind !== 'observed') return { judgement };
-      const seen = reply.observation as Seen;
+      const seen = rules.seenIn?.(reply.observation) ?? (reply.observation as Seen);
       const { thrown } = seen;
       const told = thrown ? judgeReply(loaded.code, playCheck, input, thrown) : judgement;
       return { seen, judgement: told };

@@ -39,7 +39,7 @@ const untilEnded = async (died: Promise<Error>): Promise<void> => {
  */
 export const play = async (playing: Playing): Promise<number> => {
   const { lab, subject, context, rules } = playing;
-  const { names, steps, subtitle } = rules;
+  const { names, steps, subtitle, operations } = rules;
   const page = await bundlePage(PAGE);
   const world = openWorld({ lab, subject, rules, note: context.note });
   const test = commandsHere(`npm run lab ${lab.number}${subject.words}`);
@@ -52,6 +52,7 @@ export const play = async (playing: Playing): Promise<number> => {
     replay: commandsHere('npm run lab replay'),
     names,
     steps,
+    operations,
   };
   try {
     const server = await startPlayServer({ world, page, beginning, died: (why) => died(why) });

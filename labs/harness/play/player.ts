@@ -24,8 +24,11 @@ export interface Player {
   close(): Promise<void>;
 }
 
-export const createPlayer = (given: Target): Player => {
-  const target: Target = { ...given, checkpoint: 'labs/harness/play/checkpoint.ts' };
+export const createPlayer = (
+  given: Target,
+  checkpoint = 'labs/harness/play/checkpoint.ts',
+): Player => {
+  const target: Target = { ...given, checkpoint };
   let bundler: Bundler | undefined;
   let loading: Promise<LoadedCode | LoadProblem> | undefined;
 

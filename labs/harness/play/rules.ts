@@ -1,7 +1,9 @@
 /** What the server of a play must know about a protocol. `page/controls.ts` is the same for the page. */
 import type { Recording } from '#reference/picture/recording.ts';
 import type { Check, OwnInputs } from '#checkpoint';
+import type { Seen } from './checkpoint.ts';
 import type { Turn } from './turns.ts';
+import type { Beginning } from './world.ts';
 
 /** The steps of a play as an input of the lab's own check. */
 export interface Trial<Schedule> {
@@ -17,8 +19,14 @@ export interface Rules<Schedule = unknown, Run = unknown> {
   readonly steps: Turn;
   /** Follows the title of the page. */
   readonly subtitle?: string;
-  /** Plays as far as the code is written, and judges nothing. Its observation is a `Seen`. */
+  /** Examples of what a user can ask of each node. */
+  readonly operations?: Beginning['operations'];
+  /** The file that has `playCheck` and the own check, from the root of the kit, if it is not `checkpoint.ts` here. */
+  readonly checkpoint?: string;
+  /** Plays as far as the code is written, and judges nothing. */
   readonly playCheck: Check;
+  /** Needed if the observation of `playCheck` is no `Seen`. */
+  seenIn?(observation: unknown): Seen;
   readonly own: OwnInputs;
   /** Of code that cannot be loaded. */
   readonly emptyRun: Run;

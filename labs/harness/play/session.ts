@@ -39,7 +39,7 @@ const outcomeOf = ({ recording, outlook, problem }: PlayedSchedule): RunOutcome 
   if (problem && problem.task === undefined) return { tone: 'bad', text: problem.reason };
   if (found) return { tone: 'bad', text: found.headline };
   if (problem) return { tone: 'calm', text: 'a part of it is not written yet' };
-  if (recording.replicas) return { tone: 'good', text: 'no law is broken' };
+  if (recording.replicas ?? recording.cards) return { tone: 'good', text: 'no law is broken' };
   return { tone: 'good', text: 'in the end every node holds every entry' };
 };
 

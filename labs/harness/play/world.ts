@@ -1,5 +1,6 @@
 /** A world to play with: steps go in, a recording of what somebody's code makes of them comes out. */
 import type { Found, Recording } from '#reference/picture/recording.ts';
+import type { Operation } from '../protocol-world/operations.ts';
 
 /** What stands in the way of a run, in the words of the terminal. */
 export interface Problem {
@@ -74,4 +75,6 @@ export interface Beginning {
   readonly replay: string;
   readonly names: readonly string[];
   readonly steps: readonly string[];
+  /** Only in a lab on the world of `explore`: examples of what a user can ask of each node. */
+  readonly operations?: { readonly [node: string]: readonly Operation[] } | undefined;
 }

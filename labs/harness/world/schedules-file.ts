@@ -70,3 +70,20 @@ export const fileReader =
     }
     return { inputs: inputsOf(lines) };
   };
+
+/** Writes a line as the numbers of a token: one for each of these pieces in it, and one for each other character. */
+export const inPieces = (
+  pieces: readonly string[],
+): { write(line: string): number[]; read(numbers: readonly number[]): string } => ({
+  write(line) {
+    const numbers = [];
+    for (let at = 0; at < line.length;) {
+      const place = pieces.findIndex((piece) => line.startsWith(piece, at));
+      numbers.push(place < 0 ? pieces.length + line.charCodeAt(at) : place);
+      at += pieces[place]?.length ?? 1;
+    }
+    return numbers;
+  },
+  read: (numbers) =>
+    numbers.map((each) => pieces[each] ?? String.fromCharCode(each - pieces.length)).join(''),
+});

@@ -10,7 +10,7 @@ import { Fault } from '#contracts/faults.ts';
 import { scheduleText } from '#labs/harness/raft-world/describe.ts';
 import type { Schedule } from '#labs/harness/raft-world/run.ts';
 import { CLIENTS, readStep, SERVERS } from '#labs/harness/raft-world/step.ts';
-import { contentOf, whyTooLong, wordsIn } from '#labs/harness/world/schedules-file.ts';
+import { contentOf, inPieces, whyTooLong, wordsIn } from '#labs/harness/world/schedules-file.ts';
 import { ofTerm } from './scenes.ts';
 import { TASKS } from './tasks.ts';
 
@@ -108,21 +108,14 @@ const PIECES = [
   ' cleo| servers|: hold|: timeout|: split|check 15.|seed ',
 ].flatMap((pieces) => pieces.split('|'));
 
-/** The goal, then the line: a number for each known piece of it, and for each other character. */
+/** The goal, then the line. */
 export const written: Kept<OwnSchedule> = {
-  write(schedule) {
-    const numbers = [GOALS.indexOf(schedule.goal)];
-    const line = lineOf({ ...schedule, goal: undefined });
-    for (let at = 0; at < line.length;) {
-      const place = PIECES.findIndex((piece) => line.startsWith(piece, at));
-      numbers.push(place < 0 ? PIECES.length + line.charCodeAt(at) : place);
-      at += PIECES[place]?.length ?? 1;
-    }
-    return numbers;
-  },
+  write: (schedule) => [
+    GOALS.indexOf(schedule.goal),
+    ...inPieces(PIECES).write(lineOf({ ...schedule, goal: undefined })),
+  ],
   read([goal = 0, ...numbers]) {
-    const pieces = numbers.map((each) => PIECES[each] ?? String.fromCharCode(each - PIECES.length));
-    const schedule = readLine(pieces.join(''));
+    const schedule = readLine(inPieces(PIECES).read(numbers));
     if (typeof schedule === 'string') throw new Fault('usage', 'this token holds no schedule');
     return { ...schedule, goal: GOALS[goal] };
   },

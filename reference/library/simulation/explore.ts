@@ -7,7 +7,7 @@ import { replay, search } from '#reference/sim/protocol/search/search.ts';
 import { recordingOf } from '#reference/sim/protocol/show/recording.ts';
 import { failureText } from '#reference/sim/protocol/show/text.ts';
 import { parseReplay, replayText } from '#reference/sim/protocol/steps.ts';
-import type { Protocol, ProtocolTypes } from '#reference/sim/protocol/types.ts';
+import type { Protocol, ProtocolTypes } from '#contracts/protocol.ts';
 import { demandFields, validate } from '#reference/sim/protocol/validate.ts';
 import type { World } from '#reference/sim/protocol/world.ts';
 import { seedText, whole } from './ranges.ts';

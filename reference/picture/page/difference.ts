@@ -17,11 +17,11 @@ const stepsOf = ({ recording: { events } }: Take): string =>
 /** Whether both are runs of one schedule, so that their moments can be compared. */
 const areAlike = (one: Take, other: Take): boolean => stepsOf(one) === stepsOf(other);
 
-/** What is compared. Two correct Rafts send different messages, so there only states and answers count. */
+/** What is compared. Outside of gossip, two correct programs send different messages, so only states and answers count. */
 const sightsOf = ({
   recording,
 }: Take): readonly { readonly event: number; readonly text: string }[] =>
-  recording.replicas
+  (recording.replicas ?? recording.cards)
     ? recording.events.flatMap((each, event) => {
         if (each.on === 'return') return { event, text: `${each.node} ${each.text}` };
         const replica = 'reaction' in each && each.reaction.replica;
@@ -46,11 +46,11 @@ export const differenceOf = (one: Take, other: Take | undefined): Difference | u
   };
 };
 
-/** The moment of another run to compare with this one: at the same event, or for Raft at the end of the same step. */
+/** The moment of another run to compare with this one: in gossip at the same event, or else at the end of the same step. */
 export const counterpartOf = (one: Take, at: number, other: Take): number => {
   const { event, steps } = momentsOf(one.recording).moments[at]!;
   const { moments } = momentsOf(other.recording);
-  if (other.recording.replicas)
+  if (other.recording.replicas ?? other.recording.cards)
     return Math.max(
       0,
       moments.findLastIndex((each) => each.steps <= steps),

@@ -75,7 +75,9 @@ export const View = (props: ViewProps) => {
   const seen = useSpan(field);
   const isStuck = useStuck(top);
   const notePx = all.bad === undefined ? 0 : noteHeightPx + 2 * NOTE_GAP_PX;
-  const buttonsPx = ofMessage ? BUTTONS_PX + (recording.replicas ? LABEL_PX : 0) : 0;
+  const buttonsPx = ofMessage
+    ? BUTTONS_PX + ((recording.replicas ?? recording.cards) ? LABEL_PX : 0)
+    : 0;
   const differsAt = differs && momentAt(all.moments, differs.event);
   const layout = useMemo(
     () => layoutOf(all, { widthPx, notePx, buttonsPx, differsAt }),
@@ -123,7 +125,8 @@ export const View = (props: ViewProps) => {
     const more = at === all.bad ? notePx * scale : 0;
     if (from < scrollY + above + 8 || to + more > scrollY + innerHeight - footerPx) {
       // The cards of servers are tall, and the messages that wait stand above the end.
-      const isLow = ofMessage && recording.replicas && more === 0 && row === rows.at(-1);
+      const isLow =
+        ofMessage && (recording.replicas ?? recording.cards) && more === 0 && row === rows.at(-1);
       scrollTo({ top: from - above - freePx * (isLow ? 0.8 : 0.4) });
     }
   }, [all, at, widthPx, notePx]);

@@ -20,6 +20,8 @@ export interface Message {
 export type Cause =
   | { readonly on: 'start' | 'stop' | 'restart' }
   | { readonly on: 'calm'; readonly down: readonly string[] }
+  /** A step of a lab's schedule has no effect, for this reason. */
+  | { readonly on: 'skip'; readonly step: string; readonly reason: string }
   | { readonly on: 'receive' | 'copy' | 'lose'; readonly message: Message }
   | { readonly on: 'request'; readonly value: unknown }
   | { readonly on: 'timer'; readonly name: string }
@@ -31,9 +33,12 @@ export type Action =
   | { readonly on: 'store' | 'emit'; readonly value: unknown }
   | { readonly on: 'answer'; readonly value: unknown; readonly invokedAt: number };
 
-/** A `view` is noted only in the run that is shown, when it has changed. */
+/** Only a run that is shown has a `view`, when it has changed, and what the code of a lab prints. */
 export type Effect =
-  Action | { readonly on: 'crash' } | { readonly on: 'view'; readonly value: unknown };
+  | Action
+  | { readonly on: 'crash' }
+  | { readonly on: 'view'; readonly value: unknown }
+  | { readonly on: 'print'; readonly text: string };
 
 export const isAction = (what: Cause | Effect): what is Action =>
   what.on === 'send' || what.on === 'store' || what.on === 'emit' || what.on === 'answer';

@@ -3,7 +3,7 @@ import { Misuse } from './broken.ts';
 import type { Chance } from './chance.ts';
 import { copyIfAny, copyOf, NoJson } from './json.ts';
 import type { Member } from './member.ts';
-import type { Protocol, ProtocolHost } from './types.ts';
+import type { Protocol, ProtocolHost } from '#contracts/protocol.ts';
 
 /** As for `setTimeout`: almost 25 days. */
 const DELAY_MS_MAX = 2 ** 31 - 1;

@@ -2,7 +2,7 @@
 import { brokenLaw } from './broken.ts';
 import type { Event } from './events.ts';
 import type { Nodes } from './nodes.ts';
-import type { Laws, ProtocolCall, ProtocolRun } from './types.ts';
+import type { Laws, ProtocolCall, ProtocolRun } from '#contracts/protocol.ts';
 
 /** The first event at each node that a chain of messages from this call reaches. */
 const reachOf = (events: readonly Event[], { node, invokedAt }: ProtocolCall) => {

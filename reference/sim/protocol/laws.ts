@@ -1,7 +1,7 @@
 /** Two laws that many protocols have: their answers are linearizable, and every request gets one. */
 import { checkLinearizability, type Model } from '../linearizability/check.ts';
 import { valueText } from './json.ts';
-import type { ProtocolCall } from './types.ts';
+import type { ProtocolCall } from '#contracts/protocol.ts';
 
 /** The budget of one check. It is small, because a search checks thousands of histories. */
 const STEPS_MAX = 20_000;

@@ -1,6 +1,6 @@
 /** What the world knows of one node, across its crashes. */
 import type { Message } from './events.ts';
-import type { ProtocolCall, ProtocolHandlers, ProtocolRole } from './types.ts';
+import type { ProtocolCall, ProtocolHandlers, ProtocolRole } from '#contracts/protocol.ts';
 
 export type Call = { -readonly [Field in keyof ProtocolCall]: ProtocolCall[Field] };
 

@@ -5,7 +5,7 @@ import type { Action, Cause, Effect, Event, Message } from './events.ts';
 import { checkedCopy, createHost } from './host.ts';
 import { copyIfAny, copyOf } from './json.ts';
 import { Member, type Call } from './member.ts';
-import type { Protocol, ProtocolHandlers } from './types.ts';
+import type { Protocol, ProtocolHandlers } from '#contracts/protocol.ts';
 
 /** More actions in one turn are taken for an endless loop. */
 const ACTIONS_MAX = 10_000;

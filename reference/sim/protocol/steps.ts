@@ -11,7 +11,7 @@ export interface Move {
   readonly to: string;
   readonly serial: number;
   /** The message that it was in an earlier run. Shrinking changes the numbers, so it goes by content. */
-  readonly like?: Message;
+  readonly like?: Message | undefined;
 }
 
 /** One choice of the scheduler. Between two steps, no code of a node runs. */

@@ -1,5 +1,5 @@
 /** Refuses a protocol that would be tested for less than its author thinks. */
-import type { Protocol, ProtocolFault } from './types.ts';
+import type { Protocol, ProtocolFault } from '#contracts/protocol.ts';
 
 const NODES_MAX = 32;
 const FAULTS: readonly ProtocolFault[] = ['reorder', 'lose', 'duplicate', 'crash', 'skew'];

@@ -1,8 +1,8 @@
 /**
  * A world for any protocol, which is played step by step. It takes no step that the protocol's faults do not allow, so
- * a run from which steps are cut is still a run that the protocol must survive.
+ * a run from which steps are cut is still a run that the protocol must survive. `contracts/protocol.ts` has what the
+ * user writes.
  *
- *   types.ts                   what the user writes
  *   nodes.ts, host.ts          the turns of the nodes
  *   steps.ts                   the steps, and the text that replays them
  *   judge.ts, laws.ts          the laws
@@ -16,7 +16,7 @@ import { copyOf, NoJson, tagOf } from './json.ts';
 import type { Member } from './member.ts';
 import { Nodes, type Caller, type Trap } from './nodes.ts';
 import type { Move, Step } from './steps.ts';
-import type { Protocol, ProtocolFault } from './types.ts';
+import type { Protocol, ProtocolFault } from '#contracts/protocol.ts';
 
 const SETTLE_MS = 10_000;
 

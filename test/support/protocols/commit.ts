@@ -1,7 +1,7 @@
 /** Two-phase commit with presumed abort, for payments between accounts on two shards. */
 import type { Model } from '#reference/sim/linearizability/check.ts';
 import { answered, linearizable } from '#reference/sim/protocol/laws.ts';
-import type { Draw, ProtocolNode } from '#reference/sim/protocol/types.ts';
+import type { Draw, ProtocolNode } from '#contracts/protocol.ts';
 import { FAULTS, protocolOf, sampleOf } from './sample.ts';
 
 const CORRECT = ['correct'] as const;

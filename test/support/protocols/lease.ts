@@ -1,7 +1,7 @@
 /** A primary reads its own copy while it holds a lease. The backup grants the lease, and takes every write first. */
 import { registerFrom } from '#reference/sim/linearizability/register.ts';
 import { answered, linearizable } from '#reference/sim/protocol/laws.ts';
-import type { ProtocolNode } from '#reference/sim/protocol/types.ts';
+import type { ProtocolNode } from '#contracts/protocol.ts';
 import { FAULTS, protocolOf, readOrWrite, sampleOf, type ReadOrWrite } from './sample.ts';
 
 const CORRECT = ['correct'] as const;

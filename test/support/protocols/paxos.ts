@@ -1,6 +1,6 @@
 /** Single-decree Paxos, in which every node is a proposer, an acceptor and a learner. */
 import { answered } from '#reference/sim/protocol/laws.ts';
-import type { ProtocolNode } from '#reference/sim/protocol/types.ts';
+import type { ProtocolNode } from '#contracts/protocol.ts';
 import { FAULTS, protocolOf, sampleOf, THREE_NAMES } from './sample.ts';
 
 const CORRECT = ['correct'] as const;

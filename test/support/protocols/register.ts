@@ -1,7 +1,7 @@
 /** The ABD register: a client asks a majority of replicas for their versions, and then stores one on a majority. */
 import { registerFrom } from '#reference/sim/linearizability/register.ts';
 import { answered, linearizable } from '#reference/sim/protocol/laws.ts';
-import type { ProtocolNode } from '#reference/sim/protocol/types.ts';
+import type { ProtocolNode } from '#contracts/protocol.ts';
 import {
   FAULTS,
   protocolOf,

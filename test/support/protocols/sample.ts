@@ -1,10 +1,5 @@
 /** A sample is a small protocol with its laws, in variants that are correct and variants with one planted mistake. */
-import type {
-  Draw,
-  Protocol,
-  ProtocolFault,
-  ProtocolTypes,
-} from '#reference/sim/protocol/types.ts';
+import type { Draw, Protocol, ProtocolFault, ProtocolTypes } from '#contracts/protocol.ts';
 
 /** A protocol and the names of its variants. */
 export interface Sample {

@@ -1,10 +1,5 @@
 /** An observed-remove set: a state-based CRDT in which an add wins over a concurrent remove. */
-import type {
-  Draw,
-  ProtocolCall,
-  ProtocolNode,
-  ProtocolRun,
-} from '#reference/sim/protocol/types.ts';
+import type { Draw, ProtocolCall, ProtocolNode, ProtocolRun } from '#contracts/protocol.ts';
 import { FAULTS, protocolOf, sampleOf, THREE_NAMES } from './sample.ts';
 
 const CORRECT = ['correct', 'correct-timer-only'] as const;

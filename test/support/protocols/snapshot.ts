@@ -1,5 +1,5 @@
 /** Chandy and Lamport's snapshot of the money in three banks. It needs FIFO channels that lose nothing. */
-import type { Draw, ProtocolNode, ProtocolRun } from '#reference/sim/protocol/types.ts';
+import type { Draw, ProtocolNode, ProtocolRun } from '#contracts/protocol.ts';
 import { protocolOf, sampleOf, THREE_NAMES } from './sample.ts';
 
 const CORRECT = ['correct'] as const;

@@ -1,5 +1,5 @@
 /** Membership after SWIM, with probes, indirect probes, suspicion and incarnations. Each message carries the table. */
-import type { ProtocolNode } from '#reference/sim/protocol/types.ts';
+import type { ProtocolNode } from '#contracts/protocol.ts';
 import { FAULTS, protocolOf, sampleOf, THREE_NAMES } from './sample.ts';
 
 const CORRECT = ['correct'] as const;

@@ -27,11 +27,11 @@ export const Where = ({
   bench,
   where,
 }: BenchProps & { readonly where: SourceLine }): JSX.Element => {
-  const { file, symbol = '' } = where;
+  const { file, symbol = '', or = [] } = where;
   const line = bench.lineNow(where) ?? where.line;
   return (
     <button class="place" title="Go to this line" onClick={() => bench.goTo({ file, line })}>
-      {`${file}:${line} ${symbol}`}
+      {`${file}:${line} ${[symbol, ...or].join(' or ')}`}
     </button>
   );
 };

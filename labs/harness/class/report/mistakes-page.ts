@@ -36,14 +36,14 @@ const mistakeOf = ({ finding, mutants, students }: Misconception): string => {
 /** @param mistakes in one check, the most frequent first */
 const checkTalkOf = (mistakes: readonly Misconception[]): string => {
   const { lab, check, finding } = mistakes[0]!;
-  const { file, symbol } = check.place;
+  const { file, symbol, or = [] } = check.place;
   const left = mistakes.length - MISTAKES_MAX;
   const more = left > 0 ? `<li class="faint">${left} more in misconceptions.csv</li>` : '';
   // A question and its answer are those of one student.
   const example = check.question ? '' : exampleOf(finding);
   return `<section>
 <h3>${check.id} ${escaped(check.law)}</h3>
-<p><b>${counted(studentsIn(mistakes), 'student')}</b> failed here first: <code>${escaped(symbol)}</code> in <code>${escaped(file)}</code>. See “Common Mistakes” in the chapter of lab ${escaped(lab.number)}.</p>
+<p><b>${counted(studentsIn(mistakes), 'student')}</b> failed here first: <code>${escaped([symbol, ...or].join(' or '))}</code> in <code>${escaped(file)}</code>. See “Common Mistakes” in the chapter of lab ${escaped(lab.number)}.</p>
 <ul>${mistakes.slice(0, MISTAKES_MAX).map(mistakeOf).join('\n')}${more}</ul>
 ${example}
 </section>`;

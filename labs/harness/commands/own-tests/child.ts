@@ -27,11 +27,15 @@ const MARGIN_MS = 1_000;
 /** Vite writes every path with `/`. */
 const inKit = (file: string): string => join(ROOT, file).replaceAll('\\', '/');
 
-/** Reads files as grading does: a name with `#` is the kit's, and a text may be in UTF-16. */
+/** An entry point of the library, such as `murmuration-kit/sim`. */
+const LIBRARY = /^murmuration-kit\/(\w+)$/;
+
+/** Reads files as grading does: a name with `#` is the kit's, and a text may be in UTF-16. The library needs no build. */
 const asGraded: Vite.Plugin = {
   name: 'as graded',
   enforce: 'pre',
-  resolveId(name) {
+  resolveId(given) {
+    const name = given.replace(LIBRARY, '#reference/library/$1.ts');
     return name.startsWith('#') ? this.resolve(name, inKit('labs/given.ts')) : undefined;
   },
   load: (file) =>
@@ -66,12 +70,16 @@ const errorsOf = (file: TestModule) => [
   ...[...file.children.allTests('failed')].flatMap((test) => test.result().errors ?? []),
 ];
 
+/** The task of a `todo`. `explore` catches that error, and names it in the text of its failure. */
+const taskOf = (error: ReturnType<typeof errorsOf>[number]): string | undefined =>
+  error.name === 'Unfinished'
+    ? String(error['task'])
+    : /throws Unfinished: task (\S+)/.exec(error.message)?.[1];
+
 const outcomeOf = (files: readonly TestModule[], unhandled: readonly unknown[]): Outcome => {
-  const errors = files.flatMap(errorsOf);
-  if (unhandled.length > 0 || errors.some(({ name }) => name !== 'Unfinished')) {
-    return { kind: 'fail' };
-  }
-  const tasks = new Set(errors.map((error) => String(error['task'])));
+  const found = files.flatMap(errorsOf).map(taskOf);
+  if (unhandled.length > 0 || found.includes(undefined)) return { kind: 'fail' };
+  const tasks = new Set(found as string[]);
   return tasks.size === 0 ? { kind: 'pass' } : { kind: 'unfinished', tasks: [...tasks] };
 };
 

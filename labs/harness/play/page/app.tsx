@@ -23,6 +23,7 @@ import type { Beginning, PlayedSchedule, Whose } from '../world.ts';
 import { GOSSIP } from './gossip.ts';
 import { Links } from './links.tsx';
 import { News } from './news.tsx';
+import { protocolControls } from './protocol.ts';
 import { RAFT } from './raft.tsx';
 import { Steps } from './steps.tsx';
 import { Tray } from './tray.tsx';
@@ -60,7 +61,15 @@ const Board = ({
   beginning,
   played,
 }: AppProps & { readonly played: PlayedSchedule }) => {
-  const { guideOf, endingOf, Panel, ...controls } = played.recording.replicas ? RAFT : GOSSIP;
+  const turn = turnOf(view.turns);
+  const { replicas, cards } = played.recording;
+  const { guideOf, endingOf, Panel, ...controls } = cards
+    ? protocolControls(beginning, turn)
+    : replicas
+      ? RAFT
+      : GOSSIP;
+  // Where every message waits until it is moved, there is no delay to choose, and no link to cut.
+  const decisions = DECISIONS.filter(([decision]) => !cards || decision !== 'late');
   /** What is chosen belongs to one answer of the server: with the next one it is over. */
   const [shownEnd, showEndOf] = useState<PlayedSchedule>();
   const showsEnding = shownEnd === played;
@@ -81,7 +90,6 @@ const Board = ({
   const at = chosen?.of === recording ? chosen.at : first;
   const choose = (place: number): void => setChosen({ of: recording, at: place });
 
-  const turn = turnOf(view.turns);
   const moment = moments[at]!;
   /** Where somebody who goes back does something else; from the end on, everything is appended. */
   const from = showsEnding || at === last ? turn.length : moment.steps;
@@ -89,7 +97,7 @@ const Board = ({
 
   /** Of a message of the past: what else could have become of it. */
   const amendments =
-    showsEnding || !['say', 'hear', 'miss'].includes(moment.kind)
+    showsEnding || cards || !['say', 'hear', 'miss'].includes(moment.kind)
       ? []
       : amendmentsOf(recording.events, turn, moment.event);
   const amending = DECISIONS.flatMap(([decision, label, key]): ButtonAction[] => {
@@ -108,7 +116,7 @@ const Board = ({
   const decide = (event: number): readonly ButtonAction[] => {
     const letter = waiting.find((each) => each.event === event);
     if (!letter || showsEnding) return [];
-    return DECISIONS.map(([decision, label, key]) => ({
+    return decisions.map(([decision, label, key]) => ({
       ...(decision === 'pass'
         ? {
             label: `${label} to ${letter.to}`,
@@ -174,7 +182,7 @@ const Board = ({
         { label: 'Undo', key: 'z', off: !view.canUndo, run: () => void session.undo() },
       ]}
       tray={
-        recording.replicas &&
+        (replicas ?? cards) &&
         !showsEnding && (
           <Tray
             waiting={waiting}
@@ -183,7 +191,7 @@ const Board = ({
             actions={
               marked
                 ? decide(marked.event)
-                : DECISIONS.map(([, label]) => ({ label, off: true, run() {} }))
+                : decisions.map(([, label]) => ({ label, off: true, run() {} }))
             }
           />
         )
@@ -210,7 +218,7 @@ const Board = ({
               choose={(place) => void session.playWith(WHOSE[place]!)}
             />
             {recording.finding && overview}
-            <Links nodes={moment.nodes} act={act} />
+            {!cards && <Links nodes={moment.nodes} act={act} />}
             {Panel && <Panel recording={played.recording} from={from} act={act} />}
             {!recording.finding && overview}
             <Steps

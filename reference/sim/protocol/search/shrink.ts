@@ -64,8 +64,8 @@ function* candidates(best: () => World): Generator<readonly Step[]> {
   }
 }
 
-const shrinkSteps = (failing: World): World => {
-  let [best, eventsLeft] = [failing, EVENTS_MAX];
+const shrinkSteps = (failing: World, eventsMax: number): World => {
+  let [best, eventsLeft] = [failing, eventsMax];
   for (let before; before !== best;) {
     before = best;
     for (const steps of candidates(() => best)) {
@@ -78,11 +78,11 @@ const shrinkSteps = (failing: World): World => {
   return best;
 };
 
-export const shrink = (failing: World): World => {
-  const small = shrinkSteps(failing);
+export const shrink = (failing: World, eventsMax = EVENTS_MAX): World => {
+  const small = shrinkSteps(failing, eventsMax);
   const needsCalm = !small.endsInTurn || small.broken!.law === COMES_TO_REST;
   if (needsCalm || small.steps.at(-1)?.verb !== 'calm') return small;
   // A safety law that breaks after the faults have ended needs only a few of the messages that `calm` delivers.
   const unfolded = playSteps(small, playSteps(small, small.steps, true).singleSteps);
-  return failing.broken!.isSameAs(unfolded.broken) ? shrinkSteps(unfolded) : small;
+  return failing.broken!.isSameAs(unfolded.broken) ? shrinkSteps(unfolded, eventsMax) : small;
 };

@@ -4,7 +4,7 @@
  */
 import { pickFrom, type Chance } from '../chance.ts';
 import type { Member } from '../member.ts';
-import type { Draw } from '../types.ts';
+import type { Draw } from '#contracts/protocol.ts';
 import { operationJson } from '../world.ts';
 
 const TRIES_MAX = 8;

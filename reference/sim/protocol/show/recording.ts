@@ -1,5 +1,5 @@
-/** A failing run as a recording, from which `picture/` draws it. */
-import type { Card, Event, Happening, Recording } from '#reference/picture/recording.ts';
+/** A run as a recording, from which `picture/` draws it. */
+import type { Card, Event, Found, Happening, Recording } from '#reference/picture/recording.ts';
 import type { Cause, Effect, Message } from '../events.ts';
 import { tagOf, valueLines, valueText } from '../json.ts';
 import type { World } from '../world.ts';
@@ -23,7 +23,7 @@ const fatesIn = (causes: readonly (Cause | Effect | undefined)[]): ReadonlyMap<M
   );
 
 const breaksAlways = ({ subject, broken }: World): boolean =>
-  Object.hasOwn(subject.protocol.always ?? {}, broken!.law);
+  broken !== undefined && Object.hasOwn(subject.protocol.always ?? {}, broken.law);
 
 /** The nodes that take part, because the others would only take room. A law that reads views is about all nodes. */
 const namesIn = (world: World, { turns }: Story): readonly string[] => {
@@ -32,9 +32,36 @@ const namesIn = (world: World, { turns }: Story): readonly string[] => {
   return breaksAlways(world) && kept.length > 0 ? kept : world.nodes.names;
 };
 
-export const recordingOf = (world: World): Recording => {
-  const story = storyOf(world);
-  const names = namesIn(world, story);
+/** `lastTurn` has the place of that turn among the events, and its node. */
+const foundIn = (
+  world: World,
+  events: readonly Event[],
+  lastTurn: { readonly at: number; readonly node: string | undefined },
+): Found => {
+  const { message: headline, saw, where } = world.broken!;
+  // Laws see answers and outputs, so the last of these in the turn is what breaks one.
+  const seenAt = events.findLastIndex(
+    (event) => event.on === 'return' || (event.on === 'act' && event.reaction.effect === 'emit'),
+  );
+  const isSeen = seenAt >= lastTurn.at && breaksAlways(world);
+  const { node } = lastTurn;
+  return {
+    headline,
+    ...(saw !== undefined && { saw }),
+    // People pass pages on, so a page names no folder.
+    ...(where !== undefined && { where: where.replace(/^.*[\\/]/, '') }),
+    ...(world.endsInTurn &&
+      node && { about: { node, event: isSeen ? seenAt : events.length - 1 } }),
+  };
+};
+
+/**
+ * A run that is played by hand shows every node and every message. It has `stepsAt`: for each step of its schedule, the
+ * number of the world's events before it.
+ */
+export const recordingOf = (world: World, stepsAt?: readonly number[]): Recording => {
+  const story = storyOf(world, stepsAt !== undefined);
+  const names = stepsAt ? world.nodes.names : namesIn(world, story);
   const cards = new Map<string, Card>(names.map((name) => [name, { view: [] }]));
   for (const { node, effects } of story.starts)
     if (cards.has(node)) cards.set(node, effects.reduce(cardAfter, { view: [] }));
@@ -95,6 +122,8 @@ export const recordingOf = (world: World): Recording => {
     } else if (effect.on === 'crash') {
       const words = `${node} crashes before its next action`;
       add({ on: 'step', step: `stop ${node}`, words, stopped: [node] });
+    } else if (effect.on === 'print') {
+      add({ on: 'print', node, text: effect.text });
     } else if (effect.on === 'answer') {
       const text = effect.value === undefined ? '' : valueText(effect.value);
       add({ on: 'return', node, text, invokedAt: places.get(effect.invokedAt)! });
@@ -109,22 +138,22 @@ export const recordingOf = (world: World): Recording => {
   const addGap = (place: number): void => {
     if (place === story.gap?.before) add({ on: 'step', step: 'gap', words: story.gap.words });
   };
+  const stepStarts: number[] = [];
+  const noteSteps = (until: number): void => {
+    while ((stepsAt?.[stepStarts.length] ?? Infinity) <= until) stepStarts.push(events.length);
+  };
   let lastTurnAt = 0;
   for (const [place, turn] of story.turns.entries()) {
     addGap(place);
+    noteSteps(turn.at);
     [atMs, lastTurnAt] = [turn.atMs, events.length];
     if (turn.cause) places.set(turn.at, add(happeningOf(turn.node, turn.cause)));
     for (const effect of turn.effects) addEffect(turn.node, effect);
   }
   addGap(story.turns.length);
+  noteSteps(world.nodes.events.length);
 
-  const { message: headline, saw, where } = world.broken!;
-  // Laws see answers and outputs, so the last of these in the turn is what breaks one.
-  const seenAt = events.findLastIndex(
-    (event) => event.on === 'return' || (event.on === 'act' && event.reaction.effect === 'emit'),
-  );
-  const isSeen = seenAt >= lastTurnAt && breaksAlways(world);
-  const node = story.turns.at(-1)?.node;
+  const lastTurn = { at: lastTurnAt, node: story.turns.at(-1)?.node };
   return {
     format: 'run/1',
     title: 'The smallest failing run',
@@ -133,13 +162,7 @@ export const recordingOf = (world: World): Recording => {
     written: {},
     events,
     endMs: world.nodes.nowMs,
-    finding: {
-      headline,
-      ...(saw !== undefined && { saw }),
-      // People pass pages on, so a page names no folder.
-      ...(where !== undefined && { where: where.replace(/^.*[\\/]/, '') }),
-      ...(world.endsInTurn &&
-        node && { about: { node, event: isSeen ? seenAt : events.length - 1 } }),
-    },
+    ...(stepsAt && { stepStarts }),
+    ...(world.broken && { finding: foundIn(world, events, lastTurn) }),
   };
 };

@@ -34,6 +34,8 @@ export const causeText = (node: string, cause: Cause): string => {
     }
     case 'lose':
       return `${valueText(cause.message.body)} from ${cause.message.from} to ${node} is lost`;
+    case 'skip':
+      return `"${cause.step}" is skipped: ${cause.reason}`;
     case 'request':
       return `${node} is asked: ${valueText(cause.value)}`;
     case 'timer':
@@ -59,6 +61,7 @@ export const causeText = (node: string, cause: Cause): string => {
 /** What follows the name of the node. */
 export const effectText = (effect: Effect): string => {
   if (effect.on === 'crash') return 'crashes';
+  if (effect.on === 'print') return `prints: ${effect.text}`;
   if (effect.on === 'send')
     return `sends ${valueText(effect.message.body)} to ${effect.message.to}`;
   if (effect.on === 'answer' && effect.value === undefined) return 'answers';
@@ -67,7 +70,7 @@ export const effectText = (effect: Effect): string => {
 };
 
 const isEffect = (what: Cause | Effect): what is Effect =>
-  isAction(what) || what.on === 'crash' || what.on === 'view';
+  isAction(what) || what.on === 'crash' || what.on === 'view' || what.on === 'print';
 
 const turnsOf = (events: readonly Event[]): Turn[] => {
   const turns: Turn[] = [];
@@ -87,7 +90,11 @@ const has = ({ effects }: Turn, ...kinds: Effect['on'][]): boolean =>
   effects.some(({ on }) => kinds.includes(on));
 
 /** The steps of the run with the timers that they depend on, its last turn, and the last change of each node's card. */
-const neededIn = (turns: readonly Turn[], endsInTurn: boolean): ReadonlySet<Turn> => {
+const neededIn = (
+  turns: readonly Turn[],
+  endsInTurn: boolean,
+  hasAllTimers: boolean,
+): ReadonlySet<Turn> => {
   const calmAt = turns.findLast(({ cause }) => cause?.on === 'calm')?.at ?? Infinity;
   const early = turns.filter(({ at }) => at <= calmAt);
   const moved = new Set(early.map(({ cause }) => cause && 'message' in cause && cause.message));
@@ -97,6 +104,7 @@ const neededIn = (turns: readonly Turn[], endsInTurn: boolean): ReadonlySet<Turn
   return new Set([
     ...early.filter(
       (turn) =>
+        hasAllTimers ||
         turn.cause?.on !== 'timer' ||
         has(turn, 'answer', 'emit', 'crash') ||
         sentIn(turn).some((message) => moved.has(message)),
@@ -107,15 +115,16 @@ const neededIn = (turns: readonly Turn[], endsInTurn: boolean): ReadonlySet<Turn
   ]);
 };
 
-export const storyOf = ({ nodes, endsInTurn }: World): Story => {
+/** With `hasAllTimers`, no turn is left out before the faults end. */
+export const storyOf = ({ nodes, endsInTurn }: World, hasAllTimers = false): Story => {
   const all = turnsOf(nodes.events);
   const isLast = (turn: Turn): boolean => endsInTurn && turn === all.at(-1);
   const isPlainStart = (turn: Turn): boolean =>
-    turn.cause?.on === 'start' && !has(turn, 'send', 'emit', 'crash') && !isLast(turn);
+    turn.cause?.on === 'start' && !has(turn, 'send', 'emit', 'crash', 'print') && !isLast(turn);
   const isIdle = (turn: Turn): boolean =>
     turn.cause?.on === 'timer' && turn.effects.length === 0 && !isLast(turn);
   const told = all.filter((turn) => !isPlainStart(turn) && !isIdle(turn));
-  const needed = neededIn(told, endsInTurn);
+  const needed = neededIn(told, endsInTurn, hasAllTimers);
   const seen = new Set<string>();
   const isShown = (turn: Turn): boolean => {
     if (needed.has(turn)) return true;

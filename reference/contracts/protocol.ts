@@ -1,4 +1,7 @@
-/** What a user of `explore` writes: the code of nodes, the faults that they survive, and the laws that they keep. */
+/**
+ * Any protocol, as `explore` and lab 16 take it: the code of nodes, the faults that they survive, and the laws that they
+ * keep. The node does not use it.
+ */
 
 /** The data of one kind of node. Declare those that it uses. All of them are copied as JSON. */
 export interface ProtocolTypes {

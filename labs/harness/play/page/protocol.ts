@@ -1,0 +1,42 @@
+/** The controls of every lab on the world of `explore`: requests and crashes for each node. */
+import type { ButtonAction } from '#reference/picture/page/view.tsx';
+import type { Recording } from '#reference/picture/recording.ts';
+import { capital } from '#reference/picture/sentences.ts';
+import { operationText, withNumbers } from '../../protocol-world/operations.ts';
+import { lettersOf } from '../letters.ts';
+import type { Turn } from '../turns.ts';
+import type { Beginning } from '../world.ts';
+import type { Controls } from './controls.ts';
+
+const guideOf = (recording: Recording): string =>
+  lettersOf(recording).length > 0
+    ? 'Deliver, lose or double a message. One that you leave alone is late. Or make another request first.'
+    : 'Make a request with the buttons of a node, stop a node, or let time pass.';
+
+/** Each new request has a number that no earlier one has, so its effect can be told apart. */
+const nextNumber = (turn: Turn): number => {
+  const words = turn.filter((step) => step.startsWith('ask ')).flatMap((step) => step.split(' '));
+  return 1 + Math.max(0, ...words.map(Number).filter(Number.isFinite));
+};
+
+export const protocolControls = ({ operations = {} }: Beginning, turn: Turn): Controls => ({
+  guideOf,
+  endingOf: () =>
+    'The faults end: stopped nodes restart, and all messages arrive. Every request must get its answer.',
+  waits: (act) => [{ label: 'Wait 1 s', key: '1', run: () => act('wait 1') }],
+  ofNode({ name, runs }, act) {
+    const action = (label: string, step: string, off = false): ButtonAction => ({
+      label,
+      name: `${label}: ${name}`,
+      off,
+      run: () => act(step),
+    });
+    const requests = (operations[name] ?? []).map((example) =>
+      operationText(withNumbers(example, () => nextNumber(turn))),
+    );
+    return [
+      ...requests.map((words) => action(capital(words, []), `ask ${name} ${words}`, !runs)),
+      runs ? action('Stop', `stop ${name}`) : action('Restart', `restart ${name}`),
+    ];
+  },
+});

@@ -1,0 +1,45 @@
+/** The play of every lab on the world of `explore`. Steps are judged as they stand, and then after a `calm`. */
+import type { Check } from '#checkpoint';
+import type { Observed } from '../protocol-world/checks.ts';
+import { namesIn, operationsOf } from '../protocol-world/cluster.ts';
+import type { Scripted } from '../protocol-world/inputs.ts';
+import type { OwnSchedules } from '../protocol-world/own.ts';
+import { HOLD } from '../protocol-world/run.ts';
+import { isStep, lineOf, whyTooLongToPlay, type Schedule } from '../protocol-world/schedule.ts';
+import type { Rules } from './rules.ts';
+import type { Turn } from './turns.ts';
+
+export const protocolRules = (
+  labName: string,
+  own: OwnSchedules,
+  { cluster: name, steps: first, seed }: Schedule = own.opening,
+): Rules<Scripted, Observed> => {
+  const cluster = own.clusters.find((each) => each.name === name)!;
+  const names = namesIn(cluster);
+  const inputOf = (steps: Turn): Scripted => ({ cluster: name, steps, seed, isByHand: true });
+  const withEnding = (steps: Turn): readonly Turn[] => [steps, [...steps, 'calm']];
+  const cards = Object.fromEntries(names.map((node) => [node, { view: [] }]));
+  return {
+    names,
+    steps: [HOLD, ...first],
+    operations: Object.fromEntries(names.map((node) => [node, operationsOf(cluster, node)])),
+    checkpoint: `labs/${labName}/checkpoint.ts`,
+    playCheck: { ...own.check, judge: () => undefined } satisfies Check,
+    seenIn: (run) => ({ run }),
+    own,
+    emptyRun: { recording: { format: 'run/1', names, cards, written: {}, events: [], endMs: 0 } },
+    isStep: (text) => text === HOLD || isStep(cluster, text),
+    whyTooLong: whyTooLongToPlay,
+    inputOf,
+    recordingOf: ({ recording }) => recording!,
+    trialsOf: (steps) =>
+      withEnding(steps).map((each) => ({ schedule: inputOf(each), goesOn: each !== steps })),
+    testsOf: (steps) =>
+      withEnding(steps.filter((step) => step !== HOLD)).map((each) => ({
+        cluster: name,
+        steps: each,
+        seed,
+      })),
+    lineOf: (schedule) => lineOf(own.clusters, schedule),
+  };
+};

@@ -1,0 +1,162 @@
+/**
+ * Makes the checks of a lab on the world of `explore`, from scenes and laws. Each comes with shrinking, a token, a
+ * replay and a picture.
+ *
+ *   cluster.ts, laws.ts        what a lab declares
+ *   schedule.ts, perform.ts    the steps of a scene, with operations.ts
+ *   inputs.ts, search.ts       scenes and random runs as the inputs of a check
+ *   run.ts, subject.ts         one run of the learner's code
+ *   finding.ts, trace.ts       what a failure says
+ *   own.ts                     the learner's own schedules, and `play`
+ *
+ * The laws are judged in the child, unlike those of other labs, because shrinking a random run needs them there.
+ */
+import {
+  check,
+  type Check,
+  type CheckDefinition,
+  type Figure,
+  type Finding,
+  type Parts,
+} from '#checkpoint';
+import type { ProtocolFault, ProtocolNode } from '#contracts/protocol.ts';
+import { counted } from '#reference/terminal/printable.ts';
+import { quietly } from '../world/hearing.ts';
+import type { Cluster } from './cluster.ts';
+import { LawDefect } from './finding.ts';
+import {
+  sceneInputs,
+  scheduleIn,
+  smallerSchedules,
+  writtenInputs,
+  type Input,
+  type Scene,
+} from './inputs.ts';
+import { play, type Costs, type Run } from './run.ts';
+import { lineOf, type Schedule } from './schedule.ts';
+import { findingIn, scheduleOf } from './search.ts';
+import type { CodeOf } from './subject.ts';
+
+/** Most of the first hundred runs of a search are tiny. Scenes have done their work, so only a few are played. */
+const FIRST_RUN = 84;
+/** A longer schedule does not fit into a token, so its failure keeps the token of its random run. */
+const SPELLED_LETTERS_MAX = 120;
+
+export interface Task extends Pick<
+  CheckDefinition<never, never>,
+  'id' | 'law' | 'points' | 'hints'
+> {
+  /** The simplest first. A program that lacks the idea of the lab should fail one that has no control. */
+  readonly scenes: readonly Scene[];
+  /** Random runs with these faults follow the scenes, in each cluster in turn. */
+  readonly search?: { readonly faults: readonly ProtocolFault[]; readonly runs: number };
+  /** The price of the learner's decision, from the costs of these schedules. */
+  readonly figure?: {
+    readonly schedules: readonly string[];
+    readonly of: (costs: readonly Costs[]) => Figure;
+  };
+}
+
+/** A random run that is not shown has only its finding. */
+export interface Observed extends Partial<Run> {
+  /** The steps of a random run that is shown. */
+  readonly schedule?: Schedule;
+  readonly failsControl?: boolean;
+  /** What a law has thrown. */
+  readonly defect?: string;
+}
+
+const observeIn = (cluster: Cluster, codeOf: CodeOf, input: Input): Observed => {
+  if ('run' in input && !input.isShown) {
+    const finding = findingIn(cluster, codeOf, input);
+    return finding ? { finding } : {};
+  }
+  if (!('run' in input)) return play(cluster, codeOf, input, input.isByHand);
+  const schedule = scheduleOf(cluster, codeOf, input);
+  return { ...play(cluster, codeOf, schedule), schedule };
+};
+
+/** Each start of a node gets a copy of the code, as a process would. */
+const observe = (clusters: readonly Cluster[], load: () => Parts, input: Input): Observed => {
+  const observeOne = (each: Input): Observed => {
+    const cluster = clusters.find(({ name }) => name === each.cluster)!;
+    const part = cluster.file.replace(/\.ts$/, '');
+    return observeIn(cluster, (role) => quietly(load)[part]![role] as ProtocolNode, each);
+  };
+  try {
+    const observed = observeOne(input);
+    const control = observed.finding && 'control' in input && input.control;
+    if (!control) return observed;
+    return { ...observed, failsControl: quietly(() => observeOne(control)).finding !== undefined };
+  } catch (error) {
+    if (error instanceof LawDefect) return { defect: error.message };
+    throw error;
+  }
+};
+
+/**
+ * The check of one task. A slip costs once: a scene whose control fails too, or a random run, is left out if one of the
+ * `earlier` checks fails.
+ */
+export const checkOf = (
+  clusters: readonly Cluster[],
+  { scenes, search, figure, ...stated }: Task,
+  earlier: readonly string[] = [],
+): Check => {
+  const { faults = [], runs = 0 } = search ?? {};
+  const written = writtenInputs(clusters, scenes, faults);
+  const inputText = (input: Input): string =>
+    'run' in input ? `${input.cluster}: random run ${input.run}` : lineOf(clusters, input);
+  const [{ file, roles }] = clusters as [Cluster];
+  const [symbol, ...or] = Object.keys(roles) as [string];
+  return check<Input, Observed>({
+    ...stated,
+    place: { file, symbol, ...(or.length > 0 && { or }) },
+    inputs({ random }) {
+      const seed = random.integer(1_000_000);
+      return [
+        ...sceneInputs(clusters, scenes),
+        ...Array.from({ length: runs }, (_, place) => {
+          const cluster = clusters[place % clusters.length]!.name;
+          return { cluster, faults, seed, run: FIRST_RUN + place };
+        }),
+      ];
+    },
+    observe: (parts, input, _others, load = () => parts) => observe(clusters, load, input),
+    judge(input, { finding, schedule, defect }): Finding | undefined {
+      if (defect !== undefined) throw new Error(defect);
+      return finding && { ...finding, input: inputText(schedule ?? input) };
+    },
+    causes: ({ input, observation }) =>
+      'run' in input || observation?.failsControl ? earlier.map((id) => ({ check: id })) : [],
+    smaller(input, { schedule } = {}) {
+      if (!('run' in input)) return smallerSchedules(input);
+      if (!schedule) return [{ ...input, isShown: true }];
+      const letters = written.write(schedule)!.reduce((sum, each) => sum + (each < 16 ? 1 : 2), 0);
+      return letters <= SPELLED_LETTERS_MAX ? [schedule] : [];
+    },
+    written,
+    inputText,
+    describe: (_, { lines = [] }) => lines,
+    recording: (_, { recording }) => recording!,
+    proves: (count) =>
+      `${counted(count - runs, 'scene')}${runs > 0 ? ` and ${counted(runs, 'random run')}` : ''}`,
+    ...(figure && {
+      figureInputs: () => figure.schedules.map((line) => scheduleIn(clusters, line)),
+      figure: (observations) => figure.of(observations.map(({ costs }) => costs!)),
+    }),
+  });
+};
+
+/** The checks of a lab's tasks, in their order. A scene that names no cluster is played in the first. */
+export const protocolChecks = (
+  clusters: readonly Cluster[],
+  tasks: readonly Task[],
+): readonly Check[] =>
+  tasks.map((task, place) =>
+    checkOf(
+      clusters,
+      task,
+      tasks.slice(0, place).map(({ id }) => id),
+    ),
+  );

@@ -1,0 +1,37 @@
+/** What a lab says about its nodes: their roles, what users ask of them, the faults that they survive, and the laws. */
+import type { Finding } from '#checkpoint';
+import type { ProtocolFault, ProtocolRole, ProtocolRun } from '#contracts/protocol.ts';
+import type { Operation } from './operations.ts';
+
+/** A role as `explore` takes it. Its code is what the learner's file exports under the name of the role. */
+export interface Role extends Omit<ProtocolRole, 'code'> {
+  /** An example of each request. Without `request`, a search picks from these, and gives each number a new value. */
+  readonly operations?: readonly Operation[];
+}
+
+/** Returns what is wrong with a run. It never sees a message, so it cannot fail a design with other messages. */
+export type Law = (run: ProtocolRun) => Finding | undefined;
+
+export interface Cluster {
+  /** How a schedule begins, in lower case: `3 replicas`. */
+  readonly name: string;
+  /** The learner's file that exports the roles. */
+  readonly file: string;
+  readonly roles: { readonly [name: string]: Role };
+  /** Besides these, messages can always be late, and overtake each other. */
+  readonly faults: readonly ProtocolFault[];
+  /** Safety laws, which hold wherever a run is cut off. The first one that is broken is reported. */
+  readonly always: readonly Law[];
+  /** Liveness laws, which are judged only if the last step is `calm`. */
+  readonly eventually?: readonly Law[];
+}
+
+export const namesIn = ({ roles }: Cluster): string[] =>
+  Object.values(roles).flatMap(({ names }) => names);
+
+/** The name of the role of this node. */
+export const roleOf = ({ roles }: Cluster, node: string): string | undefined =>
+  Object.keys(roles).find((role) => roles[role]!.names.includes(node));
+
+export const operationsOf = (cluster: Cluster, node: string): readonly Operation[] =>
+  cluster.roles[roleOf(cluster, node) ?? '']?.operations ?? [];

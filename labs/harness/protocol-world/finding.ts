@@ -1,0 +1,73 @@
+/** Says why a run has failed, and which roles can be at fault. */
+import type { Finding, Place } from '#checkpoint';
+import { COMES_TO_REST, Misuse } from '#reference/sim/protocol/broken.ts';
+import type { World } from '#reference/sim/protocol/world.ts';
+import { roleOf, type Cluster } from './cluster.ts';
+import { Breach } from './subject.ts';
+
+/** The grader has its own words for these errors. */
+const LEFT_TO_GRADER: readonly unknown[] = ['Unfinished', 'Forbidden', 'NotExported'];
+
+/** A law of the lab has thrown. That is no mistake of the learner. */
+export class LawDefect extends Error {}
+
+/**
+ * Messages are the learner's own, so nothing can stand in for one role to clear it. Every role that has taken part is
+ * named, that of the node in question first.
+ */
+const placeOf = ({ nodes }: World, cluster: Cluster, node: string | undefined): Place => {
+  const active = nodes.events.filter(({ what: { on } }) => on === 'receive' || on === 'send');
+  const names = [node, ...active.map((event) => event.node)];
+  const roles = new Set(names.flatMap((name) => roleOf(cluster, name ?? '') ?? []));
+  const [symbol, ...or] = roles.size > 0 ? [...roles] : Object.keys(cluster.roles);
+  return { file: cluster.file, symbol: symbol!, ...(or.length > 0 && { or }) };
+};
+
+const thrownFinding = (thrown: unknown, node: string): Finding => {
+  if (thrown instanceof Misuse) {
+    return {
+      diagnosis: 'misuses-host',
+      headline: `The code of ${node} does what no node may do`,
+      saw: `it ${thrown.message}`,
+      expected: 'a node as #contracts/protocol.ts describes it',
+      because: 'the host cannot carry that out',
+    };
+  }
+  return {
+    diagnosis: 'throws',
+    headline: `The code of ${node} throws an error`,
+    saw: String(thrown).slice(0, 400),
+    expected: 'no error',
+    because: 'a node must cope with any of its messages, at any moment',
+  };
+};
+
+/** Throws the error of a task that is not written, and `LawDefect`. */
+export const findingOf = (world: World, cluster: Cluster): Finding | undefined => {
+  if (!world.broken) return undefined;
+  const { law, saw = '', cause } = world.broken;
+  if (cause instanceof Breach) {
+    const { finding } = cause;
+    return { place: placeOf(world, cluster, finding.about?.node), ...finding };
+  }
+  if (law === COMES_TO_REST) {
+    return {
+      diagnosis: 'endless',
+      headline: 'The nodes never come to rest',
+      saw,
+      expected: 'every exchange of messages ends',
+      because: 'nobody has asked for anything new',
+      place: placeOf(world, cluster, undefined),
+    };
+  }
+  const { always, eventually } = world.subject.protocol;
+  if (Object.hasOwn({ ...always, ...eventually }, law)) throw new LawDefect(saw);
+  const { name, stack } = Object(cause) as Partial<Error>;
+  if (LEFT_TO_GRADER.includes(name)) throw cause;
+  const { node } = world.nodes.events.at(-1)!;
+  return {
+    ...thrownFinding(cause, node),
+    place: { file: cluster.file, symbol: roleOf(cluster, node)! },
+    ...(typeof stack === 'string' && { stack }),
+  };
+};

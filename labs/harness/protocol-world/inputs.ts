@@ -1,0 +1,103 @@
+/** The inputs of a check: scenes and random runs. This file makes them, shrinks them, and keeps them in tokens. */
+import type { Kept } from '#checkpoint';
+import { Fault } from '#contracts/faults.ts';
+import { inPieces } from '../world/schedules-file.ts';
+import { namesIn, type Cluster } from './cluster.ts';
+import { lineOf, readLine, VERBS, type Schedule } from './schedule.ts';
+import type { RandomRun } from './search.ts';
+
+/**
+ * A schedule as a line. The fault that the check is about stands in brackets: `[stop s1]`, or `[stop s1|wait 1]` if other
+ * steps take its place in the _control_, which is the same story without that fault. If the control fails too, the scene
+ * shows the mistake of an earlier check. A scene without brackets always counts.
+ */
+export type Scene = string;
+
+const FAULT = /\[([^|\]]*)\|?([^\]]*)\]/g;
+
+export interface Scripted extends Schedule {
+  readonly control?: Schedule;
+  /** The place of the scene that it comes from, and the choice at each step of shrinking. */
+  readonly path?: readonly number[];
+  readonly isByHand?: boolean;
+}
+
+export interface Searched extends RandomRun {
+  /** It is shrunk, and played for showing. */
+  readonly isShown?: boolean;
+}
+
+export type Input = Scripted | Searched;
+
+/** Throws if the author of a lab has mistyped a line. */
+export const scheduleIn = (clusters: readonly Cluster[], line: string): Schedule => {
+  const schedule = readLine(clusters, line);
+  if (typeof schedule === 'string') throw new Error(`the scene "${line}": ${schedule}`);
+  return schedule;
+};
+
+export const sceneInputs = (clusters: readonly Cluster[], scenes: readonly Scene[]): Scripted[] =>
+  scenes.map((scene, place) => ({
+    ...scheduleIn(clusters, scene.replaceAll(FAULT, '$1')),
+    ...(scene.includes('[') && { control: scheduleIn(clusters, scene.replaceAll(FAULT, '$2')) }),
+    path: [place],
+  }));
+
+/** Without the last step, which may be a `calm` that is not needed; then without two steps in a row, or one. */
+export const smallerSchedules = ({ cluster, steps, seed, path }: Scripted): Scripted[] => {
+  const cuts = [2, 1].flatMap((length) =>
+    steps.slice(length - 1).map((_, at) => steps.toSpliced(at, length)),
+  );
+  return [
+    ...(seed === 0 ? [] : [{ steps, seed: 0 }]),
+    ...[steps.slice(0, -1), ...cuts].map((fewer) => ({ steps: fewer, seed })),
+  ].map((smaller, choice) => ({ cluster, ...smaller, ...(path && { path: [...path, choice] }) }));
+};
+
+const noInput = (): Fault =>
+  new Fault('usage', 'this token holds no schedule: it comes from another version of the kit');
+
+/** A scene and a random run have short tokens. Any other schedule is spelled out. */
+export const writtenInputs = (
+  clusters: readonly Cluster[],
+  scenes: readonly Scene[],
+  faults: RandomRun['faults'],
+): Kept<Input> => {
+  // The first number is the place of a scene, or one of these two.
+  const [randomRun, line] = [scenes.length, scenes.length + 1];
+  const names = [...new Set(clusters.flatMap(namesIn))].map((name) => ` ${name}`);
+  const kinds = clusters
+    .flatMap(({ roles }) => Object.values(roles).flatMap(({ operations = [] }) => operations))
+    .map(({ kind }) => ` ${kind}`);
+  const verbs = VERBS.map((verb) => `, ${verb}`);
+  const pieces = inPieces([
+    ...new Set([...names, ...kinds, ...verbs]),
+    ...clusters.map(({ name }) => name),
+  ]);
+  return {
+    write(input) {
+      if ('run' in input) {
+        const cluster = clusters.findIndex(({ name }) => name === input.cluster);
+        return [randomRun, cluster, input.seed, input.run];
+      }
+      return input.path ?? [line, ...pieces.write(lineOf(clusters, input))];
+    },
+    read([first = 0, ...numbers]) {
+      if (first === randomRun) {
+        const [place = 0, seed = 0, run = 0] = numbers;
+        const cluster = clusters[place]?.name;
+        if (cluster === undefined) throw noInput();
+        return { cluster, faults, seed, run, isShown: true };
+      }
+      const input =
+        first === line
+          ? readLine(clusters, pieces.read(numbers))
+          : numbers.reduce(
+              (larger, choice) => larger && smallerSchedules(larger)[choice],
+              sceneInputs(clusters, scenes)[first],
+            );
+      if (typeof input !== 'object') throw noInput();
+      return input;
+    },
+  };
+};

@@ -1,0 +1,114 @@
+/** Takes one step of a schedule in the world of `explore`. A message waits in the network until a step moves it. */
+import { endless } from '#reference/sim/protocol/broken.ts';
+import type { Message } from '#reference/sim/protocol/events.ts';
+import type { World } from '#reference/sim/protocol/world.ts';
+import { operationsOf, type Cluster } from './cluster.ts';
+import { readOperation } from './operations.ts';
+
+/** The time that a message takes during `release`. */
+const HOP_MS = 10;
+/** After the last answer, `release` goes on for so many hops, because some designs send for ever. */
+const LAST_HOPS = 10;
+/** How long a round waits for a node that asks some of its peers only after a timeout. */
+const TIMEOUT_MS_MAX = 4_000;
+const ROUNDS_MAX = 4;
+
+export const between = (messages: readonly Message[], from: string, to: string): Message[] =>
+  messages.filter((message) => message.from === from && message.to === to);
+
+/** Moves a message, unless the cluster does not have that fault. */
+const move = (world: World, verb: 'pass' | 'lose' | 'copy', { from, to, serial }: Message) =>
+  world.perform({ verb, from, to, serial });
+
+const isBusy = (world: World, node: string): boolean => world.nodes.named(node)!.open.length > 0;
+
+/** The nodes that this one has sent to since a request or a message last made it send. A timer only goes on with that. */
+const askedBy = ({ nodes: { events } }: World, node: string): readonly string[] => {
+  const sent = events.flatMap(({ what }) =>
+    what.on === 'send' && what.message.from === node ? [what.message] : [],
+  );
+  const since = sent.findLast(({ turnAt }) => events[turnAt]!.what.on !== 'timer')?.turnAt ?? 0;
+  return sent.filter(({ sentAt }) => sentAt > since).map(({ to }) => to);
+};
+
+/** One round trip between a node and these peers. */
+const round = (world: World, node: string, peers: readonly string[]): void => {
+  const { nodes } = world;
+  const untilMs = nodes.nowMs + TIMEOUT_MS_MAX;
+  while (isBusy(world, node) && peers.some((peer) => !askedBy(world, node).includes(peer))) {
+    const dueMs = Math.min(...nodes.named(node)!.timers.values());
+    if (dueMs > untilMs) break;
+    world.perform({ verb: 'wait', ms: dueMs - nodes.nowMs });
+  }
+  const requests = peers.flatMap((peer) => between(nodes.waiting, node, peer));
+  for (const message of requests) move(world, 'pass', message);
+  const replies = peers.flatMap((peer) => between(nodes.waiting, peer, node));
+  for (const message of replies) move(world, 'pass', message);
+};
+
+/** A sound network, until every request has its answer and nothing waits. */
+const release = (world: World): void => {
+  const { nodes } = world;
+  const untilMs = nodes.nowMs + world.settleMs;
+  const waitingMax = 500 + 4 * nodes.waiting.length;
+  for (let hopsLeft = LAST_HOPS; hopsLeft > 0 && nodes.nowMs < untilMs;) {
+    const underWay = [...nodes.waiting];
+    const isAnswered = nodes.names.every((node) => !isBusy(world, node));
+    if (isAnswered && underWay.length === 0) return;
+    if (isAnswered) hopsLeft--;
+    const idleMs = Math.min(nodes.nextTimer()?.dueMs ?? untilMs, untilMs) - nodes.nowMs;
+    world.perform({ verb: 'wait', ms: underWay.length > 0 ? HOP_MS : idleMs });
+    for (const message of underWay) world.move('pass', message);
+    if (nodes.waiting.length > waitingMax) throw endless('each message causes several others');
+  }
+};
+
+/** Counts messages that wait from the oldest, and those that have arrived from the latest. */
+const moveOne = (world: World, verb: string, words: readonly string[]): string | undefined => {
+  const [from = '', to = '', count = '1'] = words;
+  const { nodes } = world;
+  const pool = verb === 'copy' ? nodes.named(to)!.delivered.toReversed() : nodes.waiting;
+  const message = between(pool, from, to)[Number(count) - 1];
+  if (!message) return `no such message ${verb === 'copy' ? 'has arrived' : 'waits'}`;
+  if (verb === 'copy' || verb === 'lose') return move(world, verb, message);
+  move(world, 'pass', message);
+  return verb === 'twice' ? move(world, 'copy', message) : undefined;
+};
+
+/** Takes a step that `isStep` accepts, or returns why it has no effect. */
+export const perform = (world: World, cluster: Cluster, step: string): string | undefined => {
+  const [verb = '', ...words] = step.split(' ');
+  const [node = '', ...rest] = words;
+  const count = Number(rest[0]);
+  if (verb === 'skew')
+    return world.perform({ verb: 'clock', node, aheadMs: count * 1_000, rate: 1 });
+  if (verb === 'trip' || verb === 'trip-at-start')
+    return world.perform({ verb, node, actions: count });
+  world.start();
+  switch (verb) {
+    case 'ask': {
+      const json = JSON.stringify(readOperation(operationsOf(cluster, node), rest));
+      return world.perform({ verb, node, json });
+    }
+    case 'wait':
+      return world.perform({ verb, ms: Math.round(Number(node) * 1_000) });
+    case 'stop':
+    case 'restart':
+      return world.perform({ verb, node });
+    case 'calm':
+      return world.perform({ verb, down: words });
+    case 'round':
+    case 'exchange':
+      for (let left = verb === 'round' ? 1 : ROUNDS_MAX; left > 0; left--) round(world, node, rest);
+      return undefined;
+    case 'release':
+      release(world);
+      return undefined;
+    case 'drop': {
+      const touched = world.nodes.waiting.filter(({ from, to }) => from === node || to === node);
+      return touched.map((message) => move(world, 'lose', message))[0];
+    }
+    default:
+      return moveOne(world, verb, words);
+  }
+};

@@ -1,0 +1,92 @@
+/** Plays a schedule, and returns all that checks, replays and pictures need of the run. */
+import type { Finding, TraceLine } from '#checkpoint';
+import type { ProtocolCall } from '#contracts/protocol.ts';
+import type { Recording } from '#reference/picture/recording.ts';
+import { recordingOf } from '#reference/sim/protocol/show/recording.ts';
+import { World } from '#reference/sim/protocol/world.ts';
+import { textOf, whileHearing } from '../world/hearing.ts';
+import type { Cluster } from './cluster.ts';
+import { findingOf } from './finding.ts';
+import { perform } from './perform.ts';
+import type { Schedule } from './schedule.ts';
+import { subjectOf, type CodeOf } from './subject.ts';
+import { tracesOf } from './trace.ts';
+
+const [PRINTS_MAX, PRINT_LENGTH_MAX] = [200, 400];
+
+/** With this step, the page of a play makes the messages of other labs wait. Here they always do. */
+export const HOLD = 'hold';
+
+/** What a design costs in one run. */
+export interface Costs {
+  readonly messages: number;
+  /** For each request with an answer, the time until then. */
+  readonly answerMs: readonly number[];
+}
+
+export interface Run {
+  readonly finding?: Finding;
+  readonly lines: readonly TraceLine[];
+  readonly recording: Omit<Recording, 'title' | 'finding'>;
+  readonly history: readonly ProtocolCall[];
+  readonly costs: Costs;
+}
+
+const costsOf = ({ nodes: { events, history } }: World): Costs => ({
+  messages: events.filter(({ what }) => what.on === 'send').length,
+  answerMs: history.flatMap(({ invokedAt, response }) =>
+    response ? [events[response.at]!.atMs - events[invokedAt]!.atMs] : [],
+  ),
+});
+
+/** Notes what a node prints among the events of its turn. */
+const hearerOf = ({ nodes }: World): ((values: readonly unknown[]) => string) => {
+  let count = 0;
+  return (values) => {
+    const { node } = nodes.events.at(-1)!;
+    const text = textOf(values, Infinity).slice(0, PRINT_LENGTH_MAX);
+    if (count++ < PRINTS_MAX) nodes.note(node, { on: 'print', text });
+    return `${node} prints: ${text}`;
+  };
+};
+
+/** With `isByHand`, the recording has every node and every message, and says where each step begins. */
+export const play = (
+  cluster: Cluster,
+  codeOf: CodeOf,
+  { steps, seed }: Pick<Schedule, 'steps' | 'seed'>,
+  isByHand = false,
+): Run => {
+  const { protocol, call } = subjectOf(cluster, codeOf);
+  // As invariants, the safety laws end the run at the first bad event.
+  const world = new World(
+    { protocol: { ...protocol, invariants: protocol.always }, call },
+    seed,
+    true,
+  );
+  const stepsAt: number[] = [];
+  const drive = (): void => {
+    for (const step of steps) {
+      stepsAt.push(world.nodes.events.length);
+      const reason = step === HOLD ? undefined : perform(world, cluster, step);
+      if (reason !== undefined) world.nodes.note('', { on: 'skip', step, reason });
+    }
+  };
+  whileHearing(hearerOf(world), () => world.play(drive));
+
+  const found = findingOf(world, cluster);
+  const {
+    title: _,
+    finding: drawn,
+    ...recording
+  } = recordingOf(world, isByHand ? stepsAt : undefined);
+  const about = drawn?.about ?? found?.about;
+  const { lines, trace } = tracesOf(world, about?.node);
+  return {
+    ...(found && { finding: { ...found, trace, ...(about && { about }) } }),
+    lines,
+    recording,
+    history: world.nodes.history,
+    costs: costsOf(world),
+  };
+};

@@ -1,0 +1,70 @@
+/**
+ * The search after the scenes. The scheduler of `explore` chooses each step from what waits, so the steps of a random
+ * run are known only after it has been played. A failing one is shrunk, and then written as a schedule like any other.
+ */
+import type { Finding } from '#checkpoint';
+import type { ProtocolFault } from '#contracts/protocol.ts';
+import { attempt } from '#reference/sim/protocol/search/search.ts';
+import { shrink } from '#reference/sim/protocol/search/shrink.ts';
+import type { Step } from '#reference/sim/protocol/steps.ts';
+import { World } from '#reference/sim/protocol/world.ts';
+import { quietly } from '../world/hearing.ts';
+import type { Cluster } from './cluster.ts';
+import { operationText } from './operations.ts';
+import { findingOf } from './finding.ts';
+import { between } from './perform.ts';
+import type { Schedule } from './schedule.ts';
+import { subjectOf, type CodeOf } from './subject.ts';
+
+/** Shrinking plays so many events at most, which takes a fraction of the time limit of one input. */
+const SHRINK_EVENTS_MAX = 60_000;
+
+export interface RandomRun {
+  readonly cluster: string;
+  readonly faults: readonly ProtocolFault[];
+  readonly seed: number;
+  /** Its number in the search. */
+  readonly run: number;
+}
+
+const playRandom = (cluster: Cluster, codeOf: CodeOf, { faults, seed, run }: RandomRun): World =>
+  attempt(subjectOf(cluster, codeOf, faults), String(seed), run);
+
+/** What is wrong with a random run, without a trace. */
+export const findingIn = (
+  cluster: Cluster,
+  codeOf: CodeOf,
+  random: RandomRun,
+): Finding | undefined => quietly(() => findingOf(playRandom(cluster, codeOf, random), cluster));
+
+/** The words for a step that this world is about to take. */
+const wordsFor = ({ nodes }: World, step: Step): readonly (string | number)[] => {
+  if ('serial' in step) {
+    const { verb, from, to, serial } = step;
+    const pool = verb === 'copy' ? nodes.named(to)!.delivered.toReversed() : nodes.waiting;
+    const place = between(pool, from, to).findIndex((message) => message.serial === serial);
+    return [verb, from, to, ...(place > 0 ? [place + 1] : [])];
+  }
+  if ('actions' in step) return [step.verb, step.node, step.actions];
+  if (step.verb === 'ask') return ['ask', step.node, operationText(JSON.parse(step.json))];
+  if (step.verb === 'clock') return ['skew', step.node, step.aheadMs / 1_000];
+  if (step.verb === 'wait') return ['wait', step.ms / 1_000];
+  return step.verb === 'calm' ? ['calm', ...step.down] : [step.verb, step.node];
+};
+
+/** The schedule of a random run. If the run fails, it is shrunk first. */
+export const scheduleOf = (cluster: Cluster, codeOf: CodeOf, random: RandomRun): Schedule =>
+  quietly(() => {
+    const whole = playRandom(cluster, codeOf, random);
+    const { subject, seed, steps: taken } = whole.broken ? shrink(whole, SHRINK_EVENTS_MAX) : whole;
+    const steps: string[] = [];
+    new World(subject, seed).play((world) => {
+      for (const step of taken) {
+        // Messages that the nodes send at their start must be there to be counted.
+        if ('serial' in step) world.start();
+        steps.push(wordsFor(world, step).join(' '));
+        world.perform('serial' in step ? { ...step, like: undefined } : step);
+      }
+    });
+    return { cluster: cluster.name, steps, seed };
+  });

@@ -1,0 +1,56 @@
+/** Joins a cluster and the learner's code into a protocol for the world of `explore`. */
+import type { Finding } from '#checkpoint';
+import type {
+  Draw,
+  Laws,
+  Protocol,
+  ProtocolFault,
+  ProtocolNode,
+  ProtocolRun,
+} from '#contracts/protocol.ts';
+import type { Subject } from '#reference/sim/protocol/world.ts';
+import type { Cluster, Law } from './cluster.ts';
+import { withNumbers } from './operations.ts';
+
+/** Gives the code of a role. It is called at each start of a node. */
+export type CodeOf = (role: string) => ProtocolNode;
+
+/** Carries the finding of a law through the world, whose own laws give only a text. */
+export class Breach extends Error {
+  readonly finding: Finding;
+
+  constructor(finding: Finding) {
+    super(finding.headline);
+    this.finding = finding;
+  }
+}
+
+const lawsOf = (kind: string, laws: readonly Law[] = []): Laws<ProtocolRun> =>
+  Object.fromEntries(
+    laws.map((law, place) => [
+      `${kind} ${place + 1}`,
+      (run: ProtocolRun): void => {
+        const finding = law(run);
+        if (finding) throw new Breach(finding);
+      },
+    ]),
+  );
+
+export const subjectOf = (
+  cluster: Cluster,
+  codeOf: CodeOf,
+  faults: readonly ProtocolFault[] = cluster.faults,
+): Subject => {
+  const roles = Object.entries(cluster.roles).map(([name, { operations, ...role }]) => {
+    const code: ProtocolNode = (host) => codeOf(name)(host);
+    const request = operations && ((draw: Draw) => withNumbers(draw.pick(operations), draw.unique));
+    return [name, { request, ...role, code }] as const;
+  });
+  const protocol: Protocol = {
+    roles: Object.fromEntries(roles),
+    faults: ['reorder', ...faults],
+    always: lawsOf('always', cluster.always) as Protocol['always'],
+    eventually: lawsOf('eventually', cluster.eventually),
+  };
+  return { protocol, call: (code) => code() };
+};

@@ -1,0 +1,18 @@
+/** The checkpoint of lab 16, register: quorums, overlapping operations, old messages and crashes, and two questions. */
+import { withHints, type Checkpoint } from '#checkpoint';
+import { protocolChecks } from '#labs/harness/protocol-world/checks.ts';
+import { ownSchedules } from '#labs/harness/protocol-world/own.ts';
+import { CLUSTERS } from './checks/clusters.ts';
+import { explainCheck } from './checks/explain.ts';
+import { TASKS } from './checks/tasks.ts';
+import { traceCheck } from './checks/trace.ts';
+import { hints, hintsByDiagnosis } from './hints.ts';
+import { client, replica } from './reference.ts';
+
+export const checkpoint: Checkpoint = {
+  checks: withHints(hints, [...protocolChecks(CLUSTERS, TASKS), traceCheck, explainCheck]),
+  hintsByDiagnosis,
+  own: ownSchedules(CLUSTERS, '16.8', 'ask ann write 5'),
+  notCovered: 'compare-and-set (lab 15), a list of replicas that changes, and a lost disk',
+  reference: { register: { client, replica } },
+};

@@ -1,0 +1,121 @@
+/** 16.7: for each of two faults, a schedule in which a read misses a finished write. */
+import type { Check, Kept } from '#checkpoint';
+import type { ProtocolHost, ProtocolNode } from '#contracts/protocol.ts';
+import { witnessing, type Played } from '#labs/harness/checks/answering.ts';
+import { readSteps } from '#labs/harness/checks/steps.ts';
+import { writtenInputs, type Scripted } from '#labs/harness/protocol-world/inputs.ts';
+import { play } from '#labs/harness/protocol-world/run.ts';
+import { isStep } from '#labs/harness/protocol-world/schedule.ts';
+import type { Explained, Wish } from '../given.ts';
+import { client, replica } from '../reference.ts';
+import { CLUSTERS, REPLICAS } from './clusters.ts';
+
+const cluster = CLUSTERS[0]!;
+const OPENING = ['ask ann write 5', 'round ann s1 s2 s3'];
+const STEPS_MAX = 5;
+const EXAMPLES = 'ask ben read, round ann s1 s2, copy s1 ann, trip s1 2, restart s1';
+
+interface Fault {
+  readonly role: 'client' | 'replica';
+  readonly does: string;
+  readonly plant: (code: ProtocolNode) => ProtocolNode;
+}
+
+const FAULTS: Readonly<Record<Explained, Fault>> = {
+  'counts-replies': {
+    role: 'client',
+    does: 'counts the replies with the right id, and not the replicas that sent them',
+    plant: (code) => (host) => {
+      const node = code(host);
+      let count = 0;
+      return { ...node, receive: (_, message) => node.receive(String(count++), message) };
+    },
+  },
+  'acknowledges-first': {
+    role: 'replica',
+    does: 'first sends its acknowledgement, and then stores the new version',
+    plant: (code) => (host) => {
+      const unstored: unknown[] = [];
+      const store: ProtocolHost['store'] = (state) => void unstored.push(state);
+      const node = code({ ...host, store });
+      return {
+        receive(from, message) {
+          node.receive(from, message);
+          for (const state of unstored.splice(0)) host.store(state);
+        },
+      };
+    },
+  },
+};
+const EXPLAINED = Object.keys(FAULTS) as readonly Explained[];
+
+const harmText = ({ reader, holder }: Wish): string =>
+  `${reader} reads 0 after ann's ok, and only ${holder} has stored the 5`;
+
+const playedWith = (steps: readonly string[], fault?: Fault): Played => {
+  const codeOf = (role: string): ProtocolNode => {
+    const code = (role === 'client' ? client : replica) as ProtocolNode;
+    return fault?.role === role ? fault.plant(code) : code;
+  };
+  const run = play(cluster, codeOf, { steps: [...OPENING, ...steps], seed: 0 });
+  const answers = run.history.flatMap(({ node, response }) =>
+    response ? `${node} answers ${String(response.output)}` : [],
+  );
+  const stores = run.lines.flatMap(({ text }) => /^(\w+) stores \{value: 5,/.exec(text)?.[1] ?? []);
+  const reader = run.finding?.diagnosis === 'not-linearizable' && run.finding.about!.node;
+  return {
+    harms: reader ? [harmText({ reader, holder: stores.join(' and ') || 'the network' })] : [],
+    outcome: answers.join(', ') || 'no client answers',
+    trace:
+      run.finding?.trace ?? run.lines.filter(({ text }) => !text.includes(' receives ')).slice(-8),
+    events: run.lines,
+  };
+};
+
+const isAllowed = (value: unknown): value is string =>
+  typeof value === 'string' && isStep(cluster, value) && !/^(?:wait|skew|calm)/.test(value);
+
+const written = writtenInputs(CLUSTERS, [], []);
+const kept: Kept<unknown> = {
+  write: (steps) =>
+    Array.isArray(steps) && steps.length <= STEPS_MAX && steps.every(isAllowed)
+      ? written.write({ cluster: cluster.name, steps, seed: 0 })
+      : undefined,
+  read: (numbers) => (written.read(numbers) as Scripted).steps,
+};
+
+export const explainCheck: Check = witnessing<Wish & { fault: Explained }, readonly string[]>({
+  id: '16.7',
+  verb: 'explain',
+  law: 'You can show in five steps why ABD needs a rule',
+  points: 5,
+  symbol: 'explain',
+  subjects: 'nodes',
+  draw: ({ own }) =>
+    EXPLAINED.map((fault) => ({
+      fault,
+      reader: own.pick(['ben', 'cleo']),
+      holder: own.pick(REPLICAS.slice(0, 3)),
+    })),
+  argumentsOf: ({ fault, reader, holder }) => [fault, { reader, holder }],
+  nameOf: ({ fault }) => fault,
+  read: ({ fault }, answer) =>
+    readSteps(answer, { isStep: isAllowed, stepsMax: STEPS_MAX, input: fault, examples: EXAMPLES }),
+  kept,
+  faultsOf: ({ fault }) => ({ shown: fault, hidden: [] }),
+  play: (_, steps, planted) => playedWith(steps, FAULTS[planted as Explained]),
+  wish: (wish) => ({ text: harmText(wish), isMet: (harms) => harms.includes(harmText(wish)) }),
+  question: (asked) => ({
+    lines: [
+      ...(asked.fault === EXPLAINED[0]
+        ? [
+            `ann, ben and cleo use the replicas s1, s2 and s3. Your steps follow these two: ${OPENING.join(', ')}. ann's second round now waits in the network, with one message for each replica.`,
+            `Use steps such as ${EXAMPLES}. The lab's page explains them. A read whose quorum agrees has only one round.`,
+          ]
+        : []),
+      `${asked.fault}: each ${FAULTS[asked.fault].role} ${FAULTS[asked.fault].does}.`,
+      `Bring this about in at most ${STEPS_MAX} steps: ${harmText(asked)}.`,
+    ],
+  }),
+  proves: '2 schedules, each played on correct nodes and on faulty ones',
+});

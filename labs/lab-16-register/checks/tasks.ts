@@ -1,0 +1,57 @@
+/** 16.1 to 16.5: the scenes of each check, the search that follows them, and the price of the decision. */
+import type { Figure } from '#checkpoint';
+import type { Task } from '#labs/harness/protocol-world/checks.ts';
+import type { Costs } from '#labs/harness/protocol-world/run.ts';
+import { CRASHES, inTurn, LAST_WRITE, OLD_NEWS, OVERLAP, QUORUMS } from './scenes.ts';
+
+const READS = ['ann read', 'ben read', 'cleo read'];
+const WORKLOAD = inTurn('ann write 5', ...READS, 'ben write 7', ...READS);
+
+/** What the reference needs for the workload. A test compares them with its run. */
+const REFERENCE = { messages: 60, meanMs: 25 };
+
+const figureOf = ([sound, ...faulty]: readonly Costs[]): Figure => {
+  const times = faulty.flatMap(({ answerMs }) => answerMs);
+  const meanMs = Math.round(times.reduce((sum, ms) => sum + ms, 0) / times.length);
+  return {
+    value: sound!.messages,
+    reference: REFERENCE.messages,
+    unit: 'messages',
+    better: 'less',
+    price: `${meanMs} ms per operation with a replica down; the reference ${REFERENCE.meanMs}`,
+  };
+};
+
+export const TASKS: readonly Task[] = [
+  {
+    id: '16.1',
+    law: 'A read finds the last write, whatever the clocks say',
+    points: 16,
+    scenes: LAST_WRITE,
+  },
+  { id: '16.2', law: 'Any majority is enough, and less is not', points: 18, scenes: QUORUMS },
+  {
+    id: '16.3',
+    law: 'Operations that overlap are linearizable',
+    points: 20,
+    scenes: OVERLAP,
+    figure: {
+      schedules: ['', 'stop s1', 'stop s2', 'stop s3'].map((fault) => `${fault}, ${WORKLOAD}`),
+      of: figureOf,
+    },
+  },
+  {
+    id: '16.4',
+    law: 'Lost, late and doubled messages change no answer',
+    points: 18,
+    scenes: OLD_NEWS,
+    search: { faults: ['lose', 'duplicate'], runs: 150 },
+  },
+  {
+    id: '16.5',
+    law: 'A crash at any moment changes no answer',
+    points: 18,
+    scenes: CRASHES,
+    search: { faults: ['lose', 'duplicate', 'crash', 'skew'], runs: 150 },
+  },
+];
