@@ -1,56 +1,17 @@
 /** `npm run lab 15 play` as it is typed, in a real browser: the known faults of Raft are reached by clicks alone. */
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { writeToken } from '#labs/harness/grading/token.ts';
 import { editsOf } from '#test/labs/lab-15/unwritten.ts';
 import { folderWith, lab, SOLUTION } from '#test/labs/play/raft-folder.ts';
-import { browserMissing, openPage } from '#test/support/browser.ts';
-import { cleanUp, launch, ROOT, temporary, until } from '#test/support/command.ts';
+import { browserMissing } from '#test/support/browser.ts';
+import { cleanUp } from '#test/support/command.ts';
+import { startPlay } from './play-page.ts';
 
 afterAll(cleanUp);
 
-/** Without a mutant, the learner has not begun the lab. */
-const start = async (words, mutant?) => {
-  const home = temporary();
-  const folder = join(home, 'mine', lab.name);
-  if (mutant) cpSync(folderWith(editsOf(mutant)), folder, { recursive: true });
-  const env = { MURMURATION_LABS: join(home, 'mine'), MURMURATION_STATE: join(home, 'state') };
-  const typed = [join(ROOT, 'reference/start/start.mjs'), 'labs/cli.ts', ...words.split(' ')];
-  const { child, said, ended } = launch(process.execPath, typed, { env, detached: true });
-  const page = await openPage((await said(/(http:\/\/127\.0\.0\.1:\d+\/#\S+)\s/))[1]);
-  onTestFinished(async () => {
-    await page.close();
-    process.kill(-child.pid!, 'SIGINT');
-    await ended;
-  });
-  await page.resize(1280, 900);
-  const holds = (expression) =>
-    until(expression, async () => (await page.evaluate(expression)) || undefined);
-  const showing = (text) => holds(`document.body?.innerText.includes(${JSON.stringify(text)})`);
-  /** The side of the page scrolls by itself, and can hide a button. */
-  const click = async (selector) => {
-    await page.evaluate(
-      `document.querySelector('aside ${selector}')?.scrollIntoView({ block: 'nearest' })`,
-    );
-    await page.click(selector);
-  };
-  /** Clicks the buttons whose names begin so, and waits for the step of each. */
-  const take = async (...names) => {
-    for (const name of names) {
-      const STEPS = `document.querySelectorAll('.turn li').length`;
-      const count = await page.evaluate<number>(STEPS);
-      // The drawing scrolls to the last step in the frame that follows it.
-      await page.evaluate(
-        'new Promise((done) => requestAnimationFrame(() => setTimeout(done, 50)))',
-      );
-      await click(name === 'All arrive' ? '[aria-keyshortcuts=A]' : `[aria-label^="${name}"]`);
-      await holds(`${STEPS} > ${count}`);
-    }
-  };
-  await holds(`document.querySelector('.card') !== null`);
-  return { page, click, folder, showing, take };
-};
+const start = (words, mutant?) => startPlay(lab, words, mutant && folderWith(editsOf(mutant)));
 
 describe.skipIf(browserMissing)('the page of a play of Raft', () => {
   it('leads to figure 8, which is kept as a test, and gone after a save', async () => {

@@ -65,6 +65,7 @@ describe('an elective', () => {
 describe("beside a teacher's own lab 15, which has a raft.ts too", () => {
   beforeAll(() => {
     const page = textOf('labs/README.md')
+      .split('## A lab on any protocol')[0]
       .replaceAll('14', '15')
       .replaceAll('17-', '16-')
       .replaceAll('counter', 'raft');

@@ -64,9 +64,12 @@ const whereLines = (
   { places }: CommandContext,
 ): string[] => {
   const folder = places.learners(lab);
-  const { file, symbol = '' } = outcome?.where ?? place;
+  const { file, symbol = '', or = [] } = outcome?.where ?? place;
   const lineAt = (line: string): string =>
-    fieldLine('where', `${shown(places, folder)}/${file}${line}  ${symbol}`.trimEnd());
+    fieldLine(
+      'where',
+      `${shown(places, folder)}/${file}${line}  ${[symbol, ...or].join(' or ')}`.trimEnd(),
+    );
   if (!outcome?.where) return [lineAt('')];
   if (outcome.files === hashOfFiles(folder)) return [lineAt(`:${outcome.where.line}`)];
   const warning =

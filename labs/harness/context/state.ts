@@ -37,7 +37,12 @@ export interface Outcome {
   readonly headline?: string;
   /** What the code did wrong where no law was needed to see it, such as an exception. */
   readonly reason?: string;
-  readonly where?: { readonly file: string; readonly line: number; readonly symbol?: string };
+  readonly where?: {
+    readonly file: string;
+    readonly line: number;
+    readonly symbol?: string;
+    readonly or?: readonly string[];
+  };
 }
 
 /** What the learner saw last, also of one check alone. Only hints depend on it. */

@@ -64,7 +64,9 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
   players.mine.ready().catch(() => undefined);
   const checkWatcher = createCheckWatcher(lab, subject);
   const listeners = new Set<() => void>();
+  let saveCount = 0;
   const saved = (): void => {
+    saveCount++;
     players.mine.renew();
     checkWatcher.renew();
     for (const changed of listeners) changed();
@@ -155,22 +157,32 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
     return undefined;
   };
 
+  const play = async (steps: Turn, whose: Whose): Promise<PlayedSchedule> => {
+    const loaded = await players[whose].ready();
+    if ('kind' in loaded) {
+      const { reason, where } = loaded;
+      const at = where && { where: shownWhere(where, whose) };
+      return { recording: empty, problem: { reason, ...at } };
+    }
+    const { seen, judgement } = await see(loaded, steps);
+    const recording = seen ? recorded(seen.run) : empty;
+    const problem = problemIn(judgement, whose);
+    // An error is met again in every ending.
+    if (problem && problem.task === undefined) return { recording, problem };
+    return { recording, ...(await foresee(loaded, steps, whose)), ...(problem && { problem }) };
+  };
+
+  /** A save ends the process that runs the old code. A play that it interrupts begins again. */
+  const playLatest = (steps: Turn, whose: Whose): Promise<PlayedSchedule> => {
+    const savesBefore = saveCount;
+    return play(steps, whose).catch((error: unknown) => {
+      if (saveCount === savesBefore) throw error;
+      return playLatest(steps, whose);
+    });
+  };
+
   return {
-    async play(given, whose) {
-      const steps = readSteps(given);
-      const loaded = await players[whose].ready();
-      if ('kind' in loaded) {
-        const { reason, where } = loaded;
-        const at = where && { where: shownWhere(where, whose) };
-        return { recording: empty, problem: { reason, ...at } };
-      }
-      const { seen, judgement } = await see(loaded, steps);
-      const recording = seen ? recorded(seen.run) : empty;
-      const problem = problemIn(judgement, whose);
-      // An error is met again in every ending.
-      if (problem && problem.task === undefined) return { recording, problem };
-      return { recording, ...(await foresee(loaded, steps, whose)), ...(problem && { problem }) };
-    },
+    play: async (given, whose) => playLatest(readSteps(given), whose),
     async keep(given) {
       const loaded = await players.mine.ready();
       const found = 'kind' in loaded ? undefined : await shortest(loaded, readSteps(given));

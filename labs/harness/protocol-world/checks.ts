@@ -5,8 +5,9 @@
  *   cluster.ts, laws.ts        what a lab declares
  *   schedule.ts, perform.ts    the steps of a scene, with operations.ts
  *   inputs.ts, search.ts       scenes and random runs as the inputs of a check
+ *   smaller.ts                 shrinking
  *   run.ts, subject.ts         one run of the learner's code
- *   finding.ts, trace.ts       what a failure says
+ *   finding.ts                 what a failure says, with lines.ts and trace.ts
  *   own.ts                     the learner's own schedules, and `play`
  *
  * The laws are judged in the child, unlike those of other labs, because shrinking a random run needs them there.
@@ -27,7 +28,7 @@ import { LawDefect } from './finding.ts';
 import {
   sceneInputs,
   scheduleIn,
-  smallerSchedules,
+  smallerInputs,
   writtenInputs,
   type Input,
   type Scene,
@@ -48,7 +49,7 @@ export interface Task extends Pick<
 > {
   /** The simplest first. A program that lacks the idea of the lab should fail one that has no control. */
   readonly scenes: readonly Scene[];
-  /** Random runs with these faults follow the scenes, in each cluster in turn. */
+  /** Random runs with these faults follow the scenes. Half are in the first cluster, the others in each in turn. */
   readonly search?: { readonly faults: readonly ProtocolFault[]; readonly runs: number };
   /** The price of the learner's decision, from the costs of these schedules. */
   readonly figure?: {
@@ -117,7 +118,7 @@ export const checkOf = (
       return [
         ...sceneInputs(clusters, scenes),
         ...Array.from({ length: runs }, (_, place) => {
-          const cluster = clusters[place % clusters.length]!.name;
+          const cluster = clusters[place % 2 === 0 ? 0 : (place >> 1) % clusters.length]!.name;
           return { cluster, faults, seed, run: FIRST_RUN + place };
         }),
       ];
@@ -130,7 +131,7 @@ export const checkOf = (
     causes: ({ input, observation }) =>
       'run' in input || observation?.failsControl ? earlier.map((id) => ({ check: id })) : [],
     smaller(input, { schedule } = {}) {
-      if (!('run' in input)) return smallerSchedules(input);
+      if (!('run' in input)) return smallerInputs(input);
       if (!schedule) return [{ ...input, isShown: true }];
       const letters = written.write(schedule)!.reduce((sum, each) => sum + (each < 16 ? 1 : 2), 0);
       return letters <= SPELLED_LETTERS_MAX ? [schedule] : [];

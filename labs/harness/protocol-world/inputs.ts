@@ -2,9 +2,10 @@
 import type { Kept } from '#checkpoint';
 import { Fault } from '#contracts/faults.ts';
 import { inPieces } from '../world/schedules-file.ts';
-import { namesIn, type Cluster } from './cluster.ts';
+import { namesIn, operationsOf, type Cluster } from './cluster.ts';
 import { lineOf, readLine, VERBS, type Schedule } from './schedule.ts';
 import type { RandomRun } from './search.ts';
+import { smallerSchedules } from './smaller.ts';
 
 /**
  * A schedule as a line. The fault that the check is about stands in brackets: `[stop s1]`, or `[stop s1|wait 1]` if other
@@ -43,15 +44,23 @@ export const sceneInputs = (clusters: readonly Cluster[], scenes: readonly Scene
     path: [place],
   }));
 
-/** Without the last step, which may be a `calm` that is not needed; then without two steps in a row, or one. */
-export const smallerSchedules = ({ cluster, steps, seed, path }: Scripted): Scripted[] => {
-  const cuts = [2, 1].flatMap((length) =>
-    steps.slice(length - 1).map((_, at) => steps.toSpliced(at, length)),
-  );
+export const smallerInputs = ({ path, ...schedule }: Scripted): Scripted[] =>
+  smallerSchedules(schedule).map((smaller, choice) => ({
+    ...smaller,
+    ...(path && { path: [...path, choice] }),
+  }));
+
+/** Of two pieces that fit, the first is taken. The first 16 have one letter in a token, and the others two. */
+const piecesOf = (clusters: readonly Cluster[]): readonly string[] => {
+  const names = [...new Set(clusters.flatMap(namesIn))];
+  const kinds = clusters.flatMap((cluster) => names.flatMap((name) => operationsOf(cluster, name)));
+  const words = [...names, ...kinds.map(({ kind }) => kind), ...'2 3 4 1'.split(' ')];
   return [
-    ...(seed === 0 ? [] : [{ steps, seed: 0 }]),
-    ...[steps.slice(0, -1), ...cuts].map((fewer) => ({ steps: fewer, seed })),
-  ].map((smaller, choice) => ({ cluster, ...smaller, ...(path && { path: [...path, choice] }) }));
+    ...new Set(words.map((word) => ` ${word}`)),
+    ...names.flatMap((from) => names.map((to) => `, pass ${from} ${to}`)),
+    ...VERBS.map((verb) => `, ${verb}`),
+    ...clusters.map(({ name }) => name),
+  ];
 };
 
 const noInput = (): Fault =>
@@ -65,15 +74,7 @@ export const writtenInputs = (
 ): Kept<Input> => {
   // The first number is the place of a scene, or one of these two.
   const [randomRun, line] = [scenes.length, scenes.length + 1];
-  const names = [...new Set(clusters.flatMap(namesIn))].map((name) => ` ${name}`);
-  const kinds = clusters
-    .flatMap(({ roles }) => Object.values(roles).flatMap(({ operations = [] }) => operations))
-    .map(({ kind }) => ` ${kind}`);
-  const verbs = VERBS.map((verb) => `, ${verb}`);
-  const pieces = inPieces([
-    ...new Set([...names, ...kinds, ...verbs]),
-    ...clusters.map(({ name }) => name),
-  ]);
+  const pieces = inPieces(piecesOf(clusters));
   return {
     write(input) {
       if ('run' in input) {
@@ -93,7 +94,7 @@ export const writtenInputs = (
         first === line
           ? readLine(clusters, pieces.read(numbers))
           : numbers.reduce(
-              (larger, choice) => larger && smallerSchedules(larger)[choice],
+              (larger, choice) => larger && smallerInputs(larger)[choice],
               sceneInputs(clusters, scenes)[first],
             );
       if (typeof input !== 'object') throw noInput();

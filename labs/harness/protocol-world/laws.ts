@@ -3,13 +3,10 @@ import type { ProtocolCall } from '#contracts/protocol.ts';
 import { checkLinearizability, type Model } from '#reference/sim/linearizability/check.ts';
 import { valueText } from '#reference/sim/protocol/json.ts';
 import type { Law } from './cluster.ts';
-import { operationText } from './operations.ts';
+import { answerText, operationText } from './operations.ts';
 
 /** The budget of one check of a history. One that it cannot decide breaks no law. */
 const STEPS_MAX = 20_000;
-
-const answerText = ({ node, input, response }: ProtocolCall): string =>
-  `${node} answers "${operationText(input)}" with ${valueText(response?.output)}`;
 
 /**
  * Every answer has the right form. List it before the laws that read answers.
@@ -34,9 +31,16 @@ export const wellFormed =
     return undefined;
   };
 
-/** The answers are those of a single copy. */
+/**
+ * The answers are those of a single copy.
+ *
+ * @param answersTo lists every answer that these requests can get. A finding then says which of them would be right.
+ */
 export const linearizable =
-  <State, Input, Output>(model: Model<State, Input, Output>): Law =>
+  <State, Input, Output>(
+    model: Model<State, Input, Output>,
+    answersTo?: (requests: readonly Input[]) => readonly Output[],
+  ): Law =>
   ({ history }) => {
     const calls = history.map((call) => ({
       ...(call as ProtocolCall<Input, Output>),
@@ -44,12 +48,22 @@ export const linearizable =
     }));
     const result = checkLinearizability(model, calls, { stepsMax: STEPS_MAX });
     if (result.verdict !== 'not linearizable') return undefined;
-    const culprit = history.find(({ invokedAt }) => invokedAt === result.culprit.invokedAt)!;
+    const { witness, culprit: wrong } = result;
+    const culprit = history.find(({ invokedAt }) => invokedAt === wrong.invokedAt)!;
+    const right = [...new Set(answersTo?.(witness.map(({ input }) => input)))].filter((output) => {
+      const mended = witness.with(witness.indexOf(wrong), {
+        ...wrong,
+        response: { ...wrong.response!, output },
+      });
+      return (
+        checkLinearizability(model, mended, { stepsMax: STEPS_MAX }).verdict === 'linearizable'
+      );
+    });
     return {
       diagnosis: 'not-linearizable',
       headline: 'The history is not linearizable',
       saw: answerText(culprit),
-      expected: 'what a single copy could answer after the answers before',
+      expected: `${right.map(valueText).join(' or ') || 'an answer'}, as a single copy would give`,
       because: 'each operation takes effect at one moment while it runs',
       about: { node: culprit.node },
     };

@@ -1,4 +1,6 @@
 /** The requests of users, as objects for the learner's code and as words in a schedule. */
+import type { ProtocolCall } from '#contracts/protocol.ts';
+import { valueText } from '#reference/sim/protocol/json.ts';
 
 /** A request. A schedule writes it as its values in this order: `write 5` for `{ kind: 'write', value: 5 }`. */
 export interface Operation {
@@ -8,6 +10,9 @@ export interface Operation {
 
 export const operationText = (operation: unknown): string =>
   Object.values(operation as Operation).join(' ');
+
+export const answerText = ({ node, input, response }: ProtocolCall): string =>
+  `${node} answers "${operationText(input)}" with ${valueText(response?.output)}`;
 
 /** The request that these words mean, if they have the form of one of the examples. */
 export const readOperation = (

@@ -16,10 +16,6 @@ const ROUNDS_MAX = 4;
 export const between = (messages: readonly Message[], from: string, to: string): Message[] =>
   messages.filter((message) => message.from === from && message.to === to);
 
-/** Moves a message, unless the cluster does not have that fault. */
-const move = (world: World, verb: 'pass' | 'lose' | 'copy', { from, to, serial }: Message) =>
-  world.perform({ verb, from, to, serial });
-
 const isBusy = (world: World, node: string): boolean => world.nodes.named(node)!.open.length > 0;
 
 /** The nodes that this one has sent to since a request or a message last made it send. A timer only goes on with that. */
@@ -40,10 +36,17 @@ const round = (world: World, node: string, peers: readonly string[]): void => {
     if (dueMs > untilMs) break;
     world.perform({ verb: 'wait', ms: dueMs - nodes.nowMs });
   }
-  const requests = peers.flatMap((peer) => between(nodes.waiting, node, peer));
-  for (const message of requests) move(world, 'pass', message);
-  const replies = peers.flatMap((peer) => between(nodes.waiting, peer, node));
-  for (const message of replies) move(world, 'pass', message);
+  const deliver = (senders: readonly string[], receivers: readonly string[], since = 0): void => {
+    const messages = senders.flatMap((from) =>
+      receivers.flatMap((to) => between(nodes.waiting, from, to)),
+    );
+    for (const message of messages) if (message.sentAt >= since) world.move('pass', message);
+  };
+  const begunAt = nodes.events.length;
+  deliver([node], peers);
+  // They may pass the request on to each other. What they have sent each other before stays in the network.
+  for (const _ of peers) deliver(peers, peers, begunAt);
+  deliver(peers, [node]);
 };
 
 /** A sound network, until every request has its answer and nothing waits. */
@@ -70,9 +73,10 @@ const moveOne = (world: World, verb: string, words: readonly string[]): string |
   const pool = verb === 'copy' ? nodes.named(to)!.delivered.toReversed() : nodes.waiting;
   const message = between(pool, from, to)[Number(count) - 1];
   if (!message) return `no such message ${verb === 'copy' ? 'has arrived' : 'waits'}`;
-  if (verb === 'copy' || verb === 'lose') return move(world, verb, message);
-  move(world, 'pass', message);
-  return verb === 'twice' ? move(world, 'copy', message) : undefined;
+  const { serial } = message;
+  if (verb === 'copy' || verb === 'lose') return world.perform({ verb, from, to, serial });
+  world.move('pass', message);
+  return verb === 'twice' ? world.perform({ verb: 'copy', from, to, serial }) : undefined;
 };
 
 /** Takes a step that `isStep` accepts, or returns why it has no effect. */
@@ -106,7 +110,9 @@ export const perform = (world: World, cluster: Cluster, step: string): string | 
       return undefined;
     case 'drop': {
       const touched = world.nodes.waiting.filter(({ from, to }) => from === node || to === node);
-      return touched.map((message) => move(world, 'lose', message))[0];
+      if (!world.allows('lose')) return '"lose" is not among the faults';
+      for (const message of touched) world.move('lose', message);
+      return undefined;
     }
     default:
       return moveOne(world, verb, words);

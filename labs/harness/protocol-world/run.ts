@@ -1,16 +1,17 @@
 /** Plays a schedule, and returns all that checks, replays and pictures need of the run. */
 import type { Finding, TraceLine } from '#checkpoint';
-import type { ProtocolCall } from '#contracts/protocol.ts';
+import type { Laws, ProtocolCall, ProtocolRun } from '#contracts/protocol.ts';
 import type { Recording } from '#reference/picture/recording.ts';
 import { recordingOf } from '#reference/sim/protocol/show/recording.ts';
 import { World } from '#reference/sim/protocol/world.ts';
 import { textOf, whileHearing } from '../world/hearing.ts';
 import type { Cluster } from './cluster.ts';
 import { findingOf } from './finding.ts';
+import { linesOf, plainLines } from './lines.ts';
 import { perform } from './perform.ts';
 import type { Schedule } from './schedule.ts';
 import { subjectOf, type CodeOf } from './subject.ts';
-import { tracesOf } from './trace.ts';
+import { traceOf } from './trace.ts';
 
 const [PRINTS_MAX, PRINT_LENGTH_MAX] = [200, 400];
 
@@ -50,6 +51,20 @@ const hearerOf = ({ nodes }: World): ((values: readonly unknown[]) => string) =>
   };
 };
 
+/** As invariants, the safety laws end a run at its first bad event. Only an answer or an output can break one. */
+const afterNews = (laws: Laws<ProtocolRun>): Laws<ProtocolRun> =>
+  Object.fromEntries(
+    Object.entries(laws).map(([name, law]) => {
+      let judged = 0;
+      const invariant: typeof law = (run) => {
+        const before = judged;
+        judged = run.history.filter(({ response }) => response).length + run.outputs.length;
+        return judged === before || law(run);
+      };
+      return [name, invariant];
+    }),
+  );
+
 /** With `isByHand`, the recording has every node and every message, and says where each step begins. */
 export const play = (
   cluster: Cluster,
@@ -58,12 +73,8 @@ export const play = (
   isByHand = false,
 ): Run => {
   const { protocol, call } = subjectOf(cluster, codeOf);
-  // As invariants, the safety laws end the run at the first bad event.
-  const world = new World(
-    { protocol: { ...protocol, invariants: protocol.always }, call },
-    seed,
-    true,
-  );
+  const invariants = afterNews(protocol.always!);
+  const world = new World({ protocol: { ...protocol, invariants }, call }, seed, true);
   const stepsAt: number[] = [];
   const drive = (): void => {
     for (const step of steps) {
@@ -81,10 +92,11 @@ export const play = (
     ...recording
   } = recordingOf(world, isByHand ? stepsAt : undefined);
   const about = drawn?.about ?? found?.about;
-  const { lines, trace } = tracesOf(world, about?.node);
+  const lines = linesOf(world, about?.node);
+  const trace = found ? plainLines(world, traceOf(world, lines, about?.node)) : [];
   return {
     ...(found && { finding: { ...found, trace, ...(about && { about }) } }),
-    lines,
+    lines: plainLines(world, lines),
     recording,
     history: world.nodes.history,
     costs: costsOf(world),

@@ -12,12 +12,15 @@ import { quietly } from '../world/hearing.ts';
 import type { Cluster } from './cluster.ts';
 import { operationText } from './operations.ts';
 import { findingOf } from './finding.ts';
-import { between } from './perform.ts';
+import { between, perform } from './perform.ts';
 import type { Schedule } from './schedule.ts';
+import { smallerSchedules } from './smaller.ts';
 import { subjectOf, type CodeOf } from './subject.ts';
 
-/** Shrinking plays so many events at most, which takes a fraction of the time limit of one input. */
-const SHRINK_EVENTS_MAX = 60_000;
+/** The faults of a run end after so many events, because short timers fill the network during every wait. */
+const RUN_EVENTS_MAX = 2_000;
+/** Each phase of shrinking plays so many events at most, which takes a fraction of the time limit of one input. */
+const SHRINK_EVENTS_MAX = 80_000;
 
 export interface RandomRun {
   readonly cluster: string;
@@ -28,7 +31,7 @@ export interface RandomRun {
 }
 
 const playRandom = (cluster: Cluster, codeOf: CodeOf, { faults, seed, run }: RandomRun): World =>
-  attempt(subjectOf(cluster, codeOf, faults), String(seed), run);
+  attempt(subjectOf(cluster, codeOf, faults), String(seed), run, RUN_EVENTS_MAX);
 
 /** What is wrong with a random run, without a trace. */
 export const findingIn = (
@@ -52,6 +55,22 @@ const wordsFor = ({ nodes }: World, step: Step): readonly (string | number)[] =>
   return step.verb === 'calm' ? ['calm', ...step.down] : [step.verb, step.node];
 };
 
+/** The world's shrinker knows only single messages. This joins them into rounds, which a reader can follow. */
+const folded = (cluster: Cluster, failing: World, schedule: Schedule): Schedule => {
+  let eventsLeft = SHRINK_EVENTS_MAX;
+  const fails = ({ steps, seed }: Schedule): boolean => {
+    if (eventsLeft <= 0) return false;
+    const { broken, nodes } = new World(failing.subject, seed).play((world) => {
+      for (const step of steps) perform(world, cluster, step);
+    });
+    eventsLeft -= nodes.events.length;
+    return failing.broken!.isSameAs(broken);
+  };
+  let best = schedule;
+  for (let next; best.steps.length > 0 && (next = smallerSchedules(best).find(fails));) best = next;
+  return best;
+};
+
 /** The schedule of a random run. If the run fails, it is shrunk first. */
 export const scheduleOf = (cluster: Cluster, codeOf: CodeOf, random: RandomRun): Schedule =>
   quietly(() => {
@@ -66,5 +85,6 @@ export const scheduleOf = (cluster: Cluster, codeOf: CodeOf, random: RandomRun):
         world.perform('serial' in step ? { ...step, like: undefined } : step);
       }
     });
-    return { cluster: cluster.name, steps, seed };
+    const schedule = { cluster: cluster.name, steps, seed };
+    return whole.broken ? folded(cluster, whole, schedule) : schedule;
   });

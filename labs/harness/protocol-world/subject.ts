@@ -5,6 +5,7 @@ import type {
   Laws,
   Protocol,
   ProtocolFault,
+  ProtocolHost,
   ProtocolNode,
   ProtocolRun,
 } from '#contracts/protocol.ts';
@@ -36,13 +37,23 @@ const lawsOf = (kind: string, laws: readonly Law[] = []): Laws<ProtocolRun> =>
     ]),
   );
 
+/** A timer may be late. With shorter ones, a correct program would use up its time limit in the waits of a scene. */
+const TIMER_MS_MIN = 50;
+
+/** The host still gets a delay that it must refuse as it is. */
+const withCoarseTimers = (host: ProtocolHost): ProtocolHost => ({
+  ...host,
+  setTimer: (name, delayMs) =>
+    host.setTimer(name, delayMs >= 0 && delayMs < TIMER_MS_MIN ? TIMER_MS_MIN : delayMs),
+});
+
 export const subjectOf = (
   cluster: Cluster,
   codeOf: CodeOf,
   faults: readonly ProtocolFault[] = cluster.faults,
 ): Subject => {
   const roles = Object.entries(cluster.roles).map(([name, { operations, ...role }]) => {
-    const code: ProtocolNode = (host) => codeOf(name)(host);
+    const code: ProtocolNode = (host) => codeOf(name)(withCoarseTimers(host));
     const request = operations && ((draw: Draw) => withNumbers(draw.pick(operations), draw.unique));
     return [name, { request, ...role, code }] as const;
   });

@@ -1,91 +1,84 @@
-/** A run as the lines of a replay, and the few of them that a verdict shows. */
-import type { TraceLine } from '#checkpoint';
-import type { Cause, Effect } from '#reference/sim/protocol/events.ts';
-import { tagOf, valueText } from '#reference/sim/protocol/json.ts';
-import { causeText, effectText, storyOf, type Turn } from '#reference/sim/protocol/show/story.ts';
+/** Chooses the few lines of a failing run that a verdict shows. */
+import { effectText } from '#reference/sim/protocol/show/story.ts';
 import type { World } from '#reference/sim/protocol/world.ts';
-import { operationText } from './operations.ts';
+import { messageIn, type Line } from './lines.ts';
 
-const TRACE_LINES_MAX = 8;
+const LINES_MAX = 8;
 
-interface Line extends TraceLine {
-  readonly on: Cause['on'] | Effect['on'];
-  /** The node of its turn, and the sender of the message that causes the turn. */
-  readonly nodes: readonly string[];
-  /** The node crashes in this turn. */
-  readonly isCutOff?: boolean;
-}
-
-/** What a node sends is added to the line before, and only by its type: its content stands where it arrives. */
-const turnLines = ({ node, atMs, cause, effects }: Turn): Line[] => {
-  const nodes = cause && 'message' in cause ? [node, cause.message.from] : [node];
-  const isCutOff = effects.some(({ on }) => on === 'crash');
-  const lines: Line[] = [];
-  const add = (on: Line['on'], text: string): void =>
-    void lines.push({ atMs, on, nodes, isCutOff, text, ...(on === 'print' && { printed: true }) });
-  if (cause?.on === 'request') add(cause.on, `${node} is asked: ${operationText(cause.value)}`);
-  else if (cause) add(cause.on, causeText(node, cause));
-  let sent: string | undefined;
-  for (const effect of effects) {
-    if (effect.on !== 'send') {
-      add(effect.on, `${node} ${effectText(effect)}`);
-      sent = undefined;
-      continue;
-    }
-    const { body, to } = effect.message;
-    const type = tagOf(body) ?? valueText(body);
-    const last = lines.at(-1)!;
-    const more = type === sent ? `, ${to}` : `; sends ${type} to ${to}`;
-    if (last.printed) add('send', `${node} sends ${type} to ${to}`);
-    else lines[lines.length - 1] = { ...last, text: last.text + more };
-    sent = type;
-  }
-  return lines;
-};
-
-/** The first bad event is the last thing that users saw in the last turn, or else what began that turn. */
-const linesIn = (world: World): readonly Line[] => {
-  const { turns, gap } = storyOf(world);
-  const blocks = turns.map(turnLines);
-  const last = blocks.at(-1);
-  if (last && world.broken && world.endsInTurn) {
-    const seen = last.findLastIndex(({ on }) => on === 'answer' || on === 'emit');
-    last[Math.max(0, seen)] = { ...last[Math.max(0, seen)]!, bad: true };
-  }
-  if (gap) blocks.splice(gap.before, 0, [{ on: 'skip', nodes: [], text: `(${gap.words})` }]);
-  return blocks.flat();
-};
-
+const FAULTS: readonly Line['on'][] = ['stop', 'crash', 'restart', 'calm'];
 /** Messages and timers are the means of a design. What they lead to has a line of its own. */
 const MEANS: readonly Line['on'][] = ['start', 'receive', 'send', 'timer', 'lose', 'skip', 'view'];
 
-/** If something never happens, the trace shows the faults, and then the last that the waiting node sent and received. */
-const tellingLines = (lines: readonly Line[], waiting: string | undefined): readonly Line[] => {
-  if (lines.some(({ bad }) => bad))
-    return lines.filter(
-      ({ on, bad, isCutOff }) => bad === true || isCutOff === true || !MEANS.includes(on),
-    );
-  const isFault = ({ on }: Line): boolean => ['stop', 'crash', 'restart', 'calm'].includes(on);
-  return lines.filter(
-    (line) => waiting === undefined || isFault(line) || line.nodes.includes(waiting),
+/** Whether this node gets a message that stems from before its latest request, such as the reply to an earlier one. */
+const isOldNews = ({ nodes }: World, { on, turn }: Line, node: string | undefined): boolean => {
+  const message = messageIn(turn?.cause);
+  const askedAt = nodes.history.findLast((call) => call.node === node)?.invokedAt;
+  if (on !== 'receive' || !message || message.to !== node || turn!.at < (askedAt ?? Infinity))
+    return false;
+  return (messageIn(nodes.events[message.turnAt]!.what) ?? message).sentAt < askedAt!;
+};
+
+/** Leaves out a request if nothing but stores comes before its answer, and joins equal stores in a row. */
+const shortened = (lines: readonly Line[]): readonly Line[] => {
+  const storeOf = (line: Line | undefined): string | undefined => {
+    const store = line?.on === 'store' && line.turn!.effects.filter(({ on }) => on === 'store');
+    return store && store.length === 1 ? effectText(store[0]!) : undefined;
+  };
+  return lines.flatMap((line, at): Line[] => {
+    if (line.on === 'request' && !line.bad) {
+      const next = lines.slice(at + 1).find(({ on }) => on !== 'store' && on !== 'print');
+      return next?.on === 'answer' && next.turn!.node === line.turn!.node ? [] : [line];
+    }
+    const stored = storeOf(line);
+    if (stored === undefined) return [line];
+    if (storeOf(lines[at + 1]) === stored) return [];
+    const first = lines.findLastIndex((each, place) => place < at && storeOf(each) !== stored) + 1;
+    const names = lines.slice(first, at + 1).map(({ turn }) => turn!.node);
+    return [first === at ? line : { ...line, text: `${names.join(', ')}: each ${stored}` }];
+  });
+};
+
+const withJoinedLosses = (lines: readonly Line[]): readonly Line[] =>
+  lines.flatMap((line, at) => {
+    if (line.on === 'lose' && lines[at + 1]?.on === 'lose') return [];
+    const count = at - lines.findLastIndex(({ on }, place) => place <= at && on !== 'lose');
+    return count > 1 ? { ...line, text: `${count} messages are lost` } : line;
+  });
+
+/** If something never happens, the trace has the faults, and what the waiting node has sent and received. */
+const tellingLines = (
+  world: World,
+  lines: readonly Line[],
+  node: string | undefined,
+): readonly Line[] => {
+  if (!world.endsInTurn) {
+    const involves = ({ on, turn }: Line): boolean =>
+      !turn ||
+      !node ||
+      FAULTS.includes(on) ||
+      [turn.node, messageIn(turn.cause)?.from].includes(node);
+    return withJoinedLosses(lines.filter(involves));
+  }
+  const isCutOff = ({ turn }: Line): boolean =>
+    turn?.effects.some(({ on }) => on === 'crash') === true;
+  return shortened(
+    lines.filter(
+      (line) =>
+        line.bad === true ||
+        !MEANS.includes(line.on) ||
+        isCutOff(line) ||
+        isOldNews(world, line, node),
+    ),
   );
 };
 
 /** @param node the node that the finding is about. */
-export const tracesOf = (
+export const traceOf = (
   world: World,
+  lines: readonly Line[],
   node: string | undefined,
-): { readonly lines: readonly TraceLine[]; readonly trace: readonly TraceLine[] } => {
-  const lines = linesIn(world);
-  const telling = tellingLines(lines, node);
-  const first = telling.filter(({ printed }) => !printed).at(-TRACE_LINES_MAX);
-  const trace = first ? telling.slice(telling.indexOf(first)) : telling;
-  const hasTimes = lines.some(({ atMs = 0 }) => atMs > 0);
-  const plain = ({ atMs, text, bad, printed }: Line): TraceLine => ({
-    ...(hasTimes && atMs !== undefined && { atMs }),
-    text,
-    ...(bad && { bad }),
-    ...(printed && { printed }),
-  });
-  return { lines: lines.map(plain), trace: trace.map(plain) };
+): readonly Line[] => {
+  const telling = tellingLines(world, lines, node);
+  const first = telling.filter(({ printed }) => !printed).at(-LINES_MAX);
+  return first ? telling.slice(telling.indexOf(first)) : telling;
 };

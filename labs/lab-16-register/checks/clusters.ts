@@ -1,13 +1,18 @@
 /** Three clients with three to five replicas, and the laws of every check. */
 import type { Cluster } from '#labs/harness/protocol-world/cluster.ts';
 import { answered, linearizable, wellFormed } from '#labs/harness/protocol-world/laws.ts';
-import { registerFrom } from '#reference/sim/linearizability/register.ts';
+import { registerFrom, type RegisterCall } from '#reference/sim/linearizability/register.ts';
 import type { Operation } from '../given.ts';
 
 const hasForm = wellFormed<Operation>(({ kind }, answer) => {
   if (kind === 'read') return typeof answer === 'number' ? undefined : 'a number, at first 0';
   return answer === 'ok' ? undefined : "the text 'ok'";
 });
+
+const valuesIn = (requests: readonly RegisterCall<number>[]): number[] => [
+  0,
+  ...requests.flatMap((request) => ('value' in request ? request.value : [])),
+];
 
 export const REPLICAS: readonly string[] = ['s1', 's2', 's3', 's4', 's5'];
 
@@ -24,6 +29,6 @@ export const CLUSTERS: readonly Cluster[] = [3, 4, 5].map((size) => ({
     replica: { names: REPLICAS.slice(0, size), mayDie: Math.ceil(size / 2) - 1 },
   },
   faults: ['lose', 'duplicate', 'crash', 'skew'],
-  always: [hasForm, linearizable(registerFrom(0))],
+  always: [hasForm, linearizable(registerFrom(0), valuesIn)],
   eventually: [answered],
 }));

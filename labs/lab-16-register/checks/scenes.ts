@@ -57,6 +57,8 @@ export const QUORUMS: readonly Scene[] = [
   `${BEGUN}, drop ann, stop s1, calm s1`,
   `${BEGUN}, pass ann s1, pass ann s2, drop ann, stop s3, calm s3`,
   `${WRITTEN}, ask ben read, round ben s2 s3, drop ben, wait 3, drop ben, wait 3, drop ben, calm`,
+  // A timeout that doubles without a limit misses the ten seconds after one of these.
+  ...[20, 30].map((seconds) => `ask ann read, wait ${seconds}, drop ann, calm`),
 ];
 
 /** Only s1 has ann's write. In the control, the write is finished. */
@@ -72,6 +74,8 @@ export const OVERLAP: readonly Scene[] = [
   `${HALF_WRITTEN}, ask ben read, round ben s2 s1, round ben s1, ${reads('s3 s2')}`,
   `5 replicas: ask ann write 5, round ann s1 s2 s3, round ann s1 s2 [|s3], ${reads('s1 s2 s3', 's3 s4 s5')}`,
   `ask ann write 5, exchange ann s1 s2, [|drop ann], ${among('ben write 7', 's2 s3')}, round ann s3, ${reads('s1 s3')}`,
+  // Equal values can come from different writes.
+  `${WRITTEN}, ${among('ben write 7', 's1 s3')}, ${HALF_WRITTEN}, ${reads('s1 s2', 's2 s3')}`,
   // Which mistake shows depends on the order in which the writes arrive, and then the replies.
   ...ORDERS.flatMap(([a, b, c]) =>
     ['exchange ann s1 s2, exchange ben s2 s3', 'exchange ben s2 s3, exchange ann s1 s2'].map(
@@ -107,6 +111,7 @@ export const OLD_NEWS: readonly Scene[] = [
 
 /** After a crash, ann finds the count of her unfinished write again. In the control, ben does. */
 const WRITES_AGAIN = `drop ann, [restart ann, ${among('ann write 7', 's2 s3')}|${among('ben write 7', 's2 s3')}]`;
+const TIED_WRITES = `${BEGUN}, ask ben write 7, round ben s2 s3, exchange ann s1 s2, exchange ben s2 s3`;
 const HALF_DONE = [
   `${BEGUN}, round ann s1, [stop ann]`,
   `[${restart('ann')}], ask ann write 5, round ann s1, [trip ann 1], round ann s2, round ann s1, [stop ann]`,
@@ -127,6 +132,14 @@ export const CRASHES: readonly Scene[] = [
       `[${first}], ${inTurn('ben read', 'ann write 5')}, [${restart('ben')}], ask ben read, ${oldReplies('ben')}, release`,
   ),
   `${inTurn('ann write 7')}, [${restart('ann')}], ${BEGUN}, ${oldReplies('ann')}, ${reads('s2 s3')}`,
+  `[trip ben 1], ask ben read, pass ben s1, [${restart('ben')}|exchange ben s2 s3], ${WRITTEN}, ask ben read, pass s1 ben, exchange ben s3 s2`,
+  // After a restart, s2 must still know which of two tied writes it has.
+  ...['s1 s2', 's2 s1'].flatMap((quorum) =>
+    [quorum.replace('s1', 's3'), 's1 s3'].map(
+      (second) =>
+        `${TIED_WRITES}, ${reads('s3 s2')}, [${restart('s2')}, ${restart('s3')}], ${reads(quorum, second)}`,
+    ),
+  ),
   `${inTurn('ann write 5')}, [stop s1, stop s2, stop s3, stop cleo], calm`,
   ...MAJORITY,
 ];

@@ -7,8 +7,8 @@
  *   host.self                the name of this node
  *   host.nodes('replica')    the names of the replicas
  *   host.send(to, message)   sends JSON, so no Set and no Map
- *   host.setTimer(name, ms)  calls elapsed(name) once; a second call
- *                            with that name replaces the first
+ *   host.setTimer(name, ms)  calls elapsed(name) once, after at least
+ *                            50 ms; it replaces a timer of that name
  *   host.store(state)        replaces what is on the disk
  *   host.stored              what was on it at the start, or undefined
  *   host.random()            at least 0, and below 1

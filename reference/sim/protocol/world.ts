@@ -177,7 +177,8 @@ export class World {
     const names = step.verb === 'calm' ? step.down : [step.node];
     const stranger = names.find((name) => !this.nodes.named(name));
     if (stranger !== undefined) return `no node is called "${stranger}"`;
-    if (step.verb === 'calm') return this.canDie(names) ? undefined : 'mayDie does not allow it';
+    if (step.verb === 'calm')
+      return this.canDie(names) ? undefined : 'too many nodes would stay down';
     const member = this.nodes.named(step.node)!;
     if (step.verb === 'clock') {
       const { drift = 0 } = this.subject.protocol;

@@ -101,6 +101,16 @@ export const mutants: readonly Mutant[] = [
       { ...NO_ANSWER, ...LISTED },
     ],
     [
+      'backoff-without-limit',
+      'Each timeout may be twice the one before.',
+      [
+        ...edit("'retry', RETRY_MS", "'retry', (delayMs *= 2)"),
+        ...edit('    round = { request', '    delayMs = RETRY_MS;\n    round = { request'),
+        ...edit('let rounds = 0;', 'let [rounds, delayMs] = [0, 0];'),
+      ],
+      NO_ANSWER,
+    ],
+    [
       'half-is-enough',
       'Two of four are a majority.',
       edit(QUORUM, '2 * replies.size < replicas.length'),
@@ -126,6 +136,14 @@ export const mutants: readonly Mutant[] = [
       edit(
         WRITE_BACK,
         `versions.filter((each) => !isNewer(newest, each)).length > 1 ? answer(newest.value) : ${WRITE_BACK}`,
+      ),
+    ],
+    [
+      'same-value-agrees',
+      'Replies with one value have one version.',
+      edit(
+        WRITE_BACK,
+        `versions.every(({ value }) => value === newest.value) ? answer(newest.value) : ${WRITE_BACK}`,
       ),
     ],
     [
@@ -189,6 +207,19 @@ export const mutants: readonly Mutant[] = [
       'My name makes my timestamps unique.',
       edit('`${host.self}.${start}`', 'host.self'),
       LISTED,
+    ],
+    [
+      'disk-without-writer',
+      'The count is the timestamp.',
+      edit('host.store(version);', "host.store({ ...version, writer: '' });"),
+    ],
+    [
+      'start-stored-late',
+      'The number of a start matters once a request has left.',
+      [
+        ...edit('  host.store(start);\n', ''),
+        ...edit('    send();\n', '    send();\n    host.store(start);\n'),
+      ],
     ],
     [
       'ids-begin-again',

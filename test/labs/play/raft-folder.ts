@@ -9,9 +9,9 @@ import { ROOT, temporary } from '#test/support/command.ts';
 export const lab = findLab('lab-15-replicated-log');
 export const SOLUTION = join(ROOT, 'solutions', lab.name);
 
-export const folderWith = (edits, from = SOLUTION) => {
+export const folderWith = (edits, from = SOLUTION, files = lab.files) => {
   const folder = temporary();
-  for (const file of lab.files) cpSync(join(from, file), join(folder, file));
+  for (const file of files) cpSync(join(from, file), join(folder, file));
   for (const { file, find, replace } of edits) {
     const text = readFileSync(join(folder, file), 'utf8');
     if (!text.includes(find)) throw new Error(`${file} does not have ${find}`);

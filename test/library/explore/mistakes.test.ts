@@ -258,7 +258,7 @@ describe('a replay', () => {
     ['stop a', '"crash" is not among the faults'],
     ['ask a 1; lose a b 1', '"lose" is not among the faults'],
     ['clock a 5 1', 'the faults allow no such clock'],
-    ['calm a', 'mayDie does not allow it'],
+    ['calm a', 'too many nodes would stay down'],
   ])('%s does not fit: %s', (steps, words) => {
     expect(() => explore(election('never', { faults: [] }), { replay: `v1 0; ${steps}` })).toThrow(
       words,

@@ -8,10 +8,13 @@ import type { Turn } from '../turns.ts';
 import type { Beginning } from '../world.ts';
 import type { Controls } from './controls.ts';
 
-const guideOf = (recording: Recording): string =>
-  lettersOf(recording).length > 0
+const guideOf = (recording: Recording): string => {
+  if (recording.finding)
+    return 'A broken law ends the run. Undo a step, or change your code and save it.';
+  return lettersOf(recording).length > 0
     ? 'Deliver, lose or double a message. One that you leave alone is late. Or make another request first.'
     : 'Make a request with the buttons of a node, stop a node, or let time pass.';
+};
 
 /** Each new request has a number that no earlier one has, so its effect can be told apart. */
 const nextNumber = (turn: Turn): number => {

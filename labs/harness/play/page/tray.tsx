@@ -11,6 +11,10 @@ interface TrayProps {
   readonly actions: readonly ButtonAction[];
 }
 
+/** Of a learner's own message, such as `query {id: 3}`, only the type has room. */
+const labelOf = ({ said: { type, label } }: Letter): string | undefined =>
+  label?.startsWith(`${type} {`) ? type : label;
+
 export const Tray = ({ waiting, meant, pick, actions }: TrayProps) => (
   <section class="line tray" aria-label="Messages that wait">
     <div class="letters">
@@ -26,7 +30,7 @@ export const Tray = ({ waiting, meant, pick, actions }: TrayProps) => (
           <b>
             {letter.from} → {letter.to}
           </b>{' '}
-          {letter.said.label}
+          {labelOf(letter)}
         </button>
       ))}
     </div>

@@ -30,13 +30,15 @@ export class Scheduler {
     this.sender = pickFrom(chance, world.nodes.members);
   }
 
-  drive(): void {
+  /** The faults end early once the run has so many events. */
+  drive(eventsMax: number): void {
     const { world, tactics, chance } = this;
     for (const step of tactics.clocks) world.perform(step);
     world.setTrap(this.trap);
     world.start();
     if (tactics.partitionWeight > 0) this.network.partition();
     for (let choice = 0; choice < tactics.length; choice++) {
+      if (world.nodes.events.length > eventsMax) break;
       if (chance() < tactics.copyShare) this.copy();
       else if (!this.deliver()) this.doSomethingElse();
     }

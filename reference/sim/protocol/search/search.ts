@@ -9,10 +9,15 @@ import { shrink } from './shrink.ts';
 const [SHORT_STEPS_MAX, MORE_RUNS, MORE_FAILURES] = [12, 300, 3];
 
 /** Plays the run with this number, which depends on nothing but the subject and the seed. */
-export const attempt = (subject: Subject, seed: string, run: number): World => {
+export const attempt = (
+  subject: Subject,
+  seed: string,
+  run: number,
+  eventsMax = Infinity,
+): World => {
   const chance = chanceOf(seedOf(seed, run));
   const world = new World(subject, Math.floor(chance() * 1_000));
-  return world.play(() => new Scheduler(world, chance, run).drive());
+  return world.play(() => new Scheduler(world, chance, run).drive(eventsMax));
 };
 
 /** To leave out a step that cannot be taken would play another run, and a test would pass for no reason. */

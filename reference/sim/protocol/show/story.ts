@@ -6,6 +6,8 @@ import type { World } from '../world.ts';
 
 /** Timers and the time after the faults can have thousands of turns. So many of those with news are shown. */
 const OPTIONAL_TURNS_MAX = 24;
+/** Of more turns before the faults end, the first and the last are shown. Only a run that is not shrunk has so many. */
+const EARLY_TURNS_MAX = 600;
 
 /** An event and what the node does because of it. A view can also change by time alone. */
 export interface Turn {
@@ -97,6 +99,7 @@ const neededIn = (
 ): ReadonlySet<Turn> => {
   const calmAt = turns.findLast(({ cause }) => cause?.on === 'calm')?.at ?? Infinity;
   const early = turns.filter(({ at }) => at <= calmAt);
+  if (!hasAllTimers) early.splice(EARLY_TURNS_MAX / 2, early.length - EARLY_TURNS_MAX);
   const moved = new Set(early.map(({ cause }) => cause && 'message' in cause && cause.message));
   const lastChanges = (['view', 'store', 'emit'] as const).flatMap((kind) => [
     ...new Map(turns.filter((turn) => has(turn, kind)).map((turn) => [turn.node, turn])).values(),

@@ -1,0 +1,81 @@
+/** A run as the lines of a replay. */
+import type { TraceLine } from '#checkpoint';
+import type { Cause, Effect, Message } from '#reference/sim/protocol/events.ts';
+import { tagOf, valueText } from '#reference/sim/protocol/json.ts';
+import { causeText, effectText, storyOf, type Turn } from '#reference/sim/protocol/show/story.ts';
+import type { World } from '#reference/sim/protocol/world.ts';
+import { answerText, operationText } from './operations.ts';
+
+export interface Line extends TraceLine {
+  readonly on: Cause['on'] | Effect['on'];
+  /** Missing in a line that is no event. */
+  readonly turn?: Turn;
+}
+
+/** The message that causes a turn. */
+export const messageIn = (cause: Cause | Effect | undefined): Message | undefined =>
+  cause && 'message' in cause ? cause.message : undefined;
+
+/** What a node sends is added to the line before, and only by its type: its content stands where it arrives. */
+const turnLines = ({ nodes: { history } }: World, turn: Turn): Line[] => {
+  const { node, atMs, cause, effects } = turn;
+  const lines: Line[] = [];
+  const add = (on: Line['on'], text: string): void =>
+    void lines.push({ atMs, on, turn, text, ...(on === 'print' && { printed: true }) });
+  if (cause?.on === 'request') add(cause.on, `${node} is asked: ${operationText(cause.value)}`);
+  else if (cause) add(cause.on, causeText(node, cause));
+  let sent: string | undefined;
+  for (const effect of effects) {
+    if (effect.on !== 'send') {
+      const call =
+        effect.on === 'answer' && history.find((each) => each.invokedAt === effect.invokedAt);
+      add(effect.on, call ? answerText(call) : `${node} ${effectText(effect)}`);
+      sent = undefined;
+      continue;
+    }
+    const { body, to } = effect.message;
+    const type = tagOf(body) ?? valueText(body);
+    const last = lines.at(-1)!;
+    const more = type === sent ? `, ${to}` : `; sends ${type} to ${to}`;
+    if (last.printed) add('send', `${node} sends ${type} to ${to}`);
+    else lines[lines.length - 1] = { ...last, text: last.text + more };
+    sent = type;
+  }
+  return lines;
+};
+
+/** Whether a node that has waited in vain would ever act again by itself. */
+const timerText = ({ nodes }: World, node: string): string => {
+  const dueMs = Math.min(...nodes.named(node)!.timers.values());
+  return dueMs === Infinity
+    ? `in the end, ${node} has no timer set`
+    : `in the end, the next timer of ${node} has ${(dueMs - nodes.nowMs) / 1_000} s left`;
+};
+
+/**
+ * The first bad event is the last thing that users saw in the last turn, or else what began that turn.
+ *
+ * @param node the node that the finding is about.
+ */
+export const linesOf = (world: World, node: string | undefined): readonly Line[] => {
+  const { turns, gap } = storyOf(world);
+  const blocks = turns.map((turn) => turnLines(world, turn));
+  const last = blocks.at(-1);
+  if (last && world.broken && world.endsInTurn) {
+    const seen = last.findLastIndex(({ on }) => on === 'answer' || on === 'emit');
+    last[Math.max(0, seen)] = { ...last[Math.max(0, seen)]!, bad: true };
+  }
+  if (gap) blocks.splice(gap.before, 0, [{ on: 'skip', text: `(${gap.words})` }]);
+  if (node !== undefined && !world.endsInTurn)
+    blocks.push([{ on: 'timer', atMs: world.nodes.nowMs, text: timerText(world, node) }]);
+  return blocks.flat();
+};
+
+/** A run in which no time passes shows no times. */
+export const plainLines = ({ nodes }: World, lines: readonly Line[]): readonly TraceLine[] =>
+  lines.map(({ atMs, text, bad, printed }) => ({
+    ...(nodes.nowMs > 0 && atMs !== undefined && { atMs }),
+    text,
+    ...(bad && { bad }),
+    ...(printed && { printed }),
+  }));

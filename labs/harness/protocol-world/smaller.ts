@@ -1,0 +1,66 @@
+/** Shorter schedules that may fail in the same way, the most promising first. */
+import type { Schedule } from './schedule.ts';
+
+/** The two nodes of a step that delivers one message. */
+const linkOf = (step: string): readonly string[] => /^pass (\S+) (\S+)/.exec(step)?.slice(1) ?? [];
+
+/** The places of the single deliveries from and to the node of this `ask`, up to its next request or crash. */
+const deliveriesAfter = (steps: readonly string[], askAt: number, node: string): number[] => {
+  const end = steps.findIndex(
+    (step, at) => at > askAt && /^(?:ask|stop|restart) (\S+)/.exec(step)?.[1] === node,
+  );
+  return steps.flatMap((step, at) =>
+    at > askAt && (end < 0 || at < end) && linkOf(step).includes(node) ? [at] : [],
+  );
+};
+
+/** One `exchange` in place of all deliveries of a request, or one `round` in place of a few. */
+const folds = (steps: readonly string[]): (readonly string[])[] =>
+  steps.flatMap((ask, askAt) => {
+    const [verb, node = ''] = ask.split(' ');
+    if (verb !== 'ask') return [];
+    const all = deliveriesAfter(steps, askAt, node);
+    const fold = (step: string, places: readonly number[]): (readonly string[])[] => {
+      const peers = new Set(places.flatMap((at) => linkOf(steps[at]!)));
+      peers.delete(node);
+      if (places.length < 2 || peers.size === 0) return [];
+      const folded = [step, node, ...peers].join(' ');
+      return [places.at(-1), places[0]].map((kept) =>
+        steps.flatMap((each, at) => (at === kept ? [folded] : places.includes(at) ? [] : [each])),
+      );
+    };
+    const rounds = [6, 4, 2].filter((count) => count <= all.length);
+    return [
+      ...fold('exchange', all),
+      ...rounds.flatMap((count) => [
+        ...fold('round', all.slice(0, count)),
+        ...fold('round', all.slice(-count)),
+      ]),
+    ];
+  });
+
+/** Without such a `drop`, old messages would arrive in later rounds, and distract from the mistake. */
+const tidies = (steps: readonly string[], at: number): boolean => {
+  const [verb, node] = steps[at]!.split(' ');
+  const asks = (step: string): boolean => step.startsWith(`ask ${node} `);
+  return verb === 'drop' && steps.slice(0, at).some(asks) && steps.slice(at).some(asks);
+};
+
+/** The last step comes first among the cuts, because it may be a `calm` that is not needed. */
+export const smallerSchedules = ({ cluster, steps, seed }: Schedule): Schedule[] => {
+  const cuts = [2, 1].flatMap((length) =>
+    steps
+      .slice(length - 1)
+      .flatMap((_, at) =>
+        tidies(steps, at) || tidies(steps, at + length - 1) ? [] : [steps.toSpliced(at, length)],
+      ),
+  );
+  return [
+    ...(seed === 0 ? [] : [{ cluster, steps, seed: 0 }]),
+    ...[steps.slice(0, -1), ...folds(steps), ...cuts].map((fewer) => ({
+      cluster,
+      steps: fewer,
+      seed,
+    })),
+  ];
+};

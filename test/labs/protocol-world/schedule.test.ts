@@ -1,0 +1,97 @@
+/** The steps of a schedule: how they are read, and what they do. */
+import { describe, expect, it } from 'vitest';
+import { ownSchedules } from '#labs/harness/protocol-world/own.ts';
+import { lineOf, readLine, VERBS } from '#labs/harness/protocol-world/schedule.ts';
+import { momentsOf } from '#reference/picture/moments.ts';
+import * as thrifty from '#solutions/lab-16-register/wheats/thrifty/register.ts';
+import { textOf } from '#test/support/text.ts';
+import { CLUSTERS, runOf, solution, textsOf } from './sample.ts';
+
+const answersIn = ({ history }) => history.map(({ response }) => response?.output);
+
+describe('a line', () => {
+  it.each([
+    'ask ann write -5, pass ann s1 2, wait 0.25, calm s1',
+    '5 replicas: stop s5',
+    '3 replicas (seed 7): ask ben read, release',
+    'they start',
+  ])('"%s" is read and written alike', (line) => {
+    expect(lineOf(CLUSTERS, readLine(CLUSTERS, line))).toBe(line);
+  });
+
+  it('may be pasted from a verdict, in any letter case', () => {
+    const { read } = ownSchedules(CLUSTERS, '16.8', 'release');
+    const text = '     input     4 Replicas: ASK ann read, copy s1\n               ann 2 # mine\n';
+    expect(read(text).inputs).toEqual([
+      { cluster: '4 replicas', steps: ['ask ann read', 'copy s1 ann 2'], seed: 0 },
+    ]);
+  });
+
+  it.each([
+    ['ask ann write five', 'ann takes those like read, write 5'],
+    ['ask s1 read', 'is no step among'],
+    ['stop s4', 'is no step among'],
+    ['stop node', 'is no step among'],
+    ['constructor', 'is no step among'],
+    ['6 replicas: release', 'is none of "3 replicas"'],
+    ['wait 40, wait 40', '60 s are the most'],
+  ])('"%s" is refused', (line, reason) => {
+    expect(readLine(CLUSTERS, line)).toContain(reason);
+  });
+});
+
+it('the page of lab 16 explains every step', () => {
+  const page = textOf('labs/lab-16-register/README.md');
+  expect(VERBS.filter((verb) => !new RegExp(`^\\|.*\`${verb}[ \`]`, 'm').test(page))).toEqual([]);
+});
+
+describe('a round', () => {
+  it('reaches only the peers that it names', () => {
+    expect(answersIn(runOf('ask ann read, exchange ann s1'))).toEqual([undefined]);
+    expect(answersIn(runOf('ask ann read, round ann s1 s3'))).toEqual([undefined]);
+    expect(answersIn(runOf('ask ann read, round ann s1 s3, round ann s2 s3'))).toEqual([0]);
+  });
+
+  it('lets time pass only for a node that has not asked them', () => {
+    const line = 'ask ann read, exchange ann s2 s3';
+    expect(runOf(line).costs.answerMs).toEqual([0]);
+    expect(runOf(line, thrifty).costs.answerMs).toEqual([2_000]);
+  });
+
+  it('delivers what the peers pass on, and no older message between them', () => {
+    const replica = (host) => ({
+      receive: (from) => from === 'ann' && host.self === 's1' && host.send('s2', 'on'),
+    });
+    const count = (line) =>
+      textsOf(runOf(line, { replica }).lines).filter((text) => text === 's2 receives on from s1')
+        .length;
+    expect(count('ask ann read, round ann s1 s2')).toBe(1);
+    expect(count('ask ann read, round ann s1, round ann s1 s2')).toBe(0);
+  });
+});
+
+it('says why a step has no effect', () => {
+  expect(
+    textsOf(runOf('ask ann read, ask ann read, copy s1 ann, calm s1 s2').lines).slice(1),
+  ).toEqual([
+    '"ask ann read" is skipped: ann has not answered its earlier requests',
+    '"copy s1 ann" is skipped: no such message has arrived',
+    '"calm s1 s2" is skipped: too many nodes would stay down',
+  ]);
+});
+
+it('keeps a run small, however short the timers are', () => {
+  const client = (host) => solution.client({ ...host, setTimer: (name) => host.setTimer(name, 0) });
+  const run = runOf('ask ann read, wait 60, drop ann, calm', { client });
+  expect(answersIn(run)).toEqual([0, 0]);
+  expect(JSON.stringify(run).length).toBeLessThan(400_000);
+});
+
+it('a run that is played by hand has every message, and counts steps as its schedule does', () => {
+  const { recording } = runOf('ask ann read, wait 2, trip s1 1, round ann s1', {}, true);
+  expect(recording.events.filter(({ on, node }) => on === 'say' && node === 'ann')).toHaveLength(
+    15,
+  );
+  const { moments } = momentsOf(recording);
+  expect([...new Set(moments.map(({ steps }) => steps))]).toEqual([1, 2, 4]);
+});
