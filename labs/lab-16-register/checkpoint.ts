@@ -9,6 +9,7 @@ import { traceCheck } from './checks/trace.ts';
 import { hints, hintsByDiagnosis } from './hints.ts';
 import { client, replica } from './reference.ts';
 
+/** `checks/clusters.ts` has the nodes and the laws, and `checks/tasks.ts` the scenes and searches of each check. */
 export const checkpoint: Checkpoint = {
   checks: withHints(hints, [...protocolChecks(CLUSTERS, TASKS), traceCheck, explainCheck]),
   hintsByDiagnosis,

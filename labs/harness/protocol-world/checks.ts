@@ -34,7 +34,7 @@ import {
   type Scene,
 } from './inputs.ts';
 import { play, type Costs, type Run } from './run.ts';
-import { lineOf, type Schedule } from './schedule.ts';
+import { lineOf, whyTooLongToPlay, type Schedule } from './schedule.ts';
 import { findingIn, scheduleOf } from './search.ts';
 import type { CodeOf } from './subject.ts';
 
@@ -134,7 +134,7 @@ export const checkOf = (
       if (!('run' in input)) return smallerInputs(input);
       if (!schedule) return [{ ...input, isShown: true }];
       const letters = written.write(schedule)!.reduce((sum, each) => sum + (each < 16 ? 1 : 2), 0);
-      return letters <= SPELLED_LETTERS_MAX ? [schedule] : [];
+      return letters <= SPELLED_LETTERS_MAX && !whyTooLongToPlay(schedule.steps) ? [schedule] : [];
     },
     written,
     inputText,

@@ -1,9 +1,10 @@
 /** 16.7: for each of two faults, a schedule in which a read misses a finished write. */
-import type { Check, Kept } from '#checkpoint';
+import type { Check, Finding, Kept } from '#checkpoint';
 import type { ProtocolHost, ProtocolNode } from '#contracts/protocol.ts';
 import { witnessing, type Played } from '#labs/harness/checks/answering.ts';
 import { readSteps } from '#labs/harness/checks/steps.ts';
 import { writtenInputs, type Scripted } from '#labs/harness/protocol-world/inputs.ts';
+import { answerText } from '#labs/harness/protocol-world/operations.ts';
 import { play } from '#labs/harness/protocol-world/run.ts';
 import { isStep } from '#labs/harness/protocol-world/schedule.ts';
 import type { Explained, Wish } from '../given.ts';
@@ -58,13 +59,14 @@ const playedWith = (steps: readonly string[], fault?: Fault): Played => {
     return fault?.role === role ? fault.plant(code) : code;
   };
   const run = play(cluster, codeOf, { steps: [...OPENING, ...steps], seed: 0 });
-  const answers = run.history.flatMap(({ node, response }) =>
-    response ? `${node} answers ${String(response.output)}` : [],
-  );
+  const answers = run.history.filter(({ response }) => response).map(answerText);
   const stores = run.lines.flatMap(({ text }) => /^(\w+) stores \{value: 5,/.exec(text)?.[1] ?? []);
-  const reader = run.finding?.diagnosis === 'not-linearizable' && run.finding.about!.node;
+  const harmOf = ({ saw, about }: Finding): string =>
+    saw.endsWith(' with 0') && run.history[0]!.response && stores.length === 1
+      ? harmText({ reader: about!.node, holder: stores[0]! })
+      : saw;
   return {
-    harms: reader ? [harmText({ reader, holder: stores.join(' and ') || 'the network' })] : [],
+    harms: run.finding ? [harmOf(run.finding)] : [],
     outcome: answers.join(', ') || 'no client answers',
     trace:
       run.finding?.trace ?? run.lines.filter(({ text }) => !text.includes(' receives ')).slice(-8),
