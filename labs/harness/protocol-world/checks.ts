@@ -32,11 +32,13 @@ import {
   writtenInputs,
   type Input,
   type Scene,
+  type Scripted,
+  type Searched,
 } from './inputs.ts';
-import { play, type Costs, type Run } from './run.ts';
+import { play, playQuietly, type Costs, type Run } from './run.ts';
 import { lineOf, whyTooLongToPlay, type Schedule } from './schedule.ts';
 import { findingIn, scheduleOf } from './search.ts';
-import type { CodeOf } from './subject.ts';
+import { subjectOf, type CodeOf } from './subject.ts';
 
 /** Most of the first hundred runs of a search are tiny. Scenes have done their work, so only a few are played. */
 const FIRST_RUN = 84;
@@ -58,7 +60,7 @@ export interface Task extends Pick<
   };
 }
 
-/** A random run that is not shown has only its finding. */
+/** A quiet scene that passes, and a random run that is not shown, have no trace. */
 export interface Observed extends Partial<Run> {
   /** The steps of a random run that is shown. */
   readonly schedule?: Schedule;
@@ -67,28 +69,32 @@ export interface Observed extends Partial<Run> {
   readonly defect?: string;
 }
 
-const observeIn = (cluster: Cluster, codeOf: CodeOf, input: Input): Observed => {
-  if ('run' in input && !input.isShown) {
+const observeScripted = (cluster: Cluster, codeOf: CodeOf, input: Scripted): Observed => {
+  const fails = (schedule: Schedule): boolean =>
+    playQuietly(cluster, subjectOf(cluster, codeOf), schedule).broken !== undefined;
+  if (input.isQuiet && !fails(input)) return {};
+  const run = play(cluster, codeOf, input, input.isByHand);
+  return run.finding && input.control ? { ...run, failsControl: fails(input.control) } : run;
+};
+
+const observeSearched = (cluster: Cluster, codeOf: CodeOf, input: Searched): Observed => {
+  if (!input.isShown) {
     const finding = findingIn(cluster, codeOf, input);
     return finding ? { finding } : {};
   }
-  if (!('run' in input)) return play(cluster, codeOf, input, input.isByHand);
   const schedule = scheduleOf(cluster, codeOf, input);
   return { ...play(cluster, codeOf, schedule), schedule };
 };
 
-/** Each start of a node gets a copy of the code, as a process would. */
 const observe = (clusters: readonly Cluster[], load: () => Parts, input: Input): Observed => {
-  const observeOne = (each: Input): Observed => {
-    const cluster = clusters.find(({ name }) => name === each.cluster)!;
-    const part = cluster.file.replace(/\.ts$/, '');
-    return observeIn(cluster, (role) => quietly(load)[part]![role] as ProtocolNode, each);
-  };
+  const cluster = clusters.find(({ name }) => name === input.cluster)!;
+  // Each start of a node gets a copy of the code, as a process would.
+  const codeOf: CodeOf = (role) =>
+    quietly(load)[cluster.file.replace(/\.ts$/, '')]![role] as ProtocolNode;
   try {
-    const observed = observeOne(input);
-    const control = observed.finding && 'control' in input && input.control;
-    if (!control) return observed;
-    return { ...observed, failsControl: quietly(() => observeOne(control)).finding !== undefined };
+    return 'run' in input
+      ? observeSearched(cluster, codeOf, input)
+      : observeScripted(cluster, codeOf, input);
   } catch (error) {
     if (error instanceof LawDefect) return { defect: error.message };
     throw error;

@@ -20,6 +20,8 @@ export interface Scripted extends Schedule {
   readonly control?: Schedule;
   /** The place of the scene that it comes from, and the choice at each step of shrinking. */
   readonly path?: readonly number[];
+  /** It gets a trace only if it fails, which saves half of the time. */
+  readonly isQuiet?: boolean;
   readonly isByHand?: boolean;
 }
 
@@ -42,11 +44,14 @@ export const sceneInputs = (clusters: readonly Cluster[], scenes: readonly Scene
     ...scheduleIn(clusters, scene.replaceAll(FAULT, '$1')),
     ...(scene.includes('[') && { control: scheduleIn(clusters, scene.replaceAll(FAULT, '$2')) }),
     path: [place],
+    // A check that passes is drawn with its first scene.
+    isQuiet: place > 0,
   }));
 
 export const smallerInputs = ({ path, ...schedule }: Scripted): Scripted[] =>
   smallerSchedules(schedule).map((smaller, choice) => ({
     ...smaller,
+    isQuiet: true,
     ...(path && { path: [...path, choice] }),
   }));
 
@@ -98,7 +103,7 @@ export const writtenInputs = (
               sceneInputs(clusters, scenes)[first],
             );
       if (typeof input !== 'object') throw noInput();
-      return input;
+      return { ...input, isQuiet: false };
     },
   };
 };

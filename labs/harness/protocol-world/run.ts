@@ -3,8 +3,8 @@ import type { Finding, TraceLine } from '#checkpoint';
 import type { Laws, ProtocolCall, ProtocolRun } from '#contracts/protocol.ts';
 import type { Recording } from '#reference/picture/recording.ts';
 import { recordingOf } from '#reference/sim/protocol/show/recording.ts';
-import { World } from '#reference/sim/protocol/world.ts';
-import { textOf, whileHearing } from '../world/hearing.ts';
+import { World, type Subject } from '#reference/sim/protocol/world.ts';
+import { quietly, textOf, whileHearing } from '../world/hearing.ts';
 import type { Cluster } from './cluster.ts';
 import { findingOf } from './finding.ts';
 import { linesOf, plainLines } from './lines.ts';
@@ -62,6 +62,14 @@ const afterNews = (laws: Laws<ProtocolRun>): Laws<ProtocolRun> =>
         return judged === before || law(run);
       };
       return [name, invariant];
+    }),
+  );
+
+/** Plays the steps, and keeps no trace. */
+export const playQuietly = (cluster: Cluster, subject: Subject, { steps, seed }: Schedule): World =>
+  quietly(() =>
+    new World(subject, seed).play((world) => {
+      for (const step of steps) perform(world, cluster, step);
     }),
   );
 

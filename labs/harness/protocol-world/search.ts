@@ -12,7 +12,8 @@ import { quietly } from '../world/hearing.ts';
 import type { Cluster } from './cluster.ts';
 import { operationText } from './operations.ts';
 import { findingOf } from './finding.ts';
-import { between, perform } from './perform.ts';
+import { between } from './perform.ts';
+import { playQuietly } from './run.ts';
 import type { Schedule } from './schedule.ts';
 import { smallerSchedules } from './smaller.ts';
 import { subjectOf, type CodeOf } from './subject.ts';
@@ -58,11 +59,9 @@ const wordsFor = ({ nodes }: World, step: Step): readonly (string | number)[] =>
 /** The world's shrinker knows only single messages. This joins them into rounds, which a reader can follow. */
 const folded = (cluster: Cluster, failing: World, schedule: Schedule): Schedule => {
   let eventsLeft = SHRINK_EVENTS_MAX;
-  const fails = ({ steps, seed }: Schedule): boolean => {
+  const fails = (smaller: Schedule): boolean => {
     if (eventsLeft <= 0) return false;
-    const { broken, nodes } = new World(failing.subject, seed).play((world) => {
-      for (const step of steps) perform(world, cluster, step);
-    });
+    const { broken, nodes } = playQuietly(cluster, failing.subject, smaller);
     eventsLeft -= nodes.events.length;
     return failing.broken!.isSameAs(broken);
   };

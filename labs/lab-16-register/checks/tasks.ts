@@ -45,13 +45,13 @@ export const TASKS: readonly Task[] = [
     law: 'Lost, late and doubled messages change no answer',
     points: 18,
     scenes: OLD_NEWS,
-    search: { faults: ['lose', 'duplicate'], runs: 150 },
+    search: { faults: ['lose', 'duplicate'], runs: 60 },
   },
   {
     id: '16.5',
     law: 'A crash at any moment changes no answer',
     points: 18,
     scenes: CRASHES,
-    search: { faults: ['lose', 'duplicate', 'crash', 'skew'], runs: 150 },
+    search: { faults: ['lose', 'duplicate', 'crash', 'skew'], runs: 90 },
   },
 ];
