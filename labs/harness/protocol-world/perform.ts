@@ -103,7 +103,8 @@ export const perform = (world: World, cluster: Cluster, step: string): string | 
       return world.perform({ verb, down: words });
     case 'round':
     case 'exchange':
-      for (let left = verb === 'round' ? 1 : ROUNDS_MAX; left > 0; left--) round(world, node, rest);
+      for (let left = verb === 'round' ? 1 : ROUNDS_MAX; left > 0; left--)
+        round(world, node, [...new Set(rest)]);
       return undefined;
     case 'release':
       release(world);

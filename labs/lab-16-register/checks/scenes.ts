@@ -90,6 +90,14 @@ export const OVERLAP: readonly Scene[] = [
     ([reader, writer]) =>
       `${among('cleo write 5', 's1 s2')}, ask ${reader} read, round ${reader} s2 s3, [|exchange ${reader} s2 s3], ${among(`${writer} write 7`, 's1 s2 s3')}, exchange ${reader} s2 s3, ${reads('s2 s3')}`,
   ),
+  // Nor may it win a tie for that value, whichever way names are ordered.
+  ...[
+    ['ann', 'cleo'],
+    ['cleo', 'ann'],
+  ].map(
+    ([writer, reader]) =>
+      `ask ${writer} write 5, round ${writer} s1 s2, [|exchange ${writer} s1 s2], ask ben write 7, round ben s1 s2, round ${writer} s1 s2, ask ${reader} read, round ${reader} s1 s3, exchange ben s1 s2, drop ben, ${among('ben read', 's1 s2')}, exchange ${reader} s1 s2, ${among('ben read', 's1 s2')}`,
+  ),
   ...MAJORITY,
 ];
 
@@ -121,6 +129,7 @@ export const CRASHES: readonly Scene[] = [
   `${BEGUN}, [trip s2 1], exchange ann s1 s2, [restart s2], ask cleo read, exchange cleo s2 s3`,
   `${inTurn('ann write 4')}, ${among('ben write 5', 's1 s2')}, [${restart('s2')}], ${reads('s3 s2')}`,
   `${BEGUN}, pass ann s1, ${reads('s1 s2')}, [${restart('s2')}], ${reads('s2 s3')}`,
+  `ask ann write 5, exchange ann s1 s2, ${among('ben write 7', 's2 s3')}, round ann s3, [${restart('s3')}], ${reads('s3 s1')}`,
   ...HALF_DONE.flatMap((first) =>
     [
       ['s1 s2', 's3 s2'],

@@ -151,6 +151,11 @@ export const mutants: readonly Mutant[] = [
       'A read writes its value like any write.',
       edit('update(newest,', 'update({ ...newest, count: newest.count + 1, writer },'),
     ],
+    [
+      'repairs-in-own-name',
+      'Whoever sends a version is its writer.',
+      edit('update(newest,', 'update({ ...newest, writer },'),
+    ],
     ['no-tie-break', 'No two writes get the same count.', edit(TIE_BREAK, ''), LISTED],
     [
       'replica-breaks-no-tie',
@@ -207,6 +212,11 @@ export const mutants: readonly Mutant[] = [
       'My name makes my timestamps unique.',
       edit('`${host.self}.${start}`', 'host.self'),
       LISTED,
+    ],
+    [
+      'stores-every-update',
+      'What has arrived belongs on the disk.',
+      edit(ACK, `host.store(message.version);\n${ACK}`),
     ],
     [
       'disk-without-writer',

@@ -52,6 +52,12 @@ describe('a round', () => {
     expect(answersIn(runOf('ask ann read, round ann s1 s3, round ann s2 s3'))).toEqual([0]);
   });
 
+  it('delivers a message once, also to a peer that it names twice', () => {
+    expect(runOf('ask ann read, round ann s1 s1').lines).toEqual(
+      runOf('ask ann read, round ann s1').lines,
+    );
+  });
+
   it('lets time pass only for a node that has not asked them', () => {
     const line = 'ask ann read, exchange ann s2 s3';
     expect(runOf(line).costs.answerMs).toEqual([0]);
