@@ -76,6 +76,10 @@ export const OVERLAP: readonly Scene[] = [
   `ask ann write 5, exchange ann s1 s2, [|drop ann], ${among('ben write 7', 's2 s3')}, round ann s3, ${reads('s1 s3')}`,
   // Equal values can come from different writes.
   `${WRITTEN}, ${among('ben write 7', 's1 s3')}, ${HALF_WRITTEN}, ${reads('s1 s2', 's2 s3')}`,
+  `${HALF_WRITTEN}, ${among('ben write 5', 's1 s2')}, ${reads('s2 s3')}`,
+  `${inTurn('ben write 7')}, ${HALF_WRITTEN.replace('write 5', 'write 0')}, ${reads('s1 s2', 's2 s3')}`,
+  // A read meets a newer write only in its second round.
+  `${among('cleo write 7', 's1 s2')}, ask ben read, round ben s2 s3, ${HALF_WRITTEN}, exchange ben s1 s3, ${reads('s2 s3')}`,
   // Which mistake shows depends on the order in which the writes arrive, and then the replies.
   ...ORDERS.flatMap(([a, b, c]) =>
     ['exchange ann s1 s2, exchange ben s2 s3', 'exchange ben s2 s3, exchange ann s1 s2'].map(

@@ -147,6 +147,19 @@ export const mutants: readonly Mutant[] = [
       ),
     ],
     [
+      'skips-equal-write',
+      'A write of the same value changes nothing.',
+      edit(
+        'else update({',
+        "else if (operation.value === newest.value) answer('ok');\nelse update({",
+      ),
+    ],
+    [
+      'no-repair-of-zero',
+      'A 0 was never written.',
+      edit(WRITE_BACK, `!newest.value ? answer(0) : ${WRITE_BACK}`),
+    ],
+    [
       'repair-counts-up',
       'A read writes its value like any write.',
       edit('update(newest,', 'update({ ...newest, count: newest.count + 1, writer },'),
