@@ -1,8 +1,16 @@
 /** The kit as a package: what is in it, and that its commands and its library work where npm installs it. */
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import ts from 'typescript';
-import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, inject, it, onTestFinished } from 'vitest';
 import { PACKAGE_FILES } from '#test/docs/files.ts';
 import { browserMissing, openPage } from '#test/support/browser.ts';
 import { showing } from '#test/support/live-page.ts';
@@ -214,6 +222,14 @@ describe('a course folder', () => {
     expect({ code, out }).toEqual({ code: 3, out: expect.stringContaining('npm run lab') });
     expect(out).toMatch(/ lab-07-gossip-sync\/clock\.ts:\d+/);
     expect(textsIn(kit)).toEqual(before);
+    await compiles();
+  });
+
+  it('has an example test that gives the nodes of lab 16 to the library', async () => {
+    const lab = join(folder, 'lab-16-register');
+    onTestFinished(() => rmSync(lab, { recursive: true }));
+    cpSync(join(ROOT, 'labs/lab-16-register/stub'), lab, { recursive: true });
+    expect(await type('lab', '16', 'test')).toMatchObject({ code: 3 });
     await compiles();
   });
 
