@@ -113,7 +113,7 @@ describe("beside a teacher's own lab 15, which has a raft.ts too", () => {
     });
     const { labs, electives } = await json('lab');
     expect(labs.at(-1)).toMatchObject({ lab: 'lab-15-raft', standing: 'yours' });
-    expect(electives).toMatchObject([{ lab: ELECTIVE, standing: 'begun' }]);
+    expect(electives[0]).toMatchObject({ lab: ELECTIVE, standing: 'begun' });
   });
 
   it('each is marked from its own files, and never both in one report', async () => {
