@@ -1,7 +1,7 @@
 /** Content Addressing: ann signs a payment, and ben changes it. Change `serialize` or a payment, and run it again. */
 import { createHash, generateKeyPairSync, sign, verify } from 'node:crypto';
 
-/** The two lines of the first chapter. */
+/** A popular answer in forums. */
 const serialize = (value: object): string => JSON.stringify(value, Object.keys(value).sort());
 
 const hashOf = (value: object): string =>

@@ -15,7 +15,7 @@
 import { readdirSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
-import { allLabs } from '#labs/catalog.ts';
+import { allLabs, markedLabs } from '#labs/catalog.ts';
 import type { Verb } from '#labs/checkpoint.ts';
 import { FORMATS } from '#labs/harness/class/formats/formats.ts';
 import { readRequest } from '#labs/harness/commands/request.ts';
@@ -295,6 +295,13 @@ describe.each(allLabs())('the pages of $name', async (lab) => {
     const implemented = checks.filter(({ verb }) => verb === 'implement');
     expect(laws).toEqual(implemented.map(({ id, law }) => ({ id, law })));
   });
+});
+
+// The first chapter is about the kit, and has none of these parts.
+describe.each(markedLabs())('the chapter of $name', async (lab) => {
+  const { checks } = await lab.checkpoint();
+  const chapter = textOf(lab.chapter);
+  const page = pagesOf(lab.name).map(textOf).join('\n');
 
   it('the chapter quotes messages that learners get', () => {
     // Whose entry it is hangs on the seed.

@@ -1,10 +1,9 @@
 /**
  * The first chapter and the README are sessions at a terminal. Each is played from top to bottom, as a learner types it.
  *
- *   <!-- typed: npm run lab 01 -->          the fence below is what the command prints; after `typed, end:`, what it
+ *   <!-- typed: npm run lab 00 -->          the fence below is what the command prints; after `typed, end:`, what it
  *                                           prints behind the empty line
  *   <!-- written: FILE | TEXT -->           the fence below takes the place of TEXT in the learner's file
- *   <!-- removed: FILE | TEXT -->           TEXT is gone from it
  *
  * `npm run renew` writes what commands print.
  */
@@ -15,9 +14,8 @@ import { ROOT, cleanUp, launch, temporary, within } from '#test/support/command.
 import { expectRecorded } from '#test/support/recorded.ts';
 import { textOf } from '#test/support/text.ts';
 
-const LAB = 'lab-01-content-address';
-const BLOCK =
-  /<!-- (typed|typed, end|written): (.+?) -->\n\n```(?:text|js)\n(.*?)^```$|<!-- (removed): (.+?) -->/gms;
+const LAB = 'lab-00-rumor';
+const BLOCK = /<!-- (typed|typed, end|written): (.+?) -->\n\n```(?:text|js)\n(.*?)^```$/gms;
 
 /** A token changes with every letter of the stub. */
 const steady = (text: string): string => text.replaceAll(/(?<=npm run lab replay )\S+/g, 'TOKEN');
@@ -45,16 +43,12 @@ it.each([
     const path = join(home, LAB, file);
     const before = readFileSync(path, 'utf8');
     expect(before.split(old)).toHaveLength(2);
-    writeFileSync(path, before.replace(old, text.trim().replaceAll('\n', '\n  ')));
+    writeFileSync(path, before.replace(old, text.trim()));
   };
 
-  // The first run makes the learner's files. The README does not show its output.
-  if (pagePath === 'README.md') await type('npm run lab 01');
-
   let page = textOf(pagePath);
-  for (const [block, kind, what = '', text = '', removed, gone = ''] of page.matchAll(BLOCK)) {
-    if (removed) write(gone, '');
-    else if (kind === 'written') write(what, text);
+  for (const [block, kind, what = '', text = ''] of page.matchAll(BLOCK)) {
+    if (kind === 'written') write(what, text);
     else {
       const all = await type(what);
       const printed = kind === 'typed' ? all : all.slice(all.indexOf('\n\n') + 2);

@@ -60,10 +60,12 @@ describe.each(allLabs())('$name', async (lab) => {
   });
 
   it.each(checks.filter(({ id }) => !LEFT_TO_MATRIX.includes(id)))(
-    '$id passes the solution, and finds the stub unfinished',
+    '$id passes the solution, and not the stub',
     async (check) => {
       expect(await findingOf(check, solution)).toBeUndefined();
-      await expect(findingOf(check, stub)).rejects.toMatchObject({ name: 'Unfinished' });
+      // The warm-up begins with a program that runs, and fails.
+      if (lab.isWarmUp) expect(await findingOf(check, stub)).toBeDefined();
+      else await expect(findingOf(check, stub)).rejects.toMatchObject({ name: 'Unfinished' });
     },
   );
 });

@@ -3,7 +3,7 @@
  * for others at most by chance.
  */
 import { describe, expect, it } from 'vitest';
-import { allLabs } from '#labs/catalog.ts';
+import { markedLabs } from '#labs/catalog.ts';
 import { questionsSeed } from '#labs/harness/context/class-file.ts';
 import { drawFor } from '#labs/harness/grading/target.ts';
 
@@ -13,7 +13,7 @@ const OTHERS = Array.from({ length: 16 }, (_, index) => `student ${index + 2}`);
 const RIGHT_MAX = OTHERS.length / 6;
 
 const labs = await Promise.all(
-  allLabs().map(async (lab) => {
+  markedLabs().map(async (lab) => {
     const { checks } = await lab.checkpoint();
     const answers = await import(`../../solutions/${lab.name}/answers.ts`);
     return checks

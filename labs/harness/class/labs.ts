@@ -1,7 +1,7 @@
 /** Which labs a command is about: those that were typed, or those that count in a class. */
 import { Fault } from '#contracts/faults.ts';
 import { listed } from '#reference/terminal/words.ts';
-import { allLabs, ownNumberOf, type Lab } from '#labs/catalog.ts';
+import { markedLabs, ownNumberOf, type Lab } from '#labs/catalog.ts';
 import { labOf } from '../context/lab-name.ts';
 import { CLASS_FILE, type ClassFile } from '../context/class-file.ts';
 
@@ -23,13 +23,18 @@ export const labsNamed = (...typed: readonly string[]): readonly Lab[] => {
     .flatMap((text) => listed(text))
     .map((name) => {
       const lab = labOf(name);
+      if (lab?.isWarmUp)
+        throw new Fault(
+          'usage',
+          `lab ${lab.number} is a warm-up, which counts for no mark: leave it out`,
+        );
       if (lab) return lab;
-      const known = allLabs()
+      const known = markedLabs()
         .map(({ number }) => number)
         .join(', ');
       throw new Fault('usage', `this kit has no lab "${name}"; it has ${known}`);
     });
-  const labs = allLabs().filter((lab) => named.includes(lab));
+  const labs = markedLabs().filter((lab) => named.includes(lab));
   refuseSharedIds(labs);
   return labs;
 };

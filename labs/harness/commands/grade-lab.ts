@@ -18,11 +18,11 @@ import { firstOpen } from '../verdict/verdict.ts';
 import { restoreMissing } from '../learner/restore.ts';
 import { field, fieldLine } from '../context/layout.ts';
 import { shown, type Places } from '../context/places.ts';
-import { changeNote } from '../context/questions.ts';
+import { changeNote, classOf } from '../context/questions.ts';
 import { SEED_FILE, keepSeed, seedIn } from '../context/seed.ts';
 import { signalsHandled } from '../context/signals.ts';
 import type { Grader, Grading, OpenGrader, Watching } from './verdict/grader.ts';
-import { afterPass } from './next-step.ts';
+import { afterPass, knownOf, labAfter } from './next-step.ts';
 import { fingerprintOf } from '../learner/progress.ts';
 import { reasonOf } from '../verdict/reason.ts';
 import { noteUpgrade, upgradeLines } from '../learner/upgrade.ts';
@@ -58,9 +58,27 @@ const readingLines = (lab: Lab, places: Places): string[] => {
     : [];
 };
 
+/** The course begins with lab 01, and its centre is lab 07. In a class, the teacher has chosen the way. */
+const waysOnLines = (context: CommandContext): string[] =>
+  classOf(context)
+    ? []
+    : [
+        ...field('go on', 'with lab 01, where the course begins,'),
+        ...field('', 'or with gossip for a whole ledger: npm run lab 07'),
+      ];
+
+/** The command after a pass of the learner's own code. The warm-up leads straight into the course. */
+const nextAfter = (lab: Lab, context: CommandContext): string => {
+  const following = lab.isWarmUp && labAfter(lab, knownOf(context));
+  return following
+    ? `npm run lab ${following.number}`
+    : afterPass(lab, context.state.progress(lab.name));
+};
+
 const notesOf = (grading: Grading, result: Result, context: CommandContext): string[] => {
   const { lab, subject, check } = grading;
   if (check === undefined && isPass(result)) {
+    if (lab.isWarmUp) return subject.name === 'mine' ? waysOnLines(context) : [];
     const hasDiff = subject.name === 'mine' && existsSync(context.places.solution(lab));
     const diff = field('compare', `your code with the solution: npm run lab ${lab.number} diff`);
     return [...(hasDiff ? diff : []), ...readingLines(lab, context.places)];
@@ -82,7 +100,7 @@ export const linesOf = (
 ): string[] => {
   const { places, state, paint, noted = [] } = context;
   const { lab, subject, check, all = false, runWords = '' } = grading;
-  const next = subject.name === 'mine' ? afterPass(lab, state.progress(lab.name)) : 'npm run lab';
+  const next = subject.name === 'mine' ? nextAfter(lab, context) : 'npm run lab';
   const again = check === undefined ? `npm run lab ${lab.number}` : checkCommand(lab.number, check);
   return feedback(result, {
     lab,

@@ -3,7 +3,7 @@ import { envelope } from '#reference/terminal/envelope.ts';
 import type { OptionSpec } from '#reference/terminal/words.ts';
 
 /** The labs of the kit for which `html` draws something. */
-export const DRAWN_LABS = '03, 05, 07 to 13, 15 and 16';
+export const DRAWN_LABS = '00, 03, 05, 07 to 13, 15 and 16';
 /** Those whose checks are runs of nodes. */
 export const PLAYED_LABS = '07, 15 and 16';
 

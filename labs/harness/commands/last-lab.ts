@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { allLabs, type Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
-import { knownOf } from './next-step.ts';
+import { knownOf, openWarmUp } from './next-step.ts';
 import { hasWork } from '../learner/progress.ts';
 import type { LabDefaults } from './request.ts';
 
@@ -25,5 +25,8 @@ const lastLab = ({ places, state }: CommandContext): Lab | undefined => {
 export const labDefaults = (context: CommandContext): LabDefaults => ({
   watched: allLabs().find(({ name }) => name === process.env[WATCHED_LAB]),
   last: () => lastLab(context),
-  first: () => knownOf(context).assigned[0]!,
+  first() {
+    const known = knownOf(context);
+    return openWarmUp(known) ?? known.assigned[0]!;
+  },
 });

@@ -22,6 +22,13 @@ const describe = (progress: Progress, minutes: number): string => {
   return progress.problem ? 'does not load' : `${points} of ${pointsMax} points`;
 };
 
+/** The warm-up counts for no mark, so its row has no points. */
+const describeWarmUp = (progress: Progress, minutes: number): string => {
+  const status = statusOf(progress);
+  if (status === 'stub') return `not begun, ${counted(minutes, 'minute')}`;
+  return status === 'yours' && !progress.isUngraded ? 'passed' : 'begun';
+};
+
 /** The star marks what earlier checks gave. */
 const starred = (text: string, byEarlierChecks: boolean): string =>
   byEarlierChecks ? `${text}*` : text;
@@ -43,6 +50,8 @@ interface Group {
 }
 
 interface Rows {
+  /** The warm-up. */
+  readonly first: readonly Row[];
   readonly phases: readonly Group[];
   /** The capstone and the electives. */
   readonly last: readonly Row[];
@@ -51,11 +60,12 @@ interface Rows {
 const rowsOf = (known: Known, { good }: Paint, aboutGate: string): Rows => {
   const labRow = (lab: Lab): Row => {
     const kept = keptOf(lab, known.progressOf(lab));
-    const status = starred(describe(kept, lab.minutes), kept.byEarlierChecks);
+    const words = (lab.isWarmUp ? describeWarmUp : describe)(kept, lab.minutes);
+    const status = starred(words, kept.byEarlierChecks);
     return {
       lead: `${lab.number}  `,
       name: lab.title,
-      status: lab.isElective ? `${status} (elective)` : status,
+      status: lab.isElective ? `${status} (${lab.isWarmUp ? 'warm-up' : 'elective'})` : status,
       dye: statusOf(kept) === 'yours' && !kept.isUngraded ? good : String,
     };
   };
@@ -82,6 +92,7 @@ const rowsOf = (known: Known, { good }: Paint, aboutGate: string): Rows => {
     known.hasEarlierCapstone,
   );
   return {
+    first: known.warmUp ? [labRow(known.warmUp)] : [],
     phases: phases.filter(({ labs }) => labs.length > 0),
     last: [capstone, ...known.electives.map(labRow)],
   };
@@ -91,9 +102,9 @@ const widthOf = (texts: readonly string[]): number =>
   Math.max(0, ...texts.map(({ length }) => length));
 
 /** A bracket joins the labs of a phase. It has the title of the phase at its top, and the gate at its bottom. */
-const inColumns = ({ phases, last }: Rows, strong: Paint['strong']): string[] => {
+const inColumns = ({ first, phases, last }: Rows, strong: Paint['strong']): string[] => {
   const inPhases = phases.flatMap(({ labs }) => labs);
-  const nameWidth = widthOf([...inPhases, ...last].map(({ lead, name }) => lead + name));
+  const nameWidth = widthOf([...first, ...inPhases, ...last].map(({ lead, name }) => lead + name));
   const statusWidth = widthOf(inPhases.map(({ status }) => status));
   const cellsOf = (row: Row | undefined, width = 0): string => {
     const { lead = '', name = '', status = '', dye = String } = row ?? {};
@@ -104,14 +115,16 @@ const inColumns = ({ phases, last }: Rows, strong: Paint['strong']): string[] =>
     const bracket = [`┐ ${strong(title)}`, ...labs.slice(2).map(() => '│'), bottom];
     return bracket.map((piece, index) => `${cellsOf(labs[index], statusWidth)}  ${piece}`);
   };
-  return [...phases.flatMap(linesOf), ...last.map((row) => cellsOf(row))];
+  const alone = (row: Row): string => cellsOf(row);
+  return [...first.map(alone), ...phases.flatMap(linesOf), ...last.map(alone)];
 };
 
 /** Each phase is a heading above its labs and its gate. */
-const asList = ({ phases, last }: Rows, strong: Paint['strong']): string[] => {
+const asList = ({ first, phases, last }: Rows, strong: Paint['strong']): string[] => {
   const linesOf = ({ lead, name, status, dye }: Row): string[] =>
     hanging(`  ${lead}`, `${name}: ${status}`).map((line) => dye(line));
   return [
+    ...first.flatMap(linesOf),
     ...phases.flatMap(({ title, labs, gate }) => [
       strong(title),
       ...[...labs, ...(gate ? [gate] : [])].flatMap(linesOf),

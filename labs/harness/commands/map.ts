@@ -69,6 +69,7 @@ export const map = async (
   const { student } = state.read();
   const known = knownOf(context, all);
   const {
+    warmUp,
     labs,
     electives,
     progressOf,
@@ -110,7 +111,11 @@ export const map = async (
       schedule: scheduleOf(classFile),
       ...(classFile.penalty && { penalty: classFile.penalty }),
     };
-    const more = { ...member, ...(student !== undefined && { student }) };
+    const more = {
+      ...(warmUp && { warmUp: rowOf(warmUp) }),
+      ...member,
+      ...(student !== undefined && { student }),
+    };
     const [rows, extra] = [labs.map(rowOf), electives.map(rowOf)];
     printJson(
       { ok: true, doctor: findings, labs: rows, gates, capstone, electives: extra, next, ...more },

@@ -16,6 +16,7 @@ export const CAPSTONE = 'capstone';
 
 /** What is known of the learner. */
 export interface Known {
+  readonly warmUp: Lab | undefined;
   readonly labs: readonly Lab[];
   readonly electives: readonly Lab[];
   /** The labs to lead through: in a class, those that count, in the order of their dates. */
@@ -35,10 +36,11 @@ export const knownOf = (context: CommandContext, all = allLabs()): Known => {
   const { labs: remembered } = context.state.read();
   const progress = new Map(all.map((lab) => [lab, progressOf(lab, context)]));
   const hasPassed = (phase: Phase): boolean => remembered[gateName(phase)]?.passed === true;
-  const electives = all.filter(({ isElective }) => isElective);
-  const labs = all.filter((lab) => !electives.includes(lab));
+  const electives = all.filter(({ isElective, isWarmUp }) => isElective && !isWarmUp);
+  const labs = all.filter(({ isElective }) => !isElective);
   const classFile = classOf(context);
   return {
+    warmUp: all.find(({ isWarmUp }) => isWarmUp),
     labs,
     electives,
     assigned: byDate(classFile, namedIn(classFile, all) ?? labs),
@@ -49,6 +51,13 @@ export const knownOf = (context: CommandContext, all = allLabs()): Known => {
     hasCapstone: remembered[CAPSTONE]?.passed === true,
     hasEarlierCapstone: isEarlierPass(context.state.progress(CAPSTONE), editionOfCapstone()),
   };
+};
+
+/** The warm-up, until it is passed or there is work in another lab. */
+export const openWarmUp = ({ warmUp, labs, electives, progressOf }: Known): Lab | undefined => {
+  const isNew = [...labs, ...electives].every((lab) => statusOf(progressOf(lab)) === 'stub');
+  const isOpen = warmUp && ['stub', 'begun'].includes(statusOf(progressOf(warmUp)));
+  return isNew && isOpen ? warmUp : undefined;
 };
 
 /** The gate to try now: the last one whose labs have all passed, unless that one or the capstone is passed too. */
@@ -114,6 +123,10 @@ export const stepOf = (known: Known): Step => {
   const grading = catchUp(known);
   if (grading) return grading;
   const { labs, assigned, progressOf, hasCapstone } = known;
+  const isChosen = labs.some((lab) => !assigned.includes(lab));
+  // The map of a class leads through the labs that its teacher has chosen, and no others.
+  const warmUp = !isChosen && openWarmUp(known);
+  if (warmUp) return { next: `npm run lab ${warmUp.number}` };
   const having = (status: LabStatus): readonly Lab[] =>
     assigned.filter((lab) => statusOf(progressOf(lab)) === status);
   const [open, gate] = [openLab(known), openGate(known)];
@@ -126,7 +139,7 @@ export const stepOf = (known: Known): Step => {
   const [givenUp] = having('gave up');
   if (givenUp) return { next: `npm run lab ${givenUp.number} diff` };
   const next = `npm run lab ${assigned.at(-1)!.number} diff`;
-  if (labs.some((lab) => !assigned.includes(lab))) {
+  if (isChosen) {
     return {
       next,
       note: ['done', 'every lab of your class has passed; the others are open to you too'],

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { Fault } from '#contracts/faults.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { quoted } from '#reference/terminal/text.ts';
-import { ELECTIVES, LABS, ownNumberOf, type Lab, type Phase } from '#labs/catalog.ts';
+import { ELECTIVES, LABS, ownNumberOf, WARM_UP, type Lab, type Phase } from '#labs/catalog.ts';
 import type { Naming } from '../naming.ts';
 import { gradingOf, openGrading, refuseOthersToken, withFolder } from './asked.ts';
 import type { CommandContext } from '../context/context.ts';
@@ -84,7 +84,7 @@ const replay = async (request: LabRequest, context: CommandContext): Promise<num
   const { holds, printReplay } = await import('./replay.ts');
   const token = request.token ?? '';
   const { check, seed, isElective } = readToken(token);
-  const lab = (isElective ? ELECTIVES : LABS).find(
+  const lab = (isElective ? [WARM_UP, ...ELECTIVES] : LABS).find(
     (each) => ownNumberOf(each) === check.slice(0, 2),
   );
   if (!lab) {

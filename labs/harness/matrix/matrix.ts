@@ -1,7 +1,7 @@
 /**
  * The matrix: proof that the checks of a lab are neither too strict nor too lax.
  *
- *   stub        nothing is written yet, and every check says so
+ *   stub        nothing is written yet, and every check says so; that of the warm-up fails every check
  *   right       solution, reference and wheats pass under every seed
  *   mutants     each is caught first by the check that claims it, with the diagnosis that it declares
  *   slips       no second check fails
@@ -67,8 +67,8 @@ const wordsOf = ({ id, verdict, finding, reason }: CheckResult): string => {
   return `${id} ${verdict}${why === undefined ? '' : `, ${why}`}`;
 };
 
-const stubProblems = ({ checks }: SeedResult): string[] =>
-  checks.filter(({ verdict }) => verdict !== 'unfinished').map(wordsOf);
+const stubProblems = ({ checks }: SeedResult, { isWarmUp }: Lab): string[] =>
+  checks.filter(({ verdict }) => verdict !== (isWarmUp ? 'fail' : 'unfinished')).map(wordsOf);
 
 const rightProblems = ({ checks }: SeedResult): string[] =>
   checks.filter(({ verdict }) => verdict !== 'pass').map(wordsOf);
@@ -154,7 +154,7 @@ const jobsOf = async (lab: Lab, terms: MatrixTerms): Promise<readonly Job[]> => 
       { lab, subject: 'stub', folder: stubOf(lab) },
       {
         untilFirst: false,
-        problemsOf: stubProblems,
+        problemsOf: (result) => stubProblems(result, lab),
       },
     ),
     job('solution', lab.name, { lab, subject: 'solution', folder: solution }),

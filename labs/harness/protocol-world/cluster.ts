@@ -22,6 +22,8 @@ export interface Cluster {
   readonly faults: readonly ProtocolFault[];
   /** Safety laws, which hold wherever a run is cut off. The first one that is broken is reported. */
   readonly always: readonly Law[];
+  /** Safety laws that read the views, and are judged after each turn. */
+  readonly invariants?: readonly Law[];
   /** Liveness laws, which are judged only if the last step is `calm`. */
   readonly eventually?: readonly Law[];
 }

@@ -60,8 +60,8 @@ export const findingOf = (world: World, cluster: Cluster): Finding | undefined =
       place: placeOf(world, cluster, undefined),
     };
   }
-  const { always, eventually } = world.subject.protocol;
-  if (Object.hasOwn({ ...always, ...eventually }, law)) throw new LawDefect(saw);
+  const { always, invariants, eventually } = world.subject.protocol;
+  if (Object.hasOwn({ ...always, ...invariants, ...eventually }, law)) throw new LawDefect(saw);
   const { name, stack } = Object(cause) as Partial<Error>;
   if (LEFT_TO_GRADER.includes(name)) throw cause;
   const { node } = world.nodes.events.at(-1)!;

@@ -81,7 +81,7 @@ export const play = (
   isByHand = false,
 ): Run => {
   const { protocol, call } = subjectOf(cluster, codeOf);
-  const invariants = afterNews(protocol.always!);
+  const invariants = { ...afterNews(protocol.always!), ...protocol.invariants };
   const world = new World({ protocol: { ...protocol, invariants }, call }, seed, true);
   const stepsAt: number[] = [];
   const drive = (): void => {

@@ -61,6 +61,7 @@ export const subjectOf = (
     roles: Object.fromEntries(roles),
     faults: ['reorder', ...faults],
     always: lawsOf('always', cluster.always) as Protocol['always'],
+    ...(cluster.invariants && { invariants: lawsOf('invariant', cluster.invariants) }),
     eventually: lawsOf('eventually', cluster.eventually),
   };
   return { protocol, call: (code) => code() };

@@ -68,7 +68,7 @@ const printedBy = (file: string): string[] => {
 /** @typeTest */
 describe('its tables of fields', () => {
   const ofMap = printedBy('map.ts').flatMap((name) =>
-    name === '...more' ? ['class', 'due', 'schedule', 'penalty', 'student'] : name,
+    name === '...more' ? ['warmUp', 'class', 'due', 'schedule', 'penalty', 'student'] : name,
   );
   it.each([
     ['Fields of a grade report', Object.keys(gradeSchema.unwrap().shape)],

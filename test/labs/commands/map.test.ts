@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Fault } from '#contracts/faults.ts';
-import { allLabs, CORE_PATH, ELECTIVES, findLab, LABS, PHASES } from '#labs/catalog.ts';
+import { allLabs, CORE_PATH, ELECTIVES, findLab, LABS, PHASES, WARM_UP } from '#labs/catalog.ts';
 import { examine, nodeFinding } from '#labs/harness/commands/doctor.ts';
 import { giveUp, hint } from '#labs/harness/commands/hints.ts';
 import { map } from '#labs/harness/commands/map.ts';
@@ -104,7 +104,7 @@ describe('the map', () => {
   const largestMap = async (columns: number) => {
     const more = (number, title, row) => ({ ...row, number, name: `lab-${number}`, title });
     const labs = [
-      { ...more('00', 'A rumor of three nodes', LABS[0]), minutes: 10 },
+      WARM_UP,
       ...LABS.slice(0, 13),
       ...['15', '16', '17', '18'].map((each) => more(each, 'Replicated data types', ELECTIVES[0])),
     ];
@@ -132,7 +132,7 @@ describe('the map', () => {
     expect(text).toMatch(
       /\nSystems\n {2}06 {2}Signed record: [^]*\n {2}gate 3: integration test\n/,
     );
-    expect(text).toMatch(/chapter {3}Content Addressing\n {5}read {6}npm run lab 00 read\n/);
+    expect(text).toMatch(/\n {2}00 {2}Rumor: not begun, 10 minutes\s+\(warm-up\)\nFoundations/);
     expect(widthOf(text)).toBeLessThanOrEqual(40);
   });
 
@@ -166,7 +166,14 @@ describe('the map', () => {
     Object.fromEntries(LABS.slice(0, last).map(({ number }) => [number, YOURS]));
 
   it.each<[string, Record<string, LabProgress>, string]>([
-    ['a look at a stub', { '07': { verdicts: { a: 'unfinished' }, turn: 1 } }, '01'],
+    ['a look at a stub', { '07': { verdicts: { a: 'unfinished' }, turn: 1 } }, '00'],
+    ['a line of the warm-up', { '00': { ...BEGUN, turn: 1 } }, '00'],
+    ['the warm-up', { '00': { ...YOURS, turn: 1 } }, '01'],
+    [
+      'a lab, and a try of the warm-up',
+      { '05': { ...BEGUN, turn: 1 }, '00': { ...BEGUN, turn: 2 } },
+      '05',
+    ],
     ['a start in the middle', { '07': { ...YOURS, turn: 1 } }, '08'],
     ['a try, then the start', { '07': { ...BEGUN, turn: 1 }, '01': { ...YOURS, turn: 2 } }, '02'],
     ['two labs begun', { '01': { ...BEGUN, turn: 1 }, '07': { ...BEGUN, turn: 2 } }, '07'],

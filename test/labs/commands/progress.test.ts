@@ -156,8 +156,14 @@ describe('on another computer', () => {
 });
 
 describe('a word without a lab', () => {
-  it('begins the course, if it is watch', () => {
-    expect(read('watch').lab).toBe(lab('01'));
+  it('begins with the warm-up, if it is watch', () => {
+    expect(read('watch').lab).toBe(lab('00'));
+  });
+
+  it('sends nobody with work back to the warm-up', () => {
+    write('07');
+    write('00');
+    expect(read('watch').lab).toBe(lab('07'));
   });
 
   it.each([

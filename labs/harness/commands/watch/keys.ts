@@ -114,11 +114,15 @@ const pictureKey: Offer = ({ grading, verdict, hasPicture }) =>
 const pageKey: Offer = ({ grading: { lab }, verdict, known }, { places }) => {
   const page = `labs/${lab.name}/README.md`;
   const step = verdict.shown?.step;
+  const isUnread = statusOf(known.progressOf(lab)) === 'stub';
+  const advice = lab.isWarmUp
+    ? step && 'to read what to write'
+    : isUnread && "to read the lab's page";
   return (
     existsSync(join(places.root, page)) && {
       key: 'r',
       label: 'read',
-      advice: statusOf(known.progressOf(lab)) === 'stub' ? "to read the lab's page" : undefined,
+      advice: advice || undefined,
       async show(context, isAgain) {
         const { say, paint } = context;
         if (isAgain) await (await import('../read.ts')).openBook(context, page, step?.anchor);
@@ -174,6 +178,7 @@ const nextKey: Offer = (situation) => {
   if (!lab) return undefined;
   const key: Key = { key: 'n', label: 'next lab', leaving: { to: 'lab', lab } };
   if (hasPassed(situation)) return { ...key, advice: `for lab ${lab.number}` };
+  if (grading.lab.isWarmUp) return key;
   const { number } = grading.lab;
   const warning = `Lab ${number} is not finished. Press n again for lab ${lab.number}. To come back, type :${number}`;
   return { ...key, place: 'below', show: ({ say }) => say(...hanging('', warning)) };
@@ -191,5 +196,10 @@ const OFFERS = [
   nextKey,
 ];
 
+/** The warm-up has no chapter to read first, so the text of its step comes before a hint. */
+const WARM_UP_OFFERS = [...new Set([pageKey, ...OFFERS])];
+
 export const keysFor = (situation: Situation, context: CommandContext): Key[] =>
-  OFFERS.flatMap((offer) => offer(situation, context) || []);
+  (situation.grading.lab.isWarmUp ? WARM_UP_OFFERS : OFFERS).flatMap(
+    (offer) => offer(situation, context) || [],
+  );

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { buildSync } from 'esbuild';
 import ts from 'typescript';
 import { afterAll, describe, expect, it } from 'vitest';
-import { allLabs, findLab, type Lab } from '#labs/catalog.ts';
+import { markedLabs, findLab, type Lab } from '#labs/catalog.ts';
 import type { GradedStudent } from '#labs/harness/class/cohort/graded.ts';
 import { writeReport } from '#labs/harness/class/cohort/report.ts';
 import { gradeStudent } from '#labs/harness/class/grade-student.ts';
@@ -75,7 +75,7 @@ it(
   VARIANT,
   async () => {
     const copies: string[] = [];
-    for (const lab of allLabs()) {
+    for (const lab of markedLabs()) {
       const programs = await kitPrograms(lab);
       const given = fingerprintsOf(await stubPieces(lab));
       for (const { name, files } of programs.slice(1)) {
@@ -98,7 +98,7 @@ it(
   },
 );
 
-itSampled(allLabs())(
+itSampled(markedLabs())(
   'finds the solution of lab $number in each form, and not its stub',
   async (lab) => {
     const names = lab.files.filter((file) => file !== 'answers.ts');
@@ -184,7 +184,7 @@ describe('answers that fit every student', () => {
     return lines.join('\n');
   };
 
-  it.each(allLabs())('are found in lab $number, and typed ones are not', async (lab) => {
+  it.each(markedLabs())('are found in lab $number, and typed ones are not', async (lab) => {
     const questions = await questionsOf(lab);
     const ids = questions.map(({ id }) => id);
     const solution = Object.fromEntries(

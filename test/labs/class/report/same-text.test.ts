@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { allLabs, findLab, type Lab } from '#labs/catalog.ts';
+import { markedLabs, findLab, type Lab } from '#labs/catalog.ts';
 import { createMatcher, fingerprintsOf } from '#labs/harness/class/report/overlap.ts';
 import { type Sources, sourcesBelow } from '#labs/harness/class/report/programs.ts';
 import { groupsOf } from '#labs/harness/class/report/same-groups.ts';
@@ -43,7 +43,7 @@ const groupsAmong = (lab: Lab, programs: readonly Sources[]): readonly (readonly
   );
 };
 
-describe.each(allLabs())('lab $number', (lab) => {
+describe.each(markedLabs())('lab $number', (lab) => {
   it('finds an edited copy of the solution, and of another student', () => {
     const texts = textsIn(lab, solutionOf(lab));
     const original = sourcesOf(texts);

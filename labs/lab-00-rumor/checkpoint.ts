@@ -1,0 +1,50 @@
+/** The checkpoint of lab 00, the warm-up: a lost message, a crash of the teller, and an old rumor that comes back. */
+import { withHints, type Checkpoint } from '#checkpoint';
+import { protocolChecks, type Task } from '#labs/harness/protocol-world/checks.ts';
+import { hints, hintsByDiagnosis } from './hints.ts';
+import { CLUSTERS } from './laws.ts';
+import { node } from './reference.ts';
+
+const TASKS: readonly Task[] = [
+  {
+    id: '00.1',
+    law: 'Retries get the rumor past a lost message',
+    points: 30,
+    scenes: [
+      'ask ann spread friday, pass ann ben, lose ann cleo, calm',
+      'ask ben spread monday, drop ben, calm',
+      'ask ann spread friday, wait 5, drop ann, calm',
+      'ask cleo spread friday, wait 30, drop cleo, calm',
+    ],
+  },
+  {
+    id: '00.2',
+    law: 'Gossip keeps the rumor going when its teller crashes',
+    points: 30,
+    scenes: [
+      'ask ann spread friday, pass ann ben, lose ann cleo, calm ann',
+      'ask ben spread monday, wait 5, pass ben cleo, drop ben, calm ben',
+      'ask ann spread friday, pass ann ben, wait 5, drop cleo, calm ann',
+    ],
+  },
+  {
+    id: '00.3',
+    law: 'A version keeps an old rumor from coming back',
+    points: 40,
+    scenes: [
+      'ask ann spread friday, pass ann ben, wait 1, ask ann spread sunday, pass ben ann, calm',
+      'ask ann spread friday, pass ann ben, wait 10, ask ann spread sunday, pass ben ann, calm',
+      'ask ben spread sunday, pass ben cleo, wait 10, ask ben spread friday, pass cleo ben, calm',
+      'ask ann spread friday, ask ann spread sunday, pass ann ben 2, pass ann ben, calm ann',
+      'ask ann spread friday, pass ann cleo, drop ann, ask ann spread sunday, pass ann ben, drop ann, calm ann',
+    ],
+  },
+];
+
+/** `laws.ts` has the nodes and the laws. */
+export const checkpoint: Checkpoint = {
+  checks: withHints(hints, protocolChecks(CLUSTERS, TASKS)),
+  hintsByDiagnosis,
+  notCovered: 'two tellers at once, and a node that restarts (lab 07)',
+  reference: { rumor: { node } },
+};

@@ -1,0 +1,27 @@
+/** Three hints for each check: the way of thinking, the idea, the steps. Then hints for known mistakes. */
+import type { Hints, HintsByDiagnosis } from '#checkpoint';
+
+export const hints: Hints = {
+  '00.1': [
+    'The message to cleo is lost. What would make ann send it again?',
+    'A timer calls `elapsed` once, and `elapsed` calls `tell`. So each telling must set the timer for the next.',
+    'Add a last line to `tell`, below the loop, that sets a timer of one second.',
+  ],
+  '00.2': [
+    'ann is down for ever. Who else knows the rumor?',
+    'Whoever hears the rumor can repeat it, as ann did.',
+    'Add a last line to `receive` that sets the same timer as `tell` does.',
+  ],
+  '00.3': [
+    'A node has one rumor, and hears another. How can it tell which is newer?',
+    'Each correction has a higher `version`. A rumor that is not newer is no news.',
+    'Add a first line to `receive` that returns unless the version of `heard` is higher than that of `rumor`.',
+  ],
+};
+
+export const hintsByDiagnosis: HintsByDiagnosis = {
+  endless: [
+    'Each message that arrives makes a node send two more. When does that end?',
+    'Let `receive` set the timer, and leave the telling to `elapsed`.',
+  ],
+};

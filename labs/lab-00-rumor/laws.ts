@@ -1,0 +1,64 @@
+/** The three nodes of the warm-up, and what must be true of the rumors that they show. */
+import type { ProtocolRun } from '#contracts/protocol.ts';
+import type { Cluster, Law } from '#labs/harness/protocol-world/cluster.ts';
+import type { Spread } from './given.ts';
+
+/** In each scene, one node starts the rumor and makes all corrections. */
+const toldIn = ({ history }: ProtocolRun): { teller: string; texts: readonly string[] } => ({
+  teller: history[0]?.node ?? '',
+  texts: history.map(({ input }) => (input as Spread).text),
+});
+
+const quoted = (view: unknown): string => JSON.stringify(view) ?? 'no text';
+
+const tellerKeepsLatest: Law = (run) => {
+  const { teller, texts } = toldIn(run);
+  if (!Object.hasOwn(run.views, teller) || run.views[teller] === texts.at(-1)) return undefined;
+  return {
+    diagnosis: 'goes-back',
+    headline: texts.length > 1 ? 'The correction is gone' : `${teller} forgets the rumor`,
+    saw: `${teller} shows ${quoted(run.views[teller])}`,
+    expected: `${teller} shows ${quoted(texts.at(-1))}`,
+    because: 'older news must not replace newer news',
+  };
+};
+
+/** A rumor that has died with its teller binds nobody. */
+const allKnowLatest: Law = (run) => {
+  const { teller, texts } = toldIn(run);
+  const views = Object.entries(run.views);
+  const latest = texts.findLast((text) => views.some(([, view]) => view === text));
+  const behind = views.find(([, view]) => latest !== undefined && view !== latest);
+  if (!behind) return undefined;
+  const [name, view] = behind;
+  const [knower] = views.find(([, other]) => other === latest)!;
+  const facts = {
+    saw: `after ten seconds without faults, ${name} shows ${quoted(view)}`,
+    expected: `${name} shows ${quoted(latest)}`,
+    because: `${knower} knows it, and can reach ${name}`,
+  };
+  if (texts.some((text) => text === view))
+    return { diagnosis: 'keeps-old', headline: `${name} is left with the old rumor`, ...facts };
+  return Object.hasOwn(run.views, teller)
+    ? { diagnosis: 'never-hears', headline: `${name} never hears the rumor`, ...facts }
+    : { diagnosis: 'stops-halfway', headline: 'The rumor stops halfway', ...facts };
+};
+
+export const CLUSTERS: readonly Cluster[] = [
+  {
+    name: '3 nodes',
+    file: 'rumor.ts',
+    roles: {
+      node: {
+        names: ['ann', 'ben', 'cleo'],
+        operations: [{ kind: 'spread', text: 'friday' }],
+        openRequestsMax: Infinity,
+        mayDie: 1,
+      },
+    },
+    faults: ['lose'],
+    always: [],
+    invariants: [tellerKeepsLatest],
+    eventually: [allKnowLatest],
+  },
+];

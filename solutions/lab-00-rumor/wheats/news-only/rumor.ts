@@ -1,0 +1,31 @@
+/** Passes news on at once, and repeats it ten times in a second. */
+import type { RumorNode } from '#given/lab-00-rumor';
+
+export const node: RumorNode = (host) => {
+  let rumor = { text: 'nothing', version: 0 };
+  const others = host.nodes().filter((name) => name !== host.self);
+
+  const tell = (): void => {
+    for (const other of others) host.send(other, rumor);
+    host.setTimer('again', 100);
+  };
+
+  return {
+    // The user of this node starts a rumor, or corrects it.
+    request({ text }) {
+      rumor = { text, version: rumor.version + 1 };
+      tell();
+    },
+    // A message has arrived.
+    receive(_from, heard) {
+      if (heard.version <= rumor.version) return;
+      rumor = heard;
+      tell();
+    },
+    // A timer has run out.
+    elapsed() {
+      tell();
+    },
+    view: () => rumor.text,
+  };
+};

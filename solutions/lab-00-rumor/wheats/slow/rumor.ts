@@ -1,0 +1,31 @@
+/** Has a slower timer, and a comparison that lets the same version in again. */
+import type { RumorNode } from '#given/lab-00-rumor';
+
+export const node: RumorNode = (host) => {
+  let rumor = { text: 'nothing', version: 0 };
+  const others = host.nodes().filter((name) => name !== host.self);
+
+  const tell = (): void => {
+    for (const other of others) host.send(other, rumor);
+    host.setTimer('again', 4000);
+  };
+
+  return {
+    // The user of this node starts a rumor, or corrects it.
+    request({ text }) {
+      rumor = { text, version: rumor.version + 1 };
+      tell();
+    },
+    // A message has arrived.
+    receive(_from, heard) {
+      if (heard.version < rumor.version) return;
+      rumor = heard;
+      host.setTimer('again', 4000);
+    },
+    // A timer has run out.
+    elapsed() {
+      tell();
+    },
+    view: () => rumor.text,
+  };
+};
