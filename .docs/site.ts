@@ -11,6 +11,8 @@ export interface Workbench {
   readonly sheet: Sheet;
   /** The link on the first page. */
   readonly entrance: Place;
+  /** Where each lab opens, by its name. */
+  readonly labUrls: ReadonlyMap<string, string>;
   /** Adds a link to the page of a lab. Any other page stays as it is. */
   withLink(page: Page): Page;
   readonly files: Files;
@@ -65,6 +67,7 @@ export const makeSite = async (
     drawings,
     showpiece: playground.showpiece,
     entrance: workbench?.entrance,
+    labUrls: workbench?.labUrls,
     sheets: [...(workbench ? [workbench.sheet] : []), ...playground.sheets],
   });
   const files = { ...book.files, ...playground.files, ...workbench?.files };

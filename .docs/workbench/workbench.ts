@@ -99,6 +99,7 @@ export const makeWorkbench = async (
   return {
     sheet: { title: 'Workbench', url: WORKBENCH, policy: POLICY, body },
     entrance: { title: TRY_IT, url: `${WORKBENCH}#${labs[0]?.number ?? ''}` },
+    labUrls: new Map(labs.map(({ name, number }) => [name, `${WORKBENCH}#${number}`])),
     withLink: (page) => withTryLink(page, labs),
     files,
     leftOut,

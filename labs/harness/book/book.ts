@@ -4,17 +4,19 @@
  *
  *   contents.ts   the pages, in order
  *   markdown.ts   their text as HTML;  links.ts   where its links lead;  glossary.ts   its terms
- *   layout.ts     what stands around the text
+ *   layout.ts     what stands around the text;  front.ts   the first page
  *   page/         what runs in the browser: search, definitions, diagrams, printing and the style
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { allLabs } from '#labs/catalog.ts';
 import { bundlePage, escaped } from '#reference/picture/document.ts';
 import { GLOSSARY, type Page, type Part } from './contents.ts';
+import { frontSheet, type FrontAdditions } from './front.ts';
 import { createTermMarker, termsOf, type Term, type TermMarker } from './glossary.ts';
-import { documentOf, frontSheet, textSheet, type Place, type Sheet } from './layout.ts';
+import { documentOf, textSheet, type Sheet } from './layout.ts';
 import { createLinks, type Links } from './links.ts';
 import { htmlOf, sectionsOf, type Section } from './markdown.ts';
 import type { Entry } from './page/ranking.ts';
@@ -25,15 +27,11 @@ export interface ApiPage extends Page {
 }
 
 /** What the site adds to the book. */
-export interface Additions {
+export interface Additions extends FrontAdditions {
   /** Pages that the contents do not list. A search shows them after all others. */
   readonly api?: readonly ApiPage[];
   /** Diagrams as SVG, by their mermaid code. */
   readonly drawings?: ReadonlyMap<string, string>;
-  /** HTML for the first page. */
-  readonly showpiece?: string;
-  /** The first page offers this link before all others. */
-  readonly entrance?: Place | undefined;
   /** Each gets a link in the header. */
   readonly sheets?: readonly Sheet[];
 }
@@ -99,7 +97,7 @@ const assets = async (): Promise<Files> => {
 export const makeBook = async (
   root: string,
   parts: readonly Part[],
-  { api = [], drawings, showpiece = '', entrance, sheets: added = [] }: Additions = {},
+  { api = [], drawings, sheets: added = [], ...front }: Additions = {},
 ): Promise<Book> => {
   const listed = parts.flatMap(({ pages }) => pages);
   const links = createLinks(root, [...listed, ...api]);
@@ -107,7 +105,7 @@ export const makeBook = async (
   const markTerms = createTermMarker(terms);
   const index = { book: [] as Entry[], api: [] as Entry[] };
   const search = textSheet(parts, { title: 'Search', url: 'search.html' }, SEARCH);
-  const sheets = [frontSheet(parts, showpiece, entrance), search, ...added];
+  const sheets = [frontSheet(listed, allLabs(), front), search, ...added];
 
   // The loop also reaches the pages that its own links add.
   for (const page of links.pages.values()) {

@@ -78,21 +78,6 @@ export const textSheet = (
 <main id="_main"><article>${html}</article>${neighboursOf(parts, page.url)}</main></div>`,
 });
 
-/** The first page. `showpiece` is HTML that stands between the title and the contents. */
-export const frontSheet = (parts: readonly Part[], showpiece: string, entrance?: Place): Sheet => ({
-  title: 'Distributed systems, by building one',
-  url: 'index.html',
-  body: `<main id="_main" class="front">
-<header><div><h1>Learn distributed systems by building one</h1>
-<p>You rebuild a replicated ledger in TypeScript, layer by layer. A grader shows the smallest run in which your code fails.</p></div>
-<p>${entrance ? `<a class="button first" href="${entrance.url}">${entrance.title}</a>` : ''}
-<a class="button${entrance ? '' : ' first'}" href="course/01-environment.html">Read the first chapter</a>
-<a class="button" href="manual/readme.html">About the kit</a></p></header>
-${showpiece}
-<nav class="overview" aria-label="Contents">
-${parts.map((part) => `<h2>${part.title}</h2>${listOf(part.pages, 'index.html')}`).join('\n')}</nav></main>`,
-});
-
 /** A whole file. The header has a link to each of `tabs`. */
 export const documentOf = ({ title, url, body, policy }: Sheet, tabs: readonly Place[]): string => {
   const root = hrefFrom(url, '');
