@@ -71,8 +71,8 @@ export const makePlayground = async (pages: readonly Page[]): Promise<Playground
   return {
     showpiece: await simulated('ledgers'),
     sheets: [
-      { title: 'Village', url: VILLAGE, body: await simulated('village') },
-      { title: 'Predictions', url: PREDICTIONS, body },
+      { title: 'Quizzes', url: PREDICTIONS, body },
+      { title: 'Live demo', url: VILLAGE, body: await simulated('village') },
     ],
     files: await programFiles(sections),
     withLinks: (page) => sections.reduce(withLink, page),

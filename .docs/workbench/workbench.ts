@@ -97,7 +97,7 @@ export const makeWorkbench = async (
     picture: pack('picture', await emptyPicture()),
   });
   return {
-    sheet: { title: 'Workbench', url: WORKBENCH, policy: POLICY, body },
+    sheet: { title: 'Labs', url: WORKBENCH, policy: POLICY, body },
     entrance: { title: TRY_IT, url: `${WORKBENCH}#${labs[0]?.number ?? ''}` },
     labUrls: new Map(labs.map(({ name, number }) => [name, `${WORKBENCH}#${number}`])),
     withLink: (page) => withTryLink(page, labs),

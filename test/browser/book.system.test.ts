@@ -49,6 +49,25 @@ describe.skipIf(browserMissing)('the site', () => {
     expect(page.complaints).toEqual([]);
   });
 
+  it('names its parts in the top bar, and keeps their addresses', async () => {
+    await visit('teaching/teaching.html');
+    const tabs = await page.evaluate<string[]>(
+      `[...document.querySelectorAll('.site nav a')].map((tab) => tab.text + ': ' + tab.getAttribute('href'))`,
+    );
+    expect(tabs).toEqual([
+      'Chapters: ../course/plan.html',
+      'Quizzes: ../playground/predictions.html',
+      'Live demo: ../playground/index.html',
+      'For teachers: ../teaching/teaching.html',
+      'Manual: ../manual/manual.html',
+      'API: ../api/library.html',
+    ]);
+    expect(await textsOf(page, '.site [aria-current], .contents [open] > summary')).toEqual([
+      'For teachers',
+      'For teachers',
+    ]);
+  });
+
   it('finds "Bloom filter" in its chapter first and in the API last, by keyboard', async () => {
     await visit('manual/credits.html');
     for (const key of ['/', ...'Bloom filter'.split(''), 'Enter']) await page.press(key);

@@ -1,5 +1,5 @@
 /**
- * The files of the page "Predictions". Its texts come from the chapters.
+ * The files of the page "Quizzes". Its texts come from the chapters.
  *
  *   section.ts   reads a chapter
  *   script.ts    bundles its program, with the files of worker/

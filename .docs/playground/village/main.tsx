@@ -1,4 +1,4 @@
-/** The page "Village": the live page, with a worker in place of a server. */
+/** The page "Live demo": the live page, with a worker in place of a server. */
 import { render } from 'preact';
 import { Live } from '../../../reference/picture/live/live.tsx';
 import type { SceneSource } from '../../../reference/picture/live/source.ts';

@@ -13,7 +13,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { allLabs } from '#labs/catalog.ts';
 import { bundlePage, escaped } from '#reference/picture/document.ts';
-import { GLOSSARY, type Page, type Part } from './contents.ts';
+import { GLOSSARY, labelOf, type Page, type Part } from './contents.ts';
 import { frontSheet, type FrontAdditions } from './front.ts';
 import { createTermMarker, termsOf, type Term, type TermMarker } from './glossary.ts';
 import { documentOf, textSheet, type Sheet } from './layout.ts';
@@ -121,7 +121,9 @@ export const makeBook = async (
     sheets.push(textSheet(parts, page, text, outline, group));
   }
 
-  const tabs = [...parts.map(({ title, pages }) => ({ title, url: pages[0]!.url })), ...added];
+  const ofParts = parts.map((part) => ({ title: labelOf(part), url: part.pages[0]!.url }));
+  // The tabs for learners come first: the chapters, and what the site adds.
+  const tabs = [...ofParts.slice(0, 1), ...added, ...ofParts.slice(1)];
   const files = {
     ...Object.fromEntries([...links.copies].map((path) => [path, readFileSync(join(root, path))])),
     ...Object.fromEntries(sheets.map((sheet) => [sheet.url, documentOf(sheet, tabs)])),

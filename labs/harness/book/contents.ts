@@ -18,9 +18,18 @@ export interface Page {
 }
 
 export interface Part {
+  /** In lower case, it is the folder of its pages. */
   readonly title: string;
   readonly pages: readonly Page[];
 }
+
+const LABELS = new Map([
+  ['Course', 'Chapters'],
+  ['Teaching', 'For teachers'],
+]);
+
+/** The name that a reader sees. It can change while the URLs of the part stay. */
+export const labelOf = ({ title }: Part): string => LABELS.get(title) ?? title;
 
 export const GLOSSARY = 'modules/glossary.md';
 

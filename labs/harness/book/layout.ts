@@ -1,6 +1,6 @@
 /** The HTML around the text of a page: the header, the contents, and the links to the previous and the next page. */
 import { escaped } from '#reference/picture/document.ts';
-import { hrefFrom, withoutLab, type Page, type Part } from './contents.ts';
+import { hrefFrom, labelOf, withoutLab, type Page, type Part } from './contents.ts';
 import type { Section } from './markdown.ts';
 
 /** A file of the book, as a link names it. */
@@ -41,9 +41,10 @@ const contentsOf = (
   const folded = (title: string, places: readonly Place[], isOpen: boolean): string =>
     `<details${isOpen ? ' open' : ''}><summary>${escaped(title)}</summary>
 ${listOf(places, page.url, sections)}</details>`;
-  const lists = parts.map(({ title, pages }) => {
+  const lists = parts.map((part) => {
+    const { title, pages } = part;
     const isHere = page.url.startsWith(`${title.toLowerCase()}/`);
-    return folded(title, isHere && !group ? [...new Set([...pages, page])] : pages, isHere);
+    return folded(labelOf(part), isHere && !group ? [...new Set([...pages, page])] : pages, isHere);
   });
   if (group) lists.push(folded(group.title, group.pages, true));
   return `<nav class="contents" aria-label="Contents"><button popovertarget="_contents">Contents</button>

@@ -1,4 +1,4 @@
-/** The page "Predictions": a list of the chapters, and the prediction that the fragment of the address names. */
+/** The page "Quizzes": a list of the chapters, and the prediction that the fragment of the address names. */
 import { render } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Prediction } from '../prediction.ts';
