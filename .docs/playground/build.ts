@@ -14,7 +14,8 @@ import { join } from 'node:path';
 import type { Files } from '../../labs/harness/book/book.ts';
 import { hrefFrom, type Page } from '../../labs/harness/book/contents.ts';
 import type { Sheet } from '../../labs/harness/book/layout.ts';
-import { bundlePage, type PageBundle } from '../../reference/picture/document.ts';
+import { bundlePage, escaped, type PageBundle } from '../../reference/picture/document.ts';
+import { INTRODUCTION } from './ledgers/introduction.ts';
 import { predictionOf, programFiles } from './predictions/files.ts';
 import { sectionsIn, type Section } from './predictions/section.ts';
 import { workerScript } from './worker-script.ts';
@@ -33,25 +34,34 @@ const PREDICTIONS = 'playground/predictions.html';
 /** Teachers have links to `playground/`. */
 const VILLAGE = 'playground/index.html';
 
-/** HTML with a script that draws into the element `page`, and finds JSON in the element `data`. */
-export const embed = ({ script, style }: PageBundle, data: unknown): string => {
+/**
+ * HTML with a script that draws into the element `page`, and finds JSON in the element `data`.
+ * @param whileLoading Text that stands in for the page until the script has drawn something.
+ */
+export const embed = (
+  { script, style }: PageBundle,
+  data: unknown,
+  whileLoading = 'Loading …',
+): string => {
   // No text of the data may end its element.
   const json = JSON.stringify(data).replaceAll('<', '\\u003c');
   return `<style>${style}</style>
 <noscript><p>This page needs scripts. The chapters work without them.</p></noscript>
 <div id="page"></div>
+<p class="while-loading">${escaped(whileLoading)}</p>
 <script type="application/json" id="data">${json}</script>
 <script>${script}</script>`;
 };
 
-const embedded = async (entry: string, data: unknown): Promise<string> =>
-  embed(await bundlePage(join(import.meta.dirname, entry)), data);
+const embedded = async (entry: string, data: unknown, whileLoading: string): Promise<string> =>
+  embed(await bundlePage(join(import.meta.dirname, entry)), data, whileLoading);
 
 /** The page of a folder, with the script of its worker as its data. */
-const simulated = async (folder: string): Promise<string> =>
+const simulated = async (folder: string, whileLoading: string): Promise<string> =>
   embedded(
     `${folder}/main.tsx`,
     await workerScript(join(import.meta.dirname, folder, 'worker.ts')),
+    whileLoading,
   );
 
 const withLink = (page: Page, { chapter, id, heading }: Section): Page => {
@@ -67,12 +77,21 @@ const withLink = (page: Page, { chapter, id, heading }: Section): Page => {
  */
 export const makePlayground = async (pages: readonly Page[]): Promise<Playground> => {
   const sections = sectionsIn(pages);
-  const body = await embedded('predictions/page/main.tsx', sections.map(predictionOf));
+  const body = await embedded(
+    'predictions/page/main.tsx',
+    sections.map(predictionOf),
+    'Loading the quizzes …',
+  );
   return {
-    showpiece: await simulated('ledgers'),
+    showpiece:
+      INTRODUCTION + (await simulated('ledgers', 'Starting three ledgers in your browser …')),
     sheets: [
       { title: 'Quizzes', url: PREDICTIONS, body },
-      { title: 'Live demo', url: VILLAGE, body: await simulated('village') },
+      {
+        title: 'Live demo',
+        url: VILLAGE,
+        body: await simulated('village', 'Starting five nodes in your browser …'),
+      },
     ],
     files: await programFiles(sections),
     withLinks: (page) => sections.reduce(withLink, page),

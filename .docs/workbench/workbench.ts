@@ -46,7 +46,7 @@ const emptyPicture = async (): Promise<string> => {
 
 const bodyOf = async (course: Course): Promise<string> => {
   const script = await workerScript(join(import.meta.dirname, 'page/main.tsx'));
-  return embed({ script, style: await styleOf('workbench.css') }, course);
+  return embed({ script, style: await styleOf('workbench.css') }, course, 'Loading the editor …');
 };
 
 const withTryLink = (page: Page, labs: readonly LabEntry[]): Page => {

@@ -24,6 +24,24 @@ describe.skipIf(browserMissing)('the three ledgers', () => {
     cleanUp();
   });
 
+  it('have a placeholder in their place only while nothing is drawn', async () => {
+    const isShown = `document.querySelector('.while-loading').checkVisibility()`;
+    expect(await page.evaluate(isShown)).toBe(false);
+    const whileEmpty = `(() => {
+      const ledgers = document.querySelector('.ledgers');
+      ledgers.remove();
+      const wasShown = ${isShown};
+      document.getElementById('page').append(ledgers);
+      return wasShown;
+    })()`;
+    expect(await page.evaluate(whileEmpty)).toBe(true);
+  });
+
+  it('show mallory before she pays', async () => {
+    expect(await textsOf(page, '.ledger .cheat')).toEqual(Array(3).fill('mallory'));
+    expect(await textsOf(page, '.spending')).toEqual([]);
+  });
+
   it('go on or wait in a partition, and only gossip takes a payment back', async () => {
     await page.click('Cut');
     await says('quorum', 'Neither side');
@@ -31,6 +49,7 @@ describe.skipIf(browserMissing)('the three ledgers', () => {
     await says('gossip', 'Both halves of the double spend are confirmed');
     await says('quorum', 'Both halves of the double spend wait');
     await says('raft', 'the one to eli waits');
+    expect(await textsOf(page, '[data-design=raft] .spending')).toHaveLength(2);
     expect(await overflowPx(page)).toBe(0);
     await page.click('Heal');
     await says('gossip', 'takes 10 hours back');

@@ -1,5 +1,6 @@
 /** One ledger: its nodes as a drawing, what has happened, and the last payments. */
 import { hueAt } from '../../../reference/picture/page/look.ts';
+import { CHEAT } from '../../../reference/sim/ledgers/ledger.ts';
 import type { Attempt } from '../../../reference/sim/ledgers/village.ts';
 import { toleranceText, tookText, type Column, type Scene } from './scene.ts';
 import { sentenceOf } from './sentence.ts';
@@ -9,6 +10,8 @@ const TITLES = { gossip: 'Gossip', quorum: 'Quorum', raft: 'Raft' };
 /** Three nodes above the line of the partition, and two below it. */
 const POINTS = [[22, 56], [66, 24], [110, 56], [95, 116], [37, 116]] as const; // prettier-ignore
 const CUT_Y = 86;
+/** The cheat stands on the line of the partition, because she reaches both sides. */
+const CHEAT_POINT = [68, CUT_Y] as const;
 
 interface Props {
   readonly column: Column;
@@ -43,6 +46,15 @@ const Nodes = ({ column: { nodes, attempts }, scene: { sides, stopped } }: Props
         d={links.map(([from, to]) => `M${POINTS[from]!.join()}L${POINTS[to]!.join()}`).join('')}
       />
       {sides.length > 1 && <path class="partition" d={`M0,${CUT_Y}H132`} />}
+      {attempts
+        .filter(({ from }) => from === CHEAT)
+        .map(({ id, node }) => (
+          <path key={id} class="spending" d={`M${CHEAT_POINT.join()}L${POINTS[node]!.join()}`} />
+        ))}
+      <g class="cheat" transform={`translate(${CHEAT_POINT.join()})`}>
+        <rect x="-23" y="-8" width="46" height="16" rx="4" />
+        <text y="3.5">{CHEAT}</text>
+      </g>
       {views.map(({ name, hours, isLeader, isStopped, waits }, node) => (
         <g
           key={name}

@@ -2,12 +2,13 @@
  * The first page of the site: one village under three designs, side by side.
  *
  *   comparison.ts, worker.ts   the simulation;  scene.ts   what the page sees of it
+ *   introduction.ts            the words above it
  *   controls.tsx               the buttons
  *   column.tsx, sentence.ts    one design, and the words under it
  */
 import { render } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { CHEAT, CREDIT_LIMIT } from '../../../reference/sim/ledgers/ledger.ts';
+import { CHEAT } from '../../../reference/sim/ledgers/ledger.ts';
 import { ask, PAUSE_MS } from '../ask-worker.ts';
 import { LedgerColumn } from './column.tsx';
 import { Controls } from './controls.tsx';
@@ -33,15 +34,10 @@ const Page = () => {
 
   if (scene === 'failed')
     return <p role="alert">The simulation has stopped. Load the page again to start a new one.</p>;
-  if (!scene) return <p>Loading.</p>;
+  // While the page is empty, the placeholder of `embed` is shown.
+  if (!scene) return null;
   return (
     <div class="ledgers">
-      <h2>One village, three ledgers</h2>
-      <p>
-        Five neighbours each run a node, and may owe {CREDIT_LIMIT} hours of work. <b>Cut</b> the
-        network, let {CHEAT} <b>spend</b> her {CREDIT_LIMIT} hours on both sides, and <b>heal</b>{' '}
-        it. Who waits, and who loses?
-      </p>
       <Controls scene={scene} send={act} />
       <div class="columns">
         {scene.columns.map((column) => (
@@ -56,10 +52,10 @@ const Page = () => {
           learn whether it has lost payments of its own.
         </p>
         <p>
-          Each node shows its owner’s balance, and has a dashed ring while a payment waits there.{' '}
-          {CHEAT} has no node. Gossip is the kit’s own node, and Raft is the one that you can build
-          in lab 15. The quorum ledger is a small model. All run in this page, on a simulated
-          network.
+          Each node shows its owner’s balance, and has a dashed ring while a payment waits there. A
+          line from {CHEAT} leads to each node at which she pays. Gossip is the kit’s own node, and
+          Raft is the one that you can build in lab 15. The quorum ledger is a small model. All run
+          in this page, on a simulated network.
         </p>
         <p>
           Next, read <a href="course/gossip-without-consensus.html">why they differ</a>, watch{' '}
