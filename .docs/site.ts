@@ -13,7 +13,7 @@ export interface Workbench {
   readonly entrance: Place;
   /** Where each lab opens, by its name. */
   readonly labUrls: ReadonlyMap<string, string>;
-  /** Adds a link to the page of a lab. Any other page stays as it is. */
+  /** Adds a link to the page of a lab, and to its chapter. Any other page stays as it is. */
   withLink(page: Page): Page;
   readonly files: Files;
   /** A sentence for each lab that has no workbench. */

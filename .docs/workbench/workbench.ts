@@ -17,7 +17,7 @@ import { stubText } from '../../labs/harness/class/submissions/sources.ts';
 import { readClassFile, type ClassFile } from '../../labs/harness/context/class-file.ts';
 import { scheduleOf } from '../../labs/harness/context/schedule.ts';
 import { messageOf } from '../../reference/contracts/faults.ts';
-import { bundlePage, documentOf, MAIN } from '../../reference/picture/document.ts';
+import { bundlePage, documentOf, escaped, MAIN } from '../../reference/picture/document.ts';
 import { buildAssets, ESBUILD_WASM, POLICY } from '../grader/build.ts';
 import { embed } from '../playground/build.ts';
 import { ROOT, workerScript } from '../playground/worker-script.ts';
@@ -49,11 +49,19 @@ const bodyOf = async (course: Course): Promise<string> => {
   return embed({ script, style: await styleOf('workbench.css') }, course, 'Loading the editor …');
 };
 
-const withTryLink = (page: Page, labs: readonly LabEntry[]): Page => {
-  const lab = labs.find((each) => pageOf(each) === page.path);
-  if (!lab) return page;
-  const link = `<a class="button first" href="${hrefFrom(page.url, WORKBENCH)}#${lab.number}">${TRY_IT}</a>`;
-  return { ...page, text: page.text.replace(/^# .*\n/m, `$&\n${link}\n\n`) };
+const urlOf = ({ number }: Pick<Lab, 'number'>): string => `${WORKBENCH}#${number}`;
+
+/** Below its title, the page of a lab gets a link into the workbench, and a chapter gets one for each of its labs. */
+const withTryLink = (page: Page, labs: readonly Lab[]): Page => {
+  const links = labs.flatMap((lab) => {
+    const href = escaped(hrefFrom(page.url, urlOf(lab)));
+    if (pageOf(lab) === page.path) return `<a class="button first" href="${href}">${TRY_IT}</a>`;
+    if (lab.chapter !== page.path) return [];
+    return `<a class="button" href="${href}">Open lab ${escaped(lab.number)} in the browser</a>`;
+  });
+  if (links.length === 0) return page;
+  const text = page.text.replace(/^# .*\n/m, (title) => `${title}\n${links.join(' ')}\n\n`);
+  return { ...page, text };
 };
 
 /** A teacher's lab whose checks need a part of Node.js is left out, so that the rest of the site is still built. */
@@ -96,11 +104,12 @@ export const makeWorkbench = async (
     types: pack('types', await buildTypes()),
     picture: pack('picture', await emptyPicture()),
   });
+  const built = wanted.filter((lab) => labs.some(({ name }) => name === lab.name));
   return {
     sheet: { title: 'Labs', url: WORKBENCH, policy: POLICY, body },
     entrance: { title: TRY_IT, url: `${WORKBENCH}#${labs[0]?.number ?? ''}` },
-    labUrls: new Map(labs.map(({ name, number }) => [name, `${WORKBENCH}#${number}`])),
-    withLink: (page) => withTryLink(page, labs),
+    labUrls: new Map(built.map((lab) => [lab.name, urlOf(lab)])),
+    withLink: (page) => withTryLink(page, built),
     files,
     leftOut,
   };

@@ -6,7 +6,9 @@ import axe from 'axe-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { allLabs, findLab } from '#labs/catalog.ts';
 import { writeFiles } from '#labs/harness/book/book.ts';
+import { readContents } from '#labs/harness/book/contents.ts';
 import { mutantsOf } from '#labs/harness/matrix/subjects.ts';
+import { ROOT } from '#start/built.mjs';
 import { browserMissing } from '#test/support/browser.ts';
 import { launch, temporary } from '#test/support/command.ts';
 import { makeSite } from '../../../.docs/site.ts';
@@ -84,6 +86,22 @@ describe.skipIf(browserMissing)('the workbench', () => {
     }
     expect(site.broken).toEqual([]);
     expect(workbench.leftOut).toEqual([expect.stringContaining('lab 99 cannot run in a browser')]);
+  });
+
+  it('is linked from the chapter of each lab, and from the first page', () => {
+    const front = site.files['index.html'].split('<main')[1];
+    const pages = readContents(ROOT).flatMap((part) => part.pages);
+    for (const { chapter, number } of allLabs()) {
+      expect(site.files[pages.find(({ path }) => path === chapter).url]).toContain(
+        `workbench/index.html#${number}">Open lab ${number} in the browser`,
+      );
+      expect(front).toContain(`<li><a href="workbench/index.html#${number}">`);
+    }
+    expect(/href="(workbench[^"]*)/.exec(front)[1]).toBe(
+      `workbench/index.html#${allLabs()[0].number}`,
+    );
+    // The lab that cannot be bundled has the chapter of lab 01.
+    expect(site.files['course/02-content-addressing.html']).not.toContain('Open lab 99');
   });
 
   it('takes lab 01 from red to green, and the terminal gives its downloads the same points', async () => {
