@@ -24,6 +24,8 @@ export interface Run {
   /** Until the grader has loaded, a run only waits. */
   hasBegun?: boolean;
   verdict?: Verdict;
+  /** The checks that pass in this verdict, and did not pass in the one before. */
+  newlyPassed?: readonly string[];
   /** Why the run has ended without a verdict. */
   error?: string;
 }
@@ -47,6 +49,9 @@ export const jobOf = ({ site: { learner }, lab }: LabContext): Job => {
 
 export const scoreOf = ({ points, pointsMax }: Verdict): string =>
   `${points} of ${pointsMax} points`;
+
+export const passedIn = ({ checks }: Verdict): string[] =>
+  checks.filter(({ verdict }) => verdict === 'pass').map(({ id }) => id);
 
 /** Returns the check to show in full. After an endless loop the first one comes late, so any failure takes its place. */
 export const shownIn = ({ verdict, first, checks }: Run): string | undefined => {
@@ -81,6 +86,7 @@ const remember = (
   learner.note(lab, {
     red: verdict.problem ? first : verdict.shown?.id,
     score: scoreOf(verdict),
+    ...(!verdict.problem && { passed: passedIn(verdict) }),
     ...(best && { best }),
   });
 };
@@ -128,6 +134,8 @@ export const createGrading = (context: LabContext, onChange: () => void): Gradin
         );
         if (run !== latest) return undefined;
         run.verdict = verdict;
+        const { passed = [] } = site.learner.progressOf(lab);
+        run.newlyPassed = passedIn(verdict).filter((id) => !passed.includes(id));
         for (const check of verdict.checks) run.checks.set(check.id, check);
         // After a reset or an import, these points are no longer those of the learner's files.
         if (site.learner.workOf(lab).earlier === earlier) remember(context, verdict, first);

@@ -10,6 +10,8 @@ export interface Progress {
   readonly file?: string;
   /** The check that the last verdict showed in full. */
   readonly red?: string | undefined;
+  /** The checks that passed when the code last loaded. */
+  readonly passed?: readonly string[] | undefined;
   /** The points of the last verdict, as words. */
   readonly score?: string | undefined;
   /** The number of hints that were shown, for each check or diagnosis. */

@@ -118,6 +118,8 @@ describe.skipIf(browserMissing)('the workbench', () => {
     await page.keyboard.type('fy(value, Object.keys(value).sort())');
     const points = await check();
     await shows('.detail', '01.2 FAIL');
+    await shows('.passed', '01.1');
+    expect(await bench.text('.score')).toMatch(/01\.1.* pass(?:es)? now.*01\.2 FAIL/);
     await shows('.detail pre', '<b> 3');
     await shows('.cm-lintRange-error', '"6"');
     await press(await bench.text('.detail .place + button'));

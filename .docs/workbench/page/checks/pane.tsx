@@ -7,6 +7,7 @@ import { scoreOf } from '../grading.ts';
 import { Awaiting, useAnswer } from '../parts.tsx';
 import { Detail, Printed } from './detail.tsx';
 import { Where } from './facts.tsx';
+import { newsOf, Passed } from './passed.tsx';
 import { FirstTypeError, Milestone, Remarks } from './summary.tsx';
 
 /** A sign repeats each colour. */
@@ -35,6 +36,13 @@ const statusOf = ({ site: { learner }, lab, grading: { run } }: BenchContext): s
     return `${scoreOf(verdict)}, before your questions changed`;
   const isStale = differences(job.files, learner.workOf(lab).files).length > 0;
   return isStale ? `${scoreOf(verdict)}, before your last change` : scoreOf(verdict);
+};
+
+/** A screen reader hears this after the status: first what has turned green, and then what is wrong. */
+const spokenOf = (bench: BenchContext): string => {
+  const { shown, problem } = bench.grading.run?.verdict ?? {};
+  const wrong = shown ? `${shown.id} ${shown.label}: ${shown.headline}` : problem?.reason;
+  return [newsOf(bench), wrong].map((sentence) => (sentence ? `. ${sentence}` : '')).join('');
 };
 
 /** The checks are one stop for Tab, and the arrow keys choose among them. */
@@ -87,11 +95,7 @@ export const ChecksPane = ({ bench }: BenchProps): JSX.Element => {
       <div class="row">
         <p role="status" class="score">
           {statusOf(bench)}
-          <span class="spoken">
-            {verdict?.shown
-              ? `. ${verdict.shown.id} ${verdict.shown.label}: ${verdict.shown.headline}`
-              : problem && `. ${problem.reason}`}
-          </span>
+          <span class="spoken">{spokenOf(bench)}</span>
         </p>
         {grading.isRunning && <button onClick={() => grading.stop()}>Stop</button>}
       </div>
@@ -124,6 +128,7 @@ export const ChecksPane = ({ bench }: BenchProps): JSX.Element => {
           {problem.where && <Where bench={bench} where={problem.where} />}
         </div>
       )}
+      <Passed bench={bench} />
       {verdict && <Milestone bench={bench} verdict={verdict} />}
       {verdict && <FirstTypeError bench={bench} verdict={verdict} />}
       {check && <Detail key={check.id} bench={bench} check={check} />}

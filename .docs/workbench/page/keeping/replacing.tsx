@@ -77,7 +77,7 @@ const consequenceOf = (learner: Learner, { lab, next }: Replacement): string => 
 export const replaceWork = (learner: Learner, lab: LabEntry, how: (work: Work) => Work): void => {
   learner.refresh();
   learner.change(lab, how);
-  learner.note(lab, { red: undefined, score: undefined });
+  learner.note(lab, { red: undefined, score: undefined, passed: undefined });
 };
 
 interface ReplacingProps extends SiteProps, Proposal {
