@@ -1,6 +1,9 @@
 /** What the build gives to the workbench's page. All of it is JSON. */
 import type { Check, HintsByDiagnosis } from '../../labs/checkpoint.ts';
 import type { Penalty, ScheduledLab } from '../../labs/harness/context/schedule-text.ts';
+import type { Seeds } from '../../labs/harness/grading/target.ts';
+import type { Verdict } from '../../labs/harness/verdict/verdict.ts';
+import type { PageContent } from '../../reference/picture/drawing.ts';
 import type { Texts } from '../grader/protocol.ts';
 
 /** The names of the scripts that carry some bytes, in order. `build/assets.ts` writes them. */
@@ -47,7 +50,19 @@ export interface CheckEntry extends Pick<Check, 'id' | 'law' | 'hints'> {
   readonly isDrawn: boolean;
 }
 
+/** What the grader says about the stub. */
+export interface Opening {
+  readonly seeds: Seeds;
+  readonly verdict: Verdict;
+  /** The picture of each failure, by the id of its check. */
+  readonly pictures: { readonly [check: string]: PageContent };
+}
+
 export interface Lesson {
+  /** The warm-up counts for no mark, asks no questions, and waits after each step. */
+  readonly isWarmUp: boolean;
+  /** Only the warm-up has it. */
+  readonly opening?: Opening;
   /** The introduction, each step at the index of its number, and what comes after the steps. */
   readonly sections: readonly Section[];
   /** The ids of the checks of each step. */

@@ -13,6 +13,7 @@ import { picturesFileOf } from '../../grader/build.ts';
 import { ROOT } from '../../playground/worker-script.ts';
 import type { CheckEntry, Lesson, Section } from '../data.ts';
 import { lessonInPageWords } from '../page-words.ts';
+import { openingOf } from './opening.ts';
 
 /** All labs share one page, because Firefox gives each page that is opened as a file its own storage. */
 export const WORKBENCH = 'workbench/index.html';
@@ -65,7 +66,10 @@ export const lessonOf = async (lab: Lab, pages: readonly Page[]): Promise<Lesson
   const sections = all.filter(
     ({ id }, index) => !lab.steps || index === 0 || /^(?:step-\d+-|after-the-steps$)/.test(id),
   );
+  const { isWarmUp = false } = lab;
   return {
+    isWarmUp,
+    ...(isWarmUp && { opening: await openingOf(lab) }),
     sections,
     steps: lab.steps?.map((step) => step.checks) ?? [],
     lookups: all.filter((section) => !sections.includes(section)),

@@ -11,6 +11,8 @@ export interface BenchContext extends LabContext {
   /** The id of the check that is shown in full. */
   readonly shown: string | undefined;
   show(check: string): void;
+  /** Leaves the check that the warm-up holds, for the next failure. */
+  goOn(): void;
   /** Puts the cursor on a line of the learner's or of the kit. */
   goTo(line: Line): void;
   /** Returns where a line of the graded files is now, if that is known. */

@@ -1,13 +1,14 @@
 /** The workbench of one lab: a toolbar, and three panes for the text, the code and the checks. It holds what they share. */
 import type { JSX } from 'preact';
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Verdict } from '../../../labs/harness/verdict/verdict.ts';
 import { followLine } from '../editor/follow-line.ts';
 import type { Line } from '../types/protocol.ts';
+import { isBegun } from '../work/work.ts';
 import type { BenchContext, Pane, TextTab } from './bench-context.ts';
 import { ChecksPane } from './checks/pane.tsx';
 import { CodePane, type OpenFile } from './code-pane.tsx';
-import { createGrading, shownIn, type LabContext } from './grading.ts';
+import { createGrading, shownIn, type LabContext, type Run } from './grading.ts';
 import { DownloadButton } from './keeping/download.tsx';
 import { Notices } from './keeping/notices.tsx';
 import { TerminalSteps } from './keeping/terminal-steps.tsx';
@@ -17,13 +18,13 @@ import { TextPane } from './text/pane.tsx';
 
 const PANES: readonly Pane[] = ['Read', 'Code', 'Checks'];
 
-/** Returns the file that was open last, at its first task that is not written. */
-const firstFileOf = ({ site: { learner }, lab }: LabContext): OpenFile => {
+/** Returns the file that was open last, at the line of the opening run or at its first task that is not written. */
+const firstFileOf = ({ site: { learner }, lab }: LabContext, run: Run | undefined): OpenFile => {
   const { files } = learner.workOf(lab);
   const { file: last = '' } = learner.progressOf(lab);
   const file = last in files ? last : Object.keys(lab.stub)[0]!;
-  const line = files[file]!.split('\n').findIndex((text) => text.includes("todo('")) + 1;
-  return { file, jump: { line, takesFocus: false } };
+  const task = files[file]!.split('\n').findIndex((text) => text.includes("todo('")) + 1;
+  return { file, jump: { line: run?.verdict?.shown?.where?.line ?? task, takesFocus: false } };
 };
 
 /** It listens before the editor does, which has its own meaning for Ctrl+Enter. */
@@ -41,19 +42,21 @@ const useCheckKeys = (check: () => void): void =>
   }, []);
 
 export const Bench = (context: LabContext): JSX.Element => {
-  const { site, lab } = context;
+  const { site, lab, lesson } = context;
   const { learner } = site;
   const [, redraw] = useState({});
   const grading = useMemo(() => createGrading(context, () => redraw({})), []);
-  const [pane, setPane] = useState<Pane>('Read');
+  // A narrow window opens on the picture, if there is one already.
+  const [pane, setPane] = useState<Pane>(grading.run ? 'Checks' : 'Read');
   const [isTextHidden, setTextHidden] = useState(false);
   const [tab, setTab] = useState<TextTab>('Steps');
-  const [open, setOpen] = useState(() => firstFileOf(context));
+  const [open, setOpen] = useState(() => firstFileOf(context, grading.run));
   const [chosen, choose] = useState<string | undefined>(undefined);
   const [dialog, setDialog] = useState<'Your work' | 'Go on in the terminal' | undefined>(
     undefined,
   );
   useEffect(() => grading.close, []);
+  useLayoutEffect(() => grading.reopen(), [isBegun(learner.workOf(lab), lab.stub)]);
 
   const openFile = (next: OpenFile): void => {
     setOpen(next);
@@ -68,7 +71,7 @@ export const Bench = (context: LabContext): JSX.Element => {
   };
   /** Shows the line of a verdict. The cursor never moves while the learner is in the editor. */
   const follow = (verdict: Verdict | undefined): void => {
-    const { where } = verdict?.problem ?? verdict?.shown ?? {};
+    const { where } = verdict?.problem ?? (grading.held ? undefined : verdict?.shown) ?? {};
     if (!where || document.activeElement?.closest('.code')) return;
     openFile({ file: where.file, jump: { line: where.line, takesFocus: false } });
   };
@@ -83,8 +86,14 @@ export const Bench = (context: LabContext): JSX.Element => {
   const bench: BenchContext = {
     ...context,
     grading,
-    shown: chosen ?? (run && shownIn(run)),
+    shown: chosen ?? grading.held ?? (run && shownIn(run)),
     show: choose,
+    goOn() {
+      grading.release();
+      choose(undefined);
+      setTab('Steps');
+      follow(run?.verdict);
+    },
     goTo,
     lineNow: ({ file, line }) =>
       followLine(run?.job.files[file] ?? '', learner.workOf(lab).files[file] ?? '', line),
@@ -97,17 +106,28 @@ export const Bench = (context: LabContext): JSX.Element => {
   };
 
   return (
-    <main id="_main" class="bench" data-pane={pane} data-text-hidden={isTextHidden}>
+    <main
+      id="_main"
+      class="bench"
+      data-warm-up={lesson.isWarmUp}
+      data-pane={pane}
+      data-text-hidden={isTextHidden}
+    >
       <div class="toolbar row">
         <h1>
           Lab {lab.number}: {lab.title}
         </h1>
-        <span class="saved soft">
-          {learner.isSaved ? 'Saved in this browser, which may forget it' : 'Not saved'}
-        </span>
-        <DownloadButton site={site} lab={lab} />
+        {!lesson.isWarmUp && (
+          <>
+            <span class="saved soft">
+              {learner.isSaved ? 'Saved in this browser, which may forget it' : 'Not saved'}
+            </span>
+            <DownloadButton site={site} lab={lab} />
+          </>
+        )}
         <button onClick={() => setDialog('Your work')}>Your work</button>
         <button onClick={bench.showTerminal}>Terminal</button>
+        <a href="#labs">All labs</a>
         <button class="wide" onClick={() => setTextHidden(!isTextHidden)}>
           {isTextHidden ? 'Show the text' : 'Hide the text'}
         </button>
@@ -116,7 +136,7 @@ export const Bench = (context: LabContext): JSX.Element => {
           Check
         </button>
       </div>
-      <Notices site={site} lab={lab} />
+      <Notices site={site} lab={lab} asksName={!lesson.isWarmUp} />
       <div class="panes">
         <TextPane bench={bench} tab={tab} />
         <CodePane bench={bench} open={open} onOpen={openFile} />
@@ -127,7 +147,7 @@ export const Bench = (context: LabContext): JSX.Element => {
           {dialog === 'Your work' ? (
             <YourWork site={site} lab={lab} />
           ) : (
-            <TerminalSteps site={site} lab={lab} />
+            <TerminalSteps site={site} lab={lab} hasGraft={!lesson.isWarmUp} />
           )}
         </Dialog>
       )}

@@ -63,7 +63,8 @@ describe.skipIf(browserMissing)('in Chromium', () => {
     it('for the stub', variantUnless(lab.number === '07'), async () => {
       const { browser, node } = await gradeOnBoth(lab, filesOf(lab, stubOf(lab)));
       expect(withoutMemory(browser)).toEqual(withoutMemory(node));
-      expect(exitCodeOf(browser)).toBe(3);
+      // The stub of the warm-up is written, and wrong.
+      expect(exitCodeOf(browser)).toBe(lab.isWarmUp ? 1 : 3);
     });
 
     it('for the solution', async () => {

@@ -2,7 +2,6 @@
 import { renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import axe from 'axe-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { allLabs, findLab } from '#labs/catalog.ts';
 import { writeFiles } from '#labs/harness/book/book.ts';
@@ -13,6 +12,7 @@ import { browserMissing } from '#test/support/browser.ts';
 import { launch, temporary } from '#test/support/command.ts';
 import { makeSite } from '../../../.docs/site.ts';
 import { makeWorkbench } from '../../../.docs/workbench/workbench.ts';
+import { expectAccessible } from './accessible.ts';
 import { launchBrowser, openBench, solved } from './bench-page.ts';
 
 const CLASS = {
@@ -66,17 +66,6 @@ describe.skipIf(browserMissing)('the workbench', () => {
     for (const line of (await bench.text('.asked')).split('\n'))
       expect(printed).toContain(line.replaceAll(/\s/g, ''));
   };
-  const expectAccessible = async ({ page }): Promise<void> => {
-    await page.evaluate(axe.source);
-    const { violations } = await page.evaluate(
-      "axe.run({ preload: false, iframes: false, resultTypes: ['violations'] })",
-    );
-    const serious = violations.filter(({ impact }) => ['serious', 'critical'].includes(impact));
-    expect(serious.map(({ id, nodes }) => `${id}: ${nodes[0].html}`)).toEqual([]);
-    expect(
-      await page.evaluate('document.documentElement.scrollWidth - innerWidth'),
-    ).toBeLessThanOrEqual(0);
-  };
 
   it('is linked from the page of each lab, and leaves out a lab that cannot be bundled', () => {
     for (const { name, number } of allLabs()) {
@@ -108,6 +97,9 @@ describe.skipIf(browserMissing)('the workbench', () => {
     const bench = await open('index.html');
     const { page, press, shows, check } = bench;
     await press('Try it in the browser');
+    await press('All labs');
+    await press(`01 ${ONE.title} not begun`);
+    await shows('h1', 'Lab 01');
     await bench.ready();
     expect(await check()).toBe(0);
     await shows('.cm-line[data-verdict]', "todo('01.1')");
@@ -261,7 +253,7 @@ describe.skipIf(browserMissing)('the workbench', () => {
     await expectSameQuestions(bench, 'of', zip, 'as', 'zoë.k');
     await expectSameQuestions(bench, 'of', zip);
 
-    const list = await open('workbench/class.html');
+    const list = await open('workbench/class.html#labs');
     await list.shows('.schedule', 'lab 02, weight 2, due');
   });
 });

@@ -65,11 +65,15 @@ export const Detail = ({ bench, check }: DetailProps): JSX.Element => {
   const { isDrawn, asks } = lesson.checks.find((each) => each.id === id) ?? lesson.own!.check;
   const isPrintTraced = finding?.trace?.some(({ printed }) => printed);
   const hasInput = verdict === 'pass' || (finding && token !== undefined);
+  const picture = isDrawn && hasInput && grading.run!.verdict && (
+    <Picture bench={bench} job={{ ...grading.run!.job, check: id, token }} />
+  );
   return (
     <div class="detail">
       <h2>
         <span data-verdict={verdict}>{`${id} ${label}`}</span> {headline}
       </h2>
+      {lesson.isWarmUp && picture}
       <Facts
         of={{
           ...Object.fromEntries(facts.map(({ name, text }) => [name, text])),
@@ -91,9 +95,7 @@ export const Detail = ({ bench, check }: DetailProps): JSX.Element => {
         )}
       </Hints>
       {!isPrintTraced && <Printed check={check} />}
-      {isDrawn && hasInput && grading.run!.verdict && (
-        <Picture bench={bench} job={{ ...grading.run!.job, check: id, token }} />
-      )}
+      {!lesson.isWarmUp && picture}
       <Events bench={bench} check={check} />
     </div>
   );

@@ -8,7 +8,7 @@ import { Awaiting, useAnswer } from '../parts.tsx';
 import { Detail, Printed } from './detail.tsx';
 import { Where } from './facts.tsx';
 import { newsOf, Passed } from './passed.tsx';
-import { FirstTypeError, Milestone, Remarks } from './summary.tsx';
+import { FirstTypeError, Milestone, Remarks, WarmedUp } from './summary.tsx';
 
 /** A sign repeats each colour. */
 const SIGNS: { readonly [Name in CheckVerdict]: string } = {
@@ -20,7 +20,7 @@ const SIGNS: { readonly [Name in CheckVerdict]: string } = {
   defect: '!',
 };
 
-const statusOf = ({ site: { learner }, lab, grading: { run } }: BenchContext): string => {
+const statusOf = ({ site: { learner }, lab, lesson, grading: { run } }: BenchContext): string => {
   if (!run) {
     const { score } = learner.progressOf(lab);
     return score === undefined ? 'Not checked yet' : `${score} at the last check`;
@@ -32,16 +32,20 @@ const statusOf = ({ site: { learner }, lab, grading: { run } }: BenchContext): s
     error = hasBegun ? 'Checking …' : 'Waiting for the grader …',
   } = run;
   if (!verdict) return error;
-  if (job.ownSeed !== learner.seedOf(lab))
-    return `${scoreOf(verdict)}, before your questions changed`;
+  const score = scoreOf(verdict, lesson);
+  if (!lesson.isWarmUp && job.ownSeed !== learner.seedOf(lab))
+    return `${score}, before your questions changed`;
   const isStale = differences(job.files, learner.workOf(lab).files).length > 0;
-  return isStale ? `${scoreOf(verdict)}, before your last change` : scoreOf(verdict);
+  return isStale ? `${score}, before your last change` : score;
 };
 
-/** A screen reader hears this after the status: first what has turned green, and then what is wrong. */
+/** A screen reader hears this after the status: first what has turned green, and then what is wrong, unless that waits. */
 const spokenOf = (bench: BenchContext): string => {
   const { shown, problem } = bench.grading.run?.verdict ?? {};
-  const wrong = shown ? `${shown.id} ${shown.label}: ${shown.headline}` : problem?.reason;
+  const wrong =
+    shown && !bench.grading.held
+      ? `${shown.id} ${shown.label}: ${shown.headline}`
+      : problem?.reason;
   return [newsOf(bench), wrong].map((sentence) => (sentence ? `. ${sentence}` : '')).join('');
 };
 
@@ -58,15 +62,11 @@ const chooseByArrow = ({ key, target }: KeyboardEvent): void => {
 const Loading = ({ bench: { site, lab, grading } }: BenchProps): JSX.Element => {
   const { course, loader } = site;
   const share = loader.shareOf(lab.grader, course.esbuildWasm, course.types, course.picture);
-  const answer = useAnswer(
-    () =>
-      Promise.all([
-        grading.grader(),
-        site.askTypes('problems', lab.stub),
-        loader.bytes(course.picture),
-      ]),
-    [share === 1],
-  );
+  const answer = useAnswer(async () => {
+    // The small page of the picture comes first, because the warm-up shows it at once.
+    await loader.bytes(course.picture);
+    return Promise.all([grading.grader(), site.askTypes('problems', lab.stub)]);
+  }, [share === 1]);
   return (
     <Awaiting answer={answer}>
       <label>
@@ -79,7 +79,7 @@ const Loading = ({ bench: { site, lab, grading } }: BenchProps): JSX.Element => 
 
 export const ChecksPane = ({ bench }: BenchProps): JSX.Element => {
   const {
-    lesson: { checks, own },
+    lesson: { checks, own, isWarmUp },
     grading,
     shown,
   } = bench;
@@ -93,10 +93,15 @@ export const ChecksPane = ({ bench }: BenchProps): JSX.Element => {
   return (
     <section class="checks" aria-label="Checks">
       <div class="row">
-        <p role="status" class="score">
+        <p role="status" class="score" tabIndex={-1}>
           {statusOf(bench)}
           <span class="spoken">{spokenOf(bench)}</span>
         </p>
+        {isWarmUp && (
+          <button class="narrow" onClick={() => bench.read('Steps')}>
+            Read the step
+          </button>
+        )}
         {grading.isRunning && <button onClick={() => grading.stop()}>Stop</button>}
       </div>
       <div class="chips" role="toolbar" aria-label="All checks" onKeyDown={chooseByArrow}>
@@ -119,7 +124,7 @@ export const ChecksPane = ({ bench }: BenchProps): JSX.Element => {
           );
         })}
       </div>
-      <Loading bench={bench} />
+      {!isWarmUp && <Loading bench={bench} />}
       {problem && (
         <div class="detail">
           <h2>
@@ -129,9 +134,11 @@ export const ChecksPane = ({ bench }: BenchProps): JSX.Element => {
         </div>
       )}
       <Passed bench={bench} />
-      {verdict && <Milestone bench={bench} verdict={verdict} />}
+      {verdict && !isWarmUp && <Milestone bench={bench} verdict={verdict} />}
+      {verdict?.state === 'passed' && isWarmUp && <WarmedUp bench={bench} />}
       {verdict && <FirstTypeError bench={bench} verdict={verdict} />}
       {check && <Detail key={check.id} bench={bench} check={check} />}
+      {isWarmUp && <Loading bench={bench} />}
       {!run && (
         <>
           <p>

@@ -2,23 +2,43 @@
 import type { JSX } from 'preact';
 import type { BenchContext, BenchProps } from '../bench-context.ts';
 
-const list = new Intl.ListFormat('en-GB');
+const passNow = (ids: readonly string[]): string =>
+  `${new Intl.ListFormat('en-GB').format(ids)} ${ids.length === 1 ? 'passes' : 'pass'} now`;
+
+/** Returns the checks that have just turned green, or else the one that the warm-up still holds. */
+const greenIn = ({ grading: { run, held } }: BenchContext): readonly string[] => {
+  if (!run?.verdict || run.verdict.problem) return [];
+  const { newlyPassed = [] } = run;
+  return newlyPassed.length === 0 && held !== undefined ? [held] : newlyPassed;
+};
 
 /** Returns a sentence without its full stop, or nothing if no check has turned green. */
-export const newsOf = ({ grading: { run } }: BenchContext): string | undefined => {
-  const ids = run?.newlyPassed ?? [];
+export const newsOf = (bench: BenchContext): string | undefined => {
+  const ids = greenIn(bench);
   if (ids.length === 0) return undefined;
-  if (ids.length === 1) return `${ids[0]} passes now: ${run!.checks.get(ids[0]!)!.law}`;
-  return `${list.format(ids)} pass now`;
+  if (ids.length > 1) return passNow(ids);
+  return `${passNow(ids)}: ${bench.grading.run!.checks.get(ids[0]!)!.law}`;
 };
 
 export const Passed = ({ bench }: BenchProps): JSX.Element | null => {
-  const news = newsOf(bench);
+  const { run, held } = bench.grading;
+  const ids = greenIn(bench);
   // A pass of the whole lab has its own heading.
-  if (news === undefined || bench.grading.run!.verdict!.state === 'passed') return null;
+  if (ids.length === 0 || run!.verdict!.state === 'passed') return null;
+  const goOn = (): void => {
+    // The button is about to vanish, so the focus moves to the status, which says what comes next.
+    document.querySelector<HTMLElement>('.score')!.focus();
+    bench.goOn();
+  };
+  // The law of a held check is the heading below this line.
   return (
-    <p class="passed" data-verdict="pass">
-      ✓ {news}
+    <p class="passed row" data-verdict="pass">
+      <span>✓ {held === undefined ? newsOf(bench) : passNow(ids)}</span>
+      {held !== undefined && (
+        <button class="first" onClick={goOn}>
+          Next step
+        </button>
+      )}
     </p>
   );
 };

@@ -11,9 +11,10 @@ import type { Site } from '../site.ts';
 interface FrameProps {
   readonly site: Site;
   readonly content: PageContent;
+  readonly isWarmUp?: boolean;
 }
 
-const Frame = ({ site: { loader, course }, content }: FrameProps): JSX.Element => {
+const Frame = ({ site: { loader, course }, content, isWarmUp }: FrameProps): JSX.Element => {
   const answer = useAnswer(async () => {
     const packed = Buffer.from(deflateSync(strToU8(JSON.stringify(content)))).toString('base64');
     return (await loader.json<string>(course.picture)).replace(
@@ -26,7 +27,7 @@ const Frame = ({ site: { loader, course }, content }: FrameProps): JSX.Element =
     <iframe
       title="The picture of the run"
       sandbox="allow-scripts"
-      srcdoc={answer.value}
+      srcdoc={isWarmUp ? answer.value.replace('<html', '$& data-warm-up') : answer.value}
       onLoad={({ currentTarget: frame }) => frame.closest('dialog') && frame.contentWindow!.focus()}
     />
   );
@@ -60,7 +61,7 @@ export const Picture = ({
   job,
 }: BenchProps & { readonly job: InputJob }): JSX.Element => {
   const answer = useAnswer(
-    async () => (await grading.grader()).call('draw', job),
+    async () => grading.run?.pictures?.[job.check] ?? (await grading.grader()).call('draw', job),
     [job.files, job.check, job.token],
   );
   const { value: content } = answer;
@@ -69,10 +70,12 @@ export const Picture = ({
     <>
       <div class="row">
         <h3>{job.token === undefined ? `Picture of ${example}` : 'Picture'}</h3>
-        {content && <Enlarged site={site} content={content} label="Enlarge" />}
+        {content && (
+          <Enlarged site={site} content={content} isWarmUp={lesson.isWarmUp} label="Enlarge" />
+        )}
       </div>
       {content ? (
-        <Frame site={site} content={content} />
+        <Frame site={site} content={content} isWarmUp={lesson.isWarmUp} />
       ) : (
         <Awaiting answer={answer}>Drawing …</Awaiting>
       )}

@@ -65,6 +65,30 @@ export const Milestone = ({ bench, verdict }: VerdictProps): JSX.Element | null 
   );
 };
 
+/** The first lab, and the one that goes on with gossip. */
+const AFTER_WARM_UP = ['01', '07'];
+
+/** Offers the way on after the warm-up. */
+export const WarmedUp = ({ bench: { site, lesson } }: BenchProps): JSX.Element => (
+  <div class="milestone">
+    <h2>PASS: all {lesson.checks.length} checks</h2>
+    <p>
+      Go on with
+      {site.course.labs
+        .filter(({ number }) => AFTER_WARM_UP.includes(number))
+        .map(({ number, title }, index) => (
+          <span key={number}>
+            {index === 0 ? ' ' : ' or '}
+            <a href={`#${number}`}>
+              lab {number}: {title}
+            </a>
+          </span>
+        ))}
+      .
+    </p>
+  </div>
+);
+
 /** Shows one type error of the graded files: an explained one, or else one in the shown check's file, or else any. */
 export const FirstTypeError = ({ bench, verdict }: VerdictProps): JSX.Element | null => {
   const { files } = bench.grading.run!.job;

@@ -28,7 +28,11 @@ export const NameForm = ({ site: { course, learner } }: SiteProps): JSX.Element 
   );
 };
 
-export const Notices = ({ site, lab }: SiteProps): JSX.Element => {
+export const Notices = ({
+  site,
+  lab,
+  asksName = true,
+}: SiteProps & { readonly asksName?: boolean }): JSX.Element => {
   const { learner } = site;
   const work = lab && learner.workOf(lab);
   const stub = useMemo(() => hashOfStub(lab?.stub ?? {}), [lab]);
@@ -56,7 +60,7 @@ export const Notices = ({ site, lab }: SiteProps): JSX.Element => {
           </button>
         </p>
       )}
-      {learner.lacksName && (
+      {asksName && learner.lacksName && (
         <div class="notice">
           <NameForm site={site} />
         </div>

@@ -19,9 +19,11 @@ const Manual = ({
 export const TerminalSteps = ({
   site,
   lab,
-}: SiteProps & { readonly lab: LabEntry }): JSX.Element => {
+  hasGraft,
+}: SiteProps & { readonly lab: LabEntry; readonly hasGraft: boolean }): JSX.Element => {
   const { course, learner } = site;
   const home = course.class ? 'labs/mine' : 'my-course';
+  const command = `npm run lab ${lab.number}`;
   return (
     <>
       <p>
@@ -65,8 +67,8 @@ export const TerminalSteps = ({
           . If you already have work there, move it away first.
         </li>
         <li>
-          Grade it, and then run the graft:
-          <pre>{`npm run lab ${lab.number}\nnpm run lab ${lab.number} graft`}</pre>
+          {hasGraft ? 'Grade it, and then run the graft:' : 'Grade it:'}
+          <pre>{hasGraft ? `${command}\n${command} graft` : command}</pre>
         </li>
       </ol>
       <p>To come back, choose "Your work" and import the folder of the lab.</p>

@@ -10,6 +10,7 @@ import { Tabs } from '../parts.tsx';
 import { Questions } from './questions.tsx';
 
 const TABS: readonly TextTab[] = ['Steps', 'Questions', 'Look up'];
+const WARM_UP_TABS: readonly TextTab[] = ['Steps', 'Look up'];
 
 /** Returns the index of the section that explains the red check. It is the introduction until the first verdict. */
 const currentOf = ({ steps }: Lesson, { red = '', score }: Progress): number =>
@@ -31,10 +32,11 @@ const Folded = ({
 );
 
 export const TextPane = ({ bench, tab }: BenchProps & { readonly tab: TextTab }): JSX.Element => {
-  const { site, lab, lesson, read } = bench;
+  const { site, lab, lesson, grading, read } = bench;
   const steps = useRef<HTMLElement>(null);
   const [linked, setLinked] = useState<{ readonly target: Element } | undefined>(undefined);
-  const current = currentOf(lesson, site.learner.progressOf(lab));
+  const progress = site.learner.progressOf(lab);
+  const current = currentOf(lesson, { ...progress, red: grading.held ?? progress.red });
   useLayoutEffect(() => {
     const section = linked?.target.closest('details');
     section?.toggleAttribute('open', true);
@@ -58,7 +60,12 @@ export const TextPane = ({ bench, tab }: BenchProps & { readonly tab: TextTab })
 
   return (
     <section class="book" aria-label="Text" onClick={followLink}>
-      <Tabs label="Texts" names={TABS} chosen={tab} choose={read} />
+      <Tabs
+        label="Texts"
+        names={lesson.isWarmUp ? WARM_UP_TABS : TABS}
+        chosen={tab}
+        choose={read}
+      />
       <article key={current} ref={steps} hidden={tab !== 'Steps'}>
         {lesson.sections.map((section, index) => (
           <Folded
