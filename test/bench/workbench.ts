@@ -87,7 +87,7 @@ export const workbench: Bench = {
     execFileSync('npm', ['run', 'workbench'], { cwd: ROOT });
     const count = full ? REPETITIONS_OF_EACH_LAB : REPETITIONS;
     const figures: Figure[] = [];
-    for (const lab of full ? allLabs() : [findLab('07')!])
+    for (const lab of full ? allLabs().filter(({ isWarmUp }) => !isWarmUp) : [findLab('07')!])
       figures.push(...(await figuresOf(lab, count)));
     return {
       name: 'workbench',
