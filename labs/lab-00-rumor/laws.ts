@@ -1,4 +1,5 @@
 /** The three nodes of the warm-up, and what must be true of the rumors that they show. */
+import type { Place } from '#checkpoint';
 import type { ProtocolRun } from '#contracts/protocol.ts';
 import type { Cluster, Law } from '#labs/harness/protocol-world/cluster.ts';
 import type { Spread } from './given.ts';
@@ -8,6 +9,9 @@ const toldIn = ({ history }: ProtocolRun): { teller: string; texts: readonly str
   teller: history[0]?.node ?? '',
   texts: history.map(({ input }) => (input as Spread).text),
 });
+
+/** The function that lacks a line. If the learner has renamed it, the verdict points to the node. */
+const placeOf = (symbol: string): Place => ({ file: 'rumor.ts', symbol, formerSymbol: 'node' });
 
 const quoted = (view: unknown): string => JSON.stringify(view) ?? 'no text';
 
@@ -20,6 +24,7 @@ const tellerKeepsLatest: Law = (run) => {
     saw: `${teller} shows ${quoted(run.views[teller])}`,
     expected: `${teller} shows ${quoted(texts.at(-1))}`,
     because: 'older news must not replace newer news',
+    place: placeOf('receive'),
   };
 };
 
@@ -36,11 +41,12 @@ const allKnowLatest: Law = (run) => {
     saw: `after ten seconds without faults, ${name} shows ${quoted(view)}`,
     expected: `${name} shows ${quoted(latest)}`,
     because: `${knower} knows it, and can reach ${name}`,
+    place: placeOf('receive'),
   };
   if (texts.some((text) => text === view))
     return { diagnosis: 'keeps-old', headline: `${name} is left with the old rumor`, ...facts };
   return Object.hasOwn(run.views, teller)
-    ? { diagnosis: 'never-hears', headline: `${name} never hears the rumor`, ...facts }
+    ? { diagnosis: 'never-hears', headline: `${name} never hears the rumor`, ...facts, place: placeOf('tell') }
     : { diagnosis: 'stops-halfway', headline: 'The rumor stops halfway', ...facts };
 };
 

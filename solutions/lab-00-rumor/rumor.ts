@@ -1,4 +1,4 @@
-/** ann, ben and cleo each run this code. All three should know the latest rumor. */
+/** ann, ben and cleo each run this code. */
 import type { RumorNode } from '#given/lab-00-rumor';
 
 export const node: RumorNode = (host) => {
@@ -11,12 +11,12 @@ export const node: RumorNode = (host) => {
   };
 
   return {
-    // The user of this node starts a rumor, or corrects it.
+    // The user starts a rumor, or corrects it.
     request({ text }) {
       rumor = { text, version: rumor.version + 1 };
       tell();
     },
-    // A message has arrived.
+    // Another node's message has arrived.
     receive(_from, heard) {
       if (heard.version <= rumor.version) return;
       rumor = heard;

@@ -127,7 +127,6 @@ export const Bench = (context: LabContext): JSX.Element => {
         )}
         <button onClick={() => setDialog('Your work')}>Your work</button>
         <button onClick={bench.showTerminal}>Terminal</button>
-        <a href="#labs">All labs</a>
         <button class="wide" onClick={() => setTextHidden(!isTextHidden)}>
           {isTextHidden ? 'Show the text' : 'Hide the text'}
         </button>

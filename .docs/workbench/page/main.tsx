@@ -1,9 +1,5 @@
-/**
- * The workbench's script. The fragment of the address names the lab, as in `#07`, and any other fragment lists the labs.
- * Without one, a new visitor gets the warm-up, and a returning one the lab that was open last.
- */
+/** The workbench's script. The fragment of the address names the lab, as in `#07`. Without one, the page lists the labs. */
 import { render, type JSX } from 'preact';
-import { useLayoutEffect } from 'preact/hooks';
 import type { Course, LabEntry, Lesson } from '../data.ts';
 import { Bench } from './bench.tsx';
 import { LabList } from './lab-list.tsx';
@@ -14,7 +10,6 @@ const course = JSON.parse(document.getElementById('data')!.textContent) as Cours
 
 const LabPage = ({ lab }: { readonly lab: LabEntry }): JSX.Element => {
   const answer = useAnswer(() => site.loader.json<Lesson>(lab.lesson), []);
-  useLayoutEffect(() => site.learner.visit(lab), []);
   if (answer.value) return <Bench site={site} lab={lab} lesson={answer.value} />;
   return (
     <main id="_main" class="front">
@@ -24,10 +19,8 @@ const LabPage = ({ lab }: { readonly lab: LabEntry }): JSX.Element => {
 };
 
 const draw = (): void => {
-  if (location.hash === '')
-    history.replaceState(null, '', `#${site.learner.lastLab?.number ?? 'labs'}`);
   const lab = course.labs.find(({ number }) => location.hash === `#${number}`);
-  document.title = `${lab ? `Lab ${lab.number}: ${lab.title}` : 'Workbench'} | Murmuration`;
+  document.title = `${lab ? `Lab ${lab.number}: ${lab.title}` : 'Labs'} | Murmuration`;
   render(
     lab ? <LabPage key={lab.name} lab={lab} /> : <LabList site={site} />,
     document.getElementById('page')!,

@@ -3,7 +3,7 @@ import { questionsSeed } from '../../../labs/harness/context/seed-rules.ts';
 import type { Best } from '../../../labs/harness/context/state.ts';
 import type { Course, LabEntry } from '../data.ts';
 import { openSavedWork, type Slot } from './saved-work.ts';
-import { freshWork, isBegun, type Work } from './work.ts';
+import { freshWork, type Work } from './work.ts';
 
 export interface Progress {
   /** The file in the editor. */
@@ -24,9 +24,6 @@ export interface Learner {
   /** Whether this is the site of a class, and the student has typed no name. */
   readonly lacksName: boolean;
   readonly isSaved: boolean;
-  /** The lab that was open last, or else the last one that is begun, or else the first of the course. */
-  readonly lastLab: LabEntry | undefined;
-  visit(lab: LabEntry): void;
   rename(name: string): void;
   workOf(lab: LabEntry): Work;
   /** Returns the seed of the questions. */
@@ -79,11 +76,7 @@ export const openLearner = (
   slotOf: (name: string) => Slot,
   onChange: () => void,
 ): Learner => {
-  const profile = openFields<{
-    readonly seed: string;
-    readonly name: string;
-    readonly lab: string;
-  }>(slotOf('learner'));
+  const profile = openFields<{ readonly seed: string; readonly name: string }>(slotOf('learner'));
   const seed = profile.read().seed ?? randomSeed();
   profile.update({ seed });
   const works = new Map(
@@ -103,15 +96,6 @@ export const openLearner = (
     get isSaved() {
       return profile.isSaved('name') && [...works.values()].every(({ isSaved }) => isSaved);
     },
-    get lastLab() {
-      const { lab: last } = profile.read();
-      return (
-        course.labs.find(({ name }) => name === last) ??
-        course.labs.findLast((lab) => isBegun(this.workOf(lab), lab.stub)) ??
-        course.labs[0]
-      );
-    },
-    visit: ({ name }) => profile.update({ lab: name }),
     rename(name) {
       profile.update({ name });
       onChange();

@@ -1,4 +1,5 @@
 /** The moments of a recording, computed once: several parts of a page need them, and so does the page itself. */
+import { momentAt } from '../moment.ts';
 import { momentsOf as computed, type Moments } from '../moments.ts';
 import type { Recording } from '../recording.ts';
 
@@ -10,5 +11,11 @@ export const momentsOf = (recording: Recording): Moments => {
   return found;
 };
 
-/** Where a page opens: at the first moment that is wrong, or else at the beginning. */
-export const opening = (recording: Recording): number => momentsOf(recording).bad ?? 0;
+/** Where a page opens: at the first moment that is wrong, or else at the last change of a view, or at the beginning. */
+export const opening = (recording: Recording): number => {
+  const { moments, bad } = momentsOf(recording);
+  const viewAt = recording.events.findLastIndex(
+    (event) => event.on === 'act' && event.reaction.effect === 'view',
+  );
+  return bad ?? (viewAt < 0 ? 0 : momentAt(moments, viewAt));
+};

@@ -107,8 +107,8 @@ export const View = (props: ViewProps) => {
     b: all.bad === undefined ? undefined : () => choose(all.bad!),
   });
 
-  // A page opens at its top, unless something is wrong further down. Whoever clicks sees where.
-  const isSeen = useRef(all.bad === undefined);
+  // A page opens at its top, unless it begins further down. Whoever clicks sees where.
+  const isSeen = useRef(all.bad === undefined && (at === 0 || !recording.cards));
   const opened = useMemo(() => ({ at, isUntouched: !ofMessage }), [all]);
   useEffect(() => {
     if (widthPx === 0) return;
@@ -123,7 +123,11 @@ export const View = (props: ViewProps) => {
     const freePx = innerHeight - above - footerPx;
     const [from, to] = [fieldPx + row.top * scale, fieldPx + row.bottom * scale];
     const more = at === all.bad ? notePx * scale : 0;
-    if (from < scrollY + above + 8 || to + more > scrollY + innerHeight - footerPx) {
+    if (more > 0 && recording.cards) {
+      // The cause of a protocol's failure stands above it, so the note goes to the foot of the window.
+      const belowPx = innerHeight - document.querySelector('footer')!.offsetHeight;
+      scrollTo({ top: Math.min(from - above, to + more - belowPx) });
+    } else if (from < scrollY + above + 8 || to + more > scrollY + innerHeight - footerPx) {
       // The cards of servers are tall, and the messages that wait stand above the end.
       const isLow =
         ofMessage && (recording.replicas ?? recording.cards) && more === 0 && row === rows.at(-1);

@@ -1,4 +1,4 @@
-/** The warm-up in Chromium, as a new visitor meets it. Each test has a browser profile of its own. */
+/** The warm-up in Chromium, from the site's first page on. Each test has a browser profile of its own. */
 import { renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -17,7 +17,7 @@ const STEP = 'article:not([hidden]) > details[open] > summary';
 
 describe.skipIf(browserMissing)('the warm-up', () => {
   const folder = temporary();
-  const address = pathToFileURL(join(folder, 'workbench/index.html')).href;
+  const address = pathToFileURL(join(folder, 'index.html')).href;
   let browser, graderPart: string;
 
   beforeAll(async () => {
@@ -34,7 +34,9 @@ describe.skipIf(browserMissing)('the warm-up', () => {
   const open = async () => {
     const profile = await browser.createBrowserContext();
     onTestFinished(() => profile.close());
-    return { ...(await openBench(profile, address)), profile };
+    const bench = await openBench(profile, address);
+    await bench.press('Try it in the browser');
+    return bench;
   };
   /** Types a new line below the line that has these words, and checks. */
   const typeBelow = async ({ page, control }, words: string, line: string): Promise<void> => {
@@ -70,7 +72,7 @@ describe.skipIf(browserMissing)('the warm-up', () => {
     await shows(STEP, 'Step 1');
   });
 
-  it('stays on each fix until "Next step", leads on to two labs, and remembers where she was', async () => {
+  it('stays on each fix until "Next step", leads on to two labs, and begins again after a reset', async () => {
     const bench = await open();
     const { page, press, shows, text } = bench;
     const expectHeld = async (step: number): Promise<void> => {
@@ -114,11 +116,6 @@ describe.skipIf(browserMissing)('the warm-up', () => {
     for (const label of ['Your work', 'Reset this lab', 'Reset', 'Close']) await press(label);
     await shows('.detail h2', '00.1 FAIL');
     await bench.picture();
-
-    await press('All labs');
-    await (await page.waitForSelector('.labs [href="#07"]')).click();
-    await shows('h1', 'Lab 07');
-    await (await openBench(bench.profile, address)).shows('h1', 'Lab 07');
     expect(bench.complaints).toEqual([]);
   });
 });

@@ -96,9 +96,7 @@ describe.skipIf(browserMissing)('the workbench', () => {
   it('takes lab 01 from red to green, and the terminal gives its downloads the same points', async () => {
     const bench = await open('index.html');
     const { page, press, shows, check } = bench;
-    await press('Try it in the browser');
-    await press('All labs');
-    await press(`01 ${ONE.title} not begun`);
+    await page.click('main a[href$="workbench/index.html#01"]');
     await shows('h1', 'Lab 01');
     await bench.ready();
     expect(await check()).toBe(0);
@@ -253,7 +251,7 @@ describe.skipIf(browserMissing)('the workbench', () => {
     await expectSameQuestions(bench, 'of', zip, 'as', 'zoë.k');
     await expectSameQuestions(bench, 'of', zip);
 
-    const list = await open('workbench/class.html#labs');
+    const list = await open('workbench/class.html');
     await list.shows('.schedule', 'lab 02, weight 2, due');
   });
 });

@@ -86,7 +86,8 @@ describe('a learner who begins', () => {
     expect(envelopeIn(await run('envelope')).result).toMatchObject({
       ok: true,
       labs: LABS.map(({ name }) => ({ lab: name, standing: 'stub' })),
-      next: 'npm run lab 01',
+      warmUp: { lab: 'lab-00-rumor', standing: 'stub' },
+      next: 'npm run lab 00',
     });
   });
 
@@ -204,7 +205,7 @@ describe('somebody else', () => {
 describe('what is refused', () => {
   it.each([
     ['07 wach', {}, 'usage: unknown option "wach"; did you mean "watch"?'],
-    ['99', {}, 'usage: this kit has no lab "99"; it has 01'],
+    ['99', {}, 'usage: this kit has no lab "99"; it has 00, 01'],
     ['07 of nowhere', {}, 'usage: of: expected a folder with clock.ts, log.ts'],
     ['replay xyz', {}, 'usage: "xyz" is not a replay token'],
     ['07 hint 07.99', {}, 'usage: there is no check 07.99'],

@@ -78,52 +78,59 @@ itSampled(
     ['a course folder', '.', () => installedCourse()],
   ],
   ([kind]) => kind === 'a course folder',
-)('leads through two labs in %s, and git carries them elsewhere', async (_, place, make) => {
-  const folder = await make();
-  const mine = join(folder, place);
-  const watch = openWatch(folder, 'watch');
-  await watch.sees(/01\.1 not written yet[^]*0\/9 checks/);
-  await watch.press('r', /# Lab 01[^]*-- 1-21 of/);
-  await watch.press(' ', /-- 22-42 of/);
-  const sorted = 'JSON.stringify(value, Object.keys(value).sort())';
-  edit(join(mine, 'lab-01-content-address/content.ts'), "todo('01.1')", sorted);
-  await watch.sees(/01\.2 FAIL[^]*\[#xxxx\.{4}\]/);
-  for (const hint of [/hint 1\/2/, /hint 2\/2/, /hint 1\/3/]) await watch.press('h', hint);
-  await watch.press('t', /other nodes give/);
-  await watch.press('n', /Lab 01 is not finished/);
-  solve(mine, '01', 'content.ts');
-  await watch.sees(/press c to see the question/);
-  await watch.press('c', /answer +\S*answers\.ts/);
-  solve(mine, '01');
-  await watch.sees(/PASS[^]*n for lab 02[^]*1\/13 labs/);
-  await watch.press('n', /02\.1 not written yet/);
-  await watch.press(':lab 02 give-up\r', /recorded as given up[^]*:lab 02 diff/);
-  solve(mine, '02');
-  await watch.sees(/PASS[^]*2\/13 labs/);
-  expect(await watch.end('q')).toMatch(/npm run lab 02 watch\s+exit 0/);
+)(
+  'leads through the warm-up and two labs in %s, and git carries them elsewhere',
+  async (_, place, make) => {
+    const folder = await make();
+    const mine = join(folder, place);
+    const watch = openWatch(folder, 'watch');
+    await watch.sees(/cleo never hears the rumor[^]*press r to read what to write[^]*0\/3 checks/);
+    await watch.press('r', /Step 1: Retry[^]*setTimer/);
+    solve(mine, '00');
+    await watch.sees(/PASS[^]*:lab 07[^]*n for lab 01[^]*0\/13 labs/);
+    await watch.press('n', /01\.1 not written yet[^]*0\/9 checks/);
+    await watch.press('r', /# Lab 01[^]*-- 1-21 of/);
+    await watch.press(' ', /-- 22-42 of/);
+    const sorted = 'JSON.stringify(value, Object.keys(value).sort())';
+    edit(join(mine, 'lab-01-content-address/content.ts'), "todo('01.1')", sorted);
+    await watch.sees(/01\.2 FAIL[^]*\[#xxxx\.{4}\]/);
+    for (const hint of [/hint 1\/2/, /hint 2\/2/, /hint 1\/3/]) await watch.press('h', hint);
+    await watch.press('t', /other nodes give/);
+    await watch.press('n', /Lab 01 is not finished/);
+    solve(mine, '01', 'content.ts');
+    await watch.sees(/press c to see the question/);
+    await watch.press('c', /answer +\S*answers\.ts/);
+    solve(mine, '01');
+    await watch.sees(/PASS[^]*n for lab 02[^]*1\/13 labs/);
+    await watch.press('n', /02\.1 not written yet/);
+    await watch.press(':lab 02 give-up\r', /recorded as given up[^]*:lab 02 diff/);
+    solve(mine, '02');
+    await watch.sees(/PASS[^]*2\/13 labs/);
+    expect(await watch.end('q')).toMatch(/npm run lab 02 watch\s+exit 0/);
 
-  const run = (cwd: string, program: string, ...words: string[]) =>
-    launch(program, words, { cwd }).ended;
-  const own = join(place, 'lab-01-content-address/example.test.ts');
-  expect((await run(folder, 'npx', 'vitest', 'run', own)).out).toMatch(/3 passed/);
+    const run = (cwd: string, program: string, ...words: string[]) =>
+      launch(program, words, { cwd }).ended;
+    const own = join(place, 'lab-01-content-address/example.test.ts');
+    expect((await run(folder, 'npx', 'vitest', 'run', own)).out).toMatch(/3 passed/);
 
-  const other = temporary();
-  const git = (...words: string[]) => execFileSync('git', words, { cwd: folder });
-  git('init', '--quiet');
-  writeFileSync(join(folder, '.git/info/exclude'), 'node_modules\n');
-  git('add', '--all');
-  git('-c', 'user.name=test', '-c', 'user.email=test@localhost', 'commit', '-qm', 'Two labs');
-  git('clone', '--quiet', '.', other);
-  withPackages(other, folder);
-  const type = async (cwd: string, ...words: string[]) =>
-    (await run(cwd, 'npm', 'run', '-s', ...words)).out;
-  expect(await type(other, 'lab')).toMatch(
-    /(?:0[12] .*not graded here .*\s+){2}[^]*next +npm run grade\n$/,
-  );
-  await type(other, 'grade');
-  expect(await type(other, 'lab')).toMatch(/(?:0[12] .*passed, 100 points .*\s+){2}/);
-  expect(await type(other, 'lab', '02', 'case')).toBe(await type(folder, 'lab', '02', 'case'));
-});
+    const other = temporary();
+    const git = (...words: string[]) => execFileSync('git', words, { cwd: folder });
+    git('init', '--quiet');
+    writeFileSync(join(folder, '.git/info/exclude'), 'node_modules\n');
+    git('add', '--all');
+    git('-c', 'user.name=test', '-c', 'user.email=test@localhost', 'commit', '-qm', 'Two labs');
+    git('clone', '--quiet', '.', other);
+    withPackages(other, folder);
+    const type = async (cwd: string, ...words: string[]) =>
+      (await run(cwd, 'npm', 'run', '-s', ...words)).out;
+    expect(await type(other, 'lab')).toMatch(
+      /(?:0[12] .*not graded here .*\s+){2}[^]*next +npm run grade\n$/,
+    );
+    await type(other, 'grade');
+    expect(await type(other, 'lab')).toMatch(/(?:0[12] .*passed, 100 points .*\s+){2}/);
+    expect(await type(other, 'lab', '02', 'case')).toBe(await type(folder, 'lab', '02', 'case'));
+  },
+);
 
 it('draws a picture, shows a type error, goes to a typed lab, and ends at Ctrl-C', async () => {
   const home = temporary();

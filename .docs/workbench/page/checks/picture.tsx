@@ -11,10 +11,9 @@ import type { Site } from '../site.ts';
 interface FrameProps {
   readonly site: Site;
   readonly content: PageContent;
-  readonly isWarmUp?: boolean;
 }
 
-const Frame = ({ site: { loader, course }, content, isWarmUp }: FrameProps): JSX.Element => {
+const Frame = ({ site: { loader, course }, content }: FrameProps): JSX.Element => {
   const answer = useAnswer(async () => {
     const packed = Buffer.from(deflateSync(strToU8(JSON.stringify(content)))).toString('base64');
     return (await loader.json<string>(course.picture)).replace(
@@ -27,7 +26,7 @@ const Frame = ({ site: { loader, course }, content, isWarmUp }: FrameProps): JSX
     <iframe
       title="The picture of the run"
       sandbox="allow-scripts"
-      srcdoc={isWarmUp ? answer.value.replace('<html', '$& data-warm-up') : answer.value}
+      srcdoc={answer.value}
       onLoad={({ currentTarget: frame }) => frame.closest('dialog') && frame.contentWindow!.focus()}
     />
   );
@@ -70,12 +69,10 @@ export const Picture = ({
     <>
       <div class="row">
         <h3>{job.token === undefined ? `Picture of ${example}` : 'Picture'}</h3>
-        {content && (
-          <Enlarged site={site} content={content} isWarmUp={lesson.isWarmUp} label="Enlarge" />
-        )}
+        {content && <Enlarged site={site} content={content} label="Enlarge" />}
       </div>
       {content ? (
-        <Frame site={site} content={content} isWarmUp={lesson.isWarmUp} />
+        <Frame site={site} content={content} />
       ) : (
         <Awaiting answer={answer}>Drawing …</Awaiting>
       )}

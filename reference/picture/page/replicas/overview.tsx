@@ -76,7 +76,8 @@ export const Logs = ({ recording, at, choose }: OverviewProps) => {
 /** Each operation of a client as a bar, from its invocation to its response. */
 export const History = ({ recording, choose }: OverviewProps) => {
   const calls = useMemo(() => callsOf(recording), [recording]);
-  if (calls.length === 0) return null;
+  // The nodes of some protocols answer no request, and that is no fault.
+  if (calls.every(({ response }) => !response && recording.cards)) return null;
   const ranks = calls.length + calls.filter(({ response }) => response).length;
   const percent = (rank: number): string => `${(100 * rank) / ranks}%`;
   return (

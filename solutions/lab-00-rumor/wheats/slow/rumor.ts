@@ -11,12 +11,12 @@ export const node: RumorNode = (host) => {
   };
 
   return {
-    // The user of this node starts a rumor, or corrects it.
+    // The user starts a rumor, or corrects it.
     request({ text }) {
       rumor = { text, version: rumor.version + 1 };
       tell();
     },
-    // A message has arrived.
+    // Another node's message has arrived.
     receive(_from, heard) {
       if (heard.version < rumor.version) return;
       rumor = heard;
