@@ -22,7 +22,7 @@ const TASKS: readonly Task[] = [
     law: 'Gossip keeps the rumor going when its teller crashes',
     points: 30,
     scenes: [
-      'ask ann spread friday, pass ann ben, lose ann cleo, calm ann',
+      'ask ann spread friday, pass ann ben, drop ann, calm ann',
       'ask ben spread monday, wait 5, pass ben cleo, drop ben, calm ben',
       'ask ann spread friday, pass ann ben, wait 5, drop cleo, calm ann',
     ],

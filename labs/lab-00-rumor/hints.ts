@@ -20,6 +20,9 @@ export const hints: Hints = {
 };
 
 export const hintsByDiagnosis: HintsByDiagnosis = {
+  'misuses-host': [
+    'A node has only the timers of its host. `host.setTimer` takes a name and milliseconds, and calls `elapsed`.',
+  ],
   endless: [
     'Each message that arrives makes a node send two more. When does that end?',
     'Let `receive` set the timer, and leave the telling to `elapsed`.',

@@ -97,7 +97,7 @@ export const frontSheet = (
     url: 'index.html',
     body: `<main id="_main" class="front">
 <header><div><h1>Learn distributed systems by building one</h1>
-<p>You rebuild a replicated ledger in TypeScript, layer by layer. A grader shows the smallest run in which your code fails.</p></div>
+<p>You rebuild a replicated ledger in TypeScript, layer by layer. A grader shows the smallest run in which your code fails. JavaScript is enough to begin.</p></div>
 <p>${entrance ? `<a class="button first" href="${escaped(entrance.url)}">${escaped(entrance.title)}</a>` : ''}
 <a class="button${entrance ? '' : ' first'}" href="course/01-environment.html">Read the first chapter</a>
 <a class="button" href="manual/readme.html">About the kit</a></p></header>

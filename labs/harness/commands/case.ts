@@ -73,7 +73,9 @@ export const showCase = async (
     const known = asking.map((check) => check.id).join(', ');
     throw new Fault(
       'usage',
-      `${id ?? 'this lab'} has no questions; these checks have some: ${known || 'none'}`,
+      known
+        ? `${id} has no questions; these checks have some: ${known}`
+        : 'this lab has no questions',
     );
   }
   const eventful = asking.filter((check) =>

@@ -62,10 +62,10 @@ const readingLines = (lab: Lab, places: Places): string[] => {
 const waysOnLines = (context: CommandContext): string[] =>
   classOf(context)
     ? []
-    : [
-        ...field('go on', 'with lab 01, where the course begins,'),
-        ...field('', 'or with gossip for a whole ledger: npm run lab 07'),
-      ];
+    : field(
+        'go on',
+        'with lab 01, where the course begins, or with more gossip in lab 07 (npm run lab 07)',
+      );
 
 /** The command after a pass of the learner's own code. The warm-up leads straight into the course. */
 const nextAfter = (lab: Lab, context: CommandContext): string => {

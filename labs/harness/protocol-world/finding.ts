@@ -8,6 +8,32 @@ import { Breach } from './subject.ts';
 /** The grader has its own words for these errors. */
 const LEFT_TO_GRADER: readonly unknown[] = ['Unfinished', 'Forbidden', 'NotExported'];
 
+/** What a node calls in place of a global that the grader forbids. */
+const OF_HOST: { readonly [global: string]: string } = {
+  setTimeout: 'host.setTimer(name, ms)',
+  setInterval: 'host.setTimer(name, ms)',
+  'Date.now': 'host.now()',
+  'new Date()': 'host.now()',
+  'Math.random': 'host.random()',
+};
+
+/** The grader's own words for a forbidden global speak of effects and arguments, which these nodes do not have. */
+const forbiddenFinding = (
+  { name, message = '' }: Partial<Error>,
+  node: string,
+): Finding | undefined => {
+  if (name !== 'Forbidden') return undefined;
+  const global = Object.keys(OF_HOST).find((each) => message.startsWith(`uses ${each}:`));
+  if (global === undefined) return undefined;
+  return {
+    diagnosis: 'misuses-host',
+    headline: `The code of ${node} uses ${global}`,
+    saw: global,
+    expected: OF_HOST[global]!,
+    because: 'time and chance are simulated, so that a run can be repeated',
+  };
+};
+
 /** A law of the lab has thrown. That is no mistake of the learner. */
 export class LawDefect extends Error {}
 
@@ -62,11 +88,13 @@ export const findingOf = (world: World, cluster: Cluster): Finding | undefined =
   }
   const { always, invariants, eventually } = world.subject.protocol;
   if (Object.hasOwn({ ...always, ...invariants, ...eventually }, law)) throw new LawDefect(saw);
-  const { name, stack } = Object(cause) as Partial<Error>;
-  if (LEFT_TO_GRADER.includes(name)) throw cause;
+  const error = Object(cause) as Partial<Error>;
+  const { name, stack } = error;
   const { node } = world.nodes.events.at(-1)!;
+  const forbidden = forbiddenFinding(error, node);
+  if (!forbidden && LEFT_TO_GRADER.includes(name)) throw cause;
   return {
-    ...thrownFinding(cause, node),
+    ...(forbidden ?? thrownFinding(cause, node)),
     place: { file: cluster.file, symbol: roleOf(cluster, node)! },
     ...(typeof stack === 'string' && { stack }),
   };

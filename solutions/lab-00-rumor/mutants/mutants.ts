@@ -37,6 +37,12 @@ export const mutants: readonly Mutant[] = [
       edit(RETRY, 'rumor);\n    for (const other of others) host.send(other, rumor);'),
     ],
     [
+      'sets-timeout',
+      'A node has the timers of JavaScript.',
+      'misuses-host',
+      edit(GOSSIP, 'heard;\n      setTimeout(tell, 1000);'),
+    ],
+    [
       'echoes',
       'A node can pass on all that it hears, at once.',
       'endless',

@@ -32,7 +32,7 @@ it('begins with a lost message, and gives no check away', async () => {
 
 describe.each([1, 1_000, 5_000])('with timers of %i ms', (delayMs) => {
   it.each([
-    [1, ['pass', 'The rumor stops halfway', expect.not.stringMatching(/^pass$/)]],
+    [1, ['pass', 'The rumor stops halfway', 'ben is left with the old rumor']],
     [2, ['pass', 'pass', 'The correction is gone']],
     [3, ['pass', 'pass', 'pass']],
   ])('after line %i', async (lines, verdicts) => {

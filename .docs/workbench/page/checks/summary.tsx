@@ -66,7 +66,10 @@ export const Milestone = ({ bench, verdict }: VerdictProps): JSX.Element | null 
 };
 
 /** The first lab, and the one that goes on with gossip. */
-const AFTER_WARM_UP = ['01', '07'];
+const AFTER_WARM_UP: { readonly [lab: string]: string } = {
+  '01': 'where the course begins',
+  '07': 'for more gossip',
+};
 
 /** Offers the way on after the warm-up. */
 export const WarmedUp = ({ bench: { site, lesson } }: BenchProps): JSX.Element => (
@@ -75,13 +78,14 @@ export const WarmedUp = ({ bench: { site, lesson } }: BenchProps): JSX.Element =
     <p>
       Go on with
       {site.course.labs
-        .filter(({ number }) => AFTER_WARM_UP.includes(number))
+        .filter(({ number }) => Object.hasOwn(AFTER_WARM_UP, number))
         .map(({ number, title }, index) => (
           <span key={number}>
-            {index === 0 ? ' ' : ' or '}
+            {index === 0 ? ' ' : ', or with '}
             <a href={`#${number}`}>
               lab {number}: {title}
             </a>
+            , {AFTER_WARM_UP[number]}
           </span>
         ))}
       .
