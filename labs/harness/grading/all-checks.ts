@@ -1,6 +1,6 @@
 /** Grades all checks of loaded code: distributes them among the children, then adds remarks, the figure and rules. */
 import { Fault, messageOf } from '#contracts/faults.ts';
-import type { Check } from '#checkpoint';
+import type { Check, Figure } from '#checkpoint';
 import { gradeAmong } from './blocked.ts';
 import { gradeCheck, notPassed, type GradeOptions, type Shrink } from './check.ts';
 import { figureOf } from './figure.ts';
@@ -94,6 +94,8 @@ export const gradeAll = async (
   const placeOfShown = () => settle().findIndex(({ verdict }) => verdict === 'fail');
   let checksLeft = checks.length;
   const remarks: (readonly Remark[])[] = [];
+  const figures = new Map<number, Figure>();
+  const mayPass = (): boolean => results.every(({ verdict }) => verdict === 'pass');
   // The last checks are the slowest. Starting them first keeps one child from being idle at the end.
   const queue = [...checks.entries()].reverse().values();
   // An infinite loop in an answer must not shorten the time limit of the code.
@@ -119,10 +121,8 @@ export const gradeAll = async (
       if (terms.signal?.aborted) return;
       try {
         remarks[place] = await remarksOn({ loaded: child, check, seeds: terms }, replyMs);
-        // Only a pass of all checks shows the figure.
-        const mayPass = results.every(({ verdict }) => verdict === 'pass');
-        const figure = terms.withProgress && mayPass && (await figureOf(child, check, replyMs));
-        if (figure) results[place] = { ...results[place]!, figure };
+        const figure = terms.withProgress && mayPass() && (await figureOf(child, check, replyMs));
+        if (figure) figures.set(place, figure);
       } catch (error) {
         // If the computer cannot run a probe, the remark is lost but the points stay.
         const result = unable(host, check, error);
@@ -132,6 +132,9 @@ export const gradeAll = async (
   };
   await Promise.all(children.map(work));
   terms.signal?.throwIfAborted();
+  // Only a pass of all checks shows the figure. A check may have failed in one child while the other measured it.
+  if (mayPass())
+    for (const [place, figure] of figures) results[place] = { ...results[place]!, figure };
   const [settled, shown] = [settle(), placeOfShown()];
   if (terms.withProgress && checks[shown]?.rules) {
     const inquiry = { loaded: children[0]!, check: checks[shown], seeds: terms };
