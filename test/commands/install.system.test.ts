@@ -205,7 +205,7 @@ describe('a course folder', () => {
     expect(out).toMatch(/npm run lab 07\n$/);
     const [address] = /file:\S+/.exec(out)!;
     const chapter = readFileSync(new URL('01-environment.html', address), 'utf8');
-    expect(chapter).toContain(' lab-01-content-address/content.ts:');
+    expect(chapter).toContain(' lab-00-rumor/rumor.ts:');
     const page = await openPage(address, { offline: true });
     try {
       await showing(page, '.diagram svg', 'PullRequest');

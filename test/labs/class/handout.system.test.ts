@@ -140,13 +140,16 @@ describe('a handout', () => {
     expect(read('README.md')).toContain('    npm ci\n\n## ');
   });
 
-  it('has the pictures of the README byte for byte, and no code of a lab on that page', () => {
+  it('has the pictures of the README byte for byte, and no code of a marked lab on that page', () => {
     const pictures = read('README.md').match(/modules\/pictures\/[\w.-]+/g) ?? [];
     expect(pictures).not.toEqual([]);
     const isSame = (path: string): boolean =>
       readFileSync(join(out, path)).equals(readFileSync(join(clone, path)));
     expect(pictures.filter((path) => !isSame(path))).toEqual([]);
-    expect(read('README.md')).not.toMatch(/```[jt]s/);
+    expect(read('README.md').match(/```[jt]s[^]*?```/g)).toEqual([
+      expect.stringContaining('./rumor.ts'),
+    ]);
+    expect(read('README.md')).not.toContain('murmuration-kit new');
     // Its program names a mutant.
     expect(files).not.toContain('.docs/pictures');
   });
