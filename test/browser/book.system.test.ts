@@ -41,9 +41,11 @@ describe.skipIf(browserMissing)('the site', () => {
     await arrival('course/01-environment.html');
     await showing(page, '.diagram svg', 'write a function');
     await page.click('[rel=next]');
+    await arrival('course/lab-00-rumor.html');
+    await page.click('[rel=next]');
     await arrival('course/models.html');
     expect(await textsOf(page, '.neighbours a')).toEqual([
-      'Previous The Kit Itself',
+      'Previous Lab 00: Rumor',
       'Next Content Addressing (lab 01)',
     ]);
     expect(page.complaints).toEqual([]);

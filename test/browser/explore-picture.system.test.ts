@@ -57,7 +57,10 @@ describe.skipIf(browserMissing)('the picture of any protocol', () => {
     const text = '</script><img/src=x>';
     const code = (host) => ({
       view: () => ({ [text]: text }),
-      request: () => host.send(text, text),
+      request(_, answer) {
+        host.send(text, text);
+        answer(text);
+      },
       receive: () => host.emit(text),
     });
     const roles = { [text]: { code, names: [text], request: () => text } };
