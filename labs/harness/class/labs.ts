@@ -17,17 +17,22 @@ const refuseSharedIds = (labs: readonly Lab[]): void => {
   }
 };
 
+/** The lab of that name, if the kit has one. Throws Fault `usage` for the warm-up. */
+const markedLabOf = (name: string): Lab | undefined => {
+  const lab = labOf(name);
+  if (!lab?.isWarmUp) return lab;
+  throw new Fault(
+    'usage',
+    `lab ${lab.number} is a warm-up, which counts for no mark: leave it out`,
+  );
+};
+
 /** The labs that were typed, such as `07 gossip` or `07,08`, in the order of the course. Throws Fault `usage`. */
 export const labsNamed = (...typed: readonly string[]): readonly Lab[] => {
   const named = typed
     .flatMap((text) => listed(text))
     .map((name) => {
-      const lab = labOf(name);
-      if (lab?.isWarmUp)
-        throw new Fault(
-          'usage',
-          `lab ${lab.number} is a warm-up, which counts for no mark: leave it out`,
-        );
+      const lab = markedLabOf(name);
       if (lab) return lab;
       const known = markedLabs()
         .map(({ number }) => number)
@@ -54,7 +59,7 @@ export const byLabNumber = <Value>(
 ): { readonly [lab: string]: Value } => {
   const values = new Map<string, Value>();
   for (const [name, value] of entries) {
-    const number = labOf(name)?.number;
+    const number = markedLabOf(name)?.number;
     if (!number)
       throw new Fault(
         'usage',
