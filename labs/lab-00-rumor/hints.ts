@@ -9,7 +9,7 @@ export const hints: Hints = {
   ],
   '00.2': [
     'ann is down for ever. Who else knows the rumor?',
-    'Whoever hears the rumor can repeat it, as ann did.',
+    'A node that hears the rumor can repeat it, as ann did.',
     'Add a last line to `receive` that sets the same timer as `tell` does.',
   ],
   '00.3': [

@@ -5,6 +5,8 @@ import type { OptionSpec } from '#reference/terminal/words.ts';
 /** The labs of the kit for which `html` draws something. */
 export const DRAWN_LABS = '00, 03, 05, 07 to 13, 15 and 16';
 /** Those whose checks are runs of nodes. */
+const RECORDED_LABS = '00, 07, 15 and 16';
+/** Those whose nodes can be run by hand. */
 export const PLAYED_LABS = '07, 15 and 16';
 
 /** A learner needs these every day. The help begins with them. */
@@ -73,8 +75,8 @@ export const optionSpec: OptionSpec = {
     summary: `labs ${DRAWN_LABS}: draws the failure, or else what your code does, in the browser; also with \`replay TOKEN\``,
   },
   to: { value: 'FILE', summary: 'with `html`: writes the page to this file' },
-  text: { summary: `labs ${PLAYED_LABS}: prints the failing run as lines of text` },
-  mermaid: { summary: `labs ${PLAYED_LABS}: prints the failing run as a Mermaid diagram` },
+  text: { summary: `labs ${RECORDED_LABS}: prints the failing run as lines of text` },
+  mermaid: { summary: `labs ${RECORDED_LABS}: prints the failing run as a Mermaid diagram` },
   of: {
     value: 'PATH',
     summary: 'grades that folder or zip file instead, or `solution`, or `reference`',
