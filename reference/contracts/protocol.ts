@@ -1,5 +1,5 @@
 /**
- * Any protocol, as `explore` and lab 16 take it: the code of nodes, the faults that they survive, and the laws that they
+ * Any protocol, as `explore` and the labs take it: the code of nodes, the faults that they survive, and the laws that they
  * keep. The node does not use it.
  */
 
@@ -107,6 +107,8 @@ export interface ProtocolCall<Input = unknown, Output = unknown> {
   readonly crashed: boolean;
   /** It is one of the `lastRequests`. */
   readonly last: boolean;
+  /** It was made at the start or right after a `calm`, and the next step is a `calm` that leaves no node down. */
+  readonly undisturbed?: boolean;
 }
 
 /** What a law sees of a run. With several roles, `Types` is the union of their types. */

@@ -50,3 +50,28 @@ export const NO_RESULT = 'no-result';
 export const inFile =
   (file: string) =>
   (find: string, replace: string): readonly Edit[] => [{ file, find, replace }];
+
+type Row = readonly [
+  name: string,
+  misconception: string,
+  edits: Mutant['edits'],
+  more?: Partial<Mutant>,
+];
+
+/**
+ * Makes the mutants of one check from short rows. Each is a slip with this diagnosis, unless its row says otherwise. With
+ * `listedAs: []`, the table of common mistakes lists it under its misconception.
+ */
+export const slipsOf =
+  (diagnosis: string) =>
+  (killedBy: string, rows: readonly Row[]): readonly Mutant[] =>
+    rows.map(([name, misconception, edits, more]) => ({
+      name,
+      misconception,
+      edits,
+      killedBy,
+      diagnosis,
+      isSlip: true,
+      ...more,
+      ...(more?.listedAs && { listedAs: [misconception] }),
+    }));

@@ -1,13 +1,21 @@
 /** The play of every lab on the world of `explore`. Steps are judged as they stand, and then after a `calm`. */
 import type { Check } from '#checkpoint';
 import type { Observed } from '../protocol-world/checks.ts';
-import { namesIn, operationsOf } from '../protocol-world/cluster.ts';
+import { namesIn, operationsOf, roleOf, type Cluster } from '../protocol-world/cluster.ts';
 import type { Scripted } from '../protocol-world/inputs.ts';
+import { withNumbers, type Operation } from '../protocol-world/operations.ts';
 import type { OwnSchedules } from '../protocol-world/own.ts';
 import { HOLD } from '../protocol-world/run.ts';
 import { isStep, lineOf, whyTooLongToPlay, type Schedule } from '../protocol-world/schedule.ts';
 import type { Rules } from './rules.ts';
 import type { Turn } from './turns.ts';
+
+/** The page gives each number a new value, as a search does. A role that makes up its own requests keeps its numbers. */
+const buttonsOf = (cluster: Cluster, node: string): readonly Operation[] => {
+  const examples = operationsOf(cluster, node);
+  if (!cluster.roles[roleOf(cluster, node)!]!.request) return examples;
+  return examples.map((example) => withNumbers(example, String));
+};
 
 export const protocolRules = (
   labName: string,
@@ -22,7 +30,7 @@ export const protocolRules = (
   return {
     names,
     steps: [HOLD, ...first],
-    operations: Object.fromEntries(names.map((node) => [node, operationsOf(cluster, node)])),
+    operations: Object.fromEntries(names.map((node) => [node, buttonsOf(cluster, node)])),
     checkpoint: `labs/${labName}/checkpoint.ts`,
     playCheck: { ...own.check, judge: () => undefined } satisfies Check,
     seenIn: (run) => ({ run }),

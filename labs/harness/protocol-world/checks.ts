@@ -9,6 +9,7 @@
  *   run.ts, subject.ts         one run of the learner's code
  *   finding.ts                 what a failure says, with lines.ts and trace.ts
  *   own.ts                     the learner's own schedules, and `play`
+ *   witness.ts                 schedules as the answer to a question
  *
  * The laws are judged in the child, unlike those of other labs, because shrinking a random run needs them there.
  */
@@ -18,12 +19,13 @@ import {
   type CheckDefinition,
   type Figure,
   type Finding,
+  type Goal,
   type Parts,
 } from '#checkpoint';
 import type { ProtocolFault, ProtocolNode } from '#contracts/protocol.ts';
 import { counted } from '#reference/terminal/printable.ts';
 import { quietly } from '../world/hearing.ts';
-import type { Cluster } from './cluster.ts';
+import type { Cluster, Law } from './cluster.ts';
 import { LawDefect } from './finding.ts';
 import {
   sceneInputs,
@@ -53,6 +55,12 @@ export interface Task extends Pick<
   readonly scenes: readonly Scene[];
   /** Random runs with these faults follow the scenes. Half are in the first cluster, the others in each in turn. */
   readonly search?: { readonly faults: readonly ProtocolFault[]; readonly runs: number };
+  /** Replaces the liveness laws of the clusters, if a later task asks for them. */
+  readonly eventually?: readonly Law[];
+  /** The diagnosis that this task is about. A scene with a control that gets another one counts as if the control failed. */
+  readonly about?: string;
+  /** A harder goal without points, from the costs of the first scene. */
+  readonly goal?: (costs: Costs) => Goal;
   /** The price of the learner's decision, from the costs of these schedules. */
   readonly figure?: {
     readonly schedules: readonly string[];
@@ -106,10 +114,11 @@ const observe = (clusters: readonly Cluster[], load: () => Parts, input: Input):
  * `earlier` checks fails.
  */
 export const checkOf = (
-  clusters: readonly Cluster[],
-  { scenes, search, figure, ...stated }: Task,
+  declared: readonly Cluster[],
+  { scenes, search, eventually, about, goal, figure, ...stated }: Task,
   earlier: readonly string[] = [],
 ): Check => {
+  const clusters = declared.map((cluster) => ({ ...cluster, ...(eventually && { eventually }) }));
   const { faults = [], runs = 0 } = search ?? {};
   const written = writtenInputs(clusters, scenes, faults);
   const inputText = (input: Input): string =>
@@ -134,8 +143,10 @@ export const checkOf = (
       if (defect !== undefined) throw new Error(defect);
       return finding && { ...finding, input: inputText(schedule ?? input) };
     },
-    causes: ({ input, observation }) =>
-      'run' in input || observation?.failsControl ? earlier.map((id) => ({ check: id })) : [],
+    causes({ input, observation: { failsControl, finding } = {} }) {
+      const isOther = failsControl !== undefined && about && finding?.diagnosis !== about;
+      return 'run' in input || failsControl || isOther ? earlier.map((id) => ({ check: id })) : [];
+    },
     smaller(input, { schedule } = {}) {
       if (!('run' in input)) return smallerInputs(input);
       if (!schedule) return [{ ...input, isShown: true }];
@@ -148,6 +159,7 @@ export const checkOf = (
     recording: (_, { recording }) => recording!,
     proves: (count) =>
       `${counted(count - runs, 'scene')}${runs > 0 ? ` and ${counted(runs, 'random run')}` : ''}`,
+    ...(goal && { goal: ([first]) => goal(first!.costs!) }),
     ...(figure && {
       figureInputs: () => figure.schedules.map((line) => scheduleIn(clusters, line)),
       figure: (observations) => figure.of(observations.map(({ costs }) => costs!)),

@@ -7,6 +7,8 @@ import type { Operation } from './operations.ts';
 export interface Role extends Omit<ProtocolRole, 'code'> {
   /** An example of each request. Without `request`, a search picks from these, and gives each number a new value. */
   readonly operations?: readonly Operation[];
+  /** Whether this node takes a request that has the form of an example. By default it does. */
+  readonly takes?: (operation: Operation, node: string) => boolean;
 }
 
 /** Returns what is wrong with a run. It never sees a message, so it cannot fail a design with other messages. */
@@ -26,6 +28,8 @@ export interface Cluster {
   readonly invariants?: readonly Law[];
   /** Liveness laws, which are judged only if the last step is `calm`. */
   readonly eventually?: readonly Law[];
+  /** The nodes that get their `lastRequests`, in this order. By default, each node has one turn. */
+  readonly lastTurns?: readonly string[];
 }
 
 export const namesIn = ({ roles }: Cluster): string[] =>
@@ -35,5 +39,11 @@ export const namesIn = ({ roles }: Cluster): string[] =>
 export const roleOf = ({ roles }: Cluster, node: string): string | undefined =>
   Object.keys(roles).find((role) => roles[role]!.names.includes(node));
 
+export const takes = (cluster: Cluster, node: string, operation: Operation): boolean =>
+  cluster.roles[roleOf(cluster, node)!]!.takes?.(operation, node) ?? true;
+
+/** The examples of requests to this node. */
 export const operationsOf = (cluster: Cluster, node: string): readonly Operation[] =>
-  cluster.roles[roleOf(cluster, node) ?? '']?.operations ?? [];
+  (cluster.roles[roleOf(cluster, node) ?? '']?.operations ?? []).filter((operation) =>
+    takes(cluster, node, operation),
+  );

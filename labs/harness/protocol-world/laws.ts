@@ -31,41 +31,48 @@ export const wellFormed =
     return undefined;
   };
 
-/**
- * The answers are those of a single copy.
- *
- * @param answersTo lists every answer that these requests can get. A finding then says which of them would be right.
- */
+/** Lists every answer that these requests can get. */
+type AnswersTo<Input, Output> = (requests: readonly Input[]) => readonly Output[];
+
+/** The first call whose answer a single copy cannot give, and the answers that would be right in its place. */
+export const firstWrongAnswer = <State, Input, Output>(
+  model: Model<State, Input, Output>,
+  history: readonly ProtocolCall[],
+  answersTo?: AnswersTo<Input, Output>,
+): { culprit: ProtocolCall<Input, Output>; right: readonly Output[] } | undefined => {
+  const calls = history.map((call) => ({
+    ...(call as ProtocolCall<Input, Output>),
+    client: call.node,
+  }));
+  const result = checkLinearizability(model, calls, { stepsMax: STEPS_MAX });
+  if (result.verdict !== 'not linearizable') return undefined;
+  const { witness, culprit: wrong } = result;
+  const right = [...new Set(answersTo?.(witness.map(({ input }) => input)))].filter((output) => {
+    const mended = witness.with(witness.indexOf(wrong), {
+      ...wrong,
+      response: { ...wrong.response!, output },
+    });
+    return checkLinearizability(model, mended, { stepsMax: STEPS_MAX }).verdict === 'linearizable';
+  });
+  return { culprit: calls.find(({ invokedAt }) => invokedAt === wrong.invokedAt)!, right };
+};
+
+/** The answers are those of a single copy. With `answersTo`, a finding says which answers would be right. */
 export const linearizable =
   <State, Input, Output>(
     model: Model<State, Input, Output>,
-    answersTo?: (requests: readonly Input[]) => readonly Output[],
+    answersTo?: AnswersTo<Input, Output>,
   ): Law =>
   ({ history }) => {
-    const calls = history.map((call) => ({
-      ...(call as ProtocolCall<Input, Output>),
-      client: call.node,
-    }));
-    const result = checkLinearizability(model, calls, { stepsMax: STEPS_MAX });
-    if (result.verdict !== 'not linearizable') return undefined;
-    const { witness, culprit: wrong } = result;
-    const culprit = history.find(({ invokedAt }) => invokedAt === wrong.invokedAt)!;
-    const right = [...new Set(answersTo?.(witness.map(({ input }) => input)))].filter((output) => {
-      const mended = witness.with(witness.indexOf(wrong), {
-        ...wrong,
-        response: { ...wrong.response!, output },
-      });
-      return (
-        checkLinearizability(model, mended, { stepsMax: STEPS_MAX }).verdict === 'linearizable'
-      );
-    });
+    const wrong = firstWrongAnswer(model, history, answersTo);
+    if (!wrong) return undefined;
     return {
       diagnosis: 'not-linearizable',
       headline: 'The history is not linearizable',
-      saw: answerText(culprit),
-      expected: `${right.map(valueText).join(' or ') || 'an answer'}, as a single copy would give`,
+      saw: answerText(wrong.culprit),
+      expected: `${wrong.right.map(valueText).join(' or ') || 'an answer'}, as a single copy would give`,
       because: 'each operation takes effect at one moment while it runs',
-      about: { node: culprit.node },
+      about: { node: wrong.culprit.node },
     };
   };
 

@@ -10,6 +10,8 @@ export interface Line extends TraceLine {
   readonly on: Cause['on'] | Effect['on'];
   /** Missing in a line that is no event. */
   readonly turn?: Turn;
+  /** Only in a line about a store. */
+  readonly stored?: Effect & { readonly value: unknown };
 }
 
 /** The message that causes a turn. */
@@ -20,8 +22,8 @@ export const messageIn = (cause: Cause | Effect | undefined): Message | undefine
 const turnLines = ({ nodes: { history } }: World, turn: Turn): Line[] => {
   const { node, atMs, cause, effects } = turn;
   const lines: Line[] = [];
-  const add = (on: Line['on'], text: string): void =>
-    void lines.push({ atMs, on, turn, text, ...(on === 'print' && { printed: true }) });
+  const add = (on: Line['on'], text: string, more: Partial<Line> = {}): void =>
+    void lines.push({ atMs, on, turn, text, ...(on === 'print' && { printed: true }), ...more });
   if (cause?.on === 'request') add(cause.on, `${node} is asked: ${operationText(cause.value)}`);
   else if (cause) add(cause.on, causeText(node, cause));
   let sent: string | undefined;
@@ -29,7 +31,8 @@ const turnLines = ({ nodes: { history } }: World, turn: Turn): Line[] => {
     if (effect.on !== 'send') {
       const call =
         effect.on === 'answer' && history.find((each) => each.invokedAt === effect.invokedAt);
-      add(effect.on, call ? answerText(call) : `${node} ${effectText(effect)}`);
+      const text = call ? answerText(call) : `${node} ${effectText(effect)}`;
+      add(effect.on, text, effect.on === 'store' ? { stored: effect } : {});
       sent = undefined;
       continue;
     }

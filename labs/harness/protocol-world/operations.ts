@@ -32,10 +32,13 @@ export const readOperation = (
 };
 
 /** The example with other numbers. */
-export const withNumbers = (example: Operation, next: () => number): Operation =>
+export const withNumbers = (
+  example: Operation,
+  next: (old: number) => number | string,
+): Operation =>
   Object.fromEntries(
     Object.entries(example).map(([name, value]) => [
       name,
-      typeof value === 'number' ? next() : value,
+      typeof value === 'number' ? next(value) : value,
     ]),
   ) as Operation;

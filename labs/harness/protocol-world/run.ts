@@ -21,7 +21,10 @@ export const HOLD = 'hold';
 /** What a design costs in one run. */
 export interface Costs {
   readonly messages: number;
-  /** For each request with an answer, the time until then. */
+  readonly stores: number;
+  /** The requests that have an answer. */
+  readonly answered: readonly ProtocolCall[];
+  /** For each of them, the time until its answer. */
   readonly answerMs: readonly number[];
 }
 
@@ -33,12 +36,17 @@ export interface Run {
   readonly costs: Costs;
 }
 
-const costsOf = ({ nodes: { events, history } }: World): Costs => ({
-  messages: events.filter(({ what }) => what.on === 'send').length,
-  answerMs: history.flatMap(({ invokedAt, response }) =>
-    response ? [events[response.at]!.atMs - events[invokedAt]!.atMs] : [],
-  ),
-});
+const costsOf = ({ nodes: { events, history } }: World): Costs => {
+  const answered = history.filter(({ response }) => response);
+  return {
+    messages: events.filter(({ what }) => what.on === 'send').length,
+    stores: events.filter(({ what }) => what.on === 'store').length,
+    answered,
+    answerMs: answered.map(
+      (call) => events[call.response!.at]!.atMs - events[call.invokedAt]!.atMs,
+    ),
+  };
+};
 
 /** Notes what a node prints among the events of its turn. */
 const hearerOf = ({ nodes }: World): ((values: readonly unknown[]) => string) => {
@@ -51,14 +59,15 @@ const hearerOf = ({ nodes }: World): ((values: readonly unknown[]) => string) =>
   };
 };
 
-/** As invariants, the safety laws end a run at its first bad event. Only an answer or an output can break one. */
+/** As invariants, the safety laws end a run at its first bad event. They are judged only if a call or an output has changed. */
 const afterNews = (laws: Laws<ProtocolRun>): Laws<ProtocolRun> =>
   Object.fromEntries(
     Object.entries(laws).map(([name, law]) => {
       let judged = 0;
       const invariant: typeof law = (run) => {
         const before = judged;
-        judged = run.history.filter(({ response }) => response).length + run.outputs.length;
+        const news = run.history.flatMap(({ response, undisturbed }) => [response, undisturbed]);
+        judged = news.filter(Boolean).length + run.outputs.length;
         return judged === before || law(run);
       };
       return [name, invariant];
@@ -80,9 +89,9 @@ export const play = (
   { steps, seed }: Pick<Schedule, 'steps' | 'seed'>,
   isByHand = false,
 ): Run => {
-  const { protocol, call } = subjectOf(cluster, codeOf);
+  const { protocol, ...subject } = subjectOf(cluster, codeOf);
   const invariants = { ...afterNews(protocol.always!), ...protocol.invariants };
-  const world = new World({ protocol: { ...protocol, invariants }, call }, seed, true);
+  const world = new World({ ...subject, protocol: { ...protocol, invariants } }, seed, true);
   const stepsAt: number[] = [];
   const drive = (): void => {
     for (const step of steps) {

@@ -7,7 +7,7 @@
  * Steps name nodes and never a type of message, so one schedule fits every design. `perform.ts` has their effects.
  */
 import { contentOf, whyTooLong, wordsIn } from '../world/schedules-file.ts';
-import { namesIn, operationsOf, type Cluster } from './cluster.ts';
+import { namesIn, operationsOf, takes, type Cluster } from './cluster.ts';
 import { operationText, readOperation } from './operations.ts';
 
 export interface Schedule {
@@ -47,8 +47,11 @@ export const VERBS: readonly string[] = ['ask', ...Object.keys(FORMS)];
 
 export const isStep = (cluster: Cluster, step: string): boolean => {
   const [verb = '', ...words] = step.split(' ');
-  if (verb === 'ask')
-    return readOperation(operationsOf(cluster, words[0] ?? ''), words.slice(1)) !== undefined;
+  if (verb === 'ask') {
+    const [node = '', ...request] = words;
+    const operation = readOperation(operationsOf(cluster, node), request);
+    return operation !== undefined && takes(cluster, node, operation);
+  }
   const names = namesIn(cluster);
   const form = words.map((word) => ` ${names.includes(word) ? 'NODE' : word.toLowerCase()}`);
   return Object.hasOwn(FORMS, verb) && FORMS[verb]!.test(form.join(''));
@@ -59,7 +62,7 @@ const whyNoStep = (cluster: Cluster, step: string): string => {
   const examples = operationsOf(cluster, node).map(operationText);
   return verb === 'ask' && examples.length > 0
     ? `"${step}" is no request; ${node} takes those like ${examples.join(', ')}`
-    : `"${step}" is no step among ${namesIn(cluster).join(', ')}; the page of lab 16 lists the steps under "Schedules", and commas separate them`;
+    : `"${step}" is no step among ${namesIn(cluster).join(', ')}; the lab's page explains the steps under "Schedules", and commas separate them`;
 };
 
 /** The first cluster of a lab, and the seed 0, need not be named. */

@@ -10,7 +10,7 @@ import type {
   ProtocolRun,
 } from '#contracts/protocol.ts';
 import type { Subject } from '#reference/sim/protocol/world.ts';
-import type { Cluster, Law } from './cluster.ts';
+import { operationsOf, type Cluster, type Law } from './cluster.ts';
 import { withNumbers } from './operations.ts';
 
 /** Gives the code of a role. It is called at each start of a node. */
@@ -52,10 +52,11 @@ export const subjectOf = (
   codeOf: CodeOf,
   faults: readonly ProtocolFault[] = cluster.faults,
 ): Subject => {
-  const roles = Object.entries(cluster.roles).map(([name, { operations, ...role }]) => {
+  const roles = Object.entries(cluster.roles).map(([name, role]) => {
     const code: ProtocolNode = (host) => codeOf(name)(withCoarseTimers(host));
-    const request = operations && ((draw: Draw) => withNumbers(draw.pick(operations), draw.unique));
-    return [name, { request, ...role, code }] as const;
+    const request = (draw: Draw, node: string): unknown =>
+      withNumbers(draw.pick(operationsOf(cluster, node)), draw.unique);
+    return [name, { ...(role.operations && { request }), ...role, code }] as const;
   });
   const protocol: Protocol = {
     roles: Object.fromEntries(roles),
@@ -64,5 +65,5 @@ export const subjectOf = (
     ...(cluster.invariants && { invariants: lawsOf('invariant', cluster.invariants) }),
     eventually: lawsOf('eventually', cluster.eventually),
   };
-  return { protocol, call: (code) => code() };
+  return { protocol, call: (code) => code(), lastTurns: cluster.lastTurns };
 };

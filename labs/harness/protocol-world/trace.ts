@@ -1,4 +1,5 @@
 /** Chooses the few lines of a failing run that a verdict shows. */
+import { tagOf, valueText } from '#reference/sim/protocol/json.ts';
 import { effectText } from '#reference/sim/protocol/show/story.ts';
 import type { World } from '#reference/sim/protocol/world.ts';
 import { messageIn, type Line } from './lines.ts';
@@ -18,11 +19,44 @@ const isOldNews = ({ nodes }: World, { on, turn }: Line, node: string | undefine
   return (messageIn(nodes.events[message.turnAt]!.what) ?? message).sentAt < askedAt!;
 };
 
+const isObject = (value: unknown): value is { readonly [field: string]: unknown } =>
+  typeof value === 'object' && value !== null;
+
+/** A disk with several parts is too long to be read at each store. The line names the parts that change, and the cause. */
+const withChangesOnly = ({ nodes: { events } }: World, line: Line): Line => {
+  const { stored, turn } = line;
+  const disk = stored?.value;
+  if (!isObject(disk) || Array.isArray(disk) || !Object.values(disk).some(isObject)) return line;
+  const old = events
+    .slice(
+      0,
+      events.findIndex(({ what }) => what === stored),
+    )
+    .flatMap(({ node, what }) => (node === turn!.node && what.on === 'store' ? [what.value] : []))
+    .at(-1);
+  const changes = Object.entries(disk).filter(
+    ([field, part]) => !isObject(old) || JSON.stringify(old[field]) !== JSON.stringify(part),
+  );
+  const isPart = changes.length < Object.keys(disk).length;
+  const text = valueText(isPart ? Object.fromEntries(changes) : disk);
+  const cause = turn!.cause?.on === 'timer' ? 'its timer' : tagOf(messageIn(turn!.cause)?.body);
+  const short = `stores ${isPart ? text.replace(/}$/, changes.length > 0 ? ', ...}' : '...}') : text}${cause ? ` on ${cause}` : ''}`;
+  return { ...line, text: line.text.replace(effectText(stored!), () => short) };
+};
+
+/** The last requests only look at the result. Of those that are answered at once, a trace needs only a wrong one. */
+const isLastLook = ({ nodes: { history } }: World, { on, turn, bad }: Line): boolean =>
+  !bad &&
+  (on === 'request' || on === 'answer') &&
+  history.some(({ last, invokedAt }) => last && invokedAt === turn!.at) &&
+  turn!.effects.some((effect) => effect.on === 'answer');
+
 /** Leaves out a request if nothing but stores comes before its answer, and joins equal stores in a row. */
 const shortened = (lines: readonly Line[]): readonly Line[] => {
   const storeOf = (line: Line | undefined): string | undefined => {
-    const store = line?.on === 'store' && line.turn!.effects.filter(({ on }) => on === 'store');
-    return store && store.length === 1 ? effectText(store[0]!) : undefined;
+    const isOnly =
+      line?.stored && line.turn!.effects.filter(({ on }) => on === 'store').length === 1;
+    return isOnly ? line.text.slice(line.turn!.node.length + 1).split('; sends ')[0] : undefined;
   };
   return lines.flatMap((line, at): Line[] => {
     if (line.on === 'request' && !line.bad) {
@@ -61,11 +95,14 @@ const tellingLines = (
   }
   const isCutOff = ({ turn }: Line): boolean =>
     turn?.effects.some(({ on }) => on === 'crash') === true;
+  // If a last request shows the failure, and no node has stored anything, only the messages can explain it.
+  const isBare = world.nodes.history.at(-1)?.last && !lines.some(({ stored }) => stored);
+  const means = isBare ? MEANS.filter((on) => on !== 'receive') : MEANS;
   return shortened(
     lines.filter(
       (line) =>
         line.bad === true ||
-        !MEANS.includes(line.on) ||
+        !means.includes(line.on) ||
         isCutOff(line) ||
         isOldNews(world, line, node),
     ),
@@ -78,7 +115,12 @@ export const traceOf = (
   lines: readonly Line[],
   node: string | undefined,
 ): readonly Line[] => {
-  const telling = tellingLines(world, lines, node);
+  const kept = lines.filter((line) => !isLastLook(world, line));
+  const telling = tellingLines(
+    world,
+    kept.map((line) => withChangesOnly(world, line)),
+    node,
+  );
   const first = telling.filter(({ printed }) => !printed).at(-LINES_MAX);
   return first ? telling.slice(telling.indexOf(first)) : telling;
 };

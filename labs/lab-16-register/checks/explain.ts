@@ -1,12 +1,10 @@
 /** 16.7: for each of two faults, a schedule in which a read misses a finished write. */
-import type { Check, Finding, Kept } from '#checkpoint';
-import type { ProtocolHost, ProtocolNode } from '#contracts/protocol.ts';
+import type { Check, Finding } from '#checkpoint';
+import type { ProtocolNode } from '#contracts/protocol.ts';
 import { witnessing, type Played } from '#labs/harness/checks/answering.ts';
-import { readSteps } from '#labs/harness/checks/steps.ts';
-import { writtenInputs, type Scripted } from '#labs/harness/protocol-world/inputs.ts';
 import { answerText } from '#labs/harness/protocol-world/operations.ts';
 import { play } from '#labs/harness/protocol-world/run.ts';
-import { isStep } from '#labs/harness/protocol-world/schedule.ts';
+import { storingLast, witnessSteps } from '#labs/harness/protocol-world/witness.ts';
 import type { Explained, Wish } from '../given.ts';
 import { client, replica } from '../reference.ts';
 import { CLUSTERS, REPLICAS } from './clusters.ts';
@@ -35,17 +33,7 @@ const FAULTS: Readonly<Record<Explained, Fault>> = {
   'acknowledges-first': {
     role: 'replica',
     does: 'first sends its acknowledgement, and then stores the new version',
-    plant: (code) => (host) => {
-      const unstored: unknown[] = [];
-      const store: ProtocolHost['store'] = (state) => void unstored.push(state);
-      const node = code({ ...host, store });
-      return {
-        receive(from, message) {
-          node.receive(from, message);
-          for (const state of unstored.splice(0)) host.store(state);
-        },
-      };
-    },
+    plant: storingLast,
   },
 };
 const EXPLAINED = Object.keys(FAULTS) as readonly Explained[];
@@ -74,17 +62,7 @@ const playedWith = (steps: readonly string[], fault?: Fault): Played => {
   };
 };
 
-const isAllowed = (value: unknown): value is string =>
-  typeof value === 'string' && isStep(cluster, value) && !/^(?:wait|skew|calm)/.test(value);
-
-const written = writtenInputs(CLUSTERS, [], []);
-const kept: Kept<unknown> = {
-  write: (steps) =>
-    Array.isArray(steps) && steps.length <= STEPS_MAX && steps.every(isAllowed)
-      ? written.write({ cluster: cluster.name, steps, seed: 0 })
-      : undefined,
-  read: (numbers) => (written.read(numbers) as Scripted).steps,
-};
+const { read, kept } = witnessSteps(CLUSTERS, STEPS_MAX, EXAMPLES, /^(?:wait|skew|calm)/);
 
 export const explainCheck: Check = witnessing<Wish & { fault: Explained }, readonly string[]>({
   id: '16.7',
@@ -101,8 +79,7 @@ export const explainCheck: Check = witnessing<Wish & { fault: Explained }, reado
     })),
   argumentsOf: ({ fault, reader, holder }) => [fault, { reader, holder }],
   nameOf: ({ fault }) => fault,
-  read: ({ fault }, answer) =>
-    readSteps(answer, { isStep: isAllowed, stepsMax: STEPS_MAX, input: fault, examples: EXAMPLES }),
+  read,
   kept,
   faultsOf: ({ fault }) => ({ shown: fault, hidden: [] }),
   play: (_, steps, planted) => playedWith(steps, FAULTS[planted as Explained]),

@@ -24,6 +24,8 @@ const SETTLE_MS = 10_000;
 export interface Subject {
   readonly protocol: Protocol;
   readonly call: Caller;
+  /** The nodes that get their last requests, in this order. A name may come twice. By default, each node has one turn. */
+  readonly lastTurns?: readonly string[] | undefined;
 }
 
 /** An operation as the step `ask` has it. */
@@ -35,6 +37,10 @@ export const operationJson = (operation: unknown, node: string): string => {
     throw new TypeError(`A request to ${node} is no JSON: ${error.reason}.`, { cause: error });
   }
 };
+
+/** Whether all nodes run in a sound network after this step. That also holds before the first step. */
+const isSound = (step: Step | undefined): boolean =>
+  !step || (step.verb === 'calm' && step.down.length === 0);
 
 export class World {
   readonly subject: Subject;
@@ -254,7 +260,12 @@ export class World {
   }
 
   private calm(down: readonly string[]): void {
-    const { members } = this.nodes;
+    const { members, names, history } = this.nodes;
+    const [before, asked, now] = [-3, -2, -1].map((place) => this.steps.at(place));
+    if (isSound(before) && asked?.verb === 'ask' && isSound(now)) {
+      history.at(-1)!.undisturbed = true;
+      this.inspect();
+    }
     this.phase = 'calm';
     for (const member of members) member.actionsLeft = Infinity;
     for (const node of down) this.perform({ verb: 'stop', node });
@@ -263,10 +274,10 @@ export class World {
     const dead = members.filter(({ isUp }) => !isUp).map(({ name }) => name);
     this.nodes.note('', { on: 'calm', down: dead });
     this.settle(() => false);
-    for (const { name: node, role } of members)
-      for (const operation of role.lastRequests?.(node) ?? []) {
+    for (const node of this.subject.lastTurns ?? names)
+      for (const operation of this.nodes.named(node)!.role.lastRequests?.(node) ?? []) {
         const refusal = this.perform({ verb: 'ask', node, json: operationJson(operation, node) });
-        const call = this.nodes.history.at(-1);
+        const call = history.at(-1);
         if (refusal === undefined) this.settle(() => call?.response !== undefined);
       }
     this.phase = 'faulty';

@@ -1,5 +1,5 @@
 /** Wrong programs for lab 16. All are slips, but for those that lack the idea of a quorum or fail in every run. */
-import { inFile, type Mutant, type MutantPair } from '#labs/harness/matrix/mutant.ts';
+import { inFile, slipsOf, type Mutant, type MutantPair } from '#labs/harness/matrix/mutant.ts';
 
 const edit = inFile('register.ts');
 
@@ -9,30 +9,13 @@ const ACK = "      host.send(from, { type: 'ack', id });\n";
 const IS_NEWER = 'if (isNewer(message.version, version)) {';
 const TIE_BREAK = ' || (a.count === b.count && a.writer > b.writer)';
 
-type Row = readonly [
-  name: string,
-  misconception: string,
-  edits: Mutant['edits'],
-  more?: Partial<Mutant>,
-];
-
 const NO_ANSWER = { diagnosis: 'no-answer' };
 const NO_SLIP = { isSlip: false };
 
 /** A chapter's table of common mistakes has this one. */
 const LISTED = { listedAs: [] };
 
-const killedBy = (check: string, rows: readonly Row[]): readonly Mutant[] =>
-  rows.map(([name, misconception, edits, more]) => ({
-    name,
-    misconception,
-    edits,
-    killedBy: check,
-    diagnosis: 'not-linearizable',
-    isSlip: true,
-    ...more,
-    ...(more?.listedAs && { listedAs: [misconception] }),
-  }));
+const killedBy = slipsOf('not-linearizable');
 
 export const covers: readonly string[] = ['labs/lab-16-register', 'labs/harness/protocol-world'];
 
