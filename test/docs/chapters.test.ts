@@ -24,7 +24,7 @@ const TERMS = {
   14: 'overlay, fan-out, epidemic, locality, super-peer',
   16: 'replicated log, Raft, candidate, heartbeat, election timeout, split vote, consistency check, log matching, committed, election restriction, leader completeness, no-op, client session, stale read, history',
   17: 'register, last writer wins, clock skew, read quorum, write quorum, stale read, read repair, ABD algorithm, compare-and-set',
-  18: 'shard, consistent hashing, two generals problem, transaction, atomic commit, two-phase commit, coordinator, two-phase locking, serializability, saga',
+  18: 'shard, transaction, atomic commit, two-phase commit, coordinator, at most once, two-phase locking, serializability, presumed abort',
 };
 
 const WORDS_PER_MINUTE = 130;

@@ -184,7 +184,11 @@ describe('the map', () => {
     ['a later gate', { ...upTo(5), 'gate-2': { passed: true } }, '06'],
     ['the capstone, without gates and grafts', { ...upTo(13), capstone: { passed: true } }, '15'],
     ['an elective too', { ...upTo(13), capstone: { passed: true }, 15: YOURS }, '16'],
-    ['all electives', { ...upTo(13), capstone: { passed: true }, 15: YOURS, 16: YOURS }, '13 diff'],
+    [
+      'all electives',
+      { ...upTo(13), capstone: { passed: true }, 15: YOURS, 16: YOURS, 17: YOURS },
+      '13 diff',
+    ],
     ['an elective begun early', { 15: { ...BEGUN, turn: 1 } }, '01'],
     ['all labs, and an elective begun', { ...upTo(13), 15: { ...BEGUN, turn: 1 } }, 'gate 4'],
   ])('has the right next command after %s', async (_, known, next) => {

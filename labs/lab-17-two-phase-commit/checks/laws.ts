@@ -1,0 +1,108 @@
+/** The laws of lab 17. Without its aborted payments, a history must be that of one bank. */
+import type { Finding } from '#checkpoint';
+import type { ProtocolCall } from '#contracts/protocol.ts';
+import type { Law } from '#labs/harness/protocol-world/cluster.ts';
+import { firstWrongAnswer, wellFormed } from '#labs/harness/protocol-world/laws.ts';
+import { answerText, operationText } from '#labs/harness/protocol-world/operations.ts';
+import { BANK, CREDIT_LIMIT, type Decision, type Payment, type Read } from '../given.ts';
+
+type Operation = Payment | Read;
+type Result = Decision | number;
+type Call<Input = Operation> = ProtocolCall<Input, Result>;
+
+export const hasForm = wellFormed<Operation>(({ kind }, answer) => {
+  if (kind === 'read') return typeof answer === 'number' ? undefined : 'a number, at first 0';
+  return answer === 'commit' || answer === 'abort' ? undefined : "the text 'commit' or 'abort'";
+});
+
+const isPayment = (call: ProtocolCall): call is Call<Payment> =>
+  (call.input as Operation).kind === 'pay';
+const isAborted = ({ response }: ProtocolCall): boolean => response?.output === 'abort';
+
+/** What a payment adds to the balance of this account. */
+const changeOf = ({ from, to, amount }: Payment, account: string): number =>
+  amount * (Number(to === account) - Number(from === account));
+
+/** The limit of each of the four accounts also bounds what one of them can have. */
+const BALANCES = Array.from({ length: 4 * CREDIT_LIMIT + 1 }, (_, at) => at - CREDIT_LIMIT);
+
+type Cause = Pick<Finding, 'diagnosis' | 'headline' | 'because'>;
+
+/** What this payment has done wrong, if it accounts for the whole `excess` of a read over a right answer. */
+const causeIn = (call: Call<Payment>, account: string, excess: number): Cause[] => {
+  const change = changeOf(call.input, account);
+  const payment = `"${operationText(call.input)}"`;
+  if (excess === change && isAborted(call)) {
+    const because = `${answerText(call)}, so no read may find it`;
+    return [
+      { diagnosis: 'aborted-but-moved', headline: 'An aborted payment moves hours', because },
+    ];
+  }
+  if (excess === change) {
+    const because = `${payment} was asked once`;
+    return [{ diagnosis: 'moved-twice', headline: 'A payment moves hours twice', because }];
+  }
+  if (excess !== -change || isAborted(call)) return [];
+  const because = call.response
+    ? answerText(call)
+    : `an earlier answer has shown the hours of ${payment}`;
+  return [{ diagnosis: 'not-moved', headline: 'A read misses a committed payment', because }];
+};
+
+const NO_ORDER: Cause = {
+  diagnosis: 'not-linearizable',
+  headline: 'The history is not linearizable',
+  because: 'each payment that commits changes both balances at one moment',
+};
+
+/** A conflict or a timeout can abort any payment, so the bank is not asked about those. */
+export const isOneBank: Law = ({ history }) => {
+  const counted = history.filter((call) => !isAborted(call));
+  const wrong = firstWrongAnswer(BANK, counted, () => BALANCES);
+  if (!wrong) return undefined;
+  const { culprit, right } = wrong;
+  const { node, input, response } = culprit;
+  const seen = { saw: answerText(culprit), about: { node } };
+  if (input.kind === 'pay') {
+    return {
+      diagnosis: 'beyond-the-limit',
+      headline: 'A payment commits beyond the credit limit',
+      expected: 'abort, as one bank would answer',
+      because: `${input.from} may not go below -${CREDIT_LIMIT} hours`,
+      ...seen,
+    };
+  }
+  const payments = history.filter(isPayment).filter(({ invokedAt }) => invokedAt < response!.at);
+  const causes = payments.flatMap((call) =>
+    right.flatMap((balance) =>
+      causeIn(call, input.account, Number(response!.output) - Number(balance)),
+    ),
+  );
+  return {
+    ...(causes.length === 1 ? causes[0]! : NO_ORDER),
+    expected: `${right.join(' or ') || 'a balance'}, as one bank would answer`,
+    ...seen,
+  };
+};
+
+/** Aborting is always safe, so only this law demands a commit. The reads that end a `calm` show what is covered. */
+export const commitsIfUndisturbed: Law = ({ history }) => {
+  const balances = { ...BANK.initial };
+  for (const call of history as readonly Call[]) {
+    const { node, input, response, undisturbed } = call;
+    // A request that still waits disturbs all later ones, and breaks a law of its own.
+    if (!response && !call.crashed) break;
+    if (input.kind === 'read') balances[input.account] = Number(response?.output);
+    else if (undisturbed && isAborted(call) && BANK.step(balances, input).output === 'commit') {
+      return {
+        diagnosis: 'covered-but-aborted',
+        headline: 'A covered payment aborts, although nothing disturbs it',
+        saw: answerText(call),
+        expected: 'commit',
+        because: `${input.from} has ${balances[input.from]} hours, and may go down to -${CREDIT_LIMIT}`,
+        about: { node },
+      };
+    }
+  }
+  return undefined;
+};

@@ -1,0 +1,170 @@
+/**
+ * The scenes of each check. They name no message, and only one that ends with `calm` demands an answer. A `calm` ends
+ * with reads of all accounts. A payment between two of them is undisturbed, and must commit if it is covered.
+ */
+import type { Scene } from '#labs/harness/protocol-world/inputs.ts';
+
+const PAY = 'ask c1 pay ann dora 5';
+/** Both shards have voted, and the hill's vote is on its way. A coordinator may ask one shard after the other. */
+const IN_DOUBT = `${PAY}, round c1 valley, pass c1 hill`;
+/** c1 has both votes, and no shard has its decision. */
+const DECIDED = `${PAY}, round c1 valley, round c1 hill`;
+const PAID = `${PAY}, release`;
+
+/** Each node of a payment, with the senders of the messages that it gets. */
+const SENDERS = { valley: ['c1'], hill: ['c1'], c1: ['valley', 'hill'] };
+const NODES = Object.keys(SENDERS) as readonly (keyof typeof SENDERS)[];
+
+const POWER_CUT = NODES.map((node) => `stop ${node}`).join(', ');
+
+const upTo = (count: number): number[] => Array.from({ length: count }, (_, at) => at + 1);
+const restart = (node: string): string => `stop ${node}, restart ${node}`;
+
+const alone = (...payments: readonly string[]): Scene =>
+  payments.map((payment) => `ask ${payment}, calm`).join(', ');
+
+/** The last messages on this link arrive again, in their old order. */
+const again = (link: string, count: number): string =>
+  upTo(count)
+    .toReversed()
+    .map((place) => `copy ${link}${place > 1 ? ` ${place}` : ''}`)
+    .join(', ');
+
+/** The idea of the lab. A program that always aborts, or needs no yes from the payer's shard, fails every check. */
+const VOTING: readonly Scene[] = [
+  alone('c1 pay ann dora 5'),
+  'ask c1 pay ann dora 11, round c1 hill, calm',
+];
+
+export const VOTES: readonly Scene[] = [
+  ...VOTING,
+  alone('c1 pay dora ann 11', 'c1 pay ann dora 11', 'c1 pay ann dora 10'),
+  alone('c1 pay ann dora 7', 'c1 pay ann eli 4', 'c1 pay ann eli 3'),
+  alone('c1 pay dora ann 4', 'c2 pay ann eli 14', 'c1 pay eli ben 24'),
+  alone('c1 pay ann ben 4', 'c1 pay ann ben 7', 'c2 pay eli dora 3'),
+  // A payee at the limit can be paid.
+  alone('c1 pay dora eli 10', 'c1 pay ann dora 2'),
+];
+
+export const AT_MOST_ONCE: readonly Scene[] = [
+  `${PAID}, [${again('c1 hill', 2)}], calm`,
+  `${PAID}, [copy c1 valley], calm`,
+  `${PAID}, [copy c1 valley 2], calm`,
+  ...['copy c1 hill 4', again('c1 hill', 6)].map(
+    (old) => `${PAID}, ask c1 pay ann dora 2, release, [${old}], calm`,
+  ),
+  `${PAID}, wait 20, [${again('c1 hill', 2)}], calm`,
+  `${PAY}, [twice c1 valley, twice c1 hill], calm`,
+  'ask c1 pay ann dora 11, round c1 hill, [copy hill c1], calm',
+  `${PAY}, round c1 valley, [copy valley c1, lose c1 hill], calm`,
+  `${PAY}, round c1 valley, [copy c1 valley, pass valley c1], calm`,
+  // The votes and the decision of one payment meet the next.
+  `${PAID}, ask c1 pay ann dora 7, [${again('valley c1', 2)}], round c1 hill, calm`,
+  `${PAID}, ask c1 pay ann dora 7, pass c1 hill, [copy c1 hill], calm`,
+  `${PAID}, ask c1 pay ann dora 2, round c1 valley, round c1 hill, pass c1 valley, [${again('hill c1', 3)}, drop hill], calm`,
+  `${PAY}, [drop c1], calm`,
+  `${PAY}, round c1 valley, [lose c1 hill], calm`,
+  `${IN_DOUBT}, [lose hill c1], calm`,
+  `${DECIDED}, [lose c1 hill], calm`,
+  `${DECIDED}, pass c1 valley, pass c1 hill, [drop c1], calm`,
+  // A coordinator that has answered still owes the hill its decision during the next payment.
+  `${DECIDED}, round c1 valley, [lose c1 hill|round c1 hill], ask c1 pay ben ann 2, calm`,
+  // A shard must not give up, and a timeout that doubles needs a limit.
+  ...[3, 20, 50].map((time) => `${DECIDED}, round c1 valley, [wait ${time}, drop hill], calm`),
+  // One shard may inquire while the other's vote is late. The timeouts are the learner's own.
+  ...[0.1, 0.25, 0.5, 1, 2, 4].map(
+    (time) => `${IN_DOUBT}, [wait ${time}], round valley c1, round c1 valley, calm`,
+  ),
+  ...VOTING,
+];
+
+/** A second payment meets the first. In the control, the first has ended. */
+const meeting = (first: string, second: string): Scene[] =>
+  [
+    'round c1 valley, round c2 valley',
+    // Each payment holds one shard, and needs the other.
+    'pass c1 valley, pass c2 hill',
+    'pass c2 valley, pass c1 hill',
+  ].map((order) => `ask c1 pay ${first}, [|release], ask c2 pay ${second}, ${order}, calm`);
+
+export const OVERLAP: readonly Scene[] = [
+  ...meeting('ann dora 7', 'ann eli 6'),
+  `${DECIDED}, [pass c1 valley|release], ask valley read ann, ask hill read dora, calm`,
+  `${DECIDED}, [pass c1 hill|release], ask hill read dora, ask valley read ann, calm`,
+  `${IN_DOUBT}, [|release], ask hill read dora, ask hill read eli, ask hill read dora, calm`,
+  // These reads must not find a payment that then aborts, and must end with it.
+  'ask c1 pay ann dora 11, pass c1 hill, [|release], ask hill read dora, calm',
+  `ask c1 pay dora ann 11, pass c1 valley, [|release], ${'ask valley read ann, '.repeat(3)}calm`,
+  ...meeting('ann dora 5', 'dora ann 3'),
+  ...meeting('ann dora 5', 'ben dora 3'),
+  ...meeting('ann dora 5', 'ben eli 3'),
+  ...meeting('ann ben 7', 'ann dora 6'),
+  // Hours that have not arrived cover nothing.
+  'ask c1 pay ann dora 11, pass c1 hill, [|release], ask c2 pay dora eli 15, exchange c2 hill, calm',
+  // The end of one payment frees no lock of another.
+  ...['ann eli 11', 'ben eli 2'].map(
+    (other) =>
+      `${IN_DOUBT}, [|release], ask c2 pay ${other}, exchange c2 valley hill, round c1 hill, round c1 hill, ask hill read dora, ask valley read ann, calm`,
+  ),
+  // An abort must reach a shard that has locked, also if it is lost, or arrives before the prepare.
+  `${IN_DOUBT}, [wait 5, drop c1], calm, ${alone('c2 pay ann dora 2')}`,
+  `ask c1 pay ann dora 11, round c1 valley, [pass c1 hill 2, pass hill c1], calm, ${alone('c2 pay ann dora 2')}`,
+  `ask c1 pay ann dora 11, round c1 hill, release, [${again('c1 hill', 2)}, copy c1 hill 2], calm`,
+  ...VOTING,
+];
+
+/** A node crashes after each of its first actions in turn. */
+const tripped = (story: (node: string, trip: string) => Scene): Scene[] =>
+  NODES.flatMap((node) =>
+    upTo(node === 'c1' ? 8 : 5).map((actions) => story(node, `[trip ${node} ${actions}]`)),
+  );
+
+export const CRASHES: readonly Scene[] = [
+  `${DECIDED}, pass c1 valley, [${restart('hill')}], calm`,
+  `${PAID}, [${POWER_CUT}], calm`,
+  ...tripped((_, trip) => `${trip}, ${PAID}, calm`),
+  ...upTo(4).map(
+    (actions) => `${IN_DOUBT}, [trip c1 ${actions}], pass hill c1, lose c1 hill, calm`,
+  ),
+  // A restarted coordinator meets the messages and the promises of its last payment.
+  ...[2, 3].map(
+    (actions) =>
+      `[trip c1 ${actions - 1}], ${PAY}, pass c1 valley, [restart c1|release], ask c1 pay ben eli 3, calm`,
+  ),
+  `${IN_DOUBT}, [${restart('c1')}|release], ask c1 pay ben eli 3, calm`,
+  `${PAID}, [${restart('c1')}], ask c1 pay ben eli 3, ${again('valley c1', 2)}, calm`,
+  `${DECIDED}, round c1 valley, drop hill, [${restart('c1')}], calm`,
+  `${DECIDED}, round c1 valley, drop hill, [stop c1], wait 50, drop hill, calm`,
+  `${IN_DOUBT}, drop hill, [stop c1], wait 50, drop c1, calm`,
+  // A restarted shard still has its locks, and still knows what it has applied.
+  `${DECIDED}, pass c1 valley, [${restart('hill')}], ask valley read ann, ask hill read dora, calm`,
+  `${IN_DOUBT}, [${restart('valley')}], ask c2 pay ann ben 7, exchange c2 valley, calm`,
+  `${PAID}, [${restart('hill')}], ${again('c1 hill', 2)}, calm`,
+  ...NODES.map((node) => `${DECIDED}, [${restart(node)}, ${restart(node)}], calm`),
+  ...VOTING,
+];
+
+/** c1 crashes while both shards are in doubt. A correct program can only wait. */
+const STOPPED = `${IN_DOUBT}, stop c1`;
+const READ_WAITS = 'ask valley read ann, wait 2';
+export const BLOCKED = `${STOPPED}, ${READ_WAITS}`;
+
+/** The faults end, and then a new payment needs the same accounts. */
+const NEW_PAYMENT = `calm, ${alone('c1 pay dora ann 3')}`;
+
+export const RECOVERY: readonly Scene[] = [
+  // Nothing is demanded while c1 is down. The goal asks whether the payment of c2 commits.
+  `${STOPPED}, ask c2 pay ben eli 2, release, ${READ_WAITS}`,
+  `${IN_DOUBT}, [stop c1], ${NEW_PAYMENT}`,
+  ...NODES.flatMap((node) => [
+    `${IN_DOUBT}, drop c1, [stop ${node}], ${NEW_PAYMENT}`,
+    `${DECIDED}, drop c1, [stop ${node}], ${NEW_PAYMENT}`,
+    `${PAID}, [stop ${node}], ${NEW_PAYMENT}`,
+  ]),
+  ...tripped((_, trip) => `${trip}, ${PAID}, ${NEW_PAYMENT}`),
+  `${IN_DOUBT}, [stop c1], wait 30, drop c1, ${NEW_PAYMENT}`,
+  `${IN_DOUBT}, [${POWER_CUT}], drop c1, ${NEW_PAYMENT}`,
+  // A program without a disk has no lock left, but it has not recovered.
+  `${PAID}, ${POWER_CUT}, calm`,
+  ...VOTING,
+];

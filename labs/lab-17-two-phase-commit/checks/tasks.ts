@@ -1,0 +1,92 @@
+/** 17.1 to 17.5: the scenes of each check, the search that follows them, and the price of the decision. */
+import type { Figure, Goal } from '#checkpoint';
+import type { Task } from '#labs/harness/protocol-world/checks.ts';
+import { answered } from '#labs/harness/protocol-world/laws.ts';
+import type { Costs } from '#labs/harness/protocol-world/run.ts';
+import { AT_MOST_ONCE, CRASHES, OVERLAP, RECOVERY, VOTES } from './scenes.ts';
+
+/** Two covered payments need an account at once. A read arrives right behind the first lock, and so measures it. */
+const CONTESTS = ['ann eli', 'ben dora', 'ann dora', 'dora ann'].flatMap((accounts) =>
+  [
+    'pass c1 valley, pass c1 hill',
+    'pass c2 valley, pass c2 hill',
+    'pass c1 valley, pass c2 hill',
+  ].map(
+    (order) =>
+      `ask c1 pay ann dora 2, ask c2 pay ${accounts} 3, ${order}, ${accounts === 'ben dora' ? 'ask hill read dora' : 'ask valley read ann'}, release`,
+  ),
+);
+
+/** What the reference reaches in the contests. A test compares them with its run. */
+const REFERENCE = { commits: 17, lockMs: 27, stores: 128 };
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+const commitsIn = ({ answered: calls }: Costs): number =>
+  calls.filter(({ response }) => response!.output === 'commit').length;
+
+const figureOf = (costs: readonly Costs[]): Figure => {
+  const waits = costs.flatMap(({ answered: calls, answerMs }) =>
+    answerMs.filter((_, at) => typeof calls[at]!.response!.output === 'number'),
+  );
+  const lockMs = Math.round(sum(waits) / waits.length);
+  const stores = sum(costs.map((each) => each.stores));
+  return {
+    value: sum(costs.map(commitsIn)),
+    reference: REFERENCE.commits,
+    unit: `commits of ${2 * CONTESTS.length}`,
+    better: 'more',
+    price: `locked for ${lockMs} ms, ${stores} stores; the reference ${REFERENCE.lockMs} ms, ${REFERENCE.stores}`,
+  };
+};
+
+const goalOf = (costs: Costs): Goal => {
+  const isMet = commitsIn(costs) > 0;
+  return {
+    isMet,
+    text: `while c1 is down with ann and dora locked, ben ${isMet ? 'can' : 'cannot'} pay eli`,
+  };
+};
+
+const FAULTS = ['lose', 'duplicate', 'crash'] as const;
+
+export const TASKS: readonly Task[] = [
+  {
+    id: '17.1',
+    law: 'A covered payment commits on both shards, another on neither',
+    points: 16,
+    scenes: VOTES,
+  },
+  {
+    id: '17.2',
+    law: 'Lost and doubled messages move hours once',
+    points: 20,
+    scenes: AT_MOST_ONCE,
+  },
+  {
+    id: '17.3',
+    law: 'Payments and reads that overlap end, and are linearizable',
+    points: 20,
+    scenes: OVERLAP,
+    search: { faults: ['lose', 'duplicate'], runs: 60 },
+    figure: { schedules: CONTESTS, of: figureOf },
+  },
+  {
+    id: '17.4',
+    law: 'A crash after any action leaves all or nothing',
+    points: 20,
+    scenes: CRASHES,
+    search: { faults: FAULTS, runs: 60 },
+    // A lock that outlasts a crash is safe, and costs the points of 17.5 alone.
+    eventually: [(run) => (run.faultless ? answered(run) : undefined)],
+  },
+  {
+    id: '17.5',
+    law: 'After a crash, every lock ends and a new payment commits',
+    points: 14,
+    scenes: RECOVERY,
+    search: { faults: FAULTS, runs: 40 },
+    about: 'no-answer',
+    goal: goalOf,
+  },
+];
