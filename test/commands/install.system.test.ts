@@ -225,11 +225,14 @@ describe('a course folder', () => {
     await compiles();
   });
 
-  it('has an example test that gives the nodes of lab 16 to the library', async () => {
-    const lab = join(folder, 'lab-16-register');
+  it.each([
+    ['16', 'lab-16-register'],
+    ['17', 'lab-17-two-phase-commit'],
+  ])('has an example test that gives the nodes of lab %s to the library', async (number, name) => {
+    const lab = join(folder, name);
     onTestFinished(() => rmSync(lab, { recursive: true }));
-    cpSync(join(ROOT, 'labs/lab-16-register/stub'), lab, { recursive: true });
-    expect(await type('lab', '16', 'test')).toMatchObject({ code: 3 });
+    cpSync(join(ROOT, 'labs', name, 'stub'), lab, { recursive: true });
+    expect(await type('lab', number, 'test')).toMatchObject({ code: 3 });
     await compiles();
   });
 

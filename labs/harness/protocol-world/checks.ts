@@ -7,7 +7,7 @@
  *   inputs.ts, search.ts       scenes and random runs as the inputs of a check
  *   smaller.ts                 shrinking
  *   run.ts, subject.ts         one run of the learner's code
- *   finding.ts                 what a failure says, with lines.ts and trace.ts
+ *   finding.ts                 what a failure says, with lines.ts, trace.ts and stores.ts
  *   own.ts                     the learner's own schedules, and `play`
  *   witness.ts                 schedules as the answer to a question
  *

@@ -11,7 +11,7 @@ export interface Line extends TraceLine {
   /** Missing in a line that is no event. */
   readonly turn?: Turn;
   /** Only in a line about a store. */
-  readonly stored?: Effect & { readonly value: unknown };
+  readonly stored?: Effect;
 }
 
 /** The message that causes a turn. */
@@ -47,12 +47,16 @@ const turnLines = ({ nodes: { history } }: World, turn: Turn): Line[] => {
   return lines;
 };
 
-/** Whether a node that has waited in vain would ever act again by itself. */
+/** Whether a node that waits would ever act again by itself, or else a node that has involved it in a request. */
 const timerText = ({ nodes }: World, node: string): string => {
-  const dueMs = Math.min(...nodes.named(node)!.timers.values());
-  return dueMs === Infinity
-    ? `in the end, ${node} has no timer set`
-    : `in the end, the next timer of ${node} has ${(dueMs - nodes.nowMs) / 1_000} s left`;
+  const senders = nodes.named(node)!.delivered.map(({ from }) => from);
+  const callers = nodes.history.map((call) => call.node).filter((name) => senders.includes(name));
+  const names = [...new Set([node, ...callers])];
+  const dueMsOf = (name: string): number => Math.min(...nodes.named(name)!.timers.values());
+  const next = names.find((name) => dueMsOf(name) < Infinity);
+  if (next)
+    return `in the end, the next timer of ${next} has ${(dueMsOf(next) - nodes.nowMs) / 1_000} s left`;
+  return `in the end, ${names.join(' and ')} ${names.length > 1 ? 'have' : 'has'} no timer set`;
 };
 
 /**

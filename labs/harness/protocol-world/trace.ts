@@ -1,8 +1,7 @@
 /** Chooses the few lines of a failing run that a verdict shows. */
-import { tagOf, valueText } from '#reference/sim/protocol/json.ts';
-import { effectText } from '#reference/sim/protocol/show/story.ts';
 import type { World } from '#reference/sim/protocol/world.ts';
 import { messageIn, type Line } from './lines.ts';
+import { hasParts, withChangesOnly } from './stores.ts';
 
 const LINES_MAX = 8;
 
@@ -19,37 +18,14 @@ const isOldNews = ({ nodes }: World, { on, turn }: Line, node: string | undefine
   return (messageIn(nodes.events[message.turnAt]!.what) ?? message).sentAt < askedAt!;
 };
 
-const isObject = (value: unknown): value is { readonly [field: string]: unknown } =>
-  typeof value === 'object' && value !== null;
-
-/** A disk with several parts is too long to be read at each store. The line names the parts that change, and the cause. */
-const withChangesOnly = ({ nodes: { events } }: World, line: Line): Line => {
-  const { stored, turn } = line;
-  const disk = stored?.value;
-  if (!isObject(disk) || Array.isArray(disk) || !Object.values(disk).some(isObject)) return line;
-  const old = events
-    .slice(
-      0,
-      events.findIndex(({ what }) => what === stored),
-    )
-    .flatMap(({ node, what }) => (node === turn!.node && what.on === 'store' ? [what.value] : []))
-    .at(-1);
-  const changes = Object.entries(disk).filter(
-    ([field, part]) => !isObject(old) || JSON.stringify(old[field]) !== JSON.stringify(part),
-  );
-  const isPart = changes.length < Object.keys(disk).length;
-  const text = valueText(isPart ? Object.fromEntries(changes) : disk);
-  const cause = turn!.cause?.on === 'timer' ? 'its timer' : tagOf(messageIn(turn!.cause)?.body);
-  const short = `stores ${isPart ? text.replace(/}$/, changes.length > 0 ? ', ...}' : '...}') : text}${cause ? ` on ${cause}` : ''}`;
-  return { ...line, text: line.text.replace(effectText(stored!), () => short) };
+/** The last requests only look at the result. A trace needs a wrong answer to one, or the first that has to wait. */
+const isLastLook = ({ nodes: { history } }: World, { on, turn, bad }: Line): boolean => {
+  if (bad || (on !== 'request' && on !== 'answer')) return false;
+  const call = history.find(({ last, invokedAt }) => last && invokedAt === turn!.at);
+  if (!call) return false;
+  const isFirstOpen = call === history.find(({ response, crashed }) => !response && !crashed);
+  return call.response ? turn!.effects.some((effect) => effect.on === 'answer') : !isFirstOpen;
 };
-
-/** The last requests only look at the result. Of those that are answered at once, a trace needs only a wrong one. */
-const isLastLook = ({ nodes: { history } }: World, { on, turn, bad }: Line): boolean =>
-  !bad &&
-  (on === 'request' || on === 'answer') &&
-  history.some(({ last, invokedAt }) => last && invokedAt === turn!.at) &&
-  turn!.effects.some((effect) => effect.on === 'answer');
 
 /** Leaves out a request if nothing but stores comes before its answer, and joins equal stores in a row. */
 const shortened = (lines: readonly Line[]): readonly Line[] => {
@@ -91,7 +67,12 @@ const tellingLines = (
       !node ||
       FAULTS.includes(on) ||
       [turn.node, messageIn(turn.cause)?.from].includes(node);
-    return withJoinedLosses(lines.filter(involves));
+    // The line of such a store names its cause, and shows who holds what.
+    const isCause = ({ on, turn, text }: Line): boolean =>
+      on === 'receive' && !text.includes('; sends ') && turn!.effects.some(hasParts);
+    return withJoinedLosses(
+      lines.filter((line) => hasParts(line.stored) || (involves(line) && !isCause(line))),
+    );
   }
   const isCutOff = ({ turn }: Line): boolean =>
     turn?.effects.some(({ on }) => on === 'crash') === true;
@@ -122,5 +103,11 @@ export const traceOf = (
     node,
   );
   const first = telling.filter(({ printed }) => !printed).at(-LINES_MAX);
-  return first ? telling.slice(telling.indexOf(first)) : telling;
+  if (!first) return telling;
+  const firstAt = telling.indexOf(first);
+  // The latest crash or restart is never too old.
+  const crashAt = telling.findLastIndex(({ on }) => FAULTS.includes(on) && on !== 'calm');
+  return telling
+    .slice(firstAt)
+    .with(0, crashAt >= 0 && crashAt < firstAt ? telling[crashAt]! : first);
 };

@@ -26,7 +26,7 @@ const changeOf = ({ from, to, amount }: Payment, account: string): number =>
 /** The limit of each of the four accounts also bounds what one of them can have. */
 const BALANCES = Array.from({ length: 4 * CREDIT_LIMIT + 1 }, (_, at) => at - CREDIT_LIMIT);
 
-type Cause = Pick<Finding, 'diagnosis' | 'headline' | 'because'>;
+type Cause = Pick<Finding, 'headline' | 'because'>;
 
 /** What this payment has done wrong, if it accounts for the whole `excess` of a read over a right answer. */
 const causeIn = (call: Call<Payment>, account: string, excess: number): Cause[] => {
@@ -34,23 +34,20 @@ const causeIn = (call: Call<Payment>, account: string, excess: number): Cause[] 
   const payment = `"${operationText(call.input)}"`;
   if (excess === change && isAborted(call)) {
     const because = `${answerText(call)}, so no read may find it`;
-    return [
-      { diagnosis: 'aborted-but-moved', headline: 'An aborted payment moves hours', because },
-    ];
+    return [{ headline: 'An aborted payment moves hours', because }];
   }
   if (excess === change) {
     const because = `${payment} was asked once`;
-    return [{ diagnosis: 'moved-twice', headline: 'A payment moves hours twice', because }];
+    return [{ headline: 'A payment moves hours twice', because }];
   }
   if (excess !== -change || isAborted(call)) return [];
   const because = call.response
     ? answerText(call)
     : `an earlier answer has shown the hours of ${payment}`;
-  return [{ diagnosis: 'not-moved', headline: 'A read misses a committed payment', because }];
+  return [{ headline: 'A read misses a committed payment', because }];
 };
 
 const NO_ORDER: Cause = {
-  diagnosis: 'not-linearizable',
   headline: 'The history is not linearizable',
   because: 'each payment that commits changes both balances at one moment',
 };
@@ -62,10 +59,10 @@ export const isOneBank: Law = ({ history }) => {
   if (!wrong) return undefined;
   const { culprit, right } = wrong;
   const { node, input, response } = culprit;
-  const seen = { saw: answerText(culprit), about: { node } };
+  // Shrinking keeps the diagnosis, and a shorter run often has a more exact headline.
+  const seen = { diagnosis: 'not-linearizable', saw: answerText(culprit), about: { node } };
   if (input.kind === 'pay') {
     return {
-      diagnosis: 'beyond-the-limit',
       headline: 'A payment commits beyond the credit limit',
       expected: 'abort, as one bank would answer',
       because: `${input.from} may not go below -${CREDIT_LIMIT} hours`,

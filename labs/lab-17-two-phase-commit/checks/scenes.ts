@@ -30,6 +30,24 @@ const again = (link: string, count: number): string =>
     .map((place) => `copy ${link}${place > 1 ? ` ${place}` : ''}`)
     .join(', ');
 
+const MIRROR = ['valley hill', 'ann dora', 'ben eli'].flatMap((pair) => {
+  const [one, other] = pair.split(' ') as [string, string];
+  return [
+    [one, other],
+    [other, one],
+  ] as const;
+});
+
+/** A coordinator may always ask the hill first. So each scene that moves single messages comes again with the villages swapped. */
+const bothWays = (scenes: readonly Scene[]): Scene[] => {
+  const mirror = new Map(MIRROR);
+  const ordered = scenes.filter((scene) => /\b(?:pass|round) /.test(scene));
+  return [
+    ...scenes,
+    ...ordered.map((scene) => scene.replaceAll(/\w+/g, (word) => mirror.get(word) ?? word)),
+  ];
+};
+
 /** The idea of the lab. A program that always aborts, or needs no yes from the payer's shard, fails every check. */
 const VOTING: readonly Scene[] = [
   alone('c1 pay ann dora 5'),
@@ -46,7 +64,7 @@ export const VOTES: readonly Scene[] = [
   alone('c1 pay dora eli 10', 'c1 pay ann dora 2'),
 ];
 
-export const AT_MOST_ONCE: readonly Scene[] = [
+export const AT_MOST_ONCE: readonly Scene[] = bothWays([
   `${PAID}, [${again('c1 hill', 2)}], calm`,
   `${PAID}, [copy c1 valley], calm`,
   `${PAID}, [copy c1 valley 2], calm`,
@@ -76,7 +94,7 @@ export const AT_MOST_ONCE: readonly Scene[] = [
     (time) => `${IN_DOUBT}, [wait ${time}], round valley c1, round c1 valley, calm`,
   ),
   ...VOTING,
-];
+]);
 
 /** A second payment meets the first. In the control, the first has ended. */
 const meeting = (first: string, second: string): Scene[] =>
@@ -87,7 +105,7 @@ const meeting = (first: string, second: string): Scene[] =>
     'pass c2 valley, pass c1 hill',
   ].map((order) => `ask c1 pay ${first}, [|release], ask c2 pay ${second}, ${order}, calm`);
 
-export const OVERLAP: readonly Scene[] = [
+export const OVERLAP: readonly Scene[] = bothWays([
   ...meeting('ann dora 7', 'ann eli 6'),
   `${DECIDED}, [pass c1 valley|release], ask valley read ann, ask hill read dora, calm`,
   `${DECIDED}, [pass c1 hill|release], ask hill read dora, ask valley read ann, calm`,
@@ -101,17 +119,18 @@ export const OVERLAP: readonly Scene[] = [
   ...meeting('ann ben 7', 'ann dora 6'),
   // Hours that have not arrived cover nothing.
   'ask c1 pay ann dora 11, pass c1 hill, [|release], ask c2 pay dora eli 15, exchange c2 hill, calm',
-  // The end of one payment frees no lock of another.
-  ...['ann eli 11', 'ben eli 2'].map(
+  // The end of one payment frees no lock of another, for payments and for reads.
+  ...['ann ben 11', 'ben eli 2'].map(
     (other) =>
-      `${IN_DOUBT}, [|release], ask c2 pay ${other}, exchange c2 valley hill, round c1 hill, round c1 hill, ask hill read dora, ask valley read ann, calm`,
+      `${DECIDED}, [pass c1 hill|release], ask hill read dora, ask valley read ann, ask c2 pay ${other}, ${'round c2 valley, round c2 hill, '.repeat(2)}calm`,
   ),
+  `${IN_DOUBT}, [|release], ask c2 pay ann ben 11, exchange c2 valley, round c1 hill, round c1 hill, ask hill read dora, ask valley read ann, calm`,
   // An abort must reach a shard that has locked, also if it is lost, or arrives before the prepare.
   `${IN_DOUBT}, [wait 5, drop c1], calm, ${alone('c2 pay ann dora 2')}`,
   `ask c1 pay ann dora 11, round c1 valley, [pass c1 hill 2, pass hill c1], calm, ${alone('c2 pay ann dora 2')}`,
   `ask c1 pay ann dora 11, round c1 hill, release, [${again('c1 hill', 2)}, copy c1 hill 2], calm`,
   ...VOTING,
-];
+]);
 
 /** A node crashes after each of its first actions in turn. */
 const tripped = (story: (node: string, trip: string) => Scene): Scene[] =>
@@ -119,7 +138,7 @@ const tripped = (story: (node: string, trip: string) => Scene): Scene[] =>
     upTo(node === 'c1' ? 8 : 5).map((actions) => story(node, `[trip ${node} ${actions}]`)),
   );
 
-export const CRASHES: readonly Scene[] = [
+export const CRASHES: readonly Scene[] = bothWays([
   `${DECIDED}, pass c1 valley, [${restart('hill')}], calm`,
   `${PAID}, [${POWER_CUT}], calm`,
   ...tripped((_, trip) => `${trip}, ${PAID}, calm`),
@@ -142,24 +161,28 @@ export const CRASHES: readonly Scene[] = [
   `${PAID}, [${restart('hill')}], ${again('c1 hill', 2)}, calm`,
   ...NODES.map((node) => `${DECIDED}, [${restart(node)}, ${restart(node)}], calm`),
   ...VOTING,
-];
+]);
 
-/** c1 crashes while both shards are in doubt. A correct program can only wait. */
-const STOPPED = `${IN_DOUBT}, stop c1`;
-const READ_WAITS = 'ask valley read ann, wait 2';
-export const BLOCKED = `${STOPPED}, ${READ_WAITS}`;
+/** c1 crashes while its payment is in doubt, at whichever shard it asks first. A correct program can only wait. */
+const STOPPED = `${PAY}, pass c1 valley, pass c1 hill, stop c1`;
+const READS_WAIT = 'ask valley read ann, ask hill read dora, wait 1';
+export const BLOCKED = `${STOPPED}, ${READS_WAIT}`;
 
 /** The faults end, and then a new payment needs the same accounts. */
 const NEW_PAYMENT = `calm, ${alone('c1 pay dora ann 3')}`;
 
-export const RECOVERY: readonly Scene[] = [
+export const RECOVERY: readonly Scene[] = bothWays([
   // Nothing is demanded while c1 is down. The goal asks whether the payment of c2 commits.
-  `${STOPPED}, ask c2 pay ben eli 2, release, ${READ_WAITS}`,
+  `${STOPPED}, ask c2 pay ben eli 2, release, ${READS_WAIT}`,
   `${IN_DOUBT}, [stop c1], ${NEW_PAYMENT}`,
+  // What the restarted c1 sends overtakes its prepare.
+  `${PAY}, [${restart('c1')}], pass c1 valley 2, pass valley c1, pass c1 valley, calm`,
   ...NODES.flatMap((node) => [
     `${IN_DOUBT}, drop c1, [stop ${node}], ${NEW_PAYMENT}`,
     `${DECIDED}, drop c1, [stop ${node}], ${NEW_PAYMENT}`,
     `${PAID}, [stop ${node}], ${NEW_PAYMENT}`,
+    // What a node sends at its restart can be lost too.
+    `${DECIDED}, drop c1, [${restart(node)}], drop c1, calm`,
   ]),
   ...tripped((_, trip) => `${trip}, ${PAID}, ${NEW_PAYMENT}`),
   `${IN_DOUBT}, [stop c1], wait 30, drop c1, ${NEW_PAYMENT}`,
@@ -167,4 +190,4 @@ export const RECOVERY: readonly Scene[] = [
   // A program without a disk has no lock left, but it has not recovered.
   `${PAID}, ${POWER_CUT}, calm`,
   ...VOTING,
-];
+]);

@@ -3,33 +3,33 @@ import type { Figure, Goal } from '#checkpoint';
 import type { Task } from '#labs/harness/protocol-world/checks.ts';
 import { answered } from '#labs/harness/protocol-world/laws.ts';
 import type { Costs } from '#labs/harness/protocol-world/run.ts';
+import { shardOf } from '../given.ts';
+import { MEMBERS } from './clusters.ts';
 import { AT_MOST_ONCE, CRASHES, OVERLAP, RECOVERY, VOTES } from './scenes.ts';
 
-/** Two covered payments need an account at once. A read arrives right behind the first lock, and so measures it. */
+/** Reads of all accounts arrive right behind the first prepares. The one that waits longest measures the locks. */
+const READS = MEMBERS.map((account) => `ask ${shardOf(account)} read ${account}`).join(', ');
+
+/** Two covered payments need an account at once. One of them reaches both shards first, or each reaches one. */
 const CONTESTS = ['ann eli', 'ben dora', 'ann dora', 'dora ann'].flatMap((accounts) =>
-  [
-    'pass c1 valley, pass c1 hill',
-    'pass c2 valley, pass c2 hill',
-    'pass c1 valley, pass c2 hill',
-  ].map(
-    (order) =>
-      `ask c1 pay ann dora 2, ask c2 pay ${accounts} 3, ${order}, ${accounts === 'ben dora' ? 'ask hill read dora' : 'ask valley read ann'}, release`,
+  ['c1 valley, pass c1 hill', 'c2 valley, pass c2 hill', 'c1 valley, pass c2 hill'].map(
+    (order) => `ask c1 pay ann dora 2, ask c2 pay ${accounts} 3, pass ${order}, ${READS}, release`,
   ),
 );
 
 /** What the reference reaches in the contests. A test compares them with its run. */
-const REFERENCE = { commits: 17, lockMs: 27, stores: 128 };
+const REFERENCE = { commits: 17, lockMs: 28, stores: 128 };
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 const commitsIn = ({ answered: calls }: Costs): number =>
   calls.filter(({ response }) => response!.output === 'commit').length;
 
+const lockMsIn = ({ answered: calls, answerMs }: Costs): number =>
+  Math.max(0, ...answerMs.filter((_, at) => typeof calls[at]!.response!.output === 'number'));
+
 const figureOf = (costs: readonly Costs[]): Figure => {
-  const waits = costs.flatMap(({ answered: calls, answerMs }) =>
-    answerMs.filter((_, at) => typeof calls[at]!.response!.output === 'number'),
-  );
-  const lockMs = Math.round(sum(waits) / waits.length);
+  const lockMs = Math.round(sum(costs.map(lockMsIn)) / costs.length);
   const stores = sum(costs.map((each) => each.stores));
   return {
     value: sum(costs.map(commitsIn)),

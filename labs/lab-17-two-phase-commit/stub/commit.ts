@@ -8,7 +8,7 @@
  *   host.send(to, message)   sends JSON, so no Set and no Map
  *   host.setTimer(name, ms)  calls elapsed(name) once, after at least
  *                            50 ms; it replaces a timer of that name
- *   host.store(state)        replaces all that is on the disk, with JSON
+ *   host.store(state)        replaces what is on the disk, with JSON
  *   host.stored              what was on it at the start, or undefined
  *   host.random()            at least 0, and below 1
  *
@@ -17,10 +17,11 @@
  */
 import { todo } from '#checkpoint';
 import { CREDIT_LIMIT, shardOf } from '#given/lab-17-two-phase-commit';
-import type { Coordinator, Decision, Payment, Shard } from '#given/lab-17-two-phase-commit';
+import type { Coordinator } from '#given/lab-17-two-phase-commit';
+import type { Payment, Shard } from '#given/lab-17-two-phase-commit';
 
 /** Design your own messages. A trace calls each by its `type`. */
-type Message = { type: string };
+type Message = { type: string; payment?: Payment };
 
 /**
  * `payment` is { kind: 'pay', from, to, amount }. Both accounts can be

@@ -10,8 +10,8 @@ import { assert, test } from 'vitest';
 import { ACCOUNTS, BANK } from '#given/lab-17-two-phase-commit';
 import { coordinator, shard } from './commit.ts';
 
-const readsAt = (node: string) =>
-  ACCOUNTS[node]!.map((account) => ({ kind: 'read' as const, account }));
+const read = (account: string) => ({ kind: 'read' as const, account });
+const readsAt = (node: string) => ACCOUNTS[node]!.map(read);
 
 test('no random run breaks a law', { timeout: 60_000 }, () => {
   const failure = explore(
@@ -38,8 +38,11 @@ test('no random run breaks a law', { timeout: 60_000 }, () => {
       },
       faults: ['reorder', 'lose', 'duplicate', 'crash'],
       always: {
-        // Any payment may abort, and then it has no effect.
-        linearizable: linearizable(BANK, ({ response }) => response?.output !== 'abort'),
+        linearizable: linearizable(
+          BANK,
+          // Any payment may abort, and then it has no effect.
+          ({ response }) => response?.output !== 'abort',
+        ),
       },
       eventually: { answered },
     },

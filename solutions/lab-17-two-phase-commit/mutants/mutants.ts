@@ -15,15 +15,12 @@ const OPEN_DISK = 'let reads:';
 
 const NO_ANSWER = { diagnosis: 'no-answer' };
 const ABORTS = { diagnosis: 'covered-but-aborted' };
-const BEYOND = { diagnosis: 'beyond-the-limit' };
-const TWICE = { diagnosis: 'moved-twice' };
-const MOVED = { diagnosis: 'aborted-but-moved' };
 const NO_SLIP = { isSlip: false };
 
 /** The chapter's table of common mistakes has this one. */
 const LISTED = { listedAs: [] };
 
-const killedBy = slipsOf('not-moved');
+const killedBy = slipsOf('not-linearizable');
 
 export const covers: readonly string[] = ['labs/lab-17-two-phase-commit'];
 
@@ -39,7 +36,7 @@ export const mutants: readonly Mutant[] = [
       'commits-on-first-yes',
       'One yes is enough.',
       edit(ALL_VOTES, 'true'),
-      { ...BEYOND, ...NO_SLIP, ...LISTED },
+      { ...NO_SLIP, ...LISTED },
     ],
     [
       'answers-true',
@@ -57,7 +54,6 @@ export const mutants: readonly Mutant[] = [
       'limit-for-each-payment',
       'The limit is that of one payment.',
       edit('balanceOf(from) - amount <', '-amount <'),
-      BEYOND,
     ],
     [
       'always-two-votes',
@@ -74,13 +70,13 @@ export const mutants: readonly Mutant[] = [
       'abort-applies',
       'A decision is a decision.',
       edit("if (decision === 'commit' && isMine(to))", 'if (isMine(to))'),
-      { ...MOVED, ...NO_SLIP },
+      NO_SLIP,
     ],
     [
       'credits-the-wrong-sum',
       'The payee gets what the payer has left.',
       edit('balanceOf(to) + amount', 'CREDIT_LIMIT - amount + 1'),
-      { diagnosis: 'not-linearizable', ...NO_SLIP },
+      NO_SLIP,
     ],
   ]),
   ...killedBy('17.2', [
@@ -88,25 +84,23 @@ export const mutants: readonly Mutant[] = [
       'forgets-ended-ids',
       'A payment that has ended can be forgotten.',
       edit('    disk.ended.push(id);\n', ''),
-      { ...TWICE, ...LISTED },
+      LISTED,
     ],
     [
       'remembers-last-id',
       'Only the last payment can come again.',
       edit('disk.ended.push(id);', 'disk.ended = [id];'),
-      TWICE,
     ],
     [
       'counts-votes',
       'Each shard votes once.',
       edit('open.votes.add(from)', 'open.votes.add(from + open.votes.size)'),
-      { ...BEYOND, ...LISTED },
+      LISTED,
     ],
     [
       'any-vote-counts',
       'A vote is about the open payment.',
       edit('if (id !== open?.id)', "if (!open || (type === 'inquire' && id !== open.id))"),
-      BEYOND,
     ],
     [
       'no-vote-timeout',
@@ -150,7 +144,7 @@ export const mutants: readonly Mutant[] = [
     ],
   ]),
   ...killedBy('17.3', [
-    ['no-lock', 'A covered payment stays covered.', edit(CONFLICT, ''), { ...BEYOND, ...LISTED }],
+    ['no-lock', 'A covered payment stays covered.', edit(CONFLICT, ''), LISTED],
     [
       'reads-pass-the-lock',
       'A read changes nothing, so it needs no lock.',
@@ -266,7 +260,6 @@ export const mutants: readonly Mutant[] = [
       'ended-ids-in-memory',
       'Old messages end with my crash.',
       edit(OPEN_DISK, `disk.ended = [];\n${OPEN_DISK}`),
-      TWICE,
     ],
     [
       'two-stores',
@@ -275,7 +268,6 @@ export const mutants: readonly Mutant[] = [
         '    delete disk.prepared[id];\n',
         '    host.store(disk);\n    delete disk.prepared[id];\n',
       ),
-      TWICE,
     ],
     [
       'locks-in-memory',

@@ -37,6 +37,16 @@ describe('a failing scene', () => {
     expect(check.causes({ input, observation })).toEqual(causes);
   });
 
+  it.each([
+    ['not-linearizable', '[stop s2, restart s2]', []],
+    ['no-answer', '[stop s2, restart s2]', [{ check: '16.1' }]],
+    ['no-answer', 'stop s2, restart s2', []],
+  ])('of a task about %s, with %s, has the causes %j', (about, fault, causes) => {
+    const check = secondOf({ about, scenes: [lost(fault)] });
+    const [input] = inputsOf(check);
+    expect(check.causes({ input, observation: check.observe(parts, input) })).toEqual(causes);
+  });
+
   it('comes back from its token, also when it is shrunk', () => {
     const check = secondOf({ scenes: ['release', lost('[stop s2]')] });
     const smaller = check.smaller(inputsOf(check)[1]).at(-2);

@@ -60,3 +60,24 @@ it('has what a node prints between its events', () => {
     { text: 's2 sends 1 to ann' },
   ]);
 });
+
+it('shows of a disk with several parts only those that change, and why', () => {
+  const replica = (host, count = 0) => ({
+    receive: (_, { type }) => host.store({ seen: [type], count: ++count }),
+  });
+  const { finding } = runOf('ask ann read, calm s2', { replica });
+  expect(textsOf(finding.trace)).toContainEqual(
+    expect.stringMatching(/^s1 stores {count: \d+, \.\.\.} on query$/),
+  );
+});
+
+it('shows the messages if only a last request fails, and nothing is stored', () => {
+  const [client, replica] = [solution.client, solution.replica].map(
+    (code) => (host) => code({ ...host, store() {} }),
+  );
+  const { finding } = runOf('ask ann write 5, release, stop s1, stop s2, calm', {
+    client,
+    replica,
+  });
+  expect(textsOf(finding.trace).filter((text) => text.includes(' receives '))).not.toEqual([]);
+});

@@ -1,6 +1,7 @@
 /** The controls of every lab on the world of `explore`: requests and crashes for each node. */
+import { momentsOf } from '#reference/picture/moments.ts';
 import type { ButtonAction } from '#reference/picture/page/view.tsx';
-import type { Recording } from '#reference/picture/recording.ts';
+import type { Event, Recording } from '#reference/picture/recording.ts';
 import { capital } from '#reference/picture/sentences.ts';
 import { operationText, withNumbers } from '../../protocol-world/operations.ts';
 import { lettersOf } from '../letters.ts';
@@ -8,9 +9,29 @@ import type { Turn } from '../turns.ts';
 import type { Beginning } from '../world.ts';
 import type { Controls } from './controls.ts';
 
+/** Says that a request waits while a node is down, if time has passed so. That is how a protocol blocks. */
+const blockingIn = (recording: Recording): string | undefined => {
+  const { events, endMs } = recording;
+  const down = momentsOf(recording)
+    .moments.at(-1)!
+    .nodes.find(({ runs }) => !runs);
+  const [waiting] = events.flatMap((event, at) => {
+    if (event.on !== 'invoke' || event.atMs === endMs) return [];
+    const ends = (later: Event): boolean =>
+      later.on === 'return'
+        ? later.invokedAt === at
+        : later.on === 'step' && later.stopped?.includes(event.node) === true;
+    return events.slice(at).some(ends) ? [] : [event];
+  });
+  if (!down || !waiting) return undefined;
+  return `${down.name} is down, and a request has waited at ${waiting.node} for ${(endMs - waiting.atMs) / 1_000} s. That breaks no law: it needs its answer only after the faults have ended. Let more time pass, deliver messages, or restart ${down.name}.`;
+};
+
 const guideOf = (recording: Recording): string => {
   if (recording.finding)
     return 'A broken law ends the run. Undo a step, or change your code and save it.';
+  const blocking = blockingIn(recording);
+  if (blocking !== undefined) return blocking;
   return lettersOf(recording).length > 0
     ? 'Deliver, lose or double a message. One that you leave alone is late. Or make another request first.'
     : 'Make a request with the buttons of a node, stop a node, or let time pass.';
