@@ -26,7 +26,7 @@ export interface Cluster {
   readonly always: readonly Law[];
   /** Safety laws that read the views, and are judged after each turn. */
   readonly invariants?: readonly Law[];
-  /** Liveness laws, which are judged only if the last step is `calm`. */
+  /** Liveness laws, which are judged only after a `calm`. */
   readonly eventually?: readonly Law[];
   /** The nodes that get their `lastRequests`, in this order. By default, each node has one turn. */
   readonly lastTurns?: readonly string[];

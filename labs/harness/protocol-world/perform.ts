@@ -84,6 +84,8 @@ export const perform = (world: World, cluster: Cluster, step: string): string | 
   const [verb = '', ...words] = step.split(' ');
   const [node = '', ...rest] = words;
   const count = Number(rest[0]);
+  // A later step must not repair what a `calm` has left undone.
+  if (world.steps.at(-1)?.verb === 'calm') world.judgeAsEnd();
   if (verb === 'skew')
     return world.perform({ verb: 'clock', node, aheadMs: count * 1_000, rate: 1 });
   if (verb === 'trip' || verb === 'trip-at-start')

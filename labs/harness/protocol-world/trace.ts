@@ -79,12 +79,19 @@ const tellingLines = (
   // If a last request shows the failure, and no node has stored anything, only the messages can explain it.
   const isBare = world.nodes.history.at(-1)?.last && !lines.some(({ stored }) => stored);
   const means = isBare ? MEANS.filter((on) => on !== 'receive') : MEANS;
+  // A node that sends what another one stores has made a choice, even if it has stored nothing itself.
+  const senders = lines.flatMap(({ stored, turn }) =>
+    hasParts(stored) ? (messageIn(turn!.cause)?.turnAt ?? []) : [],
+  );
+  const isSender = ({ turn, text }: Line): boolean =>
+    senders.includes(turn?.at ?? -1) && text.includes('; sends ');
   return shortened(
     lines.filter(
       (line) =>
         line.bad === true ||
         !means.includes(line.on) ||
         isCutOff(line) ||
+        isSender(line) ||
         isOldNews(world, line, node),
     ),
   );

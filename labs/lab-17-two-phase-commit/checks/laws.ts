@@ -2,7 +2,7 @@
 import type { Finding } from '#checkpoint';
 import type { ProtocolCall } from '#contracts/protocol.ts';
 import type { Law } from '#labs/harness/protocol-world/cluster.ts';
-import { firstWrongAnswer, wellFormed } from '#labs/harness/protocol-world/laws.ts';
+import { answered, firstWrongAnswer, wellFormed } from '#labs/harness/protocol-world/laws.ts';
 import { answerText, operationText } from '#labs/harness/protocol-world/operations.ts';
 import { BANK, CREDIT_LIMIT, type Decision, type Payment, type Read } from '../given.ts';
 
@@ -20,7 +20,7 @@ const isPayment = (call: ProtocolCall): call is Call<Payment> =>
 const isAborted = ({ response }: ProtocolCall): boolean => response?.output === 'abort';
 
 /** What a payment adds to the balance of this account. */
-const changeOf = ({ from, to, amount }: Payment, account: string): number =>
+export const changeFor = ({ from, to, amount }: Payment, account: string): number =>
   amount * (Number(to === account) - Number(from === account));
 
 /** The limit of each of the four accounts also bounds what one of them can have. */
@@ -30,13 +30,13 @@ type Cause = Pick<Finding, 'headline' | 'because'>;
 
 /** What this payment has done wrong, if it accounts for the whole `excess` of a read over a right answer. */
 const causeIn = (call: Call<Payment>, account: string, excess: number): Cause[] => {
-  const change = changeOf(call.input, account);
+  const change = changeFor(call.input, account);
   const payment = `"${operationText(call.input)}"`;
   if (excess === change && isAborted(call)) {
     const because = `${answerText(call)}, so no read may find it`;
     return [{ headline: 'An aborted payment moves hours', because }];
   }
-  if (excess === change) {
+  if (excess === change && call.response) {
     const because = `${payment} was asked once`;
     return [{ headline: 'A payment moves hours twice', because }];
   }
@@ -103,3 +103,7 @@ export const commitsIfUndisturbed: Law = ({ history }) => {
   }
   return undefined;
 };
+
+/** Demands answers only where no fault has met a payment, so that no lock can be left. */
+export const answeredUnlessLocked: Law = (run) =>
+  run.history.filter(isPayment).every(({ undisturbed }) => undisturbed) ? answered(run) : undefined;

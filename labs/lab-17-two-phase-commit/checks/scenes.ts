@@ -1,5 +1,5 @@
 /**
- * The scenes of each check. They name no message, and only one that ends with `calm` demands an answer. A `calm` ends
+ * The scenes of each check. They name no message, and only a `calm` demands answers. A `calm` ends
  * with reads of all accounts. A payment between two of them is undisturbed, and must commit if it is covered.
  */
 import type { Scene } from '#labs/harness/protocol-world/inputs.ts';
@@ -9,6 +9,10 @@ const PAY = 'ask c1 pay ann dora 5';
 const IN_DOUBT = `${PAY}, round c1 valley, pass c1 hill`;
 /** c1 has both votes, and no shard has its decision. */
 const DECIDED = `${PAY}, round c1 valley, round c1 hill`;
+/** Only the valley has the decision. In the control, the hill has it too. */
+const HALF_TOLD = `${DECIDED}, round c1 valley, [drop hill|round c1 hill]`;
+/** The valley will refuse this payment, and the hill has voted yes. */
+const DOOMED = 'ask c1 pay ann dora 11, round c1 hill';
 const PAID = `${PAY}, release`;
 
 /** Each node of a payment, with the senders of the messages that it gets. */
@@ -19,6 +23,8 @@ const POWER_CUT = NODES.map((node) => `stop ${node}`).join(', ');
 
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, at) => at + 1);
 const restart = (node: string): string => `stop ${node}, restart ${node}`;
+
+const times = (count: number, steps: string): string => Array(count).fill(steps).join(', ');
 
 const alone = (...payments: readonly string[]): Scene =>
   payments.map((payment) => `ask ${payment}, calm`).join(', ');
@@ -49,10 +55,7 @@ const bothWays = (scenes: readonly Scene[]): Scene[] => {
 };
 
 /** The idea of the lab. A program that always aborts, or needs no yes from the payer's shard, fails every check. */
-const VOTING: readonly Scene[] = [
-  alone('c1 pay ann dora 5'),
-  'ask c1 pay ann dora 11, round c1 hill, calm',
-];
+const VOTING: readonly Scene[] = [alone('c1 pay ann dora 5'), `${DOOMED}, calm`];
 
 export const VOTES: readonly Scene[] = [
   ...VOTING,
@@ -62,6 +65,8 @@ export const VOTES: readonly Scene[] = [
   alone('c1 pay ann ben 4', 'c1 pay ann ben 7', 'c2 pay eli dora 3'),
   // A payee at the limit can be paid.
   alone('c1 pay dora eli 10', 'c1 pay ann dora 2'),
+  // The tenth payment has a count with two digits.
+  `${times(10, 'ask c1 pay ann dora 1, release')}, calm, ${alone('c1 pay eli ben 2')}`,
 ];
 
 export const AT_MOST_ONCE: readonly Scene[] = bothWays([
@@ -71,13 +76,17 @@ export const AT_MOST_ONCE: readonly Scene[] = bothWays([
   ...['copy c1 hill 4', again('c1 hill', 6)].map(
     (old) => `${PAID}, ask c1 pay ann dora 2, release, [${old}], calm`,
   ),
+  `${times(8, 'ask c1 pay ann dora 1, release')}, [copy c1 hill 16], calm`,
   `${PAID}, wait 20, [${again('c1 hill', 2)}], calm`,
   `${PAY}, [twice c1 valley, twice c1 hill], calm`,
-  'ask c1 pay ann dora 11, round c1 hill, [copy hill c1], calm',
+  `${DOOMED}, [copy hill c1], calm`,
+  `${DOOMED}, [twice c1 valley, lose valley c1], calm`,
+  `${DECIDED}, [copy valley c1, lose c1 valley], calm`,
   `${PAY}, round c1 valley, [copy valley c1, lose c1 hill], calm`,
   `${PAY}, round c1 valley, [copy c1 valley, pass valley c1], calm`,
   // The votes and the decision of one payment meet the next.
   `${PAID}, ask c1 pay ann dora 7, [${again('valley c1', 2)}], round c1 hill, calm`,
+  `${PAID}, ask c1 pay ann dora 7, round c1 hill, [copy valley c1 2], calm`,
   `${PAID}, ask c1 pay ann dora 7, pass c1 hill, [copy c1 hill], calm`,
   `${PAID}, ask c1 pay ann dora 2, round c1 valley, round c1 hill, pass c1 valley, [${again('hill c1', 3)}, drop hill], calm`,
   `${PAY}, [drop c1], calm`,
@@ -85,8 +94,17 @@ export const AT_MOST_ONCE: readonly Scene[] = bothWays([
   `${IN_DOUBT}, [lose hill c1], calm`,
   `${DECIDED}, [lose c1 hill], calm`,
   `${DECIDED}, pass c1 valley, pass c1 hill, [drop c1], calm`,
-  // A coordinator that has answered still owes the hill its decision during the next payment.
-  `${DECIDED}, round c1 valley, [lose c1 hill|round c1 hill], ask c1 pay ben ann 2, calm`,
+  // A coordinator that has answered still owes the hill its decision during the next payments.
+  `${HALF_TOLD}, ${times(3, 'ask c1 pay ben ann 1, exchange c1 valley')}, calm`,
+  `${HALF_TOLD}, ask c1 pay ben eli 3, round c1 valley hill, pass c1 hill 2, round c1 hill, calm`,
+  `${HALF_TOLD}, ask c1 pay ben eli 3, exchange c1 valley hill, calm, [copy c1 hill 3], calm`,
+  `${HALF_TOLD.replaceAll('c1', 'c2')}, calm`,
+  // A payment within one shard meets the same faults.
+  ...['pass c1 valley, drop c1', 'twice c1 valley'].map(
+    (fault) => `ask c1 pay ann ben 4, [${fault}], calm`,
+  ),
+  // The shards may talk to each other.
+  `${PAY}, pass c1 valley, [wait 1], round valley hill, calm`,
   // A shard must not give up, and a timeout that doubles needs a limit.
   ...[3, 20, 50].map((time) => `${DECIDED}, round c1 valley, [wait ${time}, drop hill], calm`),
   // One shard may inquire while the other's vote is late. The timeouts are the learner's own.
@@ -112,7 +130,7 @@ export const OVERLAP: readonly Scene[] = bothWays([
   `${IN_DOUBT}, [|release], ask hill read dora, ask hill read eli, ask hill read dora, calm`,
   // These reads must not find a payment that then aborts, and must end with it.
   'ask c1 pay ann dora 11, pass c1 hill, [|release], ask hill read dora, calm',
-  `ask c1 pay dora ann 11, pass c1 valley, [|release], ${'ask valley read ann, '.repeat(3)}calm`,
+  `ask c1 pay dora ann 11, pass c1 valley, [|release], ${times(3, 'ask valley read ann')}, calm`,
   ...meeting('ann dora 5', 'dora ann 3'),
   ...meeting('ann dora 5', 'ben dora 3'),
   ...meeting('ann dora 5', 'ben eli 3'),
@@ -122,13 +140,25 @@ export const OVERLAP: readonly Scene[] = bothWays([
   // The end of one payment frees no lock of another, for payments and for reads.
   ...['ann ben 11', 'ben eli 2'].map(
     (other) =>
-      `${DECIDED}, [pass c1 hill|release], ask hill read dora, ask valley read ann, ask c2 pay ${other}, ${'round c2 valley, round c2 hill, '.repeat(2)}calm`,
+      `${DECIDED}, [pass c1 hill|release], ask hill read dora, ask valley read ann, ask c2 pay ${other}, ${times(2, 'round c2 valley, round c2 hill')}, calm`,
   ),
-  `${IN_DOUBT}, [|release], ask c2 pay ann ben 11, exchange c2 valley, round c1 hill, round c1 hill, ask hill read dora, ask valley read ann, calm`,
+  ...['ann ben 11', 'ben ann 2'].map(
+    (other) =>
+      `${IN_DOUBT}, [|release], ask c2 pay ${other}, exchange c2 valley, round c1 hill, round c1 hill, ask hill read dora, ask valley read ann, calm`,
+  ),
+  'ask c1 pay ann ben 11, round c1 valley, [|release], ask c2 pay ann dora 5, round c2 hill, round c2 valley, round c2 hill, pass c1 valley, ask hill read dora, ask valley read ann, calm',
+  `${DECIDED}, [|release], ask hill read dora, ask c2 pay ben eli 2, exchange c2 valley hill, calm`,
+  // A promise holds against a later payment, and against a reader who has waited for long.
+  'ask c2 pay ann dora 5, round c2 valley, round c2 hill, [|release], ask c1 pay ben dora 2, pass c1 hill, calm',
+  `${DECIDED}, round c1 valley, [ask hill read dora], wait 50, drop hill, calm`,
+  // A shard may prepare several payments for one account, and a read may ask the coordinator.
+  `${PAY}, exchange c1 valley hill, [|release], ask c2 pay ben dora 3, exchange c2 valley hill, ask hill read dora, calm`,
+  `${times(3, 'ask c1 pay ann dora 4, exchange c1 valley hill, [|release]')}, calm`,
+  `${PAY}, pass c1 valley, pass c1 hill, [|release], ask hill read dora, pass hill c1 2, pass c1 hill, pass valley c1, pass hill c1, ask hill read dora, copy c1 hill, calm`,
   // An abort must reach a shard that has locked, also if it is lost, or arrives before the prepare.
   `${IN_DOUBT}, [wait 5, drop c1], calm, ${alone('c2 pay ann dora 2')}`,
   `ask c1 pay ann dora 11, round c1 valley, [pass c1 hill 2, pass hill c1], calm, ${alone('c2 pay ann dora 2')}`,
-  `ask c1 pay ann dora 11, round c1 hill, release, [${again('c1 hill', 2)}, copy c1 hill 2], calm`,
+  `${DOOMED}, release, [${again('c1 hill', 2)}, copy c1 hill 2], calm`,
   ...VOTING,
 ]);
 
@@ -140,7 +170,7 @@ const tripped = (story: (node: string, trip: string) => Scene): Scene[] =>
 
 export const CRASHES: readonly Scene[] = bothWays([
   `${DECIDED}, pass c1 valley, [${restart('hill')}], calm`,
-  `${PAID}, [${POWER_CUT}], calm`,
+  `${PAY}, calm, [${POWER_CUT}], calm`,
   ...tripped((_, trip) => `${trip}, ${PAID}, calm`),
   ...upTo(4).map(
     (actions) => `${IN_DOUBT}, [trip c1 ${actions}], pass hill c1, lose c1 hill, calm`,
@@ -153,6 +183,7 @@ export const CRASHES: readonly Scene[] = bothWays([
   `${IN_DOUBT}, [${restart('c1')}|release], ask c1 pay ben eli 3, calm`,
   `${PAID}, [${restart('c1')}], ask c1 pay ben eli 3, ${again('valley c1', 2)}, calm`,
   `${DECIDED}, round c1 valley, drop hill, [${restart('c1')}], calm`,
+  `${DECIDED}, round c1 valley, [${restart('c1')}], drop c1, ask c1 pay ben eli 3, calm`,
   `${DECIDED}, round c1 valley, drop hill, [stop c1], wait 50, drop hill, calm`,
   `${IN_DOUBT}, drop hill, [stop c1], wait 50, drop c1, calm`,
   // A restarted shard still has its locks, and still knows what it has applied.
@@ -175,6 +206,11 @@ export const RECOVERY: readonly Scene[] = bothWays([
   // Nothing is demanded while c1 is down. The goal asks whether the payment of c2 commits.
   `${STOPPED}, ask c2 pay ben eli 2, release, ${READS_WAIT}`,
   `${IN_DOUBT}, [stop c1], ${NEW_PAYMENT}`,
+  // An abort must outlive a crash too, and so must the payment before the last.
+  `${DOOMED}, round c1 valley, drop c1, [stop c1], calm`,
+  `${DOOMED}, release, [stop hill], calm`,
+  'ask c1 pay ann dora 11, round c1 valley, pass c1 hill 2, pass hill c1, [stop hill], calm',
+  `${DECIDED}, round c1 valley, drop hill, ask c1 pay ben ann 2, [stop c1], calm`,
   // What the restarted c1 sends overtakes its prepare.
   `${PAY}, [${restart('c1')}], pass c1 valley 2, pass valley c1, pass c1 valley, calm`,
   ...NODES.flatMap((node) => [

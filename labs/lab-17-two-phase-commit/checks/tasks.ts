@@ -1,10 +1,10 @@
 /** 17.1 to 17.5: the scenes of each check, the search that follows them, and the price of the decision. */
 import type { Figure, Goal } from '#checkpoint';
 import type { Task } from '#labs/harness/protocol-world/checks.ts';
-import { answered } from '#labs/harness/protocol-world/laws.ts';
 import type { Costs } from '#labs/harness/protocol-world/run.ts';
 import { shardOf } from '../given.ts';
 import { MEMBERS } from './clusters.ts';
+import { answeredUnlessLocked } from './laws.ts';
 import { AT_MOST_ONCE, CRASHES, OVERLAP, RECOVERY, VOTES } from './scenes.ts';
 
 /** Reads of all accounts arrive right behind the first prepares. The one that waits longest measures the locks. */
@@ -22,11 +22,11 @@ const REFERENCE = { commits: 17, lockMs: 28, stores: 128 };
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-const commitsIn = ({ answered: calls }: Costs): number =>
-  calls.filter(({ response }) => response!.output === 'commit').length;
+const commitsIn = ({ answered }: Costs): number =>
+  answered.filter(({ response }) => response!.output === 'commit').length;
 
-const lockMsIn = ({ answered: calls, answerMs }: Costs): number =>
-  Math.max(0, ...answerMs.filter((_, at) => typeof calls[at]!.response!.output === 'number'));
+const lockMsIn = ({ answered, answerMs }: Costs): number =>
+  Math.max(0, ...answerMs.filter((_, at) => typeof answered[at]!.response!.output === 'number'));
 
 const figureOf = (costs: readonly Costs[]): Figure => {
   const lockMs = Math.round(sum(costs.map(lockMsIn)) / costs.length);
@@ -78,7 +78,7 @@ export const TASKS: readonly Task[] = [
     scenes: CRASHES,
     search: { faults: FAULTS, runs: 60 },
     // A lock that outlasts a crash is safe, and costs the points of 17.5 alone.
-    eventually: [(run) => (run.faultless ? answered(run) : undefined)],
+    eventually: [answeredUnlessLocked],
   },
   {
     id: '17.5',

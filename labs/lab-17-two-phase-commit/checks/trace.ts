@@ -5,13 +5,18 @@ import { operationText } from '#labs/harness/protocol-world/operations.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { ACCOUNTS, shardOf, type Logged, type TraceQuestion } from '../given.ts';
 import { COORDINATORS, MEMBERS, SHARDS } from './clusters.ts';
+import { changeFor } from './laws.ts';
 
-/** A shard in doubt applies a payment if its coordinator has logged the commit. */
+/** What the payments that have `word` on this account's shard, and commit at their coordinator, add to its balance. */
+const changeOf = (payments: readonly Logged[], account: string, word: 'yes' | 'commit'): number =>
+  payments
+    .filter(
+      ({ coordinator, logs }) => logs[coordinator] === 'commit' && logs[shardOf(account)] === word,
+    )
+    .reduce((sum, { payment }) => sum + changeFor(payment, account), 0);
+
 const solve = ({ balances, payments }: TraceQuestion, account: string): number =>
-  payments.reduce((balance, { payment: { from, to, amount }, coordinator, logs }) => {
-    const applies = logs[coordinator] === 'commit' && logs[shardOf(account)] === 'yes';
-    return balance + (applies ? amount * (Number(to === account) - Number(from === account)) : 0);
-  }, balances[account]!);
+  balances[account]! + changeOf(payments, account, 'yes');
 
 /** Each account is locked by one payment. Two payments are applied on one shard, and the last has both votes. */
 const drawTrace = (random: Random): TraceQuestion => {
@@ -19,20 +24,22 @@ const drawTrace = (random: Random): TraceQuestion => {
   const [a, b] = random.shuffle(ACCOUNTS[one]!) as [string, string];
   const [x, y] = random.shuffle(ACCOUNTS[other]!) as [string, string];
   const [first, second] = random.shuffle(COORDINATORS) as [string, string];
-  const amounts = random.shuffle([1, 2, 3, 4, 5]);
+  const amounts = random.shuffle([1, 2, 3, 4]);
   const logged = (accounts: string[], coordinator: string, logs: Logged['logs']): Logged => {
     const [from, to] = random.shuffle(accounts) as [string, string];
     return { payment: { kind: 'pay', from, to, amount: amounts.pop()! }, coordinator, logs };
   };
-  const [p, q] = [random.integer(5) + 1, random.integer(5) + 1];
-  return {
-    balances: { [a]: p, [b]: -q, [x]: q, [y]: -p },
-    payments: random.shuffle([
-      logged([b, x], first, { [first]: 'commit', [one]: 'commit', [other]: 'yes' }),
-      logged([a, y], second, { [second]: 'commit', [one]: 'yes', [other]: 'commit' }),
-      logged([b, y], first, { [one]: 'yes', [other]: 'yes' }),
-    ]),
-  };
+  const payments = random.shuffle([
+    logged([b, x], first, { [first]: 'commit', [one]: 'commit', [other]: 'yes' }),
+    logged([a, y], second, { [second]: 'commit', [one]: 'yes', [other]: 'commit' }),
+    logged([b, y], first, { [one]: 'yes', [other]: 'yes' }),
+  ]);
+  // Before these payments, the balances add up to 0, and are high enough to cover all three.
+  const [p, q] = [random.integer(3) + 1, random.integer(3) + 1];
+  const balances = Object.entries({ [a]: p, [b]: -q, [x]: q, [y]: -p }).map(
+    ([account, before]) => [account, before + changeOf(payments, account, 'commit')] as const,
+  );
+  return { balances: Object.fromEntries(balances), payments };
 };
 
 const balancesText = ({ balances }: TraceQuestion): string =>

@@ -2,7 +2,8 @@
  * Payments between accounts on two shards, by two-phase commit.
  *
  * Each function below runs when its node starts, and again after each
- * crash. It returns the node's handlers. Keep all state inside it.
+ * crash. It may use the host, and returns the node's handlers. Keep
+ * all state inside it.
  *
  *   host.self                c1 or c2; valley or hill
  *   host.send(to, message)   sends JSON, so no Set and no Map

@@ -51,7 +51,7 @@ export const copyOf = (value: unknown, depth = 0): unknown => {
 /** The same for an answer, a view or a disk, which may be undefined. */
 export const copyIfAny = (value: unknown): unknown => (value === undefined ? value : copyOf(value));
 
-const isRecord = (value: unknown): value is Record<string, unknown> =>
+export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const tagFieldOf = (value: Record<string, unknown>): string | undefined =>

@@ -70,20 +70,27 @@ export class World {
 
   /** Lets `drive` take steps, and then judges the run. */
   play(drive: (world: World) => void): this {
-    const { always, eventually } = this.subject.protocol;
     try {
       drive(this);
       this.start();
-      const { nodes, isFaultless } = this;
-      judge(always, nodes, { isFaultless, hasViews: false });
+      this.judgeAsEnd();
       this.endsInTurn = false;
-      if (this.steps.at(-1)?.verb === 'calm')
-        judge(eventually, nodes, { isFaultless, hasViews: true });
     } catch (error) {
       if (!(error instanceof Broken)) throw error;
       this.broken = error;
     }
     return this;
+  }
+
+  /** Throws `Broken` if the run would fail by ending here. */
+  judgeAsEnd(): void {
+    const { nodes, isFaultless } = this;
+    const { always, eventually } = this.subject.protocol;
+    judge(always, nodes, { isFaultless, hasViews: false });
+    this.endsInTurn = false;
+    if (this.steps.at(-1)?.verb === 'calm')
+      judge(eventually, nodes, { isFaultless, hasViews: true });
+    this.endsInTurn = true;
   }
 
   get settleMs(): number {

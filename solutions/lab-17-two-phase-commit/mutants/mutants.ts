@@ -239,7 +239,7 @@ export const mutants: readonly Mutant[] = [
     ],
     [
       'ids-begin-again',
-      'Old payments end with my crash.',
+      'After a crash, ids can begin at 1 again.',
       edit('let open:', 'log.count = 0;\nlet open:'),
       LISTED,
     ],

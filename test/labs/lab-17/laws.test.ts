@@ -7,6 +7,7 @@ import { readLine } from '#labs/harness/protocol-world/schedule.ts';
 import { checkpoint } from '#labs/lab-17-two-phase-commit/checkpoint.ts';
 import { CLUSTERS } from '#labs/lab-17-two-phase-commit/checks/clusters.ts';
 import { BLOCKED } from '#labs/lab-17-two-phase-commit/checks/scenes.ts';
+import * as answers from '#solutions/lab-17-two-phase-commit/answers.ts';
 import * as solution from '#solutions/lab-17-two-phase-commit/commit.ts';
 import * as byHints from '#solutions/lab-17-two-phase-commit/wheats/by-hints/commit.ts';
 import * as escrow from '#solutions/lab-17-two-phase-commit/wheats/escrow/commit.ts';
@@ -108,3 +109,12 @@ it.each(['commit.ts', 'answers.ts', 'example.test.ts'])(
     expect(textOf(`labs/lab-17-two-phase-commit/stub/${file}`)).not.toMatch(/.{73}/);
   },
 );
+
+it('asks for the recovery of a bank in which no hour is missing', () => {
+  const check = checkpoint.checks.find(({ id }) => id === '17.6');
+  const sums = Array.from({ length: 20 }, (_, seed) => {
+    const [question] = check.inputs(drawFor(check, { seed: '1', ownSeed: String(seed) }));
+    return Object.values(answers.trace(question)).reduce((sum, balance) => sum + balance);
+  });
+  expect(new Set(sums)).toEqual(new Set([0]));
+});
