@@ -3,56 +3,23 @@
  * with reads of all accounts. A payment between two of them is undisturbed, and must commit if it is covered.
  */
 import type { Scene } from '#labs/harness/protocol-world/inputs.ts';
-
-const PAY = 'ask c1 pay ann dora 5';
-/** Both shards have voted, and the hill's vote is on its way. A coordinator may ask one shard after the other. */
-const IN_DOUBT = `${PAY}, round c1 valley, pass c1 hill`;
-/** c1 has both votes, and no shard has its decision. */
-const DECIDED = `${PAY}, round c1 valley, round c1 hill`;
-/** Only the valley has the decision. In the control, the hill has it too. */
-const HALF_TOLD = `${DECIDED}, round c1 valley, [drop hill|round c1 hill]`;
-/** The valley will refuse this payment, and the hill has voted yes. */
-const DOOMED = 'ask c1 pay ann dora 11, round c1 hill';
-const PAID = `${PAY}, release`;
-
-/** Each node of a payment, with the senders of the messages that it gets. */
-const SENDERS = { valley: ['c1'], hill: ['c1'], c1: ['valley', 'hill'] };
-const NODES = Object.keys(SENDERS) as readonly (keyof typeof SENDERS)[];
-
-const POWER_CUT = NODES.map((node) => `stop ${node}`).join(', ');
-
-const upTo = (count: number): number[] => Array.from({ length: count }, (_, at) => at + 1);
-const restart = (node: string): string => `stop ${node}, restart ${node}`;
-
-const times = (count: number, steps: string): string => Array(count).fill(steps).join(', ');
-
-const alone = (...payments: readonly string[]): Scene =>
-  payments.map((payment) => `ask ${payment}, calm`).join(', ');
-
-/** The last messages on this link arrive again, in their old order. */
-const again = (link: string, count: number): string =>
-  upTo(count)
-    .toReversed()
-    .map((place) => `copy ${link}${place > 1 ? ` ${place}` : ''}`)
-    .join(', ');
-
-const MIRROR = ['valley hill', 'ann dora', 'ben eli'].flatMap((pair) => {
-  const [one, other] = pair.split(' ') as [string, string];
-  return [
-    [one, other],
-    [other, one],
-  ] as const;
-});
-
-/** A coordinator may always ask the hill first. So each scene that moves single messages comes again with the villages swapped. */
-const bothWays = (scenes: readonly Scene[]): Scene[] => {
-  const mirror = new Map(MIRROR);
-  const ordered = scenes.filter((scene) => /\b(?:pass|round) /.test(scene));
-  return [
-    ...scenes,
-    ...ordered.map((scene) => scene.replaceAll(/\w+/g, (word) => mirror.get(word) ?? word)),
-  ];
-};
+import {
+  again,
+  alone,
+  bothWays,
+  DECIDED,
+  DOOMED,
+  HALF_TOLD,
+  IN_DOUBT,
+  NODES,
+  PAID,
+  PAY,
+  POWER_CUT,
+  restart,
+  times,
+  TRIPPED,
+  upTo,
+} from './stories.ts';
 
 /** The idea of the lab. A program that always aborts, or needs no yes from the payer's shard, fails every check. */
 const VOTING: readonly Scene[] = [alone('c1 pay ann dora 5'), `${DOOMED}, calm`];
@@ -162,23 +129,17 @@ export const OVERLAP: readonly Scene[] = bothWays([
   ...VOTING,
 ]);
 
-/** A node crashes after each of its first actions in turn. */
-const tripped = (story: (node: string, trip: string) => Scene): Scene[] =>
-  NODES.flatMap((node) =>
-    upTo(node === 'c1' ? 8 : 5).map((actions) => story(node, `[trip ${node} ${actions}]`)),
-  );
-
 export const CRASHES: readonly Scene[] = bothWays([
   `${DECIDED}, pass c1 valley, [${restart('hill')}], calm`,
   `${PAY}, calm, [${POWER_CUT}], calm`,
-  ...tripped((_, trip) => `${trip}, ${PAID}, calm`),
+  ...TRIPPED.map((story) => `${story}, calm`),
   ...upTo(4).map(
     (actions) => `${IN_DOUBT}, [trip c1 ${actions}], pass hill c1, lose c1 hill, calm`,
   ),
   // A restarted coordinator meets the messages and the promises of its last payment.
-  ...[2, 3].map(
+  ...[1, 2].map(
     (actions) =>
-      `[trip c1 ${actions - 1}], ${PAY}, pass c1 valley, [restart c1|release], ask c1 pay ben eli 3, calm`,
+      `[trip c1 ${actions}], ${PAY}, pass c1 valley, [restart c1|release], ask c1 pay ben eli 3, calm`,
   ),
   `${IN_DOUBT}, [${restart('c1')}|release], ask c1 pay ben eli 3, calm`,
   `${PAID}, [${restart('c1')}], ask c1 pay ben eli 3, ${again('valley c1', 2)}, calm`,
@@ -220,7 +181,7 @@ export const RECOVERY: readonly Scene[] = bothWays([
     // What a node sends at its restart can be lost too.
     `${DECIDED}, drop c1, [${restart(node)}], drop c1, calm`,
   ]),
-  ...tripped((_, trip) => `${trip}, ${PAID}, ${NEW_PAYMENT}`),
+  ...TRIPPED.map((story) => `${story}, ${NEW_PAYMENT}`),
   `${IN_DOUBT}, [stop c1], wait 30, drop c1, ${NEW_PAYMENT}`,
   `${IN_DOUBT}, [${POWER_CUT}], drop c1, ${NEW_PAYMENT}`,
   // A program without a disk has no lock left, but it has not recovered.
