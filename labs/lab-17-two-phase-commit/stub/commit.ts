@@ -9,7 +9,7 @@
  *   host.send(to, message)   sends JSON, so no Set and no Map
  *   host.setTimer(name, ms)  calls elapsed(name) once, after at least
  *                            50 ms; it replaces a timer of that name
- *   host.store(state)        replaces what is on the disk, with JSON
+ *   host.store(state)        replaces the disk, also with JSON
  *   host.stored              what was on it at the start, or undefined
  *   host.random()            at least 0, and below 1
  *
@@ -53,8 +53,8 @@ export const coordinator: Coordinator<Message, unknown> = (host) => {
 
 /**
  * `read` is { kind: 'read', account }, for an account of this shard.
- * Call `answer` once, now or later, with the balance. Several reads can
- * wait for their answers at the same time.
+ * Call `answer` once, now or later, with the balance. Several reads
+ * can wait for their answers at the same time.
  *
  * 17.1 A read finds every payment that has committed.
  * 17.2 A payment moves its hours once, whatever arrives.
