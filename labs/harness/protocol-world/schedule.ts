@@ -62,7 +62,7 @@ const whyNoStep = (cluster: Cluster, step: string): string => {
   const examples = operationsOf(cluster, node).map(operationText);
   return verb === 'ask' && examples.length > 0
     ? `"${step}" is no request; ${node} takes those like ${examples.join(', ')}`
-    : `"${step}" is no step among ${namesIn(cluster).join(', ')}; the lab's page explains the steps under "Schedules", and commas separate them`;
+    : `"${step}" is no step among ${namesIn(cluster).join(', ')}; the page of lab 16 lists the steps under "Schedules", and commas separate them`;
 };
 
 /** The first cluster of a lab, and the seed 0, need not be named. */
