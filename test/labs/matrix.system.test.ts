@@ -94,10 +94,19 @@ it('the recorded feedback shows the function that is wrong for nine of ten mutan
     const texts = textOf(`test/labs/feedback/${lab.number}.txt`).split(/^== /m);
     return mutants.map(({ name, place, edits }) => {
       const text = texts.find((each) => each.startsWith(`${name}\n`))!;
-      const [, file, symbol] = /^ {5}where {5}\S+\/(\S+):\w+ {2}(\w+)$/m.exec(text) ?? [];
+      const [, file, named = ''] =
+        /^ {5}where {5}\S+\/(\S+):\w+ {2}(\w+(?: or \w+)*)$/m.exec(text) ?? [];
+      const symbols = named.split(' or ');
       const edited = place ? [place] : editedBy(lab, checks, edits);
-      return edited.some((each) => each.file === file && each.symbol === symbol);
+      const isRight = edited.some((each) => each.file === file && symbols.includes(each.symbol));
+      return { isRight, isSingle: symbols.length === 1 };
     });
   });
-  expect(shown.filter(Boolean).length / shown.length).toBeGreaterThanOrEqual(0.9);
+  // Where learners design the messages, a verdict names both roles. That must not raise the share of the others.
+  for (const isSingle of [true, false]) {
+    const group = shown.filter((each) => each.isSingle === isSingle);
+    expect(group.filter(({ isRight }) => isRight).length / group.length).toBeGreaterThanOrEqual(
+      0.9,
+    );
+  }
 });
