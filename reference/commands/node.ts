@@ -23,7 +23,7 @@ import { start } from '#reference/operations/daemon/commands.ts';
 import { stop } from '#reference/operations/daemon/stop-command.ts';
 import { sync } from '#reference/operations/daemon/sync-command.ts';
 import { dispute, disputes, freeze, refund } from '#reference/operations/disputes/commands.ts';
-import { claim, init } from '#reference/operations/home/commands.ts';
+import { claim, init, passphrase } from '#reference/operations/home/commands.ts';
 import { invite, join } from '#reference/operations/joining/commands.ts';
 import { forgetLoss } from '#reference/operations/loss.ts';
 import { dial, fault, peers, status } from '#reference/operations/network/commands.ts';
@@ -62,7 +62,7 @@ export const groups: Groups<Subcommand> = {
   Network: { sync, peers, dial, fault },
   'Topics and trust': { topics, invitations, open, close, publish, read, trust },
   'Disputes and forks': { dispute, disputes, refund, ledger, quarantine },
-  'Stewards and keys': { council, freeze },
+  'Stewards and keys': { council, passphrase, freeze },
   'Backup and checks': {
     backup,
     restore,

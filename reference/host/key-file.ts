@@ -15,7 +15,7 @@
  * sealed one is taken, for file systems that know no owners. Windows has no such bits.
  *
  * Hostile files: the size, the shape and what scrypt would cost are checked before anything is computed.
- * Never overwritten: a lost seed is a lost account, so a second creation under one name is refused.
+ * A lost seed is a lost account, so a second creation under one name is refused. Only `reseal.ts` replaces the file.
  */
 import {
   createCipheriv,
@@ -57,7 +57,7 @@ const TAG_BYTES = 16;
 const COST = 131_072;
 const BLOCK_SIZE = 8;
 /** No key file of ours comes near. */
-const FILE_BYTES_MAX = 4_096;
+export const KEY_FILE_BYTES_MAX = 4_096;
 
 const hex = (bytes: number) => z.string().regex(new RegExp(`^[0-9a-f]{${bytes * 2}}$`));
 
@@ -133,6 +133,13 @@ export const readKeyFile = async (
   return unseal(path, fields, passphrase);
 };
 
+/** The seed in the text of a sealed key file. `path` names the file in a Fault. */
+export const unsealText = async (
+  path: string,
+  text: string,
+  passphrase: string,
+): Promise<Uint8Array> => unseal(path, sealedSchema.parse(parse(path, text)), passphrase);
+
 /** Whether the text of a whole key file has the seed in it as it is. */
 export const isPlainKey = (text: string): boolean => text.includes('"seed":');
 
@@ -195,7 +202,7 @@ const readText = async (
       // A device or a pipe has no size and may never end.
       if (!status.isFile()) throw unreadable(path, 'it is not a file');
       if (status.size === 0) throw empty(path);
-      if (status.size > FILE_BYTES_MAX) throw unreadable(path, `it has ${status.size} bytes`);
+      if (status.size > KEY_FILE_BYTES_MAX) throw unreadable(path, `it has ${status.size} bytes`);
       return { text: unmarked(await file.readFile()).toString(), mode: status.mode };
     } finally {
       await file.close();

@@ -6,7 +6,7 @@ import { ROOT } from '#start/bundle.mjs';
 
 it('no other source file writes files, except where the kit chooses folder and name', () => {
   const writers = [
-    /^reference\/host\/(output-file|acknowledged-file|key-file|snapshot-file|store-folder|host)\.ts$/,
+    /^reference\/host\/(output-file|acknowledged-file|key-file|reseal|snapshot-file|store-folder|host)\.ts$/,
     // The data directory. A backup calls the guard, and then writes a stream.
     /^reference\/operations\/(backup\/(backup|restore)|daemon\/(components|transports)|home\/(home|key-and-genesis|start-file))\.ts$/,
     // Temporary folders, and `.state/`.

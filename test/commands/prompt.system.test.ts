@@ -19,6 +19,7 @@ const typing = (keys: string) => {
 it('is what was typed, and nothing where that was nothing', async () => {
   expect(await typing('open sesame\r')).toBe('open sesame');
   expect(await typing('\r')).toBeUndefined();
+  expect(await typing('\u0004'), 'Ctrl-D').toBeUndefined();
 });
 
 it('ends the command where Ctrl-C was typed', async () => {

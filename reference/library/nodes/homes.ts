@@ -16,6 +16,7 @@ import {
   writeNetwork,
 } from '#reference/operations/home/key-and-genesis.ts';
 import { readNamedText } from '#reference/operations/read-input.ts';
+import { quoted } from '#reference/terminal/quoted.ts';
 import { copyJson } from '../copy.ts';
 import { withNodeErrors } from './errors.ts';
 
@@ -73,7 +74,7 @@ export const filesOf = async (
   if (passphrase !== '' && isPlainKey(await readFile(files.keyPath, 'utf8').catch(() => ''))) {
     throw new Fault(
       'passphrase_wrong',
-      `the key in ${files.keyPath} is not sealed: leave the passphrase out, or make a new home with it`,
+      `the key in ${files.keyPath} is not sealed: leave the passphrase out, or seal the key with "npm run node passphrase data ${quoted(files.directory)}"`,
     );
   }
   return { ...files, passphrase };

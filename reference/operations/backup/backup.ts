@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { SNAPSHOT_BYTES_MAX } from '#contracts/snapshot.ts';
 import { leftOvers, writeFileDurably } from '#reference/host/durable-file.ts';
-import { keyFileText, readKeyFile } from '#reference/host/key-file.ts';
+import { keyFileText } from '#reference/host/key-file.ts';
 import { openStore } from '#reference/host/level-store.ts';
 import { checkOutput, hasContent, notWritten } from '#reference/host/output-file.ts';
 import { hasStore } from '#reference/host/store-folder.ts';
@@ -13,11 +13,13 @@ import { readRegular } from '#reference/host/regular-file.ts';
 import { storeLines } from '#reference/host/store-lines.ts';
 import { callNode, readStore, type Control } from '../serving/client.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
+import { printWarning } from '#reference/terminal/print.ts';
 import { counted } from '#reference/terminal/text.ts';
 import { openNode, runningOr } from '../ask.ts';
 import type { Home } from '../home/home.ts';
-import { newPassphrase } from '../home/key-and-genesis.ts';
+import { newPassphrase, plainSeed } from '../home/passphrases.ts';
 import { START_FILE } from '../home/start-file.ts';
+import { passphraseVariable, tryPassphrase, type Tried } from '../home/unused-passphrase.ts';
 import {
   BACKUP,
   FILES,
@@ -57,13 +59,6 @@ const sourceOfStopped = async ({ storePath }: Home): Promise<Source> => {
   const format = JSON.parse(store.get('format') ?? '{}') as Pick<Source, 'network' | 'owner'>;
   return { ...format, lines: storeLines(store), close: () => store.close() };
 };
-
-/** The seed of a plain key; undefined of a sealed one. */
-const plainSeed = async ({ keyPath }: Home): Promise<Uint8Array | undefined> =>
-  readKeyFile(keyPath).catch((error: unknown) => {
-    if (error instanceof Fault && error.code === 'passphrase_wrong') return undefined;
-    throw error;
-  });
 
 const readIfThere = (path: string): Promise<Buffer | undefined> =>
   readRegular(path, SNAPSHOT_BYTES_MAX).catch((error: unknown) => {
@@ -146,6 +141,20 @@ async function* unlessStopped(
   signal.throwIfAborted();
 }
 
+/** Warns if the environment gives a passphrase that the key in the backup does not have. */
+const warnOfPassphrase = (isSealed: boolean, { problem }: Tried): void => {
+  const variable = passphraseVariable();
+  if (problem !== undefined) {
+    printWarning(
+      `${problem}. The key is sealed already, and the backup keeps its present passphrase. Correct the variable. To change the passphrase, unset the variable and type: npm run node passphrase`,
+    );
+  } else if (!isSealed && variable !== undefined) {
+    printWarning(
+      `${variable} has no effect, so the key in the backup is not encrypted. Add the word "sealed" to encrypt it`,
+    );
+  }
+};
+
 export interface Made extends Header {
   readonly file: string;
   readonly bytes: number;
@@ -153,7 +162,10 @@ export interface Made extends Header {
   readonly replaced: boolean;
 }
 
-/** Copies a home into a file; undefined where Ctrl-C came first. With `sealed` the copy of the key has a passphrase. */
+/**
+ * Copies a home into a file; undefined where Ctrl-C came first. With `sealed` the copy of the key has a passphrase. A
+ * sealed key keeps its own. A wrong one is only warned of, because a nightly job must still make its backup.
+ */
 export const backup = async (
   home: Home,
   file: string,
@@ -171,6 +183,7 @@ export const backup = async (
     const passphrase = await newPassphrase('the key in the backup');
     files.set('key.json', Buffer.from(await keyFileText(seed, { passphrase })));
   }
+  const tried: Tried = seed ? { seed } : await tryPassphrase(home);
   const source = await runningOr(home, sourceOfRunning, () => sourceOfStopped(home));
   // Ctrl-C must not leave a half of the file: the key is in its first lines. A second one ends the process.
   const stop = new AbortController();
@@ -179,7 +192,7 @@ export const backup = async (
   try {
     const header = {
       network: source.network ?? null,
-      owner: source.owner ?? (seed ? createSigner(seed).did : null),
+      owner: source.owner ?? (tried.seed ? createSigner(tried.seed).did : null),
       createdAt: new Date().toISOString(),
     };
     const { path, older } = target;
@@ -188,7 +201,7 @@ export const backup = async (
     }
     const bytes = packBackup(header, [...files], source.lines, startFile?.toString());
     const beforeNamed = async (newer: string): Promise<void> => {
-      // Without a store, the owner of a sealed key is unknown.
+      // Without a store, the owner of a sealed key is unknown, unless its passphrase is given.
       const isSameOwner = header.owner !== null && header.owner === older?.owner;
       const loss = older && (await lossBy(path, newer, isSameOwner));
       if (loss) throw new Fault('usage', `${file} ${loss}: keep it, and choose another name`);
@@ -200,6 +213,7 @@ export const backup = async (
     // Halves that a power cut or kill -9 left have the key in them.
     for (const half of await leftOvers(path).catch(() => [])) await rm(half, { force: true });
     const { size } = await stat(path);
+    warnOfPassphrase(isSealed, tried);
     return { file, bytes: size, ...header, key: isSealed ? 'sealed' : 'plain', replaced };
   } catch (error) {
     if (stop.signal.aborted) return undefined;

@@ -16,10 +16,12 @@ import { isPlainKey } from '#reference/host/key-file.ts';
 import { openStore } from '#reference/host/level-store.ts';
 import { isOpenToOthers } from '#reference/host/private-file.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
+import { printWarning } from '#reference/terminal/print.ts';
 import { commandLines } from '../command-lines.ts';
 import { openOffline } from '../daemon/daemon.ts';
 import { GIT_IGNORE, hideFromGit, makeDirectory, type Home } from '../home/home.ts';
 import { START_FILE } from '../home/start-file.ts';
+import { tryPassphrase, warnIfUnsealed } from '../home/unused-passphrase.ts';
 import { councilWaitLine } from '../phrases.ts';
 import { FILES, readBackup, type FileName, type Header } from './format.ts';
 
@@ -109,6 +111,16 @@ const refuseOpenKey = async (file: string, { directory, restoringPath }: Home): 
   );
 };
 
+/** Warns if the environment gives a passphrase that the restored key does not have. */
+const warnOfPassphrase = async (home: Home, isPlain: boolean): Promise<void> => {
+  if (isPlain) return warnIfUnsealed(home);
+  const { problem } = await tryPassphrase(home);
+  if (problem === undefined) return;
+  printWarning(
+    `${problem}. The key keeps the passphrase that it has in the backup: give that one to start the node`,
+  );
+};
+
 export type Restored = Header & { readonly directory: string };
 
 /** Makes a home from the backup in a file. */
@@ -121,6 +133,7 @@ export const restore = async (home: Home, file: string): Promise<Restored> => {
   await prepare(home);
   if (isPlain) await refuseOpenKey(file, home);
   const header = await unpack(file, home);
+  await warnOfPassphrase(home, isPlain);
   return { ...header, directory: home.directory };
 };
 

@@ -1,13 +1,15 @@
-/** A home at a terminal: `init` and `claim`. */
+/** A home at a terminal: `init`, `passphrase` and `claim`. */
 import { Fault } from '#contracts/faults.ts';
 import { accepted } from '#contracts/outcome.ts';
 import { printWarning } from '#reference/terminal/print.ts';
 import { pairs, quoted } from '#reference/terminal/text.ts';
 import type { OptionSpec } from '#reference/terminal/words.ts';
 import { ask } from '../ask.ts';
+import { backingUp } from '../backup/advice.ts';
 import { someOf } from '../people.ts';
 import { show, subcommand } from '../subcommand.ts';
 import type { Founded } from './membership.ts';
+import type { Sealed } from './seal.ts';
 
 export const sealedWord: OptionSpec = {
   sealed: { summary: 'encrypts the new key with a passphrase' },
@@ -51,12 +53,10 @@ export const proposing = (did: string, name = 'NAME'): string =>
 export const copiedKeyLine = (directory: string): string =>
   `this key was not made in this directory, and may have signed before. So your node signs nothing until a peer has answered. If the key has signed nothing in this network: npm run node claim data ${quoted(directory)}`;
 
-const printFounded = ({
-  spelled = [],
-  unnamed = [],
-  isKeyCopied,
-  ...made
-}: Founded): readonly string[] => {
+const printFounded = (
+  { spelled = [], unnamed = [], isKeyCopied, ...made }: Founded,
+  isOnlySteward: boolean,
+): readonly string[] => {
   const data = quoted(made.directory);
   if (made.network === undefined) {
     return [
@@ -76,6 +76,12 @@ const printFounded = ({
         ]
       : []),
     ...(isKeyCopied ? [copiedKeyLine(made.directory)] : []),
+    ...(isOnlySteward
+      ? [
+          'you are the only steward: without this key, no decision can ever be made again',
+          `make a backup, and store it on another machine: ${backingUp(made.directory)}`,
+        ]
+      : []),
     `next: start your node: npm run node start data ${data}`,
     `to let the others join, send them what this prints: npm run node invite data ${data}`,
   ];
@@ -104,7 +110,35 @@ export const init = subcommand({
       printWarning('"members" lists nobody, so you are the only member');
     }
     const membership = await import('./membership.ts');
-    return show(accepted(await membership.init(home, values)), args, printFounded);
+    const founded = await membership.init(home, values);
+    const isOnlySteward = await membership.isOnlySteward(home, founded);
+    return show(accepted(founded), args, (shown) => printFounded(shown, isOnlySteward));
+  },
+});
+
+const printSealed = ({ did, directory, wasSealed }: Sealed): readonly string[] => [
+  ...pairs({ did, directory }),
+  wasSealed ? 'The key has its new passphrase.' : 'The key is now sealed with your passphrase.',
+  'A running node goes on, and needs this passphrase at its next start. For a service, put it in the file that MURMURATION_PASSPHRASE_FILE names.',
+  wasSealed
+    ? 'Older backups keep the old passphrase. Delete them after you have made a new one.'
+    : 'Older backups keep the unencrypted key, unless you made them with "sealed". Delete them after you have made a new one.',
+  `next: ${backingUp(directory)}`,
+];
+
+export const passphrase = subcommand({
+  summary: 'encrypts the key, or changes its passphrase',
+  // The usual refusal of a further word would print the passphrase.
+  restMax: 64,
+  async run(home, args) {
+    if (args.rest.length > 0) {
+      throw new Fault(
+        'usage',
+        'passphrase: expected only "data DIR" or "json". The command asks for the passphrase, because other users can read a command line',
+      );
+    }
+    const { sealKey } = await import('./seal.ts');
+    return show(accepted(await sealKey(home)), args, printSealed);
   },
 });
 

@@ -24,14 +24,13 @@ import { isNewStore } from '#reference/node/durable/store-identity.ts';
 import { networkText, readNetwork } from '#reference/node/genesis.ts';
 import { decodeDid } from '#reference/layers/records/did.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
-import { typedPath } from '#reference/terminal/path.ts';
 import { quoted } from '#reference/terminal/text.ts';
-import { fromRoot } from '#start/working-folder.mjs';
 import { warnOfOddText } from '../odd-text.ts';
-import { readNamed } from '../read-input.ts';
 import { hideFromGit, makeDirectory, type Home } from './home.ts';
 import { hasDataOfKey, lostKey } from './lost-key.ts';
+import { newPassphrase, passphrase, passphrases, readSeed } from './passphrases.ts';
 import { askSecret } from './prompt.ts';
+import { warnIfUnsealed } from './unused-passphrase.ts';
 
 /** What to type next where there is no network. */
 const hintFor = ({ directory }: Home): string => {
@@ -42,46 +41,6 @@ const hintFor = ({ directory }: Home): string => {
 /** Content and DIDs without a network: for reading a key or a genesis. */
 export const contentLayer = (): Content => createContent();
 export const publicKeyOf: Records['publicKey'] = decodeDid;
-
-/** More than anybody types. */
-const PASSPHRASE_BYTES_MAX = 65_536;
-
-/**
- * The passphrase that a program gave with the home, or MURMURATION_PASSPHRASE, or the file that
- * MURMURATION_PASSPHRASE_FILE names. A file gives several to try:
- *   - its text without a byte-order mark
- *   - the text that released versions read there, because they sealed keys with it
- *   - its text without the blank lines and spaces at the end, and in the encoding of Windows if it is no UTF-8
- */
-const passphrases = async (home?: Home): Promise<readonly string[]> => {
-  if (home?.passphrase !== undefined) return home.passphrase === '' ? [] : [home.passphrase];
-  const given = process.env['MURMURATION_PASSPHRASE'];
-  const path = process.env['MURMURATION_PASSPHRASE_FILE'];
-  if (given !== undefined) return [given];
-  if (path === undefined) return [];
-  const file = existsSync(path) ? path : (fromRoot(path) ?? typedPath(path));
-  const bytes = await readNamed(file, PASSPHRASE_BYTES_MAX).catch((error: unknown) => {
-    throw new Fault('key_unreadable', `the passphrase file ${path}: ${messageOf(error)}`);
-  });
-  const texts = [unmarked(bytes), bytes].map((each) => each.toString().replace(/\r?\n$/, ''));
-  const encoding = isUtf8(bytes) ? 'utf-8' : 'windows-1252';
-  return [...new Set([...texts, new TextDecoder(encoding).decode(unmarked(bytes)).trimEnd()])];
-};
-
-const passphrase = async (home?: Home): Promise<string | undefined> => (await passphrases(home))[0];
-
-/** The seed of a key. Each passphrase is tried in turn. */
-const readSeed = async (
-  path: string,
-  [secret, ...others]: readonly string[],
-): Promise<Uint8Array> => {
-  const options = secret === undefined ? {} : { passphrase: secret };
-  return readKeyFile(path, options).catch((error: unknown) => {
-    const isWrong = error instanceof Fault && error.code === 'passphrase_wrong';
-    if (isWrong && others.length > 0) return readSeed(path, others);
-    throw error;
-  });
-};
 
 const unfinished = ({ directory }: Home): Fault =>
   new Fault(
@@ -118,23 +77,6 @@ export const readIdentity = async (home: Home): Promise<{ seed: Uint8Array; sign
   // Released versions made homes without it.
   await hideFromGit(home);
   return { seed, signer: createSigner(seed) };
-};
-
-/** From the environment, or asks a person twice: a slip of the hand must not seal a key for good. */
-export const newPassphrase = async (what: string): Promise<string> => {
-  const given = await passphrase();
-  if (given !== undefined) return given;
-  const first = await askSecret(`passphrase for ${what}: `);
-  if (first === undefined) {
-    throw new Fault(
-      'usage',
-      '"sealed" asks for a passphrase at a terminal; elsewhere set MURMURATION_PASSPHRASE',
-    );
-  }
-  if (first !== (await askSecret('the same again: '))) {
-    throw new Fault('usage', 'the two passphrases differ: nothing was made');
-  }
-  return first;
 };
 
 /** The Fault for a file of a home that the system cannot write. */
@@ -193,8 +135,14 @@ export const ensureIdentity = async (
   await makeDirectory(home);
   try {
     const { did } = (await readIdentity(home)).signer;
-    if (!sealed) return { did, created: false };
-    throw new Fault('usage', `${home.keyPath} is there already: "sealed" is for a new key`);
+    if (sealed) {
+      throw new Fault(
+        'usage',
+        `${home.keyPath} is there already: "sealed" is for a new key, so leave it out. To set or change the passphrase of this key: npm run node passphrase`,
+      );
+    }
+    await warnIfUnsealed(home);
+    return { did, created: false };
   } catch (error) {
     if (!(error instanceof Fault && error.code === 'key_missing')) throw error;
     if (await hasDataOfKey(home)) throw error;

@@ -9,7 +9,13 @@ import { ask } from '../ask.ts';
 import { foundNetwork } from './found.ts';
 import type { Home } from './home.ts';
 import { membersText } from './members.ts';
-import { ensureIdentity, isOldKey, publicKeyOf, writeNetwork } from './key-and-genesis.ts';
+import {
+  ensureIdentity,
+  isOldKey,
+  publicKeyOf,
+  readHomeNetwork,
+  writeNetwork,
+} from './key-and-genesis.ts';
 import { spelledPlainly } from './spelling.ts';
 
 export interface Founded {
@@ -50,6 +56,11 @@ const spell = async (home: Home, spellings: Spellings): Promise<void> => {
     );
   });
 };
+
+/** Whether a network was founded with this key as its only steward. */
+export const isOnlySteward = async (home: Home, { did, network }: Founded): Promise<boolean> =>
+  network !== undefined &&
+  (await readHomeNetwork(home)).genesis.stewards.every((steward) => steward === did);
 
 /** Makes a key where none is, and founds a cooperative if the words name a network. */
 export const init = async (home: Home, words: ReadonlyMap<string, string>): Promise<Founded> => {

@@ -1,7 +1,7 @@
 /** The pages on commands and their JSON agree with the answers of real commands. */
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { Json } from '#contracts/identifiers.ts';
 import { subcommands } from '#reference/commands/node.ts';
 import type { Founded } from '#reference/operations/home/membership.ts';
@@ -216,6 +216,8 @@ describe('with real commands', () => {
       cpSync(join(root, 'bob/key.json'), join(root, home, 'key.json'));
     await ask('joins', 'join ./alice/network.json');
     await ask('founds', 'init network other');
+    vi.stubEnv('MURMURATION_NEW_PASSPHRASE', 'open sesame');
+    await ask('founds', 'passphrase').finally(() => vi.unstubAllEnvs());
     places.set('ENTRY', (await ask<ResultOf<'ledger.pay'>>('bob', 'pay alice 2 €')).id);
     await ask('bob', 'export ./bob.jsonl');
     await ask('alice', 'import ./bob.jsonl');
