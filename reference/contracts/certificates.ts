@@ -371,6 +371,11 @@ export interface NodeCouncil {
   wasLent(account: Did, currency: string): boolean;
   /** Every replaced key, in the order of the certificates. */
   replacements(): readonly ReplacementView[];
+  /**
+   * The key under which the member of a replaced key goes on; undefined for any other key. The answer does not wait
+   * until this node has accepted the certificate.
+   */
+  successorOf(account: Did): Did | undefined;
   /** An account and the keys that it replaces, the newest first. */
   keysOf(account: Did): readonly Did[];
   /** The notice in a decision. Undefined if the decision is not a notice. */

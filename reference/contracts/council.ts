@@ -111,6 +111,7 @@ export interface Succession {
    */
   genesis(): Genesis;
   views(): readonly ReplacementView[];
+  successorOf: NodeCouncil['successorOf'];
   keysOf: NodeCouncil['keysOf'];
   noticeIn: NodeCouncil['noticeIn'];
   promised: NodeCouncil['promised'];

@@ -145,8 +145,8 @@ export interface NodeTags {
 /** Why a note was not signed. */
 export type PublishStatus = 'topic_reserved' | 'topic_unknown' | 'not_permitted';
 
-/** Why a payment was not signed. */
-export type PaymentStatus = 'currency_unknown' | Exclude<LedgerStatus, 'accepted'>;
+/** Why a payment was not signed. `key_replaced`: the stewards have replaced the key of this node. */
+export type PaymentStatus = 'currency_unknown' | 'key_replaced' | Exclude<LedgerStatus, 'accepted'>;
 
 /** Why a dispute was not signed. */
 export type DisputeStatus = Exclude<LedgerStatus, 'accepted'>;
@@ -167,8 +167,11 @@ export type ReleaseStatus = (typeof RELEASE_STATUSES)[number];
  * no balance.
  */
 export interface NodeQuarantine {
-  /** All items, newest first. */
-  list(): readonly QuarantineRecord[];
+  /**
+   * The items, newest first. A record can begin to count, as when the stewards choose its branch. Its item is then
+   * listed only with `withCounting`, and `get`, `release` and `drop` still find it.
+   */
+  list(withCounting?: boolean): readonly QuarantineRecord[];
   get(key: string): QuarantineRecord | undefined;
   /**
    * Judges an item again, and removes it from quarantine if its record counts now. If two calls release the same item

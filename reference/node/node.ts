@@ -238,12 +238,12 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     ledger,
     council,
     peers,
-    quarantined: () => quarantine.count(host.now()),
+    quarantined: () => merges.quarantine.list().length,
     quotaLeft: (peer) => byteQuotas.left(host.monotonic(), peer),
   });
   const decisions = createDecisions({ founding: network.genesis, ledger, council, gossips });
   const { write, performAndWait } = effectRunner;
-  const merges = createNodeQuarantine({ quarantine, host, gossips, write, performAndWait });
+  const merges = createNodeQuarantine({ quarantine, ledger, host, gossips, write, performAndWait });
   const importRecords = createImporting({
     host,
     gossips,

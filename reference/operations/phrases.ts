@@ -110,6 +110,8 @@ interface Noted {
   readonly disputed?: boolean | undefined;
   /** Whether the author has frozen the account. */
   readonly frozen?: boolean | undefined;
+  /** Whether its key was replaced, and the balance that moved to the new key does not include it. */
+  readonly unmoved?: boolean | undefined;
   readonly unconfirmed?: boolean | undefined;
   readonly estimate?: number | null;
 }
@@ -123,6 +125,7 @@ export const noteOf = ({
   refunds,
   disputed,
   frozen,
+  unmoved,
   unconfirmed,
   estimate,
 }: Noted): string =>
@@ -130,6 +133,7 @@ export const noteOf = ({
     kind === 'ruling' && 'decided by the stewards',
     refunds && `gives back ${brief(refunds)}`,
     disputed && 'disputed',
+    unmoved && 'paid by a replaced key, and not in the moved balance',
     unconfirmed && 'unconfirmed',
     status !== 'accepted' && `does not count: ${status.replaceAll('_', ' ')}`,
     status === 'accepted' &&

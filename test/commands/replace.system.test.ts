@@ -105,6 +105,54 @@ describe('the new key', () => {
   });
 });
 
+it('a laptop that turns up again: the printed advice stops its key, and moves what it has paid', async () => {
+  const [ines, laptop, spare] = [temporary(), temporary(), temporary()];
+  const at =
+    (home) =>
+    (...words) =>
+      inProcess(...words, 'data', home);
+  const carry = async (from, to) => {
+    await at(from)('export', join(from, 'books'));
+    expect((await at(to)('import', join(from, 'books'))).code).toBe(0);
+  };
+  const follow = (text) =>
+    inProcess(...text.split('npm run node ').at(-1).split('\n')[0].split(' '));
+  await at(ines)(
+    'init',
+    'network',
+    'lane',
+    'name',
+    'ines',
+    'members',
+    `otto=${await didOf(laptop)}`,
+  );
+  await at(laptop)('join', join(ines, 'network.json'));
+  await at(laptop)('pay', 'ines', '6');
+  await at(ines)('council', 'propose', 'replace', 'otto', 'by', await didOf(spare));
+  await carry(ines, laptop);
+  await carry(laptop, ines);
+
+  const refused = await at(laptop)('pay', 'ines', '3', 'anyway');
+  expect(refused).toEqual(refusal(1, 'key_replaced', /freeze account/));
+  expect((await follow(refused.err)).out).toContain('have replaced this key already');
+  await carry(laptop, ines);
+  const told = /otto's replaced key has paid 6\.00 hours to ines/;
+  for (const words of [['status'], ['balances'], ['council', 'status']]) {
+    expect((await at(ines)(...words)).out).toMatch(told);
+  }
+  const { out: history } = await at(ines)('history', 'all');
+  expect(history).toContain('not in the moved balance');
+  // One entry of the freeze does not count.
+  expect(history).toMatch(/: 3 entries\n[^]*\n2 of them are provisional: they are in the balances/);
+
+  expect((await follow((await at(ines)('council', 'status')).out)).out).toContain(
+    'otto takes over the balance',
+  );
+  const { out } = await at(ines)('balances');
+  expect(out).toMatch(/otto +-6\.00/);
+  expect(out).not.toMatch(told);
+});
+
 describe('freeze', () => {
   it('asks for the word that confirms it, and stops the account', async () => {
     expect(await ask('freeze')).toEqual(refusal(64, 'usage', /npm run node freeze account/));

@@ -73,7 +73,9 @@ it('requests pass through a member, and only the proposed keys get a name and cr
   expect(await admit(print(2))).toMatchObject({ status: 'nothing_new' });
   expect(await admit(print(4))).toMatchObject({
     status: 'name_needed',
-    reason: expect.not.stringContaining('replace'),
+    reason: expect.stringMatching(
+      /propose member FINGERPRINT name NAME.*replace ben by FINGERPRINT$/,
+    ),
   });
 });
 
@@ -101,6 +103,33 @@ it('a name that is the fingerprint of another key means neither', async () => {
   expect(
     await ask(ann, 'propose', { kind: 'member', account: print(3), name: 'zoe' }),
   ).toMatchObject({ status: 'person_ambiguous' });
+});
+
+it('a key that wishes the name of a member replaces it by a fingerprint that no advice has', async () => {
+  const { at, ask, admit, print, propose, wait } = await gather(['BEN', 'emil']);
+  const old = at(ben).did;
+  const advice = [
+    waitingLines(waitingList(at(ann)))
+      .slice(3)
+      .join('\n'),
+    (await admit(print(2))).reason.replace(print(2), ''),
+    (await ask(ann, 'propose', { kind: 'member', account: print(2), name: 'ben' })).reason,
+  ];
+  for (const text of advice) {
+    expect(text).toMatch(/Anybody can wish this name, and a replacement cannot be undone/);
+    expect(text).toMatch(/council propose replace ben by FINGERPRINT$/);
+    expect(text).not.toContain(print(2).slice(-8));
+  }
+  const replace = (account) => ask(ann, 'propose', { kind: 'replace', replaces: 'ben', account });
+  expect((await replace('FINGERPRINT')).reason).toMatch(/^in place of FINGERPRINT/);
+  expect(await replace('emil')).toMatchObject({ status: 'person_unknown' });
+  expect(await replace(print(2))).toMatchObject({ ok: true });
+  await propose(ann, { kind: 'grant', accounts: [print(3)] });
+  await propose(ann, { kind: 'stewards', stewards: ['ann', print(3)], quorum: 2 });
+  await wait();
+  expect(at(ann).council.successorOf(old)).toBe(at(2).did);
+  expect(at(ann).credit(TOPIC, at(3).did).limit).toBe(10_000n);
+  expect(at(ann).council.view().office.stewards).toContain(at(3).did);
 });
 
 it('a changed wish, or a text that is no name, needs a name from the steward', async () => {

@@ -28,7 +28,7 @@ import {
 } from './replacements.ts';
 
 export interface SuccessionOptions extends Omit<CouncilLayerOptions, 'swarm'> {
-  readonly chain: Pick<Council, 'proposal' | 'office'>;
+  readonly chain: Pick<Council, 'proposal' | 'office' | 'certificates'>;
   /** The certificates that this node has accepted. The list grows. */
   readonly certificates: readonly Certified[];
   readonly checkpoint: NodeCouncil['checkpoint'];
@@ -205,6 +205,14 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
     noticeIn: facts.noticeIn,
     notice: facts.notice,
     isRespelling: facts.isRespelling,
+    successorOf(account) {
+      if (facts.replacements().has(account)) return facts.newest(account);
+      for (const { proposal } of chain.certificates(certificates.length)) {
+        const fact = facts.noticeIn(proposal.body.decision)?.fact;
+        if (fact && 'replaces' in fact && fact.replaces === account) return fact.account;
+      }
+      return undefined;
+    },
     keysOf: (account) => keysBehind(account, [...facts.replacements().values()]),
     promised: () => promisedBy(facts.promises()),
     wasLent: (account, currency) => credits.in(currency).has(facts.newest(account)),

@@ -37,6 +37,7 @@ type Untimely =
   | 'nothing_to_refund'
   | 'paid_already'
   | 'key_forked'
+  | 'key_replaced'
   | 'refunded_already'
   | 'ruled_already'
   | 'ruling_above_entry'

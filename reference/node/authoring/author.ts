@@ -20,6 +20,7 @@ import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import {
   asJson,
   linksOf,
+  netsOf,
   type EntryBody,
   type EntryLine,
   type RecordBodies,
@@ -51,6 +52,8 @@ export interface AuthorOptions {
   /** The end of the own chain in a topic that forgets. */
   readonly ownTip: (topic: Topic) => OwnTip | undefined;
   readonly trust: Pick<Trust, 'mayPublish'>;
+  /** Whether the stewards have replaced the key of this node. */
+  readonly isReplaced: () => boolean;
   readonly commandLines: CommandLines;
 }
 
@@ -80,7 +83,7 @@ export interface Author {
 
 export const createAuthor = (options: AuthorOptions): Author => {
   const { host, timestampFor, network, signer, records, unsigned, gossips, ledger } = options;
-  const { read, ownTip, trust, commandLines } = options;
+  const { read, ownTip, trust, isReplaced, commandLines } = options;
 
   const enter: Author['enter'] = (currency, body) => {
     const topic = ledgerTopic(currency);
@@ -88,8 +91,17 @@ export const createAuthor = (options: AuthorOptions): Author => {
       const open = [...gossips.keys()].filter(isLedger).map(currencyIn);
       return refused('currency_unknown', `expected one of ${open.join(', ')}, got ${currency}`);
     }
+    // The ledger would accept the payment, but the credit of this key belongs to the new one.
+    if (isReplaced() && !isStopped(topic) && (netsOf(body.accounts).get(signer.did) ?? 0n) < 0n) {
+      return refused('key_replaced', 'the stewards have replaced this key, so it pays no more');
+    }
     return signIfAccepted('icn/entry/1', topic, body);
   };
+
+  /** Whether the own chain has a fork that the council has not decided. */
+  const isStopped = (topic: Topic): boolean =>
+    gossipOf(gossips, topic).knowledge.forked().includes(signer.did) &&
+    settledEnd(topic) === undefined;
 
   /** Signs and publishes a record of a ledger, if the own ledger accepts it. */
   const signIfAccepted = <Kind extends RecordKind>(
@@ -101,11 +113,8 @@ export const createAuthor = (options: AuthorOptions): Author => {
     if ((gossip.waiting().own ?? 0) > 0) {
       return refused('sequence_conflict', ownWaitsReason(commandLines));
     }
-    const end = settledEnd(topic);
-    if (end === undefined && gossip.knowledge.forked().includes(signer.did)) {
-      return refused('sequence_conflict', ownForkReason(commandLines));
-    }
-    const links = linksFor(gossip.knowledge, signer.did, read, end);
+    if (isStopped(topic)) return refused('sequence_conflict', ownForkReason(commandLines));
+    const links = linksFor(gossip.knowledge, signer.did, read, settledEnd(topic));
     const record = sign(kind, topic, { ...links, ...grantFor(kind, topic, links) }, body);
     const { status, reason } = ledger.judge(record);
     return status === 'accepted' ? accepted(publish(record)) : refused(status, reason);

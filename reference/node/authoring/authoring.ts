@@ -155,6 +155,7 @@ export const createAuthoring = (options: AuthoringOptions): Authoring => {
     read,
     ownTip: store.ownTip,
     trust,
+    isReplaced: () => council.succession.successorOf(self) !== undefined,
     commandLines,
   });
   const { perform, performAndWait } = effectRunner;

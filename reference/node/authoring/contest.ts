@@ -55,8 +55,9 @@ export const createContests = (options: ContestsOptions): Contests => {
     }
     const entered = await publish(topic, () => author.enter(currencyIn(topic), nothing));
     if (entered.ok) return file(topic, entered.value, reason);
-    const status = entered.status === 'currency_unknown' ? 'unauthorised' : entered.status;
-    return refused(status, entered.reason);
+    const { status } = entered;
+    const isOfPayments = status === 'currency_unknown' || status === 'key_replaced';
+    return refused(isOfPayments ? 'unauthorised' : status, entered.reason);
   };
 
   /** Whether the entry counts. Then a dispute is refused only for the two reasons that `contest` avoids. */

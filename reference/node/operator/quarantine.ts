@@ -8,6 +8,7 @@
 import type { Effect } from '#contracts/effects.ts';
 import type { DurableStore, Host, Write } from '#contracts/host.ts';
 import type { Topic } from '#contracts/identifiers.ts';
+import type { Ledger } from '#contracts/ledger.ts';
 import type { Node, NodeQuarantine, ReleaseStatus } from '#contracts/node.ts';
 import { accepted, refused, type Refused } from '#contracts/outcome.ts';
 import type { Quarantine, QuarantineItem, Review } from '#contracts/quarantine.ts';
@@ -16,6 +17,7 @@ import type { Gossips } from '../topics/gossips.ts';
 
 export interface NodeQuarantineOptions {
   readonly quarantine: Quarantine;
+  readonly ledger: Pick<Ledger, 'verdict' | 'standing'>;
   readonly host: Pick<Host, 'now' | 'monotonic'>;
   readonly gossips: Gossips;
   /** Resolves when the writes are durable. */
@@ -39,9 +41,13 @@ export const restoreQuarantine = async (
 export const createNodeQuarantine = (
   options: NodeQuarantineOptions,
 ): Pick<Node, 'mergeReport' | 'quarantine'> => {
-  const { quarantine, host, gossips, write, performAndWait } = options;
+  const { quarantine, ledger, host, gossips, write, performAndWait } = options;
   /** Keys of items that are being released. */
   const underWay = new Set<string>();
+
+  /** A forgery does not count, even if it has the id of a record that does. */
+  const counts = ({ id, proven }: QuarantineItem): boolean =>
+    proven && ledger.verdict(id)?.status === 'accepted' && ledger.standing(id) === 'stands';
 
   /** Offers a record to its topic. */
   const offer = async (record: SignedRecord): Promise<void> => {
@@ -81,7 +87,8 @@ export const createNodeQuarantine = (
   return {
     mergeReport: () => quarantine.lastDecision(),
     quarantine: {
-      list: () => quarantine.list(host.now()),
+      list: (withCounting = false) =>
+        quarantine.list(host.now()).filter((item) => withCounting || !counts(item)),
       get: (key) => quarantine.get(host.now(), key),
       release,
       async drop(key) {

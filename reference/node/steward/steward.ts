@@ -157,6 +157,7 @@ export const createSteward = (options: StewardOptions): Steward => {
     openReplacements: eligibility.openFor,
     motionsOf: ordering.motionsOf,
     replacements: succession.views,
+    successorOf: succession.successorOf,
     keysOf: succession.keysOf,
     noticeIn: succession.noticeIn,
     promised: succession.promised,

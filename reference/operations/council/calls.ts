@@ -5,7 +5,7 @@ import type { Node } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
 import { nameOf } from '../people.ts';
 import { short } from '../phrases.ts';
-import { gist } from './decisions.ts';
+import { gist } from './gist.ts';
 import { leftToPerson, splitBy } from './votes.ts';
 
 /** Proposals of others for which this node does not vote by itself. */

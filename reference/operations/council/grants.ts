@@ -10,16 +10,13 @@ import type { Currency, Grant } from '#contracts/genesis.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
-import { formatAmount, parseAmount } from '../amounts.ts';
+import { parseAmount } from '../amounts.ts';
 import { defaultTerms, presentTermsIn } from '../credit/defaults.ts';
 import { NO_END, termsOf, type Terms } from '../credit/leases.ts';
 import { limitChanges, limitLines } from '../credit/limit-changes.ts';
 import { nameOf, someOf } from '../people.ts';
 import { people, peopleIn, currency, currencyOf } from '../method.ts';
 import { memberOf } from './member.ts';
-
-/** Leases of one decision that its gist names; of the others it says how many. */
-const LEASES_NAMED = 3;
 
 const amount = z.string().max(64);
 /** What a member may owe at first, and at most. */
@@ -113,30 +110,4 @@ export const grantLimitLines = (node: Node, { grants }: GrantDecision): readonly
   const unchanged = changes.flatMap(({ name, isRaised }) => (isRaised ? [] : name));
   const warning = `warning: this grant changes nothing for ${someOf(unchanged)}. The highest grant that has not ended counts, and nobody can lower a limit`;
   return unchanged.length > 0 ? [...lines, warning] : lines;
-};
-
-/** What somebody with this credit may owe, in a few words. */
-export const creditWords = (
-  node: Node,
-  { currency, baseline, cap }: PromisedCredit,
-  added?: Currency,
-): string => {
-  const known = [...node.currencies(), ...(added ? [added] : [])];
-  // A steward may name a currency that is none: then minor units are all there is to say.
-  const decimals = known.find(({ name }) => name === currency)?.decimals ?? 0;
-  const amount = (units: number): string => formatAmount(BigInt(units), decimals);
-  return `${amount(baseline)} ${currency}, at most ${amount(cap)}`;
-};
-
-/** One lease in a few words. */
-const leaseGist = (node: Node, grant: Grant): string => {
-  const { account, untilSequence } = grant;
-  const end = untilSequence === NO_END ? '' : `, up to record ${untilSequence}`;
-  return `${nameOf(account, node.network.genesis)} may owe ${creditWords(node, grant)}${end}`;
-};
-
-export const grantGist = (node: Node, { grants }: GrantDecision): string => {
-  const named = grants.slice(0, LEASES_NAMED).map((grant) => leaseGist(node, grant));
-  const others = grants.length - named.length;
-  return [...named, ...(others > 0 ? [`and ${others} more`] : [])].join('; ');
 };

@@ -2,12 +2,30 @@
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Outcome } from '#contracts/outcome.ts';
+import { isFingerprint, PLACEHOLDER } from '../joining/fingerprint.ts';
+import { keyWith } from '../joining/waiting.ts';
 import { who } from '../method.ts';
 import type { PersonStatus } from '../resolve-person.ts';
 
+/** As `who`, and also the fingerprint of a key that waits. */
+export const keyOf = (node: Node, typed: string, isMeant = false): Outcome<Did, PersonStatus> => {
+  const found = who(node, typed, isMeant);
+  if (!isFingerprint(typed)) return found;
+  const key = keyWith(node, typed);
+  if (found.ok && key.ok && found.value !== key.value) {
+    return refused(
+      'person_ambiguous',
+      `${typed} is the name of one key and the fingerprint of another: type the whole DID`,
+    );
+  }
+  if (key.ok || key.status === 'person_ambiguous') return key;
+  if (found.ok) return found;
+  return typed === PLACEHOLDER ? key : refused(found.status, `${found.reason}; ${key.reason}`);
+};
+
 /** The refusal of a DID that is similar to a known one says how the known one is mended. */
 export const memberOf = (node: Node, typed: string): Outcome<Did, PersonStatus> => {
-  const found = who(node, typed);
+  const found = keyOf(node, typed);
   return !found.ok && found.status === 'person_similar'
     ? refused(found.status, `${found.reason}. If the known DID is the wrong one: npm run node council propose replace NAME by ${typed.trim()}`) // prettier-ignore
     : found;

@@ -11,9 +11,8 @@ import { counted, quoted } from '#reference/terminal/text.ts';
 import { newcomerTerms } from '../credit/defaults.ts';
 import { NO_CREDIT, termsOf } from '../credit/leases.ts';
 import { limitChanges, limitLines } from '../credit/limit-changes.ts';
-import { isFingerprint } from '../joining/fingerprint.ts';
-import { requestsIn } from '../joining/requests.ts';
-import { claimsOf, keyWith } from '../joining/waiting.ts';
+import { replaceAdvice } from '../joining/fingerprint.ts';
+import { claimsOf, waitingList } from '../joining/waiting.ts';
 import { currency, currencyOf, ok, person } from '../method.ts';
 import { personNamed } from '../people.ts';
 import { creditOf, limits } from './grants.ts';
@@ -51,23 +50,8 @@ export const newcomersWish = z.strictObject({
 
 type Claim = Omit<GivenName, 'look'>;
 
-/** A member, or a key that waits. */
-const accountOf = (node: Node, typed: string): ReturnType<typeof memberOf> => {
-  const found = memberOf(node, typed);
-  if (!isFingerprint(typed)) return found;
-  const key = keyWith(node, typed);
-  if (found.ok && key.ok && found.value !== key.value) {
-    return refused(
-      'person_ambiguous',
-      `${typed} is the name of one key and the fingerprint of another: type the whole DID`,
-    );
-  }
-  if (key.ok || key.status === 'person_ambiguous') return key;
-  return found.ok ? found : refused(found.status, `${found.reason}; ${key.reason}`);
-};
-
 const claimOf = (node: Node, { account, name }: z.infer<typeof member>) => {
-  const found = accountOf(node, account);
+  const found = memberOf(node, account);
   if (!found.ok) return found;
   const fault = nameFault(name);
   return fault === undefined
@@ -212,10 +196,11 @@ const withReplacement = <Status extends string>(
   const { genesis } = node.network;
   const known = names.find(({ account, name }) => {
     const owner = personNamed(name, genesis);
-    // Anybody can ask to join, so this advice could hand an account to an impostor.
-    return owner !== undefined && owner !== account && !requestsIn(node).has(account);
+    return owner !== undefined && owner !== account;
   });
-  return known
-    ? refused(refusal.status, `${refusal.reason}. If ${known.name} lost the old key: npm run node council propose replace ${quoted(known.name)} by ${known.account}`) // prettier-ignore
-    : refusal;
+  if (!known) return refusal;
+  const advice = waitingList(node).waiting.some(({ did }) => did === known.account)
+    ? replaceAdvice(known.name).join(' ')
+    : `If ${known.name} lost the old key: npm run node council propose replace ${quoted(known.name)} by ${known.account}`;
+  return refused(refusal.status, `${refusal.reason}. ${advice}`);
 };

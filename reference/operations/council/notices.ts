@@ -5,19 +5,39 @@ import type {
   Fact,
   GivenName,
   Named,
+  PromisedCredit,
+  Replaced,
   Statement,
 } from '#contracts/certificates.ts';
+import type { Currency } from '#contracts/genesis.ts';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { accepted } from '#contracts/outcome.ts';
+import { listed } from '#reference/picture/sentences.ts';
+import { formatAmount } from '../amounts.ts';
+import { unmovedIn } from '../credit/unmoved.ts';
 import { fingerprintOf } from '../joining/fingerprint.ts';
 import { requestsIn } from '../joining/requests.ts';
+import { paymentPhrases } from '../payments/in-words.ts';
 import { nameOf, someOf } from '../people.ts';
-import { creditWords } from './grants.ts';
+import { amountsOf } from '../units.ts';
 import { callToVote } from './votes.ts';
 
+/** What somebody with this credit may owe, in a few words. */
+export const creditWords = (
+  node: Node,
+  { currency, baseline, cap }: PromisedCredit,
+  added?: Currency,
+): string => {
+  const known = [...node.currencies(), ...(added ? [added] : [])];
+  // A steward may name a currency that is none: then minor units are all there is to say.
+  const decimals = known.find(({ name }) => name === currency)?.decimals ?? 0;
+  const amount = (units: number): string => formatAmount(BigInt(units), decimals);
+  return `${amount(baseline)} ${currency}, at most ${amount(cap)}`;
+};
+
 /** A warning for the stewards if the new key has payments of its own, because two joined accounts stay one. */
-export const warningOf = (node: Node, account: Did): string => {
+const warningOf = (node: Node, account: Did): string => {
   const isDecided = node.council.replacements().some((each) => each.account === account);
   const isUsed = node.network.genesis.currencies.some(
     ({ name }) => node.history(ledgerTopic(name), account).length > 0,
@@ -25,22 +45,29 @@ export const warningOf = (node: Node, account: Did): string => {
   return isUsed && !isDecided ? ', which has an account already: both become one for good' : '';
 };
 
-/** What an account is called without this name. */
-const calledElse = (node: Node, { account, name }: GivenName): string =>
+/** Another name of the account, if it has one. */
+const calledElse = (node: Node, { account, name }: GivenName): string | undefined =>
   Object.entries(node.network.genesis.names).find(
     ([other, did]) => did === account && other !== name,
-  )?.[0] ?? `...${account.slice(-8)}`;
+  )?.[0];
 
 const namedGist = (node: Node, { names, credit }: Named): string => {
   if (!credit) {
-    return someOf(names.map((each) => `${calledElse(node, each)} is called ${each.name}`));
+    return someOf(
+      names.map(
+        (each) =>
+          `${calledElse(node, each) ?? `...${each.account.slice(-8)}`} is called ${each.name}`,
+      ),
+    );
   }
   const [verb, each] = names.length === 1 ? ['joins', ''] : ['join', ' each'];
   // A steward who votes must see the key, because another one may have asked for this name.
   const hasRequests = requestsIn(node).size > 0;
-  const people = names.map(({ account, name }) =>
-    hasRequests ? `${name} (${fingerprintOf(account)})` : name,
-  );
+  const people = names.map(({ account, name }, index) => {
+    const other = calledElse(node, names[index]!);
+    if (other !== undefined) return `${name} (also called ${other})`;
+    return hasRequests ? `${name} (${fingerprintOf(account)})` : name;
+  });
   return `${someOf(people)} ${verb}, may owe ${creditWords(node, credit)}${each}`;
 };
 
@@ -51,6 +78,22 @@ const currencyGist = (node: Node, { currency, credit }: CurrencyAdded): string =
   return `a new currency, ${name}${written}: each member may owe ${creditWords(node, credit, currency)}`;
 };
 
+/** What a vote for a replacement would move. A vote for the same replacement again moves what the old key has now. */
+export const replacementGist = (node: Node, fact: Replaced): string => {
+  const { replaces, account } = fact;
+  const { genesis } = node.network;
+  const balance = amountsOf(node, (topic) => node.balances(topic).get(replaces) ?? 0n) || '0';
+  if (!node.council.keysOf(account).includes(replaces)) {
+    return `${factGist(node, fact)}. The name, the credit and the balance of ${balance} move to that key, and this cannot be undone`;
+  }
+  const payments = genesis.currencies
+    .flatMap((currency) => unmovedIn(node, currency))
+    .filter(({ replacement }) => replacement.replaces === replaces)
+    .flatMap(({ currency, records }) => paymentPhrases(node, currency, records));
+  const paid = payments.length > 0 ? `, after it has paid ${listed(payments, Infinity)}` : '';
+  return `${nameOf(account, genesis)} takes over the balance of the replaced key, which is ${balance}${paid}`;
+};
+
 const factGist = (node: Node, fact: Fact): string => {
   if ('names' in fact) return namedGist(node, fact);
   if ('currency' in fact) return currencyGist(node, fact);
@@ -59,12 +102,17 @@ const factGist = (node: Node, fact: Fact): string => {
 };
 
 /** What a notice says, and whether it counts; undefined for every other decision. */
-export const noticeGist = (node: Node, decision: Decision): string | undefined => {
+export const noticeGist = (
+  node: Node,
+  decision: Decision,
+  isCertified: boolean,
+): string | undefined => {
   const notice = node.council.noticeIn(decision);
   if (!notice) return undefined;
   const { body, fact, fault } = notice;
   if (!fact) return `a notice that this version does not know: ${JSON.stringify(body)}`;
-  const gist = factGist(node, fact);
+  const gist =
+    'replaces' in fact && !isCertified ? replacementGist(node, fact) : factGist(node, fact);
   return fault === undefined ? gist : `${gist}. WARNING: ${fault}`;
 };
 

@@ -42,7 +42,7 @@ const proposalWords: OptionSpec = {
     byDefault: 'no end',
   },
   quorum: { value: 'N', summary: 'stewards: votes for a certificate' },
-  by: { value: 'KEY', summary: 'replace: the DID of the new key', isNewer: true },
+  by: { value: 'KEY', summary: 'replace: the fingerprint or DID of the new key', isNewer: true },
 };
 
 /** Words of decisions that released versions do not know. */

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
 import { ok } from '../method.ts';
-import { named } from './decisions.ts';
+import { named } from './gist.ts';
 
 export const reopenWish = z.strictObject({
   /** How many stewards must agree. By default, all. */

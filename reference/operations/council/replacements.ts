@@ -1,16 +1,16 @@
 /** Replaced keys as people speak of them: who goes on under which key, and what is left to do. */
 import * as z from 'zod';
 import type { Decision, ReplacementView } from '#contracts/certificates.ts';
-import { ledgerTopic, type Did, type Topic } from '#contracts/identifiers.ts';
+import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
 import { similarTo } from '../accounts.ts';
-import { formatAmount } from '../amounts.ts';
 import { nameOf } from '../people.ts';
-import { ok, person, who } from '../method.ts';
+import { ok, person } from '../method.ts';
 import { short } from '../phrases.ts';
-import { notFollowed } from '../units.ts';
-import { announce, warningOf } from './notices.ts';
+import { amountsOf, notFollowed } from '../units.ts';
+import { keyOf } from './member.ts';
+import { announce, replacementGist } from './notices.ts';
 
 export const replaceWish = z.strictObject({
   kind: z.literal('replace'),
@@ -18,14 +18,6 @@ export const replaceWish = z.strictObject({
   account: person,
   anyway: z.boolean().optional(),
 });
-
-/** Amounts of an account, one for each currency in which there is something. */
-const amountsOf = (node: Node, unitsOf: (topic: Topic) => bigint): string =>
-  node.network.genesis.currencies
-    .map(({ name, decimals }) => [unitsOf(ledgerTopic(name)), name, decimals] as const)
-    .filter(([units]) => units !== 0n)
-    .map(([units, name, decimals]) => `${formatAmount(units, decimals)} ${name}`)
-    .join(' and ');
 
 /** Whether an account is stopped by a fork that nobody has decided. */
 const isFrozen = (node: Node, topic: Topic, account: Did): boolean =>
@@ -49,17 +41,18 @@ const elsewhere = (node: Node, isAlone: boolean): readonly string[] =>
   );
 
 export const replace = async (node: Node, asked: z.infer<typeof replaceWish>) => {
-  const replaces = who(node, asked.replaces);
+  const replaces = keyOf(node, asked.replaces);
   if (!replaces.ok) return replaces;
   // A known DID with a wrong character is replaced by a similar one. A DID that is similar to another one is a mistake.
   const isMended = similarTo(asked.account.trim(), [replaces.value]) !== undefined;
-  const account = who(node, asked.account, isMended);
+  const account = keyOf(node, asked.account, isMended);
   if (!account.ok) return account;
   // Who was replaced before is found by the name of the new key.
   const [, before] = node.council.keysOf(account.value);
   const old = replaces.value === account.value && before ? before : replaces.value;
-  const gist = `${asked.replaces} goes on under the key ${account.value}${warningOf(node, account.value)}`;
-  const proposed = await announce(node, { replaces: old, account: account.value });
+  const fact = { replaces: old, account: account.value };
+  const gist = replacementGist(node, fact);
+  const proposed = await announce(node, fact);
   if (!proposed.ok) return proposed;
   const { fact: _, ...answer } = proposed.value;
   const { stewards } = node.council.view().office;

@@ -29,7 +29,10 @@ const STEPS: { readonly [Step in Replacement['step']]: string } = {
 };
 
 const replacedLine = ({ name, account, step, left }: Replacement): string => {
-  const rest = left === null ? '' : `; the old key has ${left}, propose it again to move that`;
+  const rest =
+    left === null
+      ? ''
+      : `; the old key has ${left}, which the same proposal would move to the new key`;
   return `${name} by ${account}: ${STEPS[step]}${rest}`;
 };
 

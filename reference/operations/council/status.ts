@@ -14,7 +14,7 @@ import { obstaclesIn } from '../credit/shortfalls.ts';
 import { openRequestCount } from '../joining/requests.ts';
 import { ok } from '../method.ts';
 import { nameOf } from '../people.ts';
-import { gist, named, subjectOf, withNamesIn } from './decisions.ts';
+import { gist, named, subjectOf, withNamesIn } from './gist.ts';
 import { oldKeyIn, replacementView } from './replacements.ts';
 
 /** The most proofs, and the most proposals that were passed over, in one answer. */
@@ -93,7 +93,7 @@ const certificateView = (node: Node, { proposal: { id, body } }: Certificate) =>
   certificate: id,
   kind: body.decision.kind,
   subject: subjectOf(node, body.decision),
-  gist: gist(node, body.decision),
+  gist: gist(node, body.decision, body.number),
 });
 
 const orderingView = (node: Node, { ordering }: CouncilView) => ({
@@ -122,7 +122,11 @@ const notChosen = (node: Node, { passedOver, open }: CouncilView): readonly stri
     .filter((decision) => subjectOf(node, decision) !== 'checkpoint');
   if (own.length === 0) return [];
   const others = [...node.council.certificates().map(({ proposal }) => proposal), ...open.map(({ record }) => record)]; // prettier-ignore
-  const decided = new Set(others.map(({ body }) => gist(node, body.decision)));
+  const decided = new Set(
+    others
+      .filter(({ body }) => subjectOf(node, body.decision) !== 'checkpoint')
+      .map(({ body }) => gist(node, body.decision)),
+  );
   return [...new Set(own.map((decision) => gist(node, decision)))].filter((each) => !decided.has(each)); // prettier-ignore
 };
 

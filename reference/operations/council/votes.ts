@@ -16,7 +16,7 @@ import { short } from '../phrases.ts';
 export const BY_HAND: readonly Abstention[] = ['needs_a_person', 'decides_a_fork', 'votes_by_hand'];
 
 /** A steward cannot say no, so reminders of a proposal end after so many certificates. */
-const REMINDED_NUMBERS = 10;
+export const REMINDED_NUMBERS = 10;
 
 /** The proposals of which this steward is reminded: they lack votes, and its node gives none by itself. */
 export const leftToPerson = ({

@@ -1,7 +1,9 @@
 /** Why balances cannot be spent, and what to type, as lines for people. */
+import { brief } from '../phrases.ts';
 import { unitText } from '../units.ts';
 import { replaceCommand, type ForkView } from './forks.ts';
 import type { Obstacles, Shortfall } from './shortfalls.ts';
+import type { UnmovedView } from './unmoved.ts';
 
 /** A command for somebody else does not get the reader's data directory. */
 const whoTypes = (isSteward: boolean): string => (isSteward ? 'type:' : 'a steward types:');
@@ -25,13 +27,38 @@ export const shortfallText = (shortfall: Shortfall, isSteward: boolean): string 
   return `${amount} ${unitText(shortfall)} short of credit, because the credit check ignores ${cause}. ${cure}`;
 };
 
+/** A thief can sign any number of payments. */
+const UNMOVED_SHOWN_MAX = 20;
+
+/** For each replaced key: a line for each unmoved payment, and then what to do. */
+export const unmovedLines = (all: readonly UnmovedView[], isSteward = false): readonly string[] =>
+  [...new Set(all.map(({ did }) => did))].flatMap((key) => {
+    const payments = all.filter(({ did }) => did === key);
+    const { name, command } = payments[0]!;
+    const more = payments.length - UNMOVED_SHOWN_MAX;
+    const cure =
+      command &&
+      ` If ${name} confirms all that this key has paid, ${whoTypes(isSteward)} ${command}`;
+    return [
+      ...payments
+        .slice(0, UNMOVED_SHOWN_MAX)
+        .map(
+          (each) =>
+            `${name}'s replaced key has paid ${each.amount} ${unitText(each)} to ${each.to} (entry ${brief(each.id)}), which the moved balance does not include`,
+        ),
+      ...(more > 0 ? [`and ${more} more: npm run node history ${key}`] : []),
+      `Such a payment counts, but the debt stays with the old key, which a stranger may have.${cure ?? ''}`,
+    ];
+  });
+
 /** A node of an earlier version reports no obstacles. */
 export const obstacleLines = (
-  { forks = [], shortfalls = [] }: Partial<Obstacles>,
+  { forks = [], shortfalls = [], unmoved = [] }: Partial<Obstacles>,
   isSteward = false,
 ): readonly string[] => [
   ...new Set(forks.map((each) => forkLine(each, isSteward))),
   ...shortfalls.map((each) => `${each.name} is ${shortfallText(each, isSteward)}`),
+  ...unmovedLines(unmoved, isSteward),
 ];
 
 export const keyWarningLines = (keyWarning: string | undefined): readonly string[] =>

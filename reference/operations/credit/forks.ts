@@ -1,7 +1,9 @@
 /** Keys with a fork: what state they are in, and what their owners and the stewards should do. */
 import { currencyIn, ledgerTopic, type Did, type Topic } from '#contracts/identifiers.ts';
 import type { ConflictView, Node } from '#contracts/node.ts';
+import { refused, type Refused } from '#contracts/outcome.ts';
 import { isFreeze } from '#reference/layers/shared/freeze.ts';
+import { fingerprintOf } from '../joining/fingerprint.ts';
 import { nameOf } from '../people.ts';
 
 /**
@@ -74,10 +76,7 @@ export const forkView = (node: Node, { did, topic, state }: ForkedKey) => ({
 });
 export type ForkView = ReturnType<typeof forkView>;
 
-const ownAdvice = (node: Node, { did, topic, state }: ForkedKey): string => {
-  if (!keysToReplace(node).some((each) => each.did === did)) {
-    return 'the stewards have replaced this key, and nobody could spend what it pays. Pay from the data directory of your new key';
-  }
+const ownAdvice = ({ did, topic, state }: ForkedKey): string => {
   const currency = currencyIn(topic);
   const cause = {
     frozen: 'this account is frozen, so nobody could spend what this key pays',
@@ -89,19 +88,42 @@ const ownAdvice = (node: Node, { did, topic, state }: ForkedKey): string => {
     : `${cause}. Make a new key with "npm run node join INVITATION data DIR", and ask a steward: ${replaceCommand(did)}`;
 };
 
-/** The field of an answer that warns of this node's own key, if it has a fork in this topic or, by default, in any. */
+/** What the owner of a replaced key should know, and a command that ends the text, unless she has typed it already. */
+export const replacedAdvice = (node: Node): { text: string; command?: string } | undefined => {
+  const successor = node.council.successorOf(node.did);
+  if (successor === undefined) return undefined;
+  const text = `the stewards have replaced this key, so it pays no more. Pay from the data directory of your new key, whose fingerprint is ${fingerprintOf(successor)}. If that key is not yours, tell the stewards at once.`;
+  return frozenKeys(node).has(node.did)
+    ? { text }
+    : {
+        text: `${text} Somebody may have copied the old key, so freeze it:`,
+        command: 'npm run node freeze account',
+      };
+};
+
+/**
+ * The field of an answer that warns of this node's own key: it is replaced, or it has a fork in this topic or, by
+ * default, in any.
+ */
 export const keyWarningOf = (node: Node, only?: Topic): { keyWarning?: string } => {
+  const replaced = replacedAdvice(node);
+  if (replaced) return { keyWarning: [replaced.text, replaced.command].join(' ').trimEnd() };
   const own = forkedKeys(node).filter(
     ({ did, topic }) => did === node.did && topic === (only ?? topic),
   );
   const first = own.find(({ state }) => state === 'undecided') ?? own[0];
-  return first ? { keyWarning: ownAdvice(node, first) } : {};
+  return first ? { keyWarning: ownAdvice(first) } : {};
 };
+
+/** Refuses every payment of a replaced key. */
+export const refusalIfReplaced = (node: Node): Refused<'key_replaced'> | undefined =>
+  node.council.successorOf(node.did) && refused('key_replaced', keyWarningOf(node).keyWarning!);
 
 /** Whether this node's key has forks and still signs payments, because all of them are decided. */
 export const paysUnspendably = (node: Node, topic: Topic): boolean => {
   const own = node.conflicts(topic).filter(({ conflict }) => conflict.author === node.did);
-  return own.length > 0 && own.every(({ decided }) => decided !== undefined);
+  const areDecided = own.length > 0 && own.every(({ decided }) => decided !== undefined);
+  return areDecided && node.council.successorOf(node.did) === undefined;
 };
 
 /** Whether this node's key signs no payments, because one of its forks is not decided. */

@@ -1,11 +1,12 @@
 /** Where balances differ from what verdicts count: each ruling, and each payment after a decided fork. */
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { HistoryRow, Node } from '#contracts/node.ts';
-import { netsOf, type SignedRecord } from '#contracts/records.ts';
+import { netsOf } from '#contracts/records.ts';
 import { movesBalance } from '#reference/layers/council/replacements.ts';
 import { rulingsIn } from '../payments/journal.ts';
 import type { GapChange } from './cure.ts';
 import { needsDecision, type ForkedKey } from './forks.ts';
+import { idsFrom } from './settled.ts';
 
 /** A ruling, the ruling that moved the balance of a replaced key, or a payment of this forked key. */
 export type Cause = 'ruling' | 'replacement' | ForkedKey;
@@ -20,12 +21,6 @@ interface ForkedPayment extends Omit<HistoryRow, 'change'> {
   readonly amount: bigint;
 }
 
-/** The records of a key on all branches, from one of its forks on. */
-const idsFrom = (node: Node, { topic, author, sequence }: SignedRecord): readonly RecordId[] => {
-  const held = node.knowledge(topic);
-  return held.run(author, sequence, held.clock().get(author) ?? 0);
-};
-
 const paymentsIn = (node: Node, ids: readonly RecordId[]): readonly ForkedPayment[] =>
   ids.flatMap((id) => {
     const row = node.judged(id);
@@ -37,9 +32,15 @@ const paymentsIn = (node: Node, ids: readonly RecordId[]): readonly ForkedPaymen
   });
 
 /** Whether a key has a payment to the account that the account cannot spend, at or after an undecided fork. */
-export const hasUndecidedPayment = (node: Node, { forks }: ForkedKey, account: Did): boolean => {
+export const hasUndecidedPayment = (
+  node: Node,
+  { did, topic, forks }: ForkedKey,
+  account: Did,
+): boolean => {
   const open = forks.find((each) => needsDecision(node, each));
-  const payments = open ? paymentsIn(node, idsFrom(node, open.records[0]!)) : [];
+  const payments = open
+    ? paymentsIn(node, idsFrom(node, topic, did, open.records[0]!.sequence))
+    : [];
   const [counted] = forks[0]!.conflict.children;
   return payments.some((each) => each.account === account && each.record.id !== counted);
 };
@@ -56,7 +57,7 @@ const changesBy = (node: Node, key: ForkedKey): readonly CausedChange[] => {
   const { records, decided } = key.forks[0]!;
   if (decided === undefined) return [];
   const smallest = records[0]!;
-  const ids = idsFrom(node, smallest);
+  const ids = idsFrom(node, key.topic, key.did, smallest.sequence);
   const certificate = checkpointWith(node, new Set(ids));
   const forkedAtMs = records.map(({ timestamp }) => timestamp).sort((a, b) => a - b)[1]!;
   const undecided = new Set(

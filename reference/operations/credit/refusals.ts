@@ -57,12 +57,17 @@ export const overLimit = (node: Node, currency: Currency, amount: bigint): strin
   ].join('. ');
 };
 
-/** The node advises to decide every fork. That is wrong for a freeze, a replaced key, or a fork on an excluded branch. */
-export const explainFork = <Status extends string>(
+/**
+ * Adds advice to a refusal that is about the key. The node advises to decide every fork, which is wrong for a freeze, a
+ * replaced key, or a fork on an excluded branch.
+ */
+export const explainKey = <Status extends string>(
   node: Node,
   topic: Topic,
   refusal: Refused<Status>,
 ): Refused<Status> => {
+  if (refusal.status === 'key_replaced')
+    return refused(refusal.status, keyWarningOf(node).keyWarning!);
   if (refusal.status !== 'sequence_conflict' || paysUnspendably(node, topic)) return refusal;
   const isToDecide = keysToReplace(node).some(
     (key) => key.did === node.did && key.topic === topic && key.state === 'undecided',
@@ -80,4 +85,4 @@ export const explainRefusal = <Status extends string>(
 ): Refused<Status> =>
   refusal.status === 'over_limit'
     ? refused(refusal.status, overLimit(node, currency, amount))
-    : explainFork(node, ledgerTopic(currency.name), refusal);
+    : explainKey(node, ledgerTopic(currency.name), refusal);

@@ -11,6 +11,7 @@ import { cureOf, inheritedFrom, type Cover } from './cure.ts';
 import { forkedKeys, forkView, keysToReplace, type ForkView } from './forks.ts';
 import { gapChangesIn, type Cause, type CausedChange } from './gaps.ts';
 import { creditLinesIn, NO_END, type Terms } from './leases.ts';
+import { unmovedFor, unmovedViews, type UnmovedView } from './unmoved.ts';
 
 export type Shortfall = Pick<Unit, keyof Unit> & {
   readonly name: string;
@@ -92,10 +93,11 @@ export const shortfallsIn = (node: Node, currency: Currency): readonly Shortfall
   });
 };
 
-/** Why balances cannot be spent. */
+/** Why balances cannot be spent, or are not where they belong. */
 export type Obstacles = {
   readonly forks: readonly ForkView[];
   readonly shortfalls: readonly Shortfall[];
+  readonly unmoved: readonly UnmovedView[];
 };
 
 /** The obstacles in these currencies, by default in all that the node follows. */
@@ -107,4 +109,5 @@ export const obstaclesIn = (
     .map((key) => forkView(node, key))
     .filter(({ currency }) => currencies.some(({ name }) => name === currency)),
   shortfalls: currencies.flatMap((currency) => shortfallsIn(node, currency)),
+  unmoved: unmovedViews(node, unmovedFor(node, currencies)),
 });

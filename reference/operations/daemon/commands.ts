@@ -168,6 +168,7 @@ export const runNode = async (home: Home, args: ParsedArgs, own?: OwnNode): Prom
   const controlPort = wholeNumber(args, 'control', 0, [0, 65_535]);
   const { runDaemon } = await import('./daemon.ts');
   const { createCalls } = await import('../council/calls.ts');
+  const { createKeyWarnings } = await import('../credit/warnings.ts');
   const { newsOf } = await import('../serving/news.ts');
   const { referenceLayers } = await import('#reference/layers/layers.ts');
   let endAdvice: Cancel | undefined;
@@ -210,6 +211,12 @@ export const runNode = async (home: Home, args: ParsedArgs, own?: OwnNode): Prom
       node.watch(printEvent);
       if (!values.has('json')) {
         printCalls();
+        const keyWarnings = createKeyWarnings(node);
+        const printKeyWarnings = (event?: NodeEvent): void => {
+          for (const line of keyWarnings(event)) printAdvice([line]);
+        };
+        printKeyWarnings();
+        node.watch(printKeyWarnings);
         endAdvice = warnIfNoPeers({ node, home, after, print: printAdvice });
       }
     },

@@ -155,13 +155,16 @@ export const freeze = question({
     peers,
     isRunning,
     notIn = [],
-  }: Older<ResultOf<'ledger.freeze'>, 'notIn' | 'isRunning'>) => [
+    isReplaced,
+  }: Older<ResultOf<'ledger.freeze'>, 'notIn' | 'isRunning' | 'isReplaced'>) => [
     `the account is stopped; ${toldTo(peers, isRunning)}`,
     ...notIn.map(
       (currency) =>
         `except in ${currency}, which this node does not follow. To stop the account there too: "npm run node currencies follow ${currency}", then "npm run node freeze account"`,
     ),
     'with a copy of the key, a thief can still make one payment count, but only stewards can settle it',
-    `make a new key with "npm run node join INVITATION data DIR" and ask a steward: npm run node council propose replace ${frozen} by NEW`,
+    isReplaced
+      ? 'the stewards have replaced this key already, and your new key is not affected'
+      : `make a new key with "npm run node join INVITATION data DIR" and ask a steward: npm run node council propose replace ${frozen} by NEW`,
   ],
 });

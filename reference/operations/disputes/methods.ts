@@ -9,7 +9,7 @@ import { formatAmount } from '../amounts.ts';
 import { nameOf } from '../people.ts';
 import { entryOf, idPrefix } from '../entries.ts';
 import { change, currencyOf, currency, memo, method, none, ok } from '../method.ts';
-import { explainFork } from '../credit/refusals.ts';
+import { explainKey } from '../credit/refusals.ts';
 import { notFollowed, unitOf } from '../units.ts';
 import { giving, previewRefund, refund } from './refund.ts';
 import { effectOf, stateOf } from './state.ts';
@@ -31,7 +31,7 @@ const file = async (node: Node, asked: z.infer<typeof objection>) => {
   const filed = await node.dispute(...about, asked.reason);
   return filed.ok
     ? ok({ id: filed.value, entry: about[1], peers: node.peers().length })
-    : explainFork(node, about[0], filed);
+    : explainKey(node, about[0], filed);
 };
 
 const disputeView = (
@@ -95,6 +95,7 @@ const freeze = async (node: Node) => {
     isRunning: node.address !== undefined,
     /** Currencies in which the account goes on, because this node does not follow them. */
     notIn: notFollowed(node),
+    isReplaced: node.council.successorOf(node.did) !== undefined,
   });
 };
 

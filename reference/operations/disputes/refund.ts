@@ -6,10 +6,11 @@ import { accepted, refused, type Refused } from '#contracts/outcome.ts';
 import type { EntryBody, SignedRecord } from '#contracts/records.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import { formatAmount } from '../amounts.ts';
-import { gist } from '../council/decisions.ts';
+import { gist } from '../council/gist.ts';
 import { replacedAlready } from '../council/replacements.ts';
 import { keyWarningOf } from '../credit/forks.ts';
 import { explainRefusal } from '../credit/refusals.ts';
+import { unmovedIds } from '../credit/unmoved.ts';
 import { idPrefix, refundableOf } from '../entries.ts';
 import { dateOf } from '../entry-date.ts';
 import { memo, ok } from '../method.ts';
@@ -75,10 +76,10 @@ const readRefund = (node: Node, { record, change }: HistoryRow, asked: z.infer<t
   }
   const replaced = replacedAlready(node, record.author);
   if (replaced) {
-    return refused(
-      replaced.status,
-      `${replaced.reason}. Pay that one with "npm run node pay TO AMOUNT"`,
-    );
+    const advice = unmovedIds(node, currency).has(record.id)
+      ? 'The debt for this payment has not moved to that key. Give nothing back until it has: see "npm run node status"'
+      : 'Pay that one with "npm run node pay TO AMOUNT"';
+    return refused(replaced.status, `${replaced.reason}. ${advice}`);
   }
   if (before.length > 0) {
     const [part, whole, rest] = [given, change, change - given].map((each) => formatAmount(each, decimals)); // prettier-ignore

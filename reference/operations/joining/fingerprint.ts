@@ -3,10 +3,14 @@
  * fingerprint shows a steward whose key asks. A node of any version shows it, as a part of its DID.
  */
 import type { Did } from '#contracts/identifiers.ts';
+import { quoted } from '#reference/terminal/quoted.ts';
 import { END_LENGTH } from '../people.ts';
 
 /** About 70 bits, so that nobody can search for a key with the fingerprint of another. */
 const FINGERPRINT_LENGTH = 12;
+
+/** Advice has this word in place of a fingerprint that the steward must get from the person. */
+export const PLACEHOLDER = 'FINGERPRINT';
 
 export const fingerprintOf = (did: Did): string => did.slice(-FINGERPRINT_LENGTH);
 
@@ -21,3 +25,12 @@ export const isFingerprint = (typed: string): boolean =>
 export const hasFingerprint = (did: Did, typed: string): boolean =>
   isFingerprint(typed) &&
   (did.endsWith(withoutDots(typed)) || fingerprintOf(did).startsWith(typed));
+
+/**
+ * The advice, and its command, about a waiting key that wishes the name of a member. The command never has that key's
+ * fingerprint: a steward who copied it would give the account to anybody who has typed the name.
+ */
+export const replaceAdvice = (member: string): readonly [advice: string, command: string] => [
+  `If ${member} has lost the key, replace it. Anybody can wish this name, and a replacement cannot be undone, so get the fingerprint from ${member} in person or by phone:`,
+  `npm run node council propose replace ${quoted(member)} by ${PLACEHOLDER}`,
+];

@@ -3,7 +3,7 @@ import type { Node } from '#contracts/node.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { allPrintable, table } from '#reference/terminal/text.ts';
 import { membersOf } from '../people.ts';
-import { fingerprintOf } from './fingerprint.ts';
+import { fingerprintOf, replaceAdvice } from './fingerprint.ts';
 import {
   isRecent,
   newcomerView,
@@ -56,6 +56,14 @@ const howToAdmit = ({ waiting }: WaitingList): readonly string[] => [
     : []),
 ];
 
+/** If several names of members are wished, the advice is about any of them. */
+const howToReplace = ({ waiting }: WaitingList): readonly string[] => {
+  const [member, other] = new Set(waiting.flatMap(({ namesake }) => namesake ?? []));
+  if (member === undefined) return [];
+  const [advice, command] = replaceAdvice(other === undefined ? member : 'NAME');
+  return [advice, `    ${command}`];
+};
+
 export const waitingLines = (list: WaitingList): readonly string[] => {
   const { waiting, isFull, isSteward, running } = list;
   const rows = waiting.map(({ fingerprint, name, flags }) => [
@@ -66,7 +74,7 @@ export const waitingLines = (list: WaitingList): readonly string[] => {
   return [
     ...(rows.length > 0 ? table(['fingerprint', 'wished name', ''], rows) : ['nobody waits']),
     ...(running ? [] : ['New requests arrive only while this node runs: npm run node start']),
-    ...(isSteward && rows.length > 0 ? howToAdmit(list) : []),
+    ...(isSteward && rows.length > 0 ? [...howToAdmit(list), ...howToReplace(list)] : []),
     ...(isFull
       ? [
           'The list is full, so requests may be missing. A steward can admit anybody by the whole DID: npm run node council propose member DID name NAME',

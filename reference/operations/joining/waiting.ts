@@ -7,7 +7,7 @@ import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { looksOf } from '#reference/layers/shared/names/names.ts';
 import { knownTo } from '../accounts.ts';
 import { membersOf, nameOf, someOf } from '../people.ts';
-import { fingerprintOf, hasFingerprint } from './fingerprint.ts';
+import { fingerprintOf, hasFingerprint, PLACEHOLDER, replaceAdvice } from './fingerprint.ts';
 import { requestsIn } from './requests.ts';
 
 /** Why a steward should look twice. */
@@ -18,6 +18,8 @@ export type Waiting = {
   readonly fingerprint: string;
   readonly name: string | null;
   readonly flags: readonly Flag[];
+  /** The member whose name looks like the wished one. */
+  readonly namesake?: string;
 };
 
 export type WaitingList = {
@@ -40,7 +42,12 @@ export const waitingList = (node: Node): WaitingList => {
       return { did, name, isRepeated, looks: name === null ? [] : looksOf(name) };
     });
 
-  const taken = new Set(Object.keys(node.network.genesis.names).flatMap(looksOf));
+  const { genesis } = node.network;
+  const owners = new Map(
+    Object.entries(genesis.names).flatMap(([name, did]) =>
+      looksOf(name).map((look) => [look, did]),
+    ),
+  );
   const counts = new Map<string, number>();
   for (const look of wishes.flatMap(({ looks }) => looks))
     counts.set(look, (counts.get(look) ?? 0) + 1);
@@ -49,9 +56,11 @@ export const waitingList = (node: Node): WaitingList => {
     waiting: wishes.map(({ did, name, isRepeated, looks }) => {
       const flags: Flag[] = [];
       if (looks.some((look) => counts.get(look)! > 1)) flags.push('same_name');
-      if (looks.some((look) => taken.has(look))) flags.push('name_taken');
+      const [owner] = looks.flatMap((look) => owners.get(look) ?? []);
+      if (owner) flags.push('name_taken');
       if (isRepeated) flags.push('asked_again');
-      return { did, fingerprint: fingerprintOf(did), name, flags };
+      const namesake = owner && { namesake: nameOf(owner, genesis) };
+      return { did, fingerprint: fingerprintOf(did), name, flags, ...namesake };
     }),
     isFull: node.said(WAITING_TOPIC).length >= REQUESTS_MAX,
     isSteward: node.council.view().isSteward,
@@ -72,6 +81,12 @@ export const keyWith = (
   typed: string,
   candidates = candidatesOf(node),
 ): Outcome<Did, KeyStatus> => {
+  if (typed === PLACEHOLDER) {
+    return refused(
+      'person_unknown',
+      `in place of ${PLACEHOLDER}, type the one that the person tells you`,
+    );
+  }
   const found = candidates.filter((did) => hasFingerprint(did, typed));
   if (found.length > 1) {
     return refused(
@@ -90,9 +105,6 @@ export const keyWith = (
 /** Why a key cannot get the name that it wishes, unless the steward types it. */
 const doubtAbout = ({ name, flags }: Pick<Waiting, 'name' | 'flags'>): string | undefined => {
   if (name === null) return 'has sent no name so far';
-  // No advice to replace a key here: that would give the account of a member to an impostor.
-  if (flags.includes('name_taken'))
-    return `wishes ${asTyped(name)}, which looks like the name of a member`;
   return flags.includes('asked_again')
     ? `has asked more than once, now as ${asTyped(name)}`
     : undefined;
@@ -114,10 +126,16 @@ export const claimsOf = (
     const key = keyWith(node, typed, candidates);
     if (!key.ok) return key;
     const account = key.value;
-    const wish = waiting.get(account) ?? {
+    const wish: Pick<Waiting, 'name' | 'flags' | 'namesake'> = waiting.get(account) ?? {
       name: named.has(account) ? nameOf(account, genesis) : null,
       flags: [],
     };
+    if (wish.namesake !== undefined) {
+      return refused(
+        'name_needed',
+        `${typed} wishes ${asTyped(wish.name!)}, which looks like the name of a member, so nobody is proposed. If it is another person, choose a name: "npm run node council propose member ${PLACEHOLDER} name NAME". ${replaceAdvice(wish.namesake).join(' ')}`,
+      );
+    }
     const doubt = doubtAbout(wish);
     if (doubt !== undefined) {
       return refused(

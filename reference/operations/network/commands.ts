@@ -3,7 +3,7 @@ import { quoted, allPrintable, pairs, printable } from '#reference/terminal/text
 import { ask } from '../ask.ts';
 import type { Home } from '../home/home.ts';
 import { newcomerLine } from '../joining/lines.ts';
-import { keyWarningLines } from '../credit/advice.ts';
+import { keyWarningLines, unmovedLines } from '../credit/advice.ts';
 import { peopleTable } from '../people-table.ts';
 import type { ResultOf } from '../methods.ts';
 import { clockText, councilWaitLine, conductText } from '../phrases.ts';
@@ -27,7 +27,7 @@ import { unconfirmedLines } from './unconfirmed.ts';
 /** A node that was started before an update says less. */
 type Status = Older<
   ResultOf<'network.status'>,
-  'addresses' | 'home' | 'clock' | 'search' | 'foreign' | 'dials' | 'unconfirmed'
+  'addresses' | 'home' | 'clock' | 'search' | 'foreign' | 'dials' | 'unconfirmed' | 'unmoved'
 >;
 
 /** Facts a line each; below them what is wrong, and what was counted, if anything was. */
@@ -44,6 +44,7 @@ const printStatus = ({
   layers,
   unconfirmed = [],
   keyWarning,
+  unmoved = [],
   newcomer,
   ...facts
 }: Status): readonly string[] => [
@@ -59,6 +60,7 @@ const printStatus = ({
   ...foreignLines(foreign),
   ...unconfirmedLines(unconfirmed),
   ...keyWarningLines(keyWarning),
+  ...unmovedLines(unmoved),
   ...(newcomer ? [newcomerLine(newcomer)] : []),
   ...(home?.checking ? ['this node is still checking its older records'] : []),
   ...(home?.loss ? [home.loss.reason] : []),

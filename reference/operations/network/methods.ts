@@ -5,6 +5,7 @@ import type { Candidate } from '#contracts/host.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
 import { keyWarningOf } from '../credit/forks.ts';
+import { unmovedFor, unmovedViews } from '../credit/unmoved.ts';
 import { nameOf } from '../people.ts';
 import { whyHopeless } from './hopeless-address.ts';
 import { foreignView, reasonText } from './link-advice.ts';
@@ -46,6 +47,7 @@ const status = async (node: Node) =>
     records: node.topics().reduce((sum, { records }) => sum + records, 0),
     unconfirmed: unconfirmedOf(node),
     ...keyWarningOf(node),
+    unmoved: unmovedViews(node, unmovedFor(node)),
     ...newcomerView(node),
     home: homeView(node),
     clock: node.clock().aheadMs === undefined ? null : clockView(node, node.clock()),

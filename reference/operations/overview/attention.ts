@@ -5,21 +5,21 @@ import type { Node } from '#contracts/node.ts';
 import { isObjection } from '#contracts/objections.ts';
 import type { DisputeBody } from '#contracts/records.ts';
 import type { Notice } from '#reference/picture/live/scene.ts';
-import { listed } from '#reference/picture/sentences.ts';
+import { capital, listed } from '#reference/picture/sentences.ts';
 import { counted } from '#reference/terminal/printable.ts';
-import { leftToPerson } from '../council/votes.ts';
-import type { ForkedKey, ForkState } from '../credit/forks.ts';
+import { replacedAdvice, type ForkedKey, type ForkState } from '../credit/forks.ts';
 import { stateOf } from '../disputes/state.ts';
 import { newcomerView, openRequestCount, requestsIn, requestsText } from '../joining/requests.ts';
 import { nameOf } from '../people.ts';
 import { clockText } from '../phrases.ts';
-import { unitOf, unitText } from '../units.ts';
+import type { KeyNotices } from './keys.ts';
 
 /** The facts that the caller has already read. */
 export interface Situation {
   readonly council: CouncilView;
   /** The forked keys that are not replaced. */
   readonly forked: readonly ForkedKey[];
+  readonly keys: KeyNotices;
   /** The peers whose link has ended recently, and was not cut. */
   readonly lost: readonly Did[];
   /** Whether the cooperative has no other member. */
@@ -50,6 +50,11 @@ const OBJECTIONS = {
   key_elsewhere: 'Another computer uses the same key.',
   records_missing: 'Records that it has signed are missing from its data directory.',
   home_copied: 'Its data directory or key was copied or restored, so it may lack records.',
+};
+
+const replaced: Check = (node) => {
+  const advice = replacedAdvice(node);
+  return advice && { ...advice, text: capital(advice.text, []) };
 };
 
 const signing: Check = (node) => {
@@ -84,23 +89,13 @@ const lostRecords: Check = (node) => {
 
 const ownLayers: Check = (_node, { warnings }) => warnings.map((text) => ({ text }));
 
-const keysIn = ({ forked }: Situation, state: ForkState, topic?: Topic): readonly Did[] =>
-  forked.flatMap((key) =>
-    key.state === state && key.topic === (topic ?? key.topic) ? key.did : [],
-  );
+const keysIn = ({ forked }: Situation, state: ForkState): readonly Did[] =>
+  forked.flatMap((key) => (key.state === state ? key.did : []));
 
-/** Names the first currency that has a fork, because the command lists the forks of one currency. */
-const forks: Check = (node, situation) => {
-  for (const [place, currency] of node.network.genesis.currencies.entries()) {
-    const authors = keysIn(situation, 'undecided', ledgerTopic(currency.name));
-    if (authors.length === 0) continue;
-    return notice(
-      `${namesOf(node, authors)} signed two entries with the same number. Their later payments in ${unitText(unitOf(currency))} do not count until the stewards decide.`,
-      `ledger conflicts${place === 0 ? '' : ` currency ${currency.name}`}`,
-    );
-  }
-  return undefined;
-};
+const fromKeys =
+  (kind: keyof KeyNotices): Check =>
+  (_node, { keys }) =>
+    keys[kind];
 
 const freezes: Check = (node, situation) => {
   const keys = keysIn(situation, 'frozen');
@@ -183,15 +178,6 @@ const splitVotes: Check = (_node, { council }) =>
     ? notice('The votes of the stewards are split. They decide nothing until they reopen the number.', 'council status') // prettier-ignore
     : undefined;
 
-const votes: Check = (_node, { council }) => {
-  const { length } = leftToPerson(council);
-  if (length === 0) return undefined;
-  return notice(
-    `${counted(length, 'proposal waits', 'proposals wait')} for your vote as a steward.`,
-    'council status',
-  );
-};
-
 const newcomers: Check = (node, { council }) => {
   const count = council.isSteward ? openRequestCount(node) : 0;
   return count > 0 ? notice(requestsText(count), 'council waiting') : undefined;
@@ -235,12 +221,16 @@ const lostLinks: Check = (node, { lost }) =>
     : undefined;
 
 const CHECKS = [
+  replaced,
   signing,
   lostRecords,
   ownLayers,
-  forks,
+  // It comes before its fork, so that a steward does not take what counts now for what her vote does.
+  fromKeys('forkVotes'),
+  fromKeys('forks'),
   freezes,
   ownFork,
+  fromKeys('unmoved'),
   stoppedCouncil,
   restoredSteward,
   splitVotes,
@@ -248,13 +238,13 @@ const CHECKS = [
   admission,
   clock,
   disputes,
-  votes,
+  fromKeys('otherVotes'),
   newcomers,
   quarantine,
   foreigners,
   lostLinks,
 ];
 
-/** One notice for each kind of trouble and each warning, the most urgent first. Commands have no `data DIR`. */
+/** The notices, the most urgent first. Commands have no `data DIR`. */
 export const attentionOf = (node: Node, situation: Situation): readonly Notice[] =>
   CHECKS.flatMap((check) => check(node, situation) ?? []);

@@ -22,6 +22,7 @@ import { inOrder, rulingsOf, type Booking } from '../payments/journal.ts';
 import { membersOf, nameOf } from '../people.ts';
 import { unitOf, unitText } from '../units.ts';
 import { attentionOf } from './attention.ts';
+import { createKeyNotices } from './keys.ts';
 import { createNewest } from './newest.ts';
 import { bounded, createShow, PAYMENTS_MAX } from './shown.ts';
 
@@ -174,6 +175,7 @@ export interface Overviews {
 /** Watches a node from now on, to remember the links that it loses. */
 export const createOverview = (node: Node): Overviews => {
   const books = new Map<Topic, ReturnType<typeof createBook>>();
+  const keyNotices = createKeyNotices(node);
   /** When each link ended, the oldest first. */
   const endedAtMs = new Map<Did, number>();
 
@@ -204,6 +206,7 @@ export const createOverview = (node: Node): Overviews => {
     const lost = lostPeers();
     const report = node.layerReport?.();
     const warnings = report?.warnings.slice(0, WARNINGS_MAX).map(bounded) ?? [];
+    const forked = keysToReplace(node);
     const isAlone = book.accounts.length === 1;
     return {
       name: nameOf(node.did, genesis),
@@ -221,7 +224,8 @@ export const createOverview = (node: Node): Overviews => {
       ...(report && { layers: { yours: report.yours, reference: report.reference } }),
       attention: attentionOf(node, {
         council,
-        forked: keysToReplace(node),
+        forked,
+        keys: keyNotices(council, forked),
         lost,
         isAlone,
         warnings,

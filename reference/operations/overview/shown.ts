@@ -6,6 +6,7 @@ import type { EntryBody } from '#contracts/records.ts';
 import type { ShownPayment } from '#reference/picture/live/scene.ts';
 import { printable } from '#reference/terminal/printable.ts';
 import { frozenKeys } from '../credit/forks.ts';
+import { unmovedIds } from '../credit/unmoved.ts';
 import { disputedIn, isCounting, timeOf, transferOf, type Booking } from '../payments/journal.ts';
 import { nameOf } from '../people.ts';
 import { noteOf } from '../phrases.ts';
@@ -27,7 +28,7 @@ const paymentOf = (
   node: Node,
   decimals: number,
   booking: Booking,
-  marks: { readonly disputed: boolean; readonly frozen: boolean },
+  marks: { readonly disputed: boolean; readonly frozen: boolean; readonly unmoved: boolean },
 ): ShownPayment => {
   const { record, verdict, standing, nets, memo, estimate, isRuling } = booking;
   const lines = [...nets].map(([did, amount]) => ({ did, amount }));
@@ -53,13 +54,16 @@ const paymentOf = (
 /** Makes a function that shows a booking of this currency. It is right until the ledger changes. */
 export const createShow = (
   node: Node,
-  { name, decimals }: Currency,
+  currency: Currency,
 ): ((booking: Booking) => ShownPayment) => {
+  const { name, decimals } = currency;
   const disputed = disputedIn(node, ledgerTopic(name));
   const frozen = frozenKeys(node);
+  const unmoved = unmovedIds(node, currency);
   return (booking) =>
     paymentOf(node, decimals, booking, {
       disputed: disputed.has(booking.record.id),
       frozen: frozen.has(booking.record.author),
+      unmoved: unmoved.has(booking.record.id),
     });
 };

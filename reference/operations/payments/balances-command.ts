@@ -10,7 +10,10 @@ import { askInEach, withOthers } from './others.ts';
 import { sheetWords, showSheet, wantsSheet } from './sheet.ts';
 
 /** A node of an earlier version names only accounts that are in an entry. */
-type Balances = Older<ResultOf<'ledger.balance'>, 'idle' | 'others' | 'forks' | 'shortfalls'>;
+type Balances = Older<
+  ResultOf<'ledger.balance'>,
+  'idle' | 'others' | 'forks' | 'shortfalls' | 'unmoved'
+>;
 
 const print = ({
   accounts,
@@ -19,6 +22,7 @@ const print = ({
   others = [],
   forks = [],
   shortfalls = [],
+  unmoved = [],
   ...unit
 }: Balances): readonly string[] => [
   ...peopleTable(
@@ -26,7 +30,7 @@ const print = ({
     [...accounts, ...idle].map(({ name, balance, limit, did }) => [name, balance, limit, did]),
   ),
   `sum ${sum} ${unitText(unit)}`,
-  ...obstacleLines({ forks, shortfalls }),
+  ...obstacleLines({ forks, shortfalls, unmoved }),
   ...others.map(
     (each) => `also ${unitText(each)}: npm run node balances ${quoted(unitText(each))}`,
   ),

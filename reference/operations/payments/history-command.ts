@@ -31,6 +31,7 @@ type Entry = Older<
   | 'refunds'
   | 'disputed'
   | 'frozen'
+  | 'unmoved'
   | 'unconfirmed'
 >;
 
@@ -61,12 +62,25 @@ const columnsOf = (account: string, isEverybody: boolean): readonly Column[] => 
   ['note', (entry) => noteOf({ ...entry, estimate: null })],
 ];
 
-/** Whether entries can still change, for a reader who has never heard of certificates. */
-const finality = (entries: readonly Entry[], way: string): string => {
-  const open = entries.filter(({ settled }) => !settled).length;
-  if (open === 0) return 'all settled: the stewards have certified them';
+/** Whether the entries that count can still change, for a reader who has never heard of certificates. */
+const finality = (entries: readonly Entry[], way: string): readonly string[] => {
+  const counting = entries.filter(
+    ({ status, standing }) => status === 'accepted' && standing === 'stands',
+  );
+  const open = counting.filter(({ settled }) => !settled).length;
+  const isAll = counting.length === entries.length;
+  if (counting.length === 0) return [];
+  if (open === 0)
+    return [`${isAll ? 'all' : 'those that count are'} settled: the stewards have certified them`];
+  if (open === 1 && entries.length > 1) {
+    return [
+      `1 of them is provisional: it counts already, and becomes final when the stewards certify it${way}`,
+    ];
+  }
   const which = open === entries.length ? 'provisional' : `${open} of them are provisional`;
-  return `${which}: they are in the balances already, and become final when the stewards certify them${way}`;
+  return [
+    `${which}: they are in the balances already, and become final when the stewards certify them${way}`,
+  ];
 };
 
 /** What was typed, for the entries after this one. */
@@ -108,7 +122,7 @@ const print = (
   return [
     `${account}, ${unitText(unit)}: ${count}${periodText(args)}`,
     ...(rows.length > 0
-      ? [...withTimes(table(headings, rows), entries), finality(entries, way)]
+      ? [...withTimes(table(headings, rows), entries), ...finality(entries, way)]
       : []),
     ...(rows.length === 0 && balance
       ? [`balance${isPeriod ? ' at the end' : ''}: ${balance} ${unitText(unit)}`]

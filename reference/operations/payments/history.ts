@@ -5,6 +5,7 @@ import type { Node } from '#contracts/node.ts';
 import type { EntryBody } from '#contracts/records.ts';
 import { formatAmount } from '../amounts.ts';
 import { frozenKeys } from '../credit/forks.ts';
+import { unmovedIds } from '../credit/unmoved.ts';
 import { idPrefix, onlyOne } from '../entries.ts';
 import { HISTORY_ROWS_MAX } from '../limits.ts';
 import { currency, currencyOf, ok, person, who } from '../method.ts';
@@ -107,6 +108,7 @@ const pageOf = (
   const own = asked.everybody ? undefined : new Set(accounts);
   const disputed = disputedIn(node, topic);
   const frozen = frozenKeys(node);
+  const unmoved = unmovedIds(node, found.value);
   const unconfirmed = node.unconfirmed(topic);
   const closing = rows.reduce((sum, row) => (timeOf(row) < until ? sum + row.change : sum), 0n);
   return ok({
@@ -119,6 +121,7 @@ const pageOf = (
       ...entryView(node, decimals, row, own),
       disputed: disputed.has(row.record.id),
       frozen: frozen.has(row.record.author),
+      unmoved: unmoved.has(row.record.id),
       unconfirmed: unconfirmed.has(row.record.id),
     })),
     cursor: shown.length < rest.length ? (shown.at(-1)?.record.id ?? null) : null,

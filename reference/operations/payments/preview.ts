@@ -4,7 +4,7 @@ import { ledgerTopic } from '#contracts/identifiers.ts';
 import type { Node, Payment } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
 import { formatAmount } from '../amounts.ts';
-import { isStoppedByFork, keyWarningOf } from '../credit/forks.ts';
+import { isStoppedByFork, keyWarningOf, refusalIfReplaced } from '../credit/forks.ts';
 import { overLimit } from '../credit/refusals.ts';
 import { ok } from '../method.ts';
 import { nameOf } from '../people.ts';
@@ -28,6 +28,8 @@ export const previewOf = (node: Node, currency: Currency, { to, amount }: Paymen
   const topic = ledgerTopic(currency.name);
   const warning = keyWarningOf(node, topic);
   if (isStoppedByFork(node, topic)) return refused('sequence_conflict', warning.keyWarning!);
+  const replaced = refusalIfReplaced(node);
+  if (replaced) return replaced;
   const { balance, limit } = node.credit(topic, node.did);
   if (amount > balance + limit) return refused('over_limit', overLimit(node, currency, amount));
   return ok({

@@ -60,7 +60,7 @@ const printReport = (report: ResultOf<'ledger.merge.report'>): readonly string[]
   ];
 };
 
-type Proof = Older<ResultOf<'ledger.conflicts'>[number], 'key'>;
+type Proof = Older<ResultOf<'ledger.conflicts'>[number], 'key' | 'effect' | 'choices'>;
 
 const stateText = ({ decided, key }: Proof): string => {
   if (decided !== null) return `the stewards decided for ${short(decided)}`;
@@ -79,12 +79,24 @@ const adviceFor = ({ decided, key }: Proof): readonly string[] => {
     : [];
 };
 
+/** What counts now, and what would count after each decision that the stewards are advised to consider. */
+const effectLines = ({ effect, choices = [], decided, key }: Proof): readonly string[] => [
+  ...(effect ? [`  ${decided === null ? 'for now, ' : ''}${effect}`] : []),
+  ...(key?.isReplaced || key?.state === 'frozen' ? [] : choices).flatMap((choice) => [
+    `  if ${short(choice.id)} is chosen, ${choice.effect}`,
+    ...(choice.memo === null ? [] : [`  ${short(choice.id)} has the memo: ${choice.memo}`]),
+  ]),
+];
+
 const printConflicts = (proofs: readonly Proof[]): readonly string[] => {
   if (proofs.length === 0) return ['no forks: nobody signed two records after the same record'];
-  const lines = proofs.map((proof) => {
+  const lines = proofs.flatMap((proof) => {
     const { author, topic, previous, records } = proof;
     const after = previous === null ? 'the start' : short(previous);
-    return `${author} in ${topic}, after ${after}: ${records.map(({ id }) => id).join(' and ')}; ${stateText(proof)}`;
+    return [
+      `${author} in ${topic}, after ${after}: ${records.map(({ id }) => id).join(' and ')}; ${stateText(proof)}`,
+      ...effectLines(proof),
+    ];
   });
   return [...lines, ...new Set(proofs.flatMap(adviceFor))];
 };

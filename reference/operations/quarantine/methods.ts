@@ -4,7 +4,8 @@ import type { Node } from '#contracts/node.ts';
 import { refused, type Outcome } from '#contracts/outcome.ts';
 import { QUARANTINE_ITEMS_MAX, type QuarantineRecord } from '#contracts/quarantine.ts';
 import { decisionView, itemViews, proofViews, recordView } from './views.ts';
-import { forkedKeys, forkView, keysToReplace } from '../credit/forks.ts';
+import { effectOfChoice, effectOfFork } from '../credit/branches.ts';
+import { forkedKeys, forkView, keysToReplace, needsDecision } from '../credit/forks.ts';
 import { idPrefix, onlyOne } from '../entries.ts';
 import { change, currencyOf, inCurrency, method, none, ok, type InCurrency } from '../method.ts';
 
@@ -20,7 +21,7 @@ const itemOf = (
   const found = exact
     ? [exact]
     : node.quarantine
-        .list()
+        .list(true)
         .filter(({ key, id }) => [key, id].some((each) => each.startsWith(prefix)));
   return onlyOne(
     found,
@@ -52,7 +53,18 @@ const conflicts = (node: Node, asked: InCurrency) => {
     node.conflicts(topic).flatMap((view) => {
       const { author } = view.conflict;
       const key = { ...keys.get(author)!, isReplaced: !unreplaced.has(author) };
-      return proofViews(node, view).map((proof) => ({ ...proof, key }));
+      const effect = effectOfFork(node, view);
+      const choices = (needsDecision(node, view) ? view.records : []).map(({ id, body }) => ({
+        id,
+        memo: ('memo' in body && body.memo) || null,
+        effect: effectOfChoice(node, view, id),
+      }));
+      return proofViews(node, view).map((proof) => ({
+        ...proof,
+        key,
+        effect,
+        choices: choices.filter(({ id }) => proof.records.some((record) => record.id === id)),
+      }));
     }),
   );
 };

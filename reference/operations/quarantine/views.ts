@@ -33,6 +33,9 @@ export const itemViews = (node: Node, items: readonly QuarantineItem[]) => {
 /** An item with everything. */
 export const recordView = (node: Node, record: QuarantineRecord) => ({
   ...itemView(node, record, frozenKeys(node)),
+  ...(!node.quarantine.list().some(({ key }) => key === record.key) && {
+    detail: 'it counts now, so the list no longer has it',
+  }),
   expiresAt: record.expiresAt,
   claim: record.claim,
 });

@@ -58,7 +58,10 @@ const paymentsOf = (node: Node, currency: Currency, overview: Overview): readonl
 
 const spendableIn = (node: Node, topic: Topic): bigint => {
   const { balance, limit } = node.credit(topic, node.did);
-  const isStopped = node.home().objection !== undefined || isStoppedByFork(node, topic);
+  const isStopped =
+    node.home().objection !== undefined ||
+    node.council.successorOf(node.did) !== undefined ||
+    isStoppedByFork(node, topic);
   return isStopped || balance + limit < 0n ? 0n : balance + limit;
 };
 

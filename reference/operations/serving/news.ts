@@ -2,17 +2,20 @@
 import { COUNCIL_TOPIC, type Certified, type VoteBody } from '#contracts/certificates.ts';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import { WAITING_TOPIC } from '#contracts/joining.ts';
+import type { MergeDecision } from '#contracts/merge.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
 import { tagOf } from '#contracts/ordering.ts';
 import { netsOf, type EntryBody, type SignedRecord } from '#contracts/records.ts';
 import { lookOf } from '#reference/layers/shared/names/names.ts';
 import { allPrintable } from '#reference/terminal/text.ts';
 import { formatAmount } from '../amounts.ts';
-import { gist } from '../council/decisions.ts';
+import { gist } from '../council/gist.ts';
+import { effectOfFork } from '../credit/branches.ts';
 import { requestNews } from '../joining/lines.ts';
 import { requestsIn } from '../joining/requests.ts';
 import { nameOf, someOf } from '../people.ts';
 import { brief, noteOf } from '../phrases.ts';
+import { decisionLine } from '../quarantine/views.ts';
 import { unitOf, unitText } from '../units.ts';
 
 const nameOrYou = (node: Node, did: Did): string =>
@@ -66,12 +69,29 @@ const decisionNews = (node: Node, { number, decision }: Certified): string | und
     });
     return `${someOf(names)} ${names.length === 1 ? 'is a member' : 'are members'} now (certificate ${number})`;
   }
-  return `the stewards decided (certificate ${number}): ${allPrintable(gist(node, decision))}`;
+  return `the stewards decided (certificate ${number}): ${allPrintable(gist(node, decision, number))}`;
+};
+
+/** A new fork can take a payment away from a payee who has had it for days. */
+const forkNews = (node: Node, decision: MergeDecision): string | undefined => {
+  const [pair] = decision.conflicts;
+  const isFollowed = node.network.genesis.currencies.some(
+    ({ name }) => ledgerTopic(name) === pair?.topic,
+  );
+  if (!pair || !isFollowed) return undefined;
+  const fork = node
+    .conflicts(pair.topic)
+    .find(({ conflict }) => conflict.children.includes(pair.loser));
+  const effect = fork && effectOfFork(node, fork);
+  return effect
+    ? `${decisionLine(decision)}. In a fork, ${allPrintable(effect)}. To see all forks: npm run node ledger conflicts`
+    : undefined;
 };
 
 /** A printable line for the owner of the node; undefined if there is no more to say than `eventLine` does. */
 export const newsOf = (node: Node, event: NodeEvent): string | undefined => {
   if (event.event === 'certified') return decisionNews(node, event.certified);
+  if (event.event === 'merged') return forkNews(node, event.decision);
   if (event.event === 'heard' && event.record.topic === COUNCIL_TOPIC)
     return councilNews(node, event.record);
   if (event.event === 'heard' && event.record.topic === WAITING_TOPIC)

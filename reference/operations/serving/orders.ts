@@ -30,7 +30,13 @@ const STATES: { readonly [status: string]: Failure['state'] } = {
 };
 
 /** A preview has these refusals only after it has looked for an entry that pays the order. */
-const UNPAID = new Set(['over_limit', 'person_replaced', 'refunded_in_part', 'ruled_already']);
+const UNPAID = new Set([
+  'key_replaced',
+  'over_limit',
+  'person_replaced',
+  'refunded_in_part',
+  'ruled_already',
+]);
 
 /** The end of a refusal that a person can override. */
 const ANYWAY = /add the word "anyway"$/;

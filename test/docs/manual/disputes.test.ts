@@ -55,18 +55,25 @@ beforeAll(async () => {
   await coop.show('alice', 'disputes');
   dispute = coop.block();
 
-  const [backup, copy, books] = ['backup', 'copy', 'books'].map((name) => join(temporary(), name));
+  const backup = join(temporary(), 'backup');
   await coop.must('bob', `backup "${backup}"`);
-  await coop.must('bob', 'pay alice 1');
-  for (const words of [
-    ['restore', backup!],
-    ['claim', 'anyway'],
-    ['pay', 'alice', '1', 'memo', 'again'],
-    ['export', books!],
-  ]) {
-    await inProcess(...words, 'data', copy!);
+  const paidInCopy = async (amount: string) => {
+    const copy = join(temporary(), 'copy');
+    await inProcess('restore', backup, 'data', copy);
+    await inProcess('claim', 'anyway', 'data', copy);
+    const { id } = resultOf<{ id: string }>(
+      await inProcess('pay', 'alice', amount, 'json', 'data', copy),
+    );
+    return { id, copy };
+  };
+  // Ids are random, and the page shows the fork in which the first payment has the smaller one.
+  let rivals;
+  do rivals = [await paidInCopy('1'), await paidInCopy('2')] as const;
+  while (rivals[0].id > rivals[1].id);
+  for (const { copy } of rivals) {
+    await inProcess('export', join(copy, 'books'), 'data', copy);
+    await coop.must('bob', `import "${join(copy, 'books')}"`);
   }
-  await coop.must('bob', `import "${books}"`);
   await coop.must('bob', 'claim anyway');
   forked = await coop.run('bob', 'pay alice 1');
   await coop.carry('bob', 'alice');

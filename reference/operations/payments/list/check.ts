@@ -4,7 +4,7 @@ import type { Node } from '#contracts/node.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { formatAmount, parseAmount } from '../../amounts.ts';
-import { keyWarningOf, paysUnspendably } from '../../credit/forks.ts';
+import { keyWarningOf, paysUnspendably, refusalIfReplaced } from '../../credit/forks.ts';
 import { overLimit } from '../../credit/refusals.ts';
 import { LIST_PAYMENTS_MAX } from '../../limits.ts';
 import { currencyOf, ok } from '../../method.ts';
@@ -97,6 +97,8 @@ const totalOf = (node: Node, payments: readonly Checked[]) => {
   const { currency } = payments[0]!;
   const due = payments.filter(({ match }) => match.state === 'new');
   const sum = due.reduce((total, { amount }) => total + amount, 0n);
+  const replaced = sum > 0n && refusalIfReplaced(node);
+  if (replaced) return replaced;
   const { balance: spendable, limit } = node.credit(currency.topic, node.did);
   if (sum > 0n && sum > spendable + limit) {
     return refused('over_limit', `all together: ${overLimit(node, currency, sum)}`);

@@ -9,7 +9,7 @@ import { ledgerTopic, type Did, type RecordId } from '#contracts/identifiers.ts'
 import type { Node, Payment } from '#contracts/node.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { parseAmount } from '../../amounts.ts';
-import { explainFork } from '../../credit/refusals.ts';
+import { explainKey } from '../../credit/refusals.ts';
 import { BATCH_PAYMENTS_MAX } from '../../limits.ts';
 import { currencyOf, ok } from '../../method.ts';
 import { payment } from '../pay.ts';
@@ -64,7 +64,7 @@ const paymentOf = (
 
 const payOne = async (node: Node, payment: Payment): Promise<Outcome<RecordId, string>> => {
   const paid = await node.pay(payment);
-  return paid.ok ? paid : explainFork(node, ledgerTopic(payment.currency), paid);
+  return paid.ok ? paid : explainKey(node, ledgerTopic(payment.currency), paid);
 };
 
 /** Stops at the first payment that is refused. The answer has the entries before it, and the refusal. */

@@ -1,0 +1,123 @@
+/**
+ * A fork as people would tell it: "Emil's 2.00 hours to Célia counts; Emil's 3.00 hours to Bruno does not".
+ *
+ * A decision chooses a whole branch. So the text has all payments from the fork on, and not only the conflicting ones.
+ */
+import type { Checkpoint } from '#contracts/certificates.ts';
+import { ledgerTopic, type RecordId } from '#contracts/identifiers.ts';
+import type { ConflictView, HistoryRow, Node } from '#contracts/node.ts';
+import type { SignedRecord } from '#contracts/records.ts';
+import { isFreeze } from '#reference/layers/shared/freeze.ts';
+import { listed } from '#reference/picture/sentences.ts';
+import { paidBy, paymentPhrases } from '../payments/in-words.ts';
+import { isCounting } from '../payments/journal.ts';
+import { nameOf } from '../people.ts';
+import { forkedKeys } from './forks.ts';
+import { idsFrom, settledBefore } from './settled.ts';
+
+type Row = Omit<HistoryRow, 'change'>;
+
+/** The conflicting records of a fork and all that follow them, each after its `previous`. */
+const rowsOf = (node: Node, { conflict, records }: ConflictView): readonly Row[] => {
+  const reached = new Set<RecordId | null>([conflict.previous]);
+  return idsFrom(node, conflict.topic, conflict.author, records[0]!.sequence)
+    .map((id) => node.judged(id))
+    .sort((a, b) => a.record.sequence - b.record.sequence)
+    .filter(({ record }) => reached.has(record.previous) && reached.add(record.id));
+};
+
+/** What these records of a fork are: payments and disputes. The entries of a freeze are left out. */
+const phrasesOf = (node: Node, records: readonly SignedRecord[]): readonly string[] => {
+  const { currencies } = node.network.genesis;
+  const currency = currencies.find(({ name }) => ledgerTopic(name) === records[0]?.topic);
+  const others = records
+    .filter((record) => paidBy(record).length === 0 && !isFreeze(record))
+    .map(({ kind }) => (kind === 'icn/dispute/1' ? 'dispute' : 'entry without a payment'));
+  return currency ? [...paymentPhrases(node, currency, records), ...new Set(others)] : [];
+};
+
+/** The clause about the rows that count, and the one about the others. A clause without a subject is left out. */
+const clausesOf = (
+  node: Node,
+  name: string,
+  rows: readonly Row[],
+  counts: (row: Row) => boolean,
+): readonly string[] => {
+  const [counting, lost] = [true, false].map((side) =>
+    phrasesOf(
+      node,
+      rows.flatMap((row) => (counts(row) === side ? row.record : [])),
+    ),
+  ) as [readonly string[], readonly string[]];
+  const clause = (phrases: readonly string[], one: string, many: string): readonly string[] =>
+    phrases.length === 0
+      ? []
+      : [`${name}'s ${listed(phrases, Infinity)} ${phrases.length === 1 ? one : many}`];
+  const verb = counting.length > 0 ? '' : ' count';
+  return [
+    ...clause(counting, 'counts', 'count'),
+    ...clause(lost, `does not${verb}`, `do not${verb}`),
+  ];
+};
+
+const authorOf = (node: Node, { conflict }: ConflictView): string =>
+  nameOf(conflict.author, node.network.genesis);
+
+/** What counts at present. The text is empty for a freeze after which nothing was signed. */
+export const effectOfFork = (node: Node, fork: ConflictView): string =>
+  clausesOf(node, authorOf(node, fork), rowsOf(node, fork), isCounting).join('; ');
+
+/** A record and those before it in its chain, as far as their sequence is above `after`. */
+const pathTo = (node: Node, head: RecordId, after: number): ReadonlySet<RecordId> => {
+  const path = new Set<RecordId>();
+  for (let id: RecordId | null = head; id !== null;) {
+    const record: SignedRecord = node.judged(id).record;
+    if (record.sequence <= after) break;
+    path.add(id);
+    id = record.previous;
+  }
+  return path;
+};
+
+/** What counts once a checkpoint has settled `head`, which lies on a branch of the fork. */
+export const effectOfChoice = (node: Node, fork: ConflictView, head: RecordId): string => {
+  const name = authorOf(node, fork);
+  const rows = rowsOf(node, fork);
+  const chosen = new Set(pathTo(node, head, fork.records[0]!.sequence - 1));
+  const children = new Map<RecordId | null, RecordId[]>();
+  for (const { record } of rows) {
+    if (!children.has(record.previous)) children.set(record.previous, []);
+    children.get(record.previous)!.push(record.id);
+  }
+  // The branch goes on after the head, up to its end or its next fork.
+  let next = children.get(head) ?? [];
+  for (; next.length === 1; next = children.get(next[0]!) ?? []) chosen.add(next[0]!);
+  const undecided = new Set(next);
+  for (const id of undecided) for (const child of children.get(id) ?? []) undecided.add(child);
+
+  const decided = rows.filter(({ record }) => !undecided.has(record.id));
+  const counts = ({ record, verdict }: Row): boolean =>
+    chosen.has(record.id) && verdict.status === 'accepted';
+  const staysFrozen = next.some((id) => isFreeze(node.judged(id).record));
+  const endsFreeze = !staysFrozen && decided.some(({ record }) => isFreeze(record));
+  return [
+    ...clausesOf(node, name, decided, counts),
+    ...(undecided.size > 0 ? [`a later fork of ${name} stays undecided`] : []),
+    ...(endsFreeze ? [`the frozen key of ${name} can pay again, also for a thief`] : []),
+  ].join('; ');
+};
+
+/** One text for each chain in which a checkpoint decides a fork. `number` is that of its certificate, if it has one. */
+export const choicesIn = (
+  node: Node,
+  { heads }: Checkpoint,
+  number = Infinity,
+): readonly string[] =>
+  forkedKeys(node).flatMap(({ did, topic, forks }) => {
+    const ids = new Set(idsFrom(node, topic, did, forks[0]!.records[0]!.sequence));
+    const head = heads.find((id) => ids.has(id));
+    if (head === undefined) return [];
+    const path = pathTo(node, head, settledBefore(node, topic, did, number));
+    const fork = forks.find(({ conflict }) => conflict.children.some((id) => path.has(id)));
+    return fork ? effectOfChoice(node, fork, head) : [];
+  });

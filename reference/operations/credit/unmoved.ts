@@ -1,0 +1,129 @@
+/**
+ * Unmoved payments: those of a replaced key that the balance which moved to the new key does not include.
+ *
+ * Such a payment counts, because no verdict depends on a replacement, and its debt stays with the old key. The moved
+ * balance is that of the entries which were settled before the move. So the order of the certificates decides, and the
+ * date of an entry does not: its author can write any date.
+ */
+import type { ReplacementView } from '#contracts/certificates.ts';
+import type { Currency } from '#contracts/genesis.ts';
+import { ledgerTopic, type Did, type RecordId } from '#contracts/identifiers.ts';
+import type { Node } from '#contracts/node.ts';
+import type { SignedRecord } from '#contracts/records.ts';
+import { movesBalance } from '#reference/layers/council/replacements.ts';
+import { formatAmount } from '../amounts.ts';
+import { REMINDED_NUMBERS } from '../council/votes.ts';
+import { paidBy } from '../payments/in-words.ts';
+import { isCounting, rulingsIn } from '../payments/journal.ts';
+import { nameOf } from '../people.ts';
+import { unitOf, type Unit } from '../units.ts';
+import { idsFrom, settledBefore } from './settled.ts';
+
+/** The unmoved payments of one key in one currency. */
+export interface Unmoved {
+  readonly replacement: ReplacementView;
+  readonly currency: Currency;
+  /** At least one. */
+  readonly records: readonly SignedRecord[];
+}
+
+/**
+ * The number of the certificate that has moved the balance in a currency; undefined while that is still to come. A
+ * balance of 0 needs no ruling, so then it is the grant that ends the replacement.
+ */
+const movedAt = (
+  node: Node,
+  { replaces, account, number, step }: ReplacementView,
+  { name }: Currency,
+): number | undefined => {
+  const moving = rulingsIn(node, ledgerTopic(name)).find(
+    ({ record, ruling }) =>
+      record.body.number > number &&
+      movesBalance(ruling) &&
+      ruling.accounts.every((line) => line.account === replaces || line.account === account),
+  );
+  if (moving) return moving.record.body.number;
+  const founding = node.currencies().flatMap((each) => (each.isFounding ? each.name : []));
+  const together = founding.includes(name) ? founding : [name];
+  const { accepted } = node.council.view();
+  const ending = node.council
+    .certificates()
+    .slice(number, accepted)
+    .map(({ proposal }) => proposal.body)
+    .find(
+      ({ decision }) =>
+        decision.kind === 'grant' &&
+        decision.grants.every(
+          (each) => each.account === account && together.includes(each.currency),
+        ),
+    );
+  return ending?.number ?? (step === 'done' ? accepted + 1 : undefined);
+};
+
+/** Without the payments that a certificate before the number `since` has settled. */
+export const unmovedIn = (node: Node, currency: Currency, since = 0): readonly Unmoved[] =>
+  node.council.replacements().flatMap((replacement) => {
+    const number = movedAt(node, replacement, currency);
+    if (number === undefined) return [];
+    const topic = ledgerTopic(currency.name);
+    const settled = settledBefore(node, topic, replacement.replaces, Math.max(number, since));
+    const records = idsFrom(node, topic, replacement.replaces, settled + 1)
+      .map((id) => node.judged(id))
+      .flatMap((row) => (isCounting(row) && paidBy(row.record).length > 0 ? row.record : []));
+    return records.length > 0 ? { replacement, currency, records } : [];
+  });
+
+export const unmovedIds = (node: Node, currency: Currency): ReadonlySet<RecordId> =>
+  new Set(unmovedIn(node, currency).flatMap(({ records }) => records.map(({ id }) => id)));
+
+/**
+ * The unmoved payments of which this node's member is reminded: those to her and those of her old key, and all of them
+ * if she is a steward. The stewards may leave a thief's debt where it is for good, so the reminder of a settled payment
+ * ends after some certificates. Its note in the history stays.
+ */
+export const unmovedFor = (
+  node: Node,
+  currencies = node.network.genesis.currencies,
+): readonly Unmoved[] => {
+  if (node.council.replacements().length === 0) return [];
+  const { isSteward, next } = node.council.view();
+  const own = node.council.keysOf(node.did);
+  const concerns = (record: SignedRecord): boolean =>
+    isSteward || own.includes(record.author) || paidBy(record).some(([did]) => own.includes(did));
+  return currencies
+    .flatMap((currency) => unmovedIn(node, currency, next.number - REMINDED_NUMBERS))
+    .map((each) => ({ ...each, records: each.records.filter(concerns) }))
+    .filter(({ records }) => records.length > 0);
+};
+
+/** An unmoved payment in the answer of a method. An entry with several payees gives one for each. */
+export type UnmovedView = Pick<Unit, keyof Unit> & {
+  readonly id: RecordId;
+  /** The member whose key was replaced. */
+  readonly name: string;
+  /** The old key. */
+  readonly did: Did;
+  readonly to: string;
+  readonly amount: string;
+  /** What a steward types to move the debt. Null if the new key was replaced too, because then nothing can move it. */
+  readonly command: string | null;
+};
+
+export const unmovedViews = (node: Node, all: readonly Unmoved[]): readonly UnmovedView[] =>
+  all.flatMap(({ replacement: { replaces, account }, currency, records }) => {
+    const { genesis } = node.network;
+    const newest = node.council.successorOf(replaces)!;
+    const command =
+      newest === account ? `npm run node council propose replace ${replaces} by ${account}` : null;
+    return records.flatMap((record) =>
+      paidBy(record).map(([payee, amount]) => ({
+        id: record.id,
+        name: nameOf(newest, genesis),
+        did: replaces,
+        to: nameOf(payee, genesis),
+        amount: formatAmount(amount, currency.decimals),
+        ...unitOf(currency),
+        command,
+      })),
+    );
+  });
