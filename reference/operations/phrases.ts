@@ -133,7 +133,7 @@ export const noteOf = ({
     kind === 'ruling' && 'decided by the stewards',
     refunds && `gives back ${brief(refunds)}`,
     disputed && 'disputed',
-    unmoved && 'paid by a replaced key, and not in the moved balance',
+    unmoved && 'paid by a replaced key; the debt has not moved to the new key',
     unconfirmed && 'unconfirmed',
     status !== 'accepted' && `does not count: ${status.replaceAll('_', ' ')}`,
     status === 'accepted' &&

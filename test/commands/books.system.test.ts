@@ -109,7 +109,9 @@ describe('an export of a grant, an entry by it and a decided fork', () => {
 
   it('shows for whom the fork is decided', async () => {
     const { out } = await say('anna', 'ledger', 'conflicts');
-    expect(out).toMatch(/^(ben .*; the stewards decided for [0-9a-f]{16}\n){2}$/);
+    expect(out).toMatch(
+      /^(ben .*; the stewards decided for [0-9a-f]{16}\n){2} {2}ben's .* does not\n$/,
+    );
   });
 
   it.each(Object.entries(copies))('%s brings the same books', async (_, copy) => {

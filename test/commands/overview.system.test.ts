@@ -225,7 +225,9 @@ describe('attention', () => {
     );
     expect(notices(ann)).toEqual([
       expect.stringMatching(/^ben and cleo disputed 2 payments\. /),
-      '1 proposal waits for your vote as a steward. [council status]',
+      expect.stringMatching(
+        /^A proposal of ben waits for your vote as a steward: ben \+0\.01, .*\[council status]$/,
+      ),
     ]);
     expect(notices(cleo)).toHaveLength(1);
   });
@@ -246,7 +248,7 @@ describe('attention', () => {
     expect(notices(ben)).toEqual(['This node has put 1 record in quarantine. [quarantine list]']);
   });
 
-  it('names the currency of a fork, also in the command', async () => {
+  it('names the currency of a fork', async () => {
     const founded = foundCooperative(2);
     const { genesis } = founded.network;
     const currencies = [...genesis.currencies, { name: 'eur', decimals: 2 }];
@@ -259,7 +261,7 @@ describe('attention', () => {
     await node.imported('ledger:eur', twins.map(asJson));
     expect(createOverview(node).of({}).attention[0]).toEqual({
       text: expect.stringContaining('later payments in eur do not count'),
-      command: 'npm run node ledger conflicts currency eur',
+      command: 'npm run node ledger conflicts',
     });
     await node.stop();
     await store.close();

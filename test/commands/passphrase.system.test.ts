@@ -77,7 +77,7 @@ describe('passphrase', () => {
     cpSync(at('ben'), at('copy'), { recursive: true });
     renameSync(keyOf('copy'), at('linked.json'));
     symlinkSync(at('linked.json'), keyOf('copy'));
-    writeFileSync(at('new.txt'), '\uFEFFZoë\r\n', 'utf16le');
+    writeFileSync(at('new.txt'), '\uFEFFZoë\r\n\r\n', 'utf16le');
     vi.stubEnv('MURMURATION_PASSPHRASE', 'old');
     vi.stubEnv('MURMURATION_NEW_PASSPHRASE_FILE', at('new.txt'));
     expect(await ask('copy', 'passphrase')).toMatchObject({ wasSealed: true });
@@ -122,7 +122,10 @@ describe('a passphrase that the key does not have', () => {
     expect(await say('dan-2', 'restore', file)).toMatchObject(warned(/does not open the key/));
     expect(await say('dan', 'init', 'sealed')).toEqual(refusal(1, 'passphrase_wrong', /not the/));
     vi.stubEnv('MURMURATION_PASSPHRASE', 'own');
-    await ask('dan', 'backup', file, 'sealed');
+    expect(await say('dan', 'backup', file, 'sealed')).toMatchObject({
+      out: expect.stringContaining('keeps its present passphrase'),
+      err: '',
+    });
     await ask('dan-3', 'restore', file);
     await ask('dan-2', 'status');
   });

@@ -113,7 +113,7 @@ it('a laptop that turns up again: the printed advice stops its key, and moves wh
       inProcess(...words, 'data', home);
   const carry = async (from, to) => {
     await at(from)('export', join(from, 'books'));
-    expect((await at(to)('import', join(from, 'books'))).code).toBe(0);
+    return (await at(to)('import', join(from, 'books'))).out;
   };
   const follow = (text) =>
     inProcess(...text.split('npm run node ').at(-1).split('\n')[0].split(' '));
@@ -129,24 +129,24 @@ it('a laptop that turns up again: the printed advice stops its key, and moves wh
   await at(laptop)('join', join(ines, 'network.json'));
   await at(laptop)('pay', 'ines', '6');
   await at(ines)('council', 'propose', 'replace', 'otto', 'by', await didOf(spare));
-  await carry(ines, laptop);
-  await carry(laptop, ines);
+  const told = /otto's replaced key has paid 6\.00 hours to ines/;
+  expect(await carry(ines, laptop)).toContain('the stewards have replaced this key');
+  expect(await carry(laptop, ines)).toMatch(told);
 
   const refused = await at(laptop)('pay', 'ines', '3', 'anyway');
   expect(refused).toEqual(refusal(1, 'key_replaced', /freeze account/));
   expect((await follow(refused.err)).out).toContain('have replaced this key already');
   await carry(laptop, ines);
-  const told = /otto's replaced key has paid 6\.00 hours to ines/;
   for (const words of [['status'], ['balances'], ['council', 'status']]) {
     expect((await at(ines)(...words)).out).toMatch(told);
   }
   const { out: history } = await at(ines)('history', 'all');
-  expect(history).toContain('not in the moved balance');
+  expect(history).toContain('the debt has not moved');
   // One entry of the freeze does not count.
   expect(history).toMatch(/: 3 entries\n[^]*\n2 of them are provisional: they are in the balances/);
 
-  expect((await follow((await at(ines)('council', 'status')).out)).out).toContain(
-    'otto takes over the balance',
+  expect((await follow((await at(ines)('status')).out)).out).toContain(
+    'otto takes over a balance of -6.00 hours',
   );
   const { out } = await at(ines)('balances');
   expect(out).toMatch(/otto +-6\.00/);

@@ -113,7 +113,7 @@ describe('a payment that the moved balance lacks', () => {
     );
 
     expect((await replace()).gist).toMatch(
-      /takes over .* -3\.00 hours, after it has paid 3\.00 hours to cleo$/,
+      /takes over a balance of -3\.00 hours .* has paid 3\.00 hours to cleo$/,
     );
     expect(ann.balances(TOPIC).get(fresh.did)).toBe(-900n);
     expect([await unmoved(cleo), await marked(cleo), notices(cleo)]).toEqual([[], [], []]);
@@ -127,6 +127,20 @@ describe('a payment that the moved balance lacks', () => {
     await spread(paid);
     expect(ann.balances(TOPIC).get(emil.did)).toBe(0n);
     expect(await unmoved(cleo)).toEqual([paid.id]);
+  });
+
+  it('is promised no move while it is in an undecided fork', async () => {
+    const { ann, ben, cleo, fresh, must, sign, spread, replace } = await lostLaptop();
+    const before = sign(undefined, ben, 1);
+    await spread(before, sign(before, ben, 3), sign(before, cleo, 3));
+    expect((await replace()).gist).toMatch(
+      /balance of -1\.00 hours move.* Another -3\.00 hours stay/,
+    );
+    expect(ann.balances(TOPIC).get(fresh.did)).toBe(-100n);
+    expect(await must(ann, 'council.status')).toMatchObject({
+      unmoved: [{ amount: '3.00', command: null }],
+      replacements: [{ left: '-3.00 hours', movable: null }],
+    });
   });
 
   it('keeps its mark when it is settled, and its reminder for ten certificates', async () => {

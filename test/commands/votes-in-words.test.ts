@@ -31,7 +31,7 @@ describe('a fork', () => {
     expect((await must(ben, 'council.status')).open).toMatchObject([{ gist: proposed }]);
     expect(notices(ben)).toEqual([
       `A proposal of ann waits for your vote as a steward: ${proposed}.`,
-      expect.stringMatching(/^emil signed two entries .* Until the stewards decide, emil's /),
+      expect.stringMatching(/^emil signed two entries .* For now, emil's /),
     ]);
 
     await must(ben, 'council.vote', { id });
@@ -96,6 +96,25 @@ describe('a fork', () => {
     );
   });
 
+  it('of two equal payments says that one counts', async () => {
+    const { ben, sign, spread, propose } = await village();
+    const twins = [1, 2].map((timestamp) => sign(undefined, ben, 4, { timestamp }));
+    await spread(...twins);
+    expect(choiceIn((await propose(deciding(twins[1]))).gist)).toBe(
+      `emil signed 4.00 hours to ben twice, and only the branch of entry ${twins[1].id.slice(0, 8)} counts`,
+    );
+  });
+
+  it('with three branches has all three payments', async () => {
+    const { ann, ben, cleo, dan, must, sign, spread } = await village();
+    await spread(...[ben, cleo, dan].map((payee) => sign(undefined, payee, 1)));
+    const [{ effect }, other] = await must(ann, 'ledger.conflicts');
+    expect([effect.match(/ben|cleo|dan/g).sort(), other]).toEqual([
+      ['ben', 'cleo', 'dan'],
+      undefined,
+    ]);
+  });
+
   it('that is a freeze warns that the key would pay again', async () => {
     const { cluster, ann, ben, emil, sign, spread, agree, propose } = await village();
     await answerOf(cluster, emil.freeze());
@@ -119,7 +138,7 @@ describe('other proposals', () => {
       untilSequence: Number.MAX_SAFE_INTEGER,
     }));
     expect(gist(ann, { kind: 'grant', grants })).toBe(
-      'ann, ben, cleo, dan may each owe 1.00 hours, at most 900.00; emil may owe 900.00 hours, at most 900.00',
+      'ann, ben, cleo, dan may owe 1.00 hours, at most 900.00 each; emil may owe 900.00 hours, at most 900.00',
     );
   });
 
@@ -142,7 +161,7 @@ describe('other proposals', () => {
     await propose({ kind: 'replace', replaces: 'emil', account: fresh.did });
     expect(createCalls(ben)()).toEqual([
       expect.stringMatching(
-        /the balance of -6\.00 hours move to that key, and this cannot be undone/,
+        /the balance of -6\.00 hours move to the key with the fingerprint \w{12}, and this cannot be undone/,
       ),
     ]);
   });

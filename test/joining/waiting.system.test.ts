@@ -74,7 +74,7 @@ it('requests pass through a member, and only the proposed keys get a name and cr
   expect(await admit(print(4))).toMatchObject({
     status: 'name_needed',
     reason: expect.stringMatching(
-      /propose member FINGERPRINT name NAME.*replace ben by FINGERPRINT$/,
+      /propose member FINGERPRINT name NAME.*replace emil by FINGERPRINT$/,
     ),
   });
 });
@@ -116,7 +116,7 @@ it('a key that wishes the name of a member replaces it by a fingerprint that no 
     (await ask(ann, 'propose', { kind: 'member', account: print(2), name: 'ben' })).reason,
   ];
   for (const text of advice) {
-    expect(text).toMatch(/Anybody can wish this name, and a replacement cannot be undone/);
+    expect(text).toMatch(/Anybody can wish for this name, and a replacement cannot be undone/);
     expect(text).toMatch(/council propose replace ben by FINGERPRINT$/);
     expect(text).not.toContain(print(2).slice(-8));
   }

@@ -5,6 +5,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { Statement } from '#contracts/certificates.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
 import {
@@ -60,6 +61,23 @@ const isDone = (place: NodePlace): boolean => {
 
 const payBy = (cluster: Cluster, from: NodePlace, to: NodePlace, amount: bigint) =>
   answerOf(cluster, nodeOf(from).pay({ currency: 'hours', to: to.did, amount }));
+
+/** The first payment of a copy of the key, which knows nothing of the replacement. */
+const payByCopy = (cluster: Cluster, { did, signer }: NodePlace, to: NodePlace, amount: bigint) => {
+  const network = nodeOf(to).network.id;
+  const accounts = [
+    { account: to.did, debit: `${amount}` },
+    { account: did, credit: `${amount}` },
+  ];
+  const links = { sequence: 1, previous: null, parents: [], timestamp: 1 };
+  const entry = referenceLayers
+    .records({ content: referenceLayers.content(), network })
+    .sign(
+      { kind: 'icn/entry/1', network, topic: TOPIC, author: did, ...links, body: { accounts } },
+      signer,
+    );
+  return answerOf(cluster, nodeOf(to).imported(TOPIC, [asJson(entry)]));
+};
 
 const expectAlike = (cluster: Cluster): void => {
   for (const place of cluster.places) {
@@ -141,7 +159,7 @@ describe('a replaced key', () => {
     expect(await replace(cluster, old, dan)).toMatchObject({ status: 'decision_invalid' });
     expect(await replace(cluster, by, old)).toMatchObject({ status: 'decision_invalid' });
     // The old key had signed something that nobody had heard of, and ben did not know of the notice.
-    expect(await payBy(cluster, old, anna, 700n)).toMatchObject({ ok: true });
+    expect(await payByCopy(cluster, old, anna, 700n)).toMatchObject({ taken: 1 });
     expect(await payBy(cluster, ben, old, 1_000n)).toMatchObject({ ok: true });
     await runUntil(cluster, () => allAgree(cluster));
     await run(cluster, 60_000);
@@ -158,7 +176,7 @@ describe('a replaced key', () => {
     await run(cluster, 1_000);
     await replace(cluster, old, by);
     await runUntil(cluster, () => cluster.places.every(isDone));
-    expect(await payBy(cluster, old, anna, 700n)).toMatchObject({ ok: true });
+    expect(await payByCopy(cluster, old, anna, 700n)).toMatchObject({ taken: 1 });
     await runUntil(cluster, () => allAgree(cluster));
     const checkpoint = nodeOf(anna).council.checkpoint([]);
     if (!checkpoint.ok) throw new Error(checkpoint.reason);

@@ -160,6 +160,8 @@ export interface Made extends Header {
   readonly bytes: number;
   readonly key: 'sealed' | 'plain';
   readonly replaced: boolean;
+  /** Whether the key had a passphrase before, which it keeps in the backup. */
+  readonly wasSealed: boolean;
 }
 
 /**
@@ -214,7 +216,14 @@ export const backup = async (
     for (const half of await leftOvers(path).catch(() => [])) await rm(half, { force: true });
     const { size } = await stat(path);
     warnOfPassphrase(isSealed, tried);
-    return { file, bytes: size, ...header, key: isSealed ? 'sealed' : 'plain', replaced };
+    return {
+      file,
+      bytes: size,
+      ...header,
+      key: isSealed ? 'sealed' : 'plain',
+      replaced,
+      wasSealed: !seed,
+    };
   } catch (error) {
     if (stop.signal.aborted) return undefined;
     throw notWritten(file, BACKUP, error);

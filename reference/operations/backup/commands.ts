@@ -29,6 +29,9 @@ const wouldBeTaken = (file: string): Promise<boolean> =>
     execFile('git', words, (error) => resolve(error?.code === NOT_IGNORED));
   });
 
+const KEEPS_PASSPHRASE =
+  'The key was sealed already, so it keeps its present passphrase. To change that: npm run node passphrase';
+
 const TAKEN_BY_GIT =
   '"git add" would take this file: move it out of the repository, or add its name to .gitignore.';
 
@@ -46,11 +49,12 @@ export const backup = subcommand({
     if (!made) return EXIT.interrupted;
     const isTaken = await wouldBeTaken(made.file);
     return show(accepted(made), args, (told) => {
-      const { key: _key, replaced: _replaced, ...facts } = told;
+      const { key: _key, replaced: _replaced, wasSealed, ...facts } = told;
       return [
         ...pairs(facts),
         ...replacedLinesOf(told),
         ...aboutKey(told, home),
+        ...(wasSealed && args.values.has('sealed') ? [KEEPS_PASSPHRASE] : []),
         ...(isTaken ? [TAKEN_BY_GIT] : []),
       ];
     });

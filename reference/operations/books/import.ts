@@ -16,6 +16,7 @@ import { EXIT } from '#reference/terminal/exit.ts';
 import type { ParsedArgs } from '#reference/terminal/words.ts';
 import { openNode } from '../ask.ts';
 import { BACKUP_BEGIN } from '../backup/format.ts';
+import { keyWarningLines, unmovedLines } from '../credit/advice.ts';
 import type { Home } from '../home/home.ts';
 import type { ResultOf } from '../methods.ts';
 import { short } from '../phrases.ts';
@@ -142,6 +143,8 @@ const summarise = (count: number, taken: number, last: Offered, outside: readonl
     givenUp: Math.max(0, waiting.length - last.waiting),
     lacking: [...lacking].slice(0, LACKING_MAX),
     hindrance: last.hindrance,
+    ...(last.keyWarning && { keyWarning: last.keyWarning }),
+    ...(last.unmoved && { unmoved: last.unmoved }),
   };
 };
 
@@ -162,6 +165,8 @@ const printImported = (value: ReturnType<typeof summarise>): readonly string[] =
           'next: import a file that has them too, such as a new export of another node',
         ]),
     ...(hindrance === null ? [] : [`not in force yet: ${hindrance}`]),
+    ...keyWarningLines(value.keyWarning),
+    ...unmovedLines(value.unmoved),
   ];
 };
 

@@ -7,6 +7,7 @@ import type { Json, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Outcome } from '#contracts/outcome.ts';
 import { RECORD_BYTES_MAX } from '#contracts/records.ts';
+import { keyNewsOf } from '../credit/unmoved.ts';
 import {
   change,
   currency,
@@ -117,6 +118,7 @@ const imported = async (node: Node, asked: z.infer<typeof lot>) => {
     missing: views.reduce((sum, { missing }) => sum + missing, 0),
     outside,
     hindrance: hindrance ? `certificate ${hindrance.number}: ${hindrance.reason}` : null,
+    ...keyNewsOf(node),
   });
 };
 

@@ -32,7 +32,9 @@ const checkpointGist = (node: Node, checkpoint: Checkpoint, number?: number): st
   const final = `make payments final (${counted(checkpoint.count, 'record')} in total)`;
   const choices = choicesIn(node, checkpoint, number);
   const forks = choices.length === 1 ? 'a fork' : `${choices.length} forks`;
-  return choices.length === 0 ? final : `${final} and decide ${forks}: ${choices.join('; ')}`;
+  return choices.length === 0
+    ? final
+    : `${final} and decide ${forks}: ${choices.join('. In another fork, ')}`;
 };
 
 /** In a decision with more grants, those with equal terms share a clause. */
@@ -53,7 +55,7 @@ const grantGist = (node: Node, { grants }: GrantDecision): string => {
       node,
       group.map(({ account }) => account),
     );
-    return `${names.join(', ')} may ${group.length > 1 ? 'each ' : ''}owe ${termsOf(group[0]!)}`;
+    return `${names.join(', ')} may owe ${termsOf(group[0]!)}${group.length > 1 ? ' each' : ''}`;
   });
   return clauses.join('; ');
 };

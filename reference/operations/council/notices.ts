@@ -15,12 +15,12 @@ import type { Node } from '#contracts/node.ts';
 import { accepted } from '#contracts/outcome.ts';
 import { listed } from '#reference/picture/sentences.ts';
 import { formatAmount } from '../amounts.ts';
-import { unmovedIn } from '../credit/unmoved.ts';
+import { movableOf, unmovedIn } from '../credit/unmoved.ts';
 import { fingerprintOf } from '../joining/fingerprint.ts';
 import { requestsIn } from '../joining/requests.ts';
 import { paymentPhrases } from '../payments/in-words.ts';
 import { nameOf, someOf } from '../people.ts';
-import { amountsOf } from '../units.ts';
+import { amountsOf, notFollowed } from '../units.ts';
 import { callToVote } from './votes.ts';
 
 /** What somebody with this credit may owe, in a few words. */
@@ -82,16 +82,35 @@ const currencyGist = (node: Node, { currency, credit }: CurrencyAdded): string =
 export const replacementGist = (node: Node, fact: Replaced): string => {
   const { replaces, account } = fact;
   const { genesis } = node.network;
-  const balance = amountsOf(node, (topic) => node.balances(topic).get(replaces) ?? 0n) || '0';
-  if (!node.council.keysOf(account).includes(replaces)) {
-    return `${factGist(node, fact)}. The name, the credit and the balance of ${balance} move to that key, and this cannot be undone`;
-  }
-  const payments = genesis.currencies
+  const balance = amountsOf(node, (topic) => movableOf(node, topic, replaces)) || '0';
+  const staying = amountsOf(
+    node,
+    (topic) => (node.balances(topic).get(replaces) ?? 0n) - movableOf(node, topic, replaces),
+  );
+  const paid = genesis.currencies
     .flatMap((currency) => unmovedIn(node, currency))
     .filter(({ replacement }) => replacement.replaces === replaces)
     .flatMap(({ currency, records }) => paymentPhrases(node, currency, records));
-  const paid = payments.length > 0 ? `, after it has paid ${listed(payments, Infinity)}` : '';
-  return `${nameOf(account, genesis)} takes over the balance of the replaced key, which is ${balance}${paid}`;
+  const unseen = notFollowed(node);
+  const isAgain = node.council.keysOf(account).includes(replaces);
+  return [
+    ...(isAgain
+      ? [`${nameOf(account, genesis)} takes over a balance of ${balance} from the replaced key`]
+      : [
+          factGist(node, fact),
+          `The name, the credit and the balance of ${balance} move to the key with the fingerprint ${fingerprintOf(account)}, and this cannot be undone`,
+        ]),
+    ...(paid.length > 0
+      ? [`Since the last move, the old key has paid ${listed(paid, Infinity)}`]
+      : []),
+    ...(staying === ''
+      ? []
+      : [`Another ${staying} stay with the old key, because of an undecided fork`]),
+    ...(unseen.length > 0 ? [`This node does not see the balance in ${unseen.join(', ')}`] : []),
+    ...(node.council.view().office.stewards.includes(replaces)
+      ? ['The old key stays a steward until the stewards are named again']
+      : []),
+  ].join('. ');
 };
 
 const factGist = (node: Node, fact: Fact): string => {

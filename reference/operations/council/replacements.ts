@@ -5,6 +5,7 @@ import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
 import { similarTo } from '../accounts.ts';
+import { movableOf } from '../credit/unmoved.ts';
 import { nameOf } from '../people.ts';
 import { ok, person } from '../method.ts';
 import { short } from '../phrases.ts';
@@ -80,7 +81,10 @@ export const replace = async (node: Node, asked: z.infer<typeof replaceWish>) =>
   });
 };
 
-/** `left` is what the old key has: it came later, or a grant by hand ended the replacement before. */
+/**
+ * `left` is what the old key has: it came later, or a grant by hand ended the replacement before. `movable` is
+ * what the same proposal would move of that.
+ */
 export const replacementView = (
   node: Node,
   { replaces, account, number, step }: ReplacementView,
@@ -94,6 +98,11 @@ export const replacementView = (
     step === 'done'
       ? amountsOf(node, (topic) => node.balances(topic).get(replaces) ?? 0n) || null
       : null,
+  movable:
+    (step === 'done' &&
+      node.council.successorOf(account) === undefined &&
+      amountsOf(node, (topic) => movableOf(node, topic, replaces))) ||
+    null,
 });
 
 /** For a list of stewards with a key that is replaced, or whose replacement is open: which key that is. */

@@ -5,13 +5,15 @@ import { obstacleLines } from '../credit/advice.ts';
 import { requestLines } from '../joining/lines.ts';
 import type { ResultOf } from '../methods.ts';
 import { councilWaitLine, short } from '../phrases.ts';
+import type { Older } from '../subcommand.ts';
 import { brokenLines } from './broken.ts';
 import { awaitedLines, splitLines, versionLines, type Shown } from './status-advice.ts';
 import { BY_HAND } from './votes.ts';
 
 type Status = ResultOf<'council.status'>;
 type Proposal = Status['open'][number];
-type Replacement = Status['replacements'][number];
+/** A node of an earlier version does not say what is movable. */
+type Replacement = Older<Status['replacements'][number], 'movable'>;
 
 const isByHand = ({ abstention }: Proposal): boolean =>
   abstention !== null && BY_HAND.includes(abstention.why);
@@ -28,13 +30,12 @@ const STEPS: { readonly [Step in Replacement['step']]: string } = {
   done: 'done',
 };
 
-const replacedLine = ({ name, account, step, left }: Replacement): string => {
-  const rest =
-    left === null
-      ? ''
-      : `; the old key has ${left}, which the same proposal would move to the new key`;
-  return `${name} by ${account}: ${STEPS[step]}${rest}`;
-};
+const replacedLine = ({ name, account, step, left, movable = left }: Replacement): string =>
+  [
+    `${name} by ${account}: ${STEPS[step]}`,
+    ...(left === null ? [] : [`the old key has ${left}`]),
+    ...(movable === null ? [] : [`the same proposal would move ${movable} to the new key`]),
+  ].join('; ');
 
 const proposalTable = (open: readonly Proposal[], quorum: number): readonly string[] =>
   table(

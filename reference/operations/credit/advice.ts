@@ -31,23 +31,22 @@ export const shortfallText = (shortfall: Shortfall, isSteward: boolean): string 
 const UNMOVED_SHOWN_MAX = 20;
 
 /** For each replaced key: a line for each unmoved payment, and then what to do. */
-export const unmovedLines = (all: readonly UnmovedView[], isSteward = false): readonly string[] =>
+export const unmovedLines = (all: readonly UnmovedView[] = []): readonly string[] =>
   [...new Set(all.map(({ did }) => did))].flatMap((key) => {
     const payments = all.filter(({ did }) => did === key);
-    const { name, command } = payments[0]!;
+    const { name, command, isSteward } = payments.find((each) => each.command) ?? payments[0]!;
     const more = payments.length - UNMOVED_SHOWN_MAX;
     const cure =
-      command &&
-      ` If ${name} confirms all that this key has paid, ${whoTypes(isSteward)} ${command}`;
+      command && ` If ${name} confirms all that it has paid, ${whoTypes(isSteward)} ${command}`;
     return [
       ...payments
         .slice(0, UNMOVED_SHOWN_MAX)
         .map(
           (each) =>
-            `${name}'s replaced key has paid ${each.amount} ${unitText(each)} to ${each.to} (entry ${brief(each.id)}), which the moved balance does not include`,
+            `${name}'s replaced key has paid ${each.amount} ${unitText(each)} to ${each.to} (entry ${brief(each.id)}), and that debt has not moved to the new key`,
         ),
       ...(more > 0 ? [`and ${more} more: npm run node history ${key}`] : []),
-      `Such a payment counts, but the debt stays with the old key, which a stranger may have.${cure ?? ''}`,
+      `Such a payment counts, but a stranger may have the old key.${cure ?? ''}`,
     ];
   });
 
@@ -58,7 +57,7 @@ export const obstacleLines = (
 ): readonly string[] => [
   ...new Set(forks.map((each) => forkLine(each, isSteward))),
   ...shortfalls.map((each) => `${each.name} is ${shortfallText(each, isSteward)}`),
-  ...unmovedLines(unmoved, isSteward),
+  ...unmovedLines(unmoved),
 ];
 
 export const keyWarningLines = (keyWarning: string | undefined): readonly string[] =>

@@ -12,16 +12,32 @@ import { listed } from '#reference/picture/sentences.ts';
 import { paidBy, paymentPhrases } from '../payments/in-words.ts';
 import { isCounting } from '../payments/journal.ts';
 import { nameOf } from '../people.ts';
-import { forkedKeys } from './forks.ts';
+import { brief } from '../phrases.ts';
+import { forkedKeys, needsDecision } from './forks.ts';
 import { idsFrom, settledBefore } from './settled.ts';
 
 type Row = Omit<HistoryRow, 'change'>;
 
+/** A node keeps two conflicting records as proof. It has further ones only in quarantine, and they never count. */
+const surplusOf = (node: Node, { conflict }: ConflictView): readonly Row[] =>
+  node.quarantine
+    .list()
+    .filter(({ id, proven, status }) => proven && status === 'fork' && !node.verdict(id))
+    .map(({ claim }) => claim as unknown as SignedRecord)
+    .filter(({ topic, author }) => topic === conflict.topic && author === conflict.author)
+    .map((record) => ({
+      record,
+      verdict: { status: 'pending', reason: '' },
+      standing: 'fork',
+      settled: false,
+    }));
+
 /** The conflicting records of a fork and all that follow them, each after its `previous`. */
-const rowsOf = (node: Node, { conflict, records }: ConflictView): readonly Row[] => {
-  const reached = new Set<RecordId | null>([conflict.previous]);
-  return idsFrom(node, conflict.topic, conflict.author, records[0]!.sequence)
-    .map((id) => node.judged(id))
+const rowsOf = (node: Node, fork: ConflictView): readonly Row[] => {
+  const { topic, author, previous } = fork.conflict;
+  const reached = new Set<RecordId | null>([previous]);
+  const held = idsFrom(node, topic, author, fork.records[0]!.sequence).map((id) => node.judged(id));
+  return [...held, ...surplusOf(node, fork)]
     .sort((a, b) => a.record.sequence - b.record.sequence)
     .filter(({ record }) => reached.has(record.previous) && reached.add(record.id));
 };
@@ -49,6 +65,12 @@ const clausesOf = (
       rows.flatMap((row) => (counts(row) === side ? row.record : [])),
     ),
   ) as [readonly string[], readonly string[]];
+  if (counting.length > 0 && counting.join() === lost.join()) {
+    const { id } = rows.find(counts)!.record;
+    return [
+      `${name} signed ${listed(counting, Infinity)} twice, and only the branch of entry ${brief(id)} counts`,
+    ];
+  }
   const clause = (phrases: readonly string[], one: string, many: string): readonly string[] =>
     phrases.length === 0
       ? []
@@ -63,9 +85,14 @@ const clausesOf = (
 const authorOf = (node: Node, { conflict }: ConflictView): string =>
   nameOf(conflict.author, node.network.genesis);
 
-/** What counts at present. The text is empty for a freeze after which nothing was signed. */
+/**
+ * What counts at present. The text is empty for a freeze after which nothing was signed, and for a fork on an excluded
+ * branch, because the text of the earlier fork has its payments.
+ */
 export const effectOfFork = (node: Node, fork: ConflictView): string =>
-  clausesOf(node, authorOf(node, fork), rowsOf(node, fork), isCounting).join('; ');
+  fork.decided === undefined && !needsDecision(node, fork)
+    ? ''
+    : clausesOf(node, authorOf(node, fork), rowsOf(node, fork), isCounting).join('; ');
 
 /** A record and those before it in its chain, as far as their sequence is above `after`. */
 const pathTo = (node: Node, head: RecordId, after: number): ReadonlySet<RecordId> => {
@@ -98,7 +125,7 @@ export const effectOfChoice = (node: Node, fork: ConflictView, head: RecordId): 
   const decided = rows.filter(({ record }) => !undecided.has(record.id));
   const counts = ({ record, verdict }: Row): boolean =>
     chosen.has(record.id) && verdict.status === 'accepted';
-  const staysFrozen = next.some((id) => isFreeze(node.judged(id).record));
+  const staysFrozen = rows.some(({ record }) => next.includes(record.id) && isFreeze(record));
   const endsFreeze = !staysFrozen && decided.some(({ record }) => isFreeze(record));
   return [
     ...clausesOf(node, name, decided, counts),

@@ -2,8 +2,10 @@
 import { currencyIn, ledgerTopic, type Did, type Topic } from '#contracts/identifiers.ts';
 import type { ConflictView, Node } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
+import type { SignedRecord } from '#contracts/records.ts';
 import { isFreeze } from '#reference/layers/shared/freeze.ts';
 import { fingerprintOf } from '../joining/fingerprint.ts';
+import { isCounting } from '../payments/journal.ts';
 import { nameOf } from '../people.ts';
 
 /**
@@ -52,6 +54,13 @@ export const forkedKeys = (node: Node): readonly ForkedKey[] => {
     return { did, topic, forks, state: frozen.has(did) ? 'frozen' : state };
   });
 };
+
+/** The entries that count only until the stewards decide their fork. No other checkpoint can settle them. */
+export const contestedIn = (node: Node, topic: Topic): readonly SignedRecord[] =>
+  node
+    .conflicts(topic)
+    .flatMap(({ decided, records }) => (decided === undefined ? records : []))
+    .filter(({ id }) => isCounting(node.judged(id)));
 
 export const frozenKeys = (node: Node): ReadonlySet<Did> =>
   new Set(forkedKeys(node).flatMap(({ did, state }) => (state === 'frozen' ? did : [])));

@@ -7,9 +7,9 @@
  */
 import type { ReplacementView } from '#contracts/certificates.ts';
 import type { Currency } from '#contracts/genesis.ts';
-import { ledgerTopic, type Did, type RecordId } from '#contracts/identifiers.ts';
+import { ledgerTopic, type Did, type RecordId, type Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import type { SignedRecord } from '#contracts/records.ts';
+import { netsOf, type EntryBody, type SignedRecord } from '#contracts/records.ts';
 import { movesBalance } from '#reference/layers/council/replacements.ts';
 import { formatAmount } from '../amounts.ts';
 import { REMINDED_NUMBERS } from '../council/votes.ts';
@@ -17,7 +17,17 @@ import { paidBy } from '../payments/in-words.ts';
 import { isCounting, rulingsIn } from '../payments/journal.ts';
 import { nameOf } from '../people.ts';
 import { unitOf, type Unit } from '../units.ts';
+import { contestedIn, keyWarningOf } from './forks.ts';
 import { idsFrom, settledBefore } from './settled.ts';
+
+/** The part of a key's balance that a replacement would move now: all but the entries of undecided forks. */
+export const movableOf = (node: Node, topic: Topic, key: Did): bigint =>
+  contestedIn(node, topic)
+    .filter(({ kind }) => kind === 'icn/entry/1')
+    .reduce(
+      (rest, { body }) => rest - (netsOf((body as EntryBody).accounts).get(key) ?? 0n),
+      node.balances(topic).get(key) ?? 0n,
+    );
 
 /** The unmoved payments of one key in one currency. */
 export interface Unmoved {
@@ -28,8 +38,9 @@ export interface Unmoved {
 }
 
 /**
- * The number of the certificate that has moved the balance in a currency; undefined while that is still to come. A
- * balance of 0 needs no ruling, so then it is the grant that ends the replacement.
+ * The number of the certificate that has moved the balance in a currency, or is due to. A balance of 0 needs no ruling,
+ * so then it is the grant that ends the replacement. The result is undefined while a checkpoint is still to come,
+ * because that will settle all known payments.
  */
 const movedAt = (
   node: Node,
@@ -57,7 +68,9 @@ const movedAt = (
           (each) => each.account === account && together.includes(each.currency),
         ),
     );
-  return ending?.number ?? (step === 'done' ? accepted + 1 : undefined);
+  // The founding currencies have their checkpoint first, and the move will not wait for another one.
+  const isFixed = step === 'done' || (step !== 'settles_entries' && founding.includes(name));
+  return ending?.number ?? (isFixed ? accepted + 1 : undefined);
 };
 
 /** Without the payments that a certificate before the number `since` has settled. */
@@ -105,16 +118,19 @@ export type UnmovedView = Pick<Unit, keyof Unit> & {
   readonly did: Did;
   readonly to: string;
   readonly amount: string;
-  /** What a steward types to move the debt. Null if the new key was replaced too, because then nothing can move it. */
+  /** What a steward types to move the debt. Null in an undecided fork, and if the new key was replaced too. */
   readonly command: string | null;
+  /** Whether the reader can type that herself. */
+  readonly isSteward: boolean;
 };
 
 export const unmovedViews = (node: Node, all: readonly Unmoved[]): readonly UnmovedView[] =>
   all.flatMap(({ replacement: { replaces, account }, currency, records }) => {
     const { genesis } = node.network;
     const newest = node.council.successorOf(replaces)!;
-    const command =
-      newest === account ? `npm run node council propose replace ${replaces} by ${account}` : null;
+    const contested = new Set(contestedIn(node, ledgerTopic(currency.name)).map(({ id }) => id));
+    const command = `npm run node council propose replace ${replaces} by ${account}`;
+    const { isSteward } = node.council.view();
     return records.flatMap((record) =>
       paidBy(record).map(([payee, amount]) => ({
         id: record.id,
@@ -123,7 +139,19 @@ export const unmovedViews = (node: Node, all: readonly Unmoved[]): readonly Unmo
         to: nameOf(payee, genesis),
         amount: formatAmount(amount, currency.decimals),
         ...unitOf(currency),
-        command,
+        command: newest === account && !contested.has(record.id) ? command : null,
+        isSteward,
       })),
     );
   });
+
+/** The fields with which an exchange of records reports a replaced key. They are missing if there is nothing to tell. */
+export const keyNewsOf = (
+  node: Node,
+): { keyWarning?: string; unmoved?: readonly UnmovedView[] } => {
+  const unmoved = unmovedViews(node, unmovedFor(node));
+  return {
+    ...(node.council.successorOf(node.did) && keyWarningOf(node)),
+    ...(unmoved.length > 0 && { unmoved }),
+  };
+};

@@ -25,7 +25,7 @@ export const createKeyWarnings = (node: Node): ((event?: NodeEvent) => readonly 
     }));
     return [
       ...(isOwn ? keyWarningLines(keyWarningOf(node).keyWarning) : []),
-      ...unmovedLines(allPrintable(unmovedViews(node, unmoved)), node.council.view().isSteward),
+      ...unmovedLines(allPrintable(unmovedViews(node, unmoved))),
     ];
   };
 };

@@ -4,6 +4,7 @@ import { EXIT } from '#reference/terminal/exit.ts';
 import { printWarning } from '#reference/terminal/print.ts';
 import { wholeNumber, type ParsedArgs } from '#reference/terminal/words.ts';
 import { runningOr } from '../ask.ts';
+import { keyWarningLines, unmovedLines } from '../credit/advice.ts';
 import type { Home } from '../home/home.ts';
 import { SYNC_CALL_MS_MAX } from '../limits.ts';
 import { noteLoss } from '../loss.ts';
@@ -95,11 +96,13 @@ export const sync = subcommand({
     );
     if (!answer) return EXIT.interrupted;
     if (answer.ok) noteLoss(answer.loss, false);
-    return show(answer, args, ({ peers, unconfirmed }) => [
+    return show(answer, args, ({ peers, unconfirmed, keyWarning, unmoved }) => [
       `up to date with ${peers.join(', ')}`,
       ...(unconfirmed.length > 0
         ? unconfirmedLines(unconfirmed)
         : ['you have no payments left to send']),
+      ...keyWarningLines(keyWarning),
+      ...unmovedLines(unmoved),
     ]);
   },
 });

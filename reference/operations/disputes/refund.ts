@@ -77,7 +77,7 @@ const readRefund = (node: Node, { record, change }: HistoryRow, asked: z.infer<t
   const replaced = replacedAlready(node, record.author);
   if (replaced) {
     const advice = unmovedIds(node, currency).has(record.id)
-      ? 'The debt for this payment has not moved to that key. Give nothing back until it has: see "npm run node status"'
+      ? 'The debt for this payment has not moved to that key, so do not pay it back there'
       : 'Pay that one with "npm run node pay TO AMOUNT"';
     return refused(replaced.status, `${replaced.reason}. ${advice}`);
   }

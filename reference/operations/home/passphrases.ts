@@ -19,10 +19,7 @@ const PASSPHRASE_BYTES_MAX = 65_536;
  *   - the text that released versions read there, because they sealed keys with it
  *   - its text without the blank lines and spaces at the end, and in the encoding of Windows if it is no UTF-8
  */
-const passphrasesIn = async (
-  given: string | undefined,
-  path: string | undefined,
-): Promise<readonly string[]> => {
+const passphrasesIn = async (given?: string, path?: string): Promise<readonly string[]> => {
   if (given !== undefined) return [given];
   if (path === undefined) return [];
   const file = existsSync(path) ? path : (fromRoot(path) ?? typedPath(path));
@@ -30,30 +27,33 @@ const passphrasesIn = async (
     throw new Fault('key_unreadable', `the passphrase file ${path}: ${messageOf(error)}`);
   });
   const texts = [unmarked(bytes), bytes].map((each) => each.toString().replace(/\r?\n$/, ''));
-  const encoding = isUtf8(bytes) ? 'utf-8' : 'windows-1252';
-  return [...new Set([...texts, new TextDecoder(encoding).decode(unmarked(bytes)).trimEnd()])];
+  const encoding = isUtf8(unmarked(bytes)) ? 'utf-8' : 'windows-1252';
+  return [...texts, new TextDecoder(encoding).decode(unmarked(bytes)).trimEnd()];
 };
+
+const ofEnvironment = (): Promise<readonly string[]> =>
+  passphrasesIn(process.env['MURMURATION_PASSPHRASE'], process.env['MURMURATION_PASSPHRASE_FILE']);
 
 /** The passphrases to try: the one that a program gave with the home, or those of the environment. */
 export const passphrases = async (home?: Home): Promise<readonly string[]> => {
   if (home?.passphrase !== undefined) return home.passphrase === '' ? [] : [home.passphrase];
-  return passphrasesIn(
-    process.env['MURMURATION_PASSPHRASE'],
-    process.env['MURMURATION_PASSPHRASE_FILE'],
-  );
+  return [...new Set(await ofEnvironment())];
 };
 
 /** The first of them, which seals a new key. */
 export const passphrase = async (home?: Home): Promise<string | undefined> =>
   (await passphrases(home))[0];
 
-/** The passphrase that the environment gives to replace the present one. */
-export const nextPassphrase = async (): Promise<string | undefined> => {
-  const [first] = await passphrasesIn(
+/**
+ * The new passphrase that the environment gives. For a plain key, the usual variables may give it, as they do for
+ * `init`. Of a file it takes the cleaned text, which a person can also type.
+ */
+export const nextPassphrase = async (wasSealed: boolean): Promise<string | undefined> => {
+  const given = await passphrasesIn(
     process.env['MURMURATION_NEW_PASSPHRASE'],
     process.env['MURMURATION_NEW_PASSPHRASE_FILE'],
   );
-  return first;
+  return (given.length > 0 || wasSealed ? given : await ofEnvironment()).at(-1);
 };
 
 /** Asks twice, because a typing mistake must not seal a key for good. Gives undefined without a terminal. */

@@ -12,7 +12,7 @@ import { readRegular } from '#reference/host/regular-file.ts';
 import { reseal } from '#reference/host/reseal.ts';
 import type { Home } from './home.ts';
 import { readIdentity } from './key-and-genesis.ts';
-import { askTwice, nextPassphrase, passphrase, plainSeed } from './passphrases.ts';
+import { askTwice, nextPassphrase, plainSeed } from './passphrases.ts';
 
 export interface Sealed {
   readonly did: Did;
@@ -21,12 +21,9 @@ export interface Sealed {
   readonly wasSealed: boolean;
 }
 
-/** The new passphrase. For a plain key, the usual variables may give it, as they do for `init`. */
+/** The new passphrase, from the environment or the terminal. */
 const chosenPassphrase = async (wasSealed: boolean): Promise<string> => {
-  const chosen =
-    (await nextPassphrase()) ??
-    (wasSealed ? undefined : await passphrase()) ??
-    (await askTwice('new passphrase: '));
+  const chosen = (await nextPassphrase(wasSealed)) ?? (await askTwice('new passphrase: '));
   if (chosen?.trim()) return chosen;
   const problem = chosen === undefined ? 'missing' : 'empty';
   throw new Fault(

@@ -73,18 +73,18 @@ export const invite = subcommand({
   },
 });
 
-const newcomerLines = ({ did, fingerprint, wishedName }: Joined): readonly string[] => [
-  ...(wishedName === null
+const newcomerLines = ({ did, fingerprint, wishedName }: Joined): readonly string[] =>
+  wishedName === null
     ? [
         'you are not a member yet, unless a steward has admitted you already: others can pay you, and you can pay them only from what you were paid',
         `to become a member, send your DID to a steward, who types: ${proposing(did)}`,
         'or let your node ask the stewards: type this "join" again, and add "name NAME"',
+        `if you were a member and lost your key, the steward types: npm run node council propose replace NAME by ${did}`,
       ]
     : [
         `Until you are a member, your running node asks the stewards to admit you as ${wishedName}. Tell one of them your fingerprint: ${fingerprint}`,
-      ]),
-  `if you were a member and lost your key, the steward types: npm run node council propose replace NAME by ${did}`,
-];
+        'If you were a member and lost your key, say that too, in person or by phone. The steward types: npm run node council propose replace NAME by FINGERPRINT',
+      ];
 
 const joinedLines = (joined: Joined, isRunning: boolean): readonly string[] => {
   const { did, created, network, name, you, directory, addresses } = joined;

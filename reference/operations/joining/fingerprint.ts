@@ -31,6 +31,6 @@ export const hasFingerprint = (did: Did, typed: string): boolean =>
  * fingerprint: a steward who copied it would give the account to anybody who has typed the name.
  */
 export const replaceAdvice = (member: string): readonly [advice: string, command: string] => [
-  `If ${member} has lost the key, replace it. Anybody can wish this name, and a replacement cannot be undone, so get the fingerprint from ${member} in person or by phone:`,
+  `Anybody can wish for this name, and a replacement cannot be undone. If ${member} has lost the key, get the new fingerprint from ${member} in person or by phone, and then type:`,
   `npm run node council propose replace ${quoted(member)} by ${PLACEHOLDER}`,
 ];

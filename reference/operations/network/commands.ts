@@ -44,7 +44,7 @@ const printStatus = ({
   layers,
   unconfirmed = [],
   keyWarning,
-  unmoved = [],
+  unmoved,
   newcomer,
   ...facts
 }: Status): readonly string[] => [

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
+import { keyNewsOf } from '../credit/unmoved.ts';
 import { commandLines } from '../command-lines.ts';
 import { notRunning, ok } from '../method.ts';
 import { SYNC_CALL_MS_MAX } from '../limits.ts';
@@ -40,7 +41,7 @@ export const sync = async (node: Node, { timeoutMs }: z.infer<typeof syncParams>
     return refused('sync_incomplete', reason);
   }
   // A payment that was made during the exchange may still be unconfirmed.
-  if (isComplete) return ok({ peers: namesOf(answered), unconfirmed });
+  if (isComplete) return ok({ peers: namesOf(answered), unconfirmed, ...keyNewsOf(node) });
 
   const payments =
     unconfirmed.length > 0 ? unconfirmedText(unconfirmed) : 'you have no payments left to send';

@@ -4,7 +4,7 @@ import { ledgerTopic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import type { Notice } from '#reference/picture/live/scene.ts';
 import { listed } from '#reference/picture/sentences.ts';
-import { counted } from '#reference/terminal/printable.ts';
+import { counted, printable } from '#reference/terminal/printable.ts';
 import { gist } from '../council/gist.ts';
 import { leftToPerson } from '../council/votes.ts';
 import { effectOfFork } from '../credit/branches.ts';
@@ -12,7 +12,7 @@ import { needsDecision, type ForkedKey } from '../credit/forks.ts';
 import { unmovedFor } from '../credit/unmoved.ts';
 import { paymentPhrases } from '../payments/in-words.ts';
 import { nameOf } from '../people.ts';
-import { bounded } from './shown.ts';
+import { unitOf, unitText } from '../units.ts';
 
 /** Of each kind. The command of a notice lists the others. */
 const NOTICES_MAX = 3;
@@ -34,7 +34,7 @@ const noticesOf = <Item>(
 ): readonly Notice[] => {
   const more = items.length - NOTICES_MAX;
   return [
-    ...items.slice(0, NOTICES_MAX).map((item) => bounded(textOf(item))),
+    ...items.slice(0, NOTICES_MAX).map((item) => printable(textOf(item))),
     ...(more > 0 ? [`${counted(more, `more ${one}`, `more ${many}`)}.`] : []),
   ].map((text) => ({ text, command: `npm run node ${words}` }));
 };
@@ -51,12 +51,14 @@ const voteNotices = (node: Node, proposals: readonly OpenProposal[]): readonly N
 const forkNotices = (node: Node, forked: readonly ForkedKey[]): readonly Notice[] =>
   noticesOf(
     forked.filter(({ state }) => state === 'undecided'),
-    ({ did, forks }) => {
+    ({ did, topic, forks }) => {
+      const { genesis } = node.network;
+      const currency = genesis.currencies.find(({ name }) => ledgerTopic(name) === topic)!;
       const effect = effectOfFork(
         node,
         forks.find((each) => needsDecision(node, each))!,
       );
-      return `${nameOf(did, node.network.genesis)} signed two entries with the same number. Until the stewards decide, ${effect}.`;
+      return `${nameOf(did, genesis)} signed two entries with the same number. Their later payments in ${unitText(unitOf(currency))} do not count until the stewards decide. For now, ${effect}.`;
     },
     'ledger conflicts',
     ['fork is undecided', 'forks are undecided'],
@@ -68,7 +70,7 @@ const unmovedNotices = (node: Node): readonly Notice[] =>
     ({ replacement, currency, records }) => {
       const name = nameOf(node.council.successorOf(replacement.replaces)!, node.network.genesis);
       const paid = listed(paymentPhrases(node, currency, records));
-      return `${name}'s replaced key has paid ${paid}, which the moved balance does not include. That counts, but a stranger may have the key.`;
+      return `${name}'s replaced key has paid ${paid}, and that debt has not moved to the new key. Such a payment counts, but a stranger may have the old key.`;
     },
     'council status',
     ['replaced key has paid', 'replaced keys have paid'],

@@ -88,16 +88,24 @@ const effectLines = ({ effect, choices = [], decided, key }: Proof): readonly st
   ]),
 ];
 
+const proofLine = (proof: Proof): string => {
+  const { author, topic, previous, records } = proof;
+  const after = previous === null ? 'the start' : short(previous);
+  return `${author} in ${topic}, after ${after}: ${records.map(({ id }) => id).join(' and ')}; ${stateText(proof)}`;
+};
+
 const printConflicts = (proofs: readonly Proof[]): readonly string[] => {
   if (proofs.length === 0) return ['no forks: nobody signed two records after the same record'];
-  const lines = proofs.flatMap((proof) => {
-    const { author, topic, previous, records } = proof;
-    const after = previous === null ? 'the start' : short(previous);
-    return [
-      `${author} in ${topic}, after ${after}: ${records.map(({ id }) => id).join(' and ')}; ${stateText(proof)}`,
-      ...effectLines(proof),
-    ];
-  });
+  // All proofs of one fork begin with its smallest record.
+  const forks = new Map<string, Proof[]>();
+  for (const proof of proofs) {
+    const { id } = proof.records[0]!;
+    forks.set(id, [...(forks.get(id) ?? []), proof]);
+  }
+  const lines = [...forks.values()].flatMap((each) => [
+    ...each.map(proofLine),
+    ...new Set(each.flatMap(effectLines)),
+  ]);
   return [...lines, ...new Set(proofs.flatMap(adviceFor))];
 };
 

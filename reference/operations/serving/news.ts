@@ -11,6 +11,7 @@ import { allPrintable } from '#reference/terminal/text.ts';
 import { formatAmount } from '../amounts.ts';
 import { gist } from '../council/gist.ts';
 import { effectOfFork } from '../credit/branches.ts';
+import { forkedKeys } from '../credit/forks.ts';
 import { requestNews } from '../joining/lines.ts';
 import { requestsIn } from '../joining/requests.ts';
 import { nameOf, someOf } from '../people.ts';
@@ -74,18 +75,15 @@ const decisionNews = (node: Node, { number, decision }: Certified): string | und
 
 /** A new fork can take a payment away from a payee who has had it for days. */
 const forkNews = (node: Node, decision: MergeDecision): string | undefined => {
-  const [pair] = decision.conflicts;
-  const isFollowed = node.network.genesis.currencies.some(
-    ({ name }) => ledgerTopic(name) === pair?.topic,
-  );
-  if (!pair || !isFollowed) return undefined;
-  const fork = node
-    .conflicts(pair.topic)
-    .find(({ conflict }) => conflict.children.includes(pair.loser));
-  const effect = fork && effectOfFork(node, fork);
-  return effect
-    ? `${decisionLine(decision)}. In a fork, ${allPrintable(effect)}. To see all forks: npm run node ledger conflicts`
-    : undefined;
+  const winners = new Set(decision.conflicts.map(({ winner }) => winner));
+  if (winners.size === 0) return undefined;
+  const effects = forkedKeys(node)
+    .flatMap(({ forks }) => forks)
+    .filter(({ conflict }) => conflict.children.some((id) => winners.has(id)))
+    .flatMap((fork) => effectOfFork(node, fork) || []);
+  return effects.length === 0
+    ? undefined
+    : `${decisionLine(decision)}. In a fork, ${allPrintable(effects.join('. In another fork, '))}. To see all forks: npm run node ledger conflicts`;
 };
 
 /** A printable line for the owner of the node; undefined if there is no more to say than `eventLine` does. */
