@@ -1,5 +1,6 @@
 /** A replaced key pays no more once its node knows, and people are told what a copy of it has paid. */
 import { describe, expect, it } from 'vitest';
+import { asJson } from '#contracts/records.ts';
 import { createKeyWarnings } from '#reference/operations/credit/warnings.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { createAccount } from '#reference/operations/serving/account.ts';
@@ -117,6 +118,23 @@ describe('a payment that the moved balance lacks', () => {
     );
     expect(ann.balances(TOPIC).get(fresh.did)).toBe(-900n);
     expect([await unmoved(cleo), await marked(cleo), notices(cleo)]).toEqual([[], [], []]);
+  });
+
+  it('is printed once by a running node that has it before the balance has moved', async () => {
+    const { cluster, ann, cleo, sign, agree, replace } = await lostLaptop();
+    const warnings = createKeyWarnings(cleo);
+    const lines = [];
+    cleo.watch((event) => lines.push(...warnings(event)));
+    cleo.cut(cluster.places.map(({ did }) => did));
+    await answerOf(cluster, cleo.imported(TOPIC, [asJson(sign(undefined, cleo, 3))]));
+    await replace();
+    expect([ann.council.replacements()[0].step, lines]).toEqual(['done', []]);
+    cleo.heal();
+    await agree();
+    expect(lines).toEqual([
+      expect.stringContaining('has paid 3.00 hours to cleo'),
+      expect.stringContaining('a steward types'),
+    ]);
   });
 
   it('is found if no balance had to move, and if the old key is at 0 again', async () => {

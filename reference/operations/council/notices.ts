@@ -63,10 +63,10 @@ const namedGist = (node: Node, { names, credit }: Named): string => {
   const [verb, each] = names.length === 1 ? ['joins', ''] : ['join', ' each'];
   // A steward who votes must see the key, because another one may have asked for this name.
   const hasRequests = requestsIn(node).size > 0;
-  const people = names.map(({ account, name }, index) => {
-    const other = calledElse(node, names[index]!);
-    if (other !== undefined) return `${name} (also called ${other})`;
-    return hasRequests ? `${name} (${fingerprintOf(account)})` : name;
+  const people = names.map((given) => {
+    const other = calledElse(node, given);
+    if (other !== undefined) return `${given.name} (also called ${other})`;
+    return hasRequests ? `${given.name} (${fingerprintOf(given.account)})` : given.name;
   });
   return `${someOf(people)} ${verb}, may owe ${creditWords(node, credit)}${each}`;
 };

@@ -99,10 +99,9 @@ export const replacementView = (
       ? amountsOf(node, (topic) => node.balances(topic).get(replaces) ?? 0n) || null
       : null,
   movable:
-    (step === 'done' &&
-      node.council.successorOf(account) === undefined &&
-      amountsOf(node, (topic) => movableOf(node, topic, replaces))) ||
-    null,
+    step === 'done' && node.council.successorOf(account) === undefined
+      ? amountsOf(node, (topic) => movableOf(node, topic, replaces)) || null
+      : null,
 });
 
 /** For a list of stewards with a key that is replaced, or whose replacement is open: which key that is. */

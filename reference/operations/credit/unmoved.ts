@@ -54,6 +54,8 @@ const movedAt = (
       ruling.accounts.every((line) => line.account === replaces || line.account === account),
   );
   if (moving) return moving.record.body.number;
+  // In an added currency, the checkpoint may still wait for entries when the grant is accepted.
+  if (node.currencies().some((each) => each.name === name && each.hindrance)) return undefined;
   const founding = node.currencies().flatMap((each) => (each.isFounding ? each.name : []));
   const together = founding.includes(name) ? founding : [name];
   const { accepted } = node.council.view();

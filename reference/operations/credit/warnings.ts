@@ -1,4 +1,5 @@
 /** What a running node prints about replaced keys: that its own is one, and each unmoved payment, once. */
+import type { Did } from '#contracts/identifiers.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
 import { allPrintable } from '#reference/terminal/text.ts';
 import { keyWarningLines, unmovedLines } from './advice.ts';
@@ -9,16 +10,20 @@ import { unmovedFor, unmovedViews } from './unmoved.ts';
 export const createKeyWarnings = (node: Node): ((event?: NodeEvent) => readonly string[]) => {
   const told = new Set<string>();
   const isNew = (id: string): boolean => !told.has(id) && Boolean(told.add(id));
-  const isReplaced = ({ author }: { readonly author: Node['did'] }): boolean =>
-    node.council.successorOf(author) !== undefined;
+  const isReplaced = (did: Did): boolean => node.council.successorOf(did) !== undefined;
+  /** A node that catches up reports many certificates at once, and one search serves them all. */
+  let searchedAt = 0;
+
+  const mayChange = (event: NodeEvent): boolean => {
+    if (event.event === 'merged')
+      return event.decision.tips.some(({ author }) => isReplaced(author));
+    return event.event === 'certified' && event.certified.number > searchedAt;
+  };
 
   return (event) => {
-    const mayChange =
-      event === undefined ||
-      event.event === 'certified' ||
-      (event.event === 'merged' && event.decision.tips.some(isReplaced));
-    if (!mayChange) return [];
-    const isOwn = isReplaced({ author: node.did }) && isNew(node.did);
+    if (event && !mayChange(event)) return [];
+    searchedAt = node.council.view().accepted;
+    const isOwn = isReplaced(node.did) && isNew(node.did);
     const unmoved = unmovedFor(node).map((each) => ({
       ...each,
       records: each.records.filter(({ id }) => isNew(id)),
