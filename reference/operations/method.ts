@@ -111,16 +111,20 @@ export const people = z
 /**
  * The people of a list, each as typed. A list whose commas PowerShell took arrives as one text. The node divides it,
  * because a command does not know which names have spaces. A text with more than `max` people stays whole.
+ * `isOther` accepts further ways to name a person.
  */
 export const peopleIn = (
   node: Node,
   typed: readonly string[],
   max = Infinity,
+  isOther: (text: string) => boolean = () => false,
 ): readonly string[] => {
   const [text = ''] = typed;
   if (typed.length !== 1 || who(node, text).ok) return typed;
   const isPerson = (each: string): boolean =>
-    /^(?:did:|\.{3}|…)\S+$/.test(each) || personNamed(each, node.network.genesis) !== undefined;
+    /^(?:did:|\.{3}|…)\S+$/.test(each) ||
+    personNamed(each, node.network.genesis) !== undefined ||
+    isOther(each);
   const items = listed(text, isPerson);
   return items.length <= max ? items : typed;
 };

@@ -125,11 +125,19 @@ it('a key that wishes the name of a member replaces it by a fingerprint that no 
   expect(await replace('emil')).toMatchObject({ status: 'person_unknown' });
   expect(await replace(print(2))).toMatchObject({ ok: true });
   await propose(ann, { kind: 'grant', accounts: [print(3)] });
-  await propose(ann, { kind: 'stewards', stewards: ['ann', print(3)], quorum: 2 });
+  // PowerShell passes a list with spaces in place of its commas.
+  await propose(ann, { kind: 'stewards', stewards: [`ann ${print(3)}`], quorum: 2 });
   await wait();
   expect(at(ann).council.successorOf(old)).toBe(at(2).did);
   expect(at(ann).credit(TOPIC, at(3).did).limit).toBe(10_000n);
   expect(at(ann).council.view().office.stewards).toContain(at(3).did);
+});
+
+it('a mistyped name as long as a fingerprint gets only its suggestion', async () => {
+  const { admit, ask, print } = await gather(['Margarethe']);
+  await admit(print(2));
+  const { reason } = await ask(ann, 'propose', { kind: 'grant', accounts: ['Margarete'] });
+  expect(reason).toMatch(/Did you mean Margarethe\?$/);
 });
 
 it('a changed wish, or a text that is no name, needs a name from the steward', async () => {

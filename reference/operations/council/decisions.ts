@@ -8,11 +8,11 @@ import { MEMO_BYTES_MAX } from '#contracts/records.ts';
 import { STEWARDS_MAX } from '#contracts/certificates.ts';
 import { formatAmount, parseAmount } from '../amounts.ts';
 import { idPrefix, onlyOne } from '../entries.ts';
-import { people, peopleIn, currency, currencyOf, person } from '../method.ts';
+import { people, currency, currencyOf, person } from '../method.ts';
 import { disputedUnits } from './gist.ts';
 import { grantDecisionOf, grantWish } from './grants.ts';
 import { currencyWish } from './currencies.ts';
-import { keyOf, memberOf } from './member.ts';
+import { keyOf, keysIn, memberOf } from './member.ts';
 import { memberWish, membersWish, newcomersWish } from './members.ts';
 import { replaceWish } from './replacements.ts';
 
@@ -125,7 +125,7 @@ const rulingOf = (node: Node, asked: Extract<Wish, { readonly kind: 'ruling' }>)
 
 const stewardsOf = (node: Node, asked: Extract<Wish, { readonly kind: 'stewards' }>) => {
   const stewards: Did[] = [];
-  for (const name of peopleIn(node, asked.stewards, STEWARDS_MAX)) {
+  for (const name of keysIn(node, asked.stewards, STEWARDS_MAX)) {
     const found = memberOf(node, name);
     if (!found.ok) return found;
     stewards.push(found.value);

@@ -15,8 +15,8 @@ import { defaultTerms, presentTermsIn } from '../credit/defaults.ts';
 import { NO_END, termsOf, type Terms } from '../credit/leases.ts';
 import { limitChanges, limitLines } from '../credit/limit-changes.ts';
 import { nameOf, someOf } from '../people.ts';
-import { people, peopleIn, currency, currencyOf } from '../method.ts';
-import { memberOf } from './member.ts';
+import { people, currency, currencyOf } from '../method.ts';
+import { keysIn, memberOf } from './member.ts';
 
 const amount = z.string().max(64);
 /** What a member may owe at first, and at most. */
@@ -77,7 +77,7 @@ export const grantDecisionOf = (node: Node, asked: GrantWish) => {
   const found = currencyOf(node, asked.currency);
   if (!found.ok) return found;
   const accounts = new Set<Did>();
-  for (const each of peopleIn(node, asked.accounts, COUNCIL_GRANTS_MAX)) {
+  for (const each of keysIn(node, asked.accounts, COUNCIL_GRANTS_MAX)) {
     const did = memberOf(node, each);
     if (!did.ok) return did;
     if (accounts.has(did.value)) return refused('person_twice', `${each} is named twice`);

@@ -4,7 +4,7 @@ import type { Node } from '#contracts/node.ts';
 import { refused, type Outcome } from '#contracts/outcome.ts';
 import { isFingerprint, PLACEHOLDER } from '../joining/fingerprint.ts';
 import { keyWith } from '../joining/waiting.ts';
-import { who } from '../method.ts';
+import { peopleIn, who } from '../method.ts';
 import type { PersonStatus } from '../resolve-person.ts';
 
 /** As `who`, and also the fingerprint of a key that waits. */
@@ -19,9 +19,14 @@ export const keyOf = (node: Node, typed: string, isMeant = false): Outcome<Did, 
     );
   }
   if (key.ok || key.status === 'person_ambiguous') return key;
-  if (found.ok) return found;
+  // A mistyped name has its suggestion, and needs no advice about fingerprints.
+  if (found.ok || found.reason.endsWith('?')) return found;
   return typed === PLACEHOLDER ? key : refused(found.status, `${found.reason}; ${key.reason}`);
 };
+
+/** As `peopleIn`, for a list that may have fingerprints. */
+export const keysIn = (node: Node, typed: readonly string[], max: number): readonly string[] =>
+  peopleIn(node, typed, max, (each) => isFingerprint(each) && keyWith(node, each).ok);
 
 /** The refusal of a DID that is similar to a known one says how the known one is mended. */
 export const memberOf = (node: Node, typed: string): Outcome<Did, PersonStatus> => {
