@@ -1,11 +1,12 @@
 /** A replaced key pays no more once its node knows, and people are told what a copy of it has paid. */
 import { describe, expect, it } from 'vitest';
+import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import { asJson } from '#contracts/records.ts';
 import { createKeyWarnings } from '#reference/operations/credit/warnings.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { createAccount } from '#reference/operations/serving/account.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
-import { answerOf, nodeOf } from '#test/support/clusters.ts';
+import { answerOf, nodeOf, run } from '#test/support/clusters.ts';
 import { addEur, EUR } from '#test/support/currencies.ts';
 import { village } from './keys-village.ts';
 
@@ -62,6 +63,21 @@ describe('the node of a replaced key', () => {
     expect(await ask(again, 'ledger.pay', payment)).toMatchObject({ status: 'key_replaced' });
     expect(await must(again, 'ledger.freeze')).toMatchObject({ isReplaced: true });
     expect((await statusOf(again)).keyWarning).not.toContain('freeze');
+  });
+
+  it('refuses as soon as it has the certificate, although it lacks the entries of an earlier one', async () => {
+    const { cluster, ann, ben, emil, fresh, ask, must } = await lostLaptop();
+    emil.cut(cluster.places.map(({ did }) => did));
+    await must(ann, 'ledger.pay', { to: 'ben', amount: '1' });
+    await must(ann, 'council.propose', { kind: 'checkpoint' });
+    await run(cluster, 5_000);
+    await must(ann, 'council.propose', { kind: 'replace', replaces: 'emil', account: fresh.did });
+    const records = [...ann.exported(COUNCIL_TOPIC)].map((line) => JSON.parse(line));
+    await answerOf(cluster, emil.imported(COUNCIL_TOPIC, records));
+    expect(emil.council.view().accepted).toBe(0);
+    expect(await ask(emil, 'ledger.pay', { to: ben.did, amount: '1' })).toMatchObject({
+      status: 'key_replaced',
+    });
   });
 
   it('pays while the replacement lacks its votes, and still knows that an order is paid', async () => {

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { createCalls } from '#reference/operations/council/calls.ts';
 import { gist } from '#reference/operations/council/gist.ts';
+import { newsOf } from '#reference/operations/serving/news.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import { answerOf } from '#test/support/clusters.ts';
 import { village } from './keys-village.ts';
@@ -60,6 +61,24 @@ describe('a fork', () => {
       expect(await must(ben, 'ledger.quarantine.release', { id })).toMatchObject({ released: id });
     },
   );
+
+  it('leaves a forgery in quarantine that has the id of the chosen entry', async () => {
+    const { ann, ben, cleo, sign, spread, propose } = await village();
+    const [chosen, lost] = [sign(undefined, cleo, 2), sign(undefined, ben, 3)];
+    await spread({ ...chosen, signature: lost.signature }, chosen, lost);
+    await propose(deciding(chosen));
+    const items = ann.quarantine.list().map(({ id, proven }) => [id, proven]);
+    expect(Object.fromEntries(items)).toEqual({ [chosen.id]: false, [lost.id]: true });
+    expect(items).toHaveLength(2);
+  });
+
+  it('is printed by the running node of a payee', async () => {
+    const { ben, cleo, sign, spread } = await village();
+    const lines = [];
+    ben.watch((event) => lines.push(newsOf(ben, event)));
+    await spread(sign(undefined, cleo, 2), sign(undefined, ben, 3));
+    expect(lines).toContainEqual(expect.stringMatching(/In a fork, .*3\.00 hours to ben/));
+  });
 
   it('is not told again by the checkpoints after its decision', async () => {
     const { ben, cleo, sign, spread, propose } = await village();

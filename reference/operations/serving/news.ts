@@ -5,7 +5,7 @@ import { WAITING_TOPIC } from '#contracts/joining.ts';
 import type { MergeDecision } from '#contracts/merge.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
 import { tagOf } from '#contracts/ordering.ts';
-import { netsOf, type EntryBody, type SignedRecord } from '#contracts/records.ts';
+import type { EntryBody, SignedRecord } from '#contracts/records.ts';
 import { lookOf } from '#reference/layers/shared/names/names.ts';
 import { allPrintable } from '#reference/terminal/text.ts';
 import { formatAmount } from '../amounts.ts';
@@ -14,6 +14,7 @@ import { effectOfFork } from '../credit/branches.ts';
 import { forkedKeys } from '../credit/forks.ts';
 import { requestNews } from '../joining/lines.ts';
 import { requestsIn } from '../joining/requests.ts';
+import { paidBy } from '../payments/in-words.ts';
 import { nameOf, someOf } from '../people.ts';
 import { brief, noteOf } from '../phrases.ts';
 import { decisionLine } from '../quarantine/views.ts';
@@ -22,7 +23,8 @@ import { unitOf, unitText } from '../units.ts';
 const nameOrYou = (node: Node, did: Did): string =>
   did === node.did ? 'you' : allPrintable(nameOf(did, node.network.genesis));
 
-const entryNews = (node: Node, { id, topic, author, body }: SignedRecord): string | undefined => {
+const entryNews = (node: Node, record: SignedRecord): string | undefined => {
+  const { id, topic, author, body } = record;
   const currency = node.network.genesis.currencies.find(({ name }) => ledgerTopic(name) === topic);
   // The live page asks later, when the node may have left the currency.
   if (!currency || !node.verdict(id)) return undefined;
@@ -32,11 +34,11 @@ const entryNews = (node: Node, { id, topic, author, body }: SignedRecord): strin
   if (problem !== '') return `entry ${brief(id)} by ${payer} ${problem}`;
 
   // In an accepted entry, only the author's balance can fall.
-  const { accounts, memo } = body as EntryBody;
+  const { memo } = body as EntryBody;
   const unit = allPrintable(unitText(unitOf(currency)));
-  const payments = [...netsOf(accounts)]
-    .filter(([, net]) => net > 0n)
-    .map(([to, net]) => `${nameOrYou(node, to)} ${formatAmount(net, currency.decimals)} ${unit}`);
+  const payments = paidBy(record).map(
+    ([to, net]) => `${nameOrYou(node, to)} ${formatAmount(net, currency.decimals)} ${unit}`,
+  );
   if (payments.length === 0) return undefined;
   const purpose = memo ? `: "${allPrintable(memo)}"` : '';
   return `${payer} paid ${someOf(payments)} (entry ${brief(id)})${purpose}`;
