@@ -8,6 +8,7 @@ import type { CouncilEvent } from './council.ts';
 import type { NodeCurrencies } from './currencies.ts';
 import type { NodeDelivery } from './delivery.ts';
 import type { GossipEvent } from './effects.ts';
+import type { ReadFeed } from './feed.ts';
 import type { Genesis } from './genesis.ts';
 import type { Cancel, Candidate } from './host.ts';
 import type { Did, Json, NetworkId, RecordId, Topic } from './identifiers.ts';
@@ -335,6 +336,8 @@ export interface Node extends NodeCurrencies, NodeDelivery {
   provided(topic: Topic, account: Did): bigint;
   /** The entries that name an account, oldest first: those dated at or after `since`, and of them the last `count`. */
   history(topic: Topic, account: Did, since?: number, count?: number): readonly HistoryRow[];
+  /** What is new or changed for an account, in the order of arrival. The cost does not grow with the ledger. */
+  readonly feed: ReadFeed;
   /** The entries, disputes and notes of a topic in reading order. The cost grows with the size of the topic. */
   chronicle(topic: Topic): Chronicle;
   verdict(id: RecordId): Verdict | undefined;

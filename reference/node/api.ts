@@ -43,6 +43,7 @@ export interface ApiOptions {
   readonly freeze: Node['freeze'];
   readonly steward: Node['council'];
   readonly queries: Queries;
+  readonly feed: Node['feed'];
   readonly named: NamedTopics;
   readonly coordination: Node['coordination'];
   readonly privateTopics: Pick<PrivateTopics, 'saved'>;
@@ -96,6 +97,7 @@ export const createApi = (options: ApiOptions): Node => {
     provided: (topic, account) => ledger.provided?.(topic, account) ?? 0n,
     verdict: (id) => ledger.verdict(id),
     history: queries.history,
+    feed: options.feed,
     judged: queries.judged,
     chronicle: queries.chronicle,
     conflicts: queries.conflicts,

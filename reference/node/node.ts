@@ -35,6 +35,7 @@ import { createAuthoring } from './authoring/authoring.ts';
 import { createDecisions } from './currencies/decisions.ts';
 import { createFollowing } from './currencies/following.ts';
 import { createDelivery } from './delivery/delivery.ts';
+import { createFeed } from './feed/feed.ts';
 import { createLifecycle } from './lifecycle.ts';
 import { withMetrics } from './operator/counters.ts';
 import { registerGauges } from './operator/gauges.ts';
@@ -244,6 +245,15 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
   const decisions = createDecisions({ founding: network.genesis, ledger, council, gossips });
   const { write, performAndWait } = effectRunner;
   const merges = createNodeQuarantine({ quarantine, ledger, host, gossips, write, performAndWait });
+  const feed = createFeed({
+    founding: network.genesis,
+    content,
+    store,
+    gossips,
+    ledger,
+    council,
+    whenDurable: () => write([]),
+  });
   const importRecords = createImporting({
     host,
     gossips,
@@ -280,6 +290,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     freeze,
     steward,
     queries,
+    feed,
     named: topics.named,
     coordination: topics.coordination,
     privateTopics,

@@ -3,6 +3,9 @@
 /** Rows in one page of history. */
 export const HISTORY_ROWS_MAX = 1_000;
 
+/** Records that one call of `ledger.feed` looks at, of all accounts. */
+export const FEED_STEPS_MAX = 1_000;
+
 /** Notes of a topic in one answer. */
 export const NOTES_MAX = 1_000;
 

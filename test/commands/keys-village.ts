@@ -29,7 +29,7 @@ export const village = async (stewards = 1) => {
     network: ann.network.id,
   });
   /** A payment that a copy of emil's key signs after this entry, or as its first one. The amount is in hours. */
-  const sign = (after, to, hours, more = {}) => {
+  const sign = (after, to, hours, more = {}, signer = cluster.places[4].signer) => {
     const amount = String(hours * 100);
     const accounts = [
       { account: to.did, debit: amount },
@@ -46,7 +46,7 @@ export const village = async (stewards = 1) => {
       timestamp: after?.timestamp ?? 1,
       body: { accounts },
     };
-    return records.sign({ ...draft, ...more }, cluster.places[4].signer);
+    return records.sign({ ...draft, ...more }, signer);
   };
   const spread = async (...entries) => {
     await answerOf(cluster, ann.imported(entries[0].topic, entries.map(asJson)));

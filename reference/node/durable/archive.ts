@@ -9,6 +9,8 @@ import type { RecordId, Topic } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import {
   arrivalKey,
+  digestOf,
+  entriesUnder,
   holds,
   readBack,
   type ReadBack,
@@ -34,6 +36,12 @@ export interface Archive {
   accept(ends: ReadonlyMap<Topic, OwnEnd | undefined>): void;
   /** The text of a committed record. */
   text(id: RecordId): string | undefined;
+  /** The id of the committed arrival with this number. A repair leaves numbers without one. */
+  arrival(number: number): RecordId | undefined;
+  /** What an arrival of this record adds to the sum in the tally, also if the record was given up. */
+  digest(id: RecordId): string | undefined;
+  /** The records that were given up, and not taken again. */
+  forgotten(): Promise<readonly RecordId[]>;
   /** Each gives the writes that do it. */
   add(record: SignedRecord, text: string): readonly Write[];
   forget(id: RecordId, text: string): readonly Write[];
@@ -61,6 +69,8 @@ export const createArchive = (options: ArchiveOptions, prefix: string): Archive 
   /** Records that have no arrival, because their ancestors were lost. */
   const aside = new Set<RecordId>();
 
+  const textOf = (id: RecordId): string | undefined => store.get(`record/${id}`);
+
   const placed = (writes: readonly Write[]): readonly Write[] =>
     writes.map(({ key, value }) => ({ key: `${prefix}${key}`, value }));
 
@@ -85,7 +95,13 @@ export const createArchive = (options: ArchiveOptions, prefix: string): Archive 
       }
       tally = { ...tally, own, missing: NOTHING_YET.missing };
     },
-    text: (id) => store.get(`record/${id}`),
+    text: textOf,
+    arrival: (number) => store.get(arrivalKey(number)) as RecordId | undefined,
+    digest: (id) => digestOf({ store, content }, id, textOf(id)),
+    async forgotten() {
+      const ids = (await entriesUnder(store, 'forgotten/')).map(([id]) => id as RecordId);
+      return ids.filter((id) => textOf(id) === undefined);
+    },
     add(record, text) {
       const { id } = record;
       const arrival = nextArrival++;

@@ -56,15 +56,21 @@ export const readBack = async (source: RecordSource, visit: Visit): Promise<Read
   return { isWhole, ...(await read(source, noted ?? skipped ?? NOTHING_YET, visit)) };
 };
 
-/** Every arrival, with the text of its record if that is still there. */
+/** The hash of a record's text. A record that was given up leaves its hash and its arrival behind. */
+export const digestOf = (
+  { store, content }: Pick<RecordSource, 'store' | 'content'>,
+  id: RecordId,
+  text: string | undefined,
+): string | undefined => (text === undefined ? store.get(`forgotten/${id}`) : content.hash(text));
+
+/** Every arrival, with the text of its record if that is still there. A record that is taken again has two. */
 async function* arrivalsIn({ store, content, skipped = NOTHING_YET }: RecordSource) {
   const from = arrivalKey(skipped.arrival + 1);
   for await (const [key, value] of store.load(ARRIVALS, from)) {
     if (key < from) continue;
     const id = value as RecordId;
     const text = store.get(`record/${id}`);
-    // A record that was given up leaves its arrival behind, and has a second one if it is taken again.
-    const digest = text === undefined ? store.get(`forgotten/${id}`) : content.hash(text);
+    const digest = digestOf({ store, content }, id, text);
     yield { key, arrival: Number(key.slice(ARRIVALS.length)), id, text, digest };
   }
 }

@@ -66,6 +66,8 @@ export interface RecordStore {
   closed(topic: Topic, ids: readonly RecordId[]): void;
   /** The tallies of all records, uncommitted ones included. */
   tallies(): Tallies;
+  /** The archive that has the records of a durable topic, for reading. */
+  archiveOf(topic: Topic): Pick<Archive, 'tally' | 'arrival' | 'digest' | 'forgotten'>;
   /** The last own record that was ever noted in a topic. */
   ownEnd(topic: Topic): OwnEnd | undefined;
   /** Records that were acknowledged and are gone. */
@@ -242,6 +244,7 @@ export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
     },
     closed: (topic, ids) => void closed.set(topic, [...ids]),
     tallies: () => ({ founding: founding.tally(), added: added.tally() }),
+    archiveOf,
     ownEnd: (topic) => archiveOf(topic).tally().own.get(topic),
     missing() {
       const [one, other] = [founding.tally().missing, added.tally().missing];

@@ -198,7 +198,10 @@ export const history = subcommand({
     ...sheetWords,
     csv: { summary: 'prints CSV, by default of all accounts and currencies' },
     ...currencyWord,
-    after: { value: 'ID', summary: 'begins after this entry' },
+    after: {
+      value: 'ID',
+      summary: 'begins after this entry, so it skips an older one that arrived late',
+    },
     limit: {
       value: 'N',
       summary: 'the largest number of entries',

@@ -2,7 +2,6 @@
 import * as z from 'zod';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import type { EntryBody } from '#contracts/records.ts';
 import { formatAmount } from '../amounts.ts';
 import { frozenKeys } from '../credit/forks.ts';
 import { unmovedIds } from '../credit/unmoved.ts';
@@ -12,13 +11,13 @@ import { currency, currencyOf, ok, person, who } from '../method.ts';
 import { unconfirmedOf } from '../network/unconfirmed.ts';
 import { nameOf } from '../people.ts';
 import { unitOf } from '../units.ts';
-import { disputedIn, journalOf, timeOf, transferOf, type JournalRow } from './journal.ts';
+import { bookingView, disputedIn, journalOf, timeOf, type JournalRow } from './journal.ts';
 import { othersThan } from './others.ts';
 
 export const page = z.strictObject({
   account: person.optional(),
   currency,
-  /** The entry that it begins after. */
+  /** The entry that it begins after. One that arrives later may sort before it, and is then skipped. */
   after: idPrefix.optional(),
   limit: z.int().min(1).max(HISTORY_ROWS_MAX).default(HISTORY_ROWS_MAX),
 });
@@ -41,31 +40,19 @@ const entryView = (
   row: JournalRow,
   accounts: ReadonlySet<Did> | undefined,
 ) => {
-  const { record, verdict, standing, settled, counts, lines } = row;
-  const nameIn = (did: Did): string => nameOf(did, node.network.genesis);
+  const { record, counts, lines } = row;
   return {
-    id: record.id,
-    kind: row.isRuling ? 'ruling' : 'entry',
-    author: nameIn(record.author),
-    sequence: record.sequence,
-    timestamp: record.timestamp,
+    ...bookingView(node, decimals, row),
     estimate: row.estimate,
-    ...transferOf(node, decimals, lines),
     change: formatAmount(row.change, decimals, true),
     balance: accounts ? formatAmount(row.total, decimals, true) : null,
     lines: lines.map(({ did, amount, balance }) => ({
-      name: nameIn(did),
+      name: nameOf(did, node.network.genesis),
       did,
       change: formatAmount(counts ? amount : 0n, decimals, true),
       balance: accounts && !accounts.has(did) ? null : formatAmount(balance, decimals, true),
     })),
-    status: verdict.status,
-    reason: verdict.reason,
-    standing,
-    settled,
     certificate: record.certificate ?? null,
-    refunds: (record.body as EntryBody).refunds ?? null,
-    memo: row.memo,
   };
 };
 

@@ -20,6 +20,12 @@ export interface Booking extends Omit<HistoryRow, 'change'> {
   readonly isRuling: boolean;
 }
 
+/** A ruling, and the proposal that has it. */
+interface RulingRecord {
+  readonly record: SignedRecord;
+  readonly ruling: Ruling;
+}
+
 /** One account in a booking, in minor units. */
 export interface JournalLine {
   readonly did: Did;
@@ -51,6 +57,18 @@ export const bookingOf = (
   return { record, verdict, standing, settled, nets, memo, estimate, isRuling: false };
 };
 
+/** An accepted ruling as a booking. It always counts, and is final. */
+export const bookingOfRuling = ({ record, ruling }: RulingRecord): Booking => ({
+  record,
+  verdict: { status: 'accepted', reason: '' },
+  standing: 'stands',
+  settled: true,
+  nets: netsOf(ruling.accounts),
+  memo: ruling.reason,
+  estimate: null,
+  isRuling: true,
+});
+
 /** Whether a booking changes balances. */
 export const isCounting = ({ verdict, standing }: Pick<Booking, 'verdict' | 'standing'>): boolean =>
   verdict.status === 'accepted' && standing === 'stands';
@@ -68,6 +86,29 @@ export const transferOf = (
       .join(', ');
   const paid = lines.reduce((sum, { amount }) => (amount > 0n ? sum + amount : sum), 0n);
   return { from: namesOf(-1n), to: namesOf(1n), amount: formatAmount(paid, decimals) };
+};
+
+/** The fields of a booking that the history and the feed both answer. */
+export const bookingView = (
+  node: Node,
+  decimals: number,
+  booking: Omit<Booking, 'nets'> & { readonly lines: readonly Omit<JournalLine, 'balance'>[] },
+) => {
+  const { record, verdict, standing, settled, memo } = booking;
+  return {
+    id: record.id,
+    kind: booking.isRuling ? ('ruling' as const) : ('entry' as const),
+    author: nameOf(record.author, node.network.genesis),
+    sequence: record.sequence,
+    timestamp: record.timestamp,
+    ...transferOf(node, decimals, booking.lines),
+    status: verdict.status,
+    reason: verdict.reason,
+    standing,
+    settled,
+    refunds: (record.body as EntryBody).refunds ?? null,
+    memo,
+  };
 };
 
 /** The entries with an open dispute. */
@@ -115,13 +156,11 @@ export const rulingsOf = (
   topic: Topic,
   accounts?: ReadonlySet<Did>,
 ): readonly Booking[] =>
-  rulingsIn(node, topic).flatMap(({ record, ruling }) => {
-    const nets = netsOf(ruling.accounts);
-    if (![...nets].some(([did, net]) => net !== 0n && (accounts?.has(did) ?? true))) return [];
-    const verdict = { status: 'accepted', reason: '' } as const;
-    const place = { verdict, standing: 'stands', settled: true, estimate: null } as const;
-    return { ...place, record, nets, memo: ruling.reason, isRuling: true };
-  });
+  rulingsIn(node, topic)
+    .map(bookingOfRuling)
+    .filter(({ nets }) =>
+      [...nets].some(([did, net]) => net !== 0n && (accounts?.has(did) ?? true)),
+    );
 
 /** Each ruling comes before the first entry that was signed after it. */
 export const inOrder = (

@@ -6,6 +6,7 @@ import { obstaclesIn } from '../credit/shortfalls.ts';
 import { change, currencyOf, inCurrency, method, ok, type InCurrency } from '../method.ts';
 import { membersOf, nameOf } from '../people.ts';
 import { unitOf } from '../units.ts';
+import { feed, feedParams } from './feed.ts';
 import { history, journal, page, period } from './history.ts';
 import { checkList, paymentList } from './list/check.ts';
 import { payBatch, paymentBatch } from './list/pay.ts';
@@ -52,7 +53,16 @@ export const paymentMethods = {
   'ledger.pay.list': change('pays a part of a checked list', paymentBatch, payBatch),
   'ledger.pay.settle': change('stores that doubtful lines are paid', settlement, settle),
   'ledger.balance': method('lists the balance and limit of each account', inCurrency, balancesIn),
-  'ledger.history': method('lists the entries of one account, oldest first', page, history),
+  'ledger.history': method(
+    'lists the entries of one account, oldest first; `after` skips an older one that arrives late',
+    page,
+    history,
+  ),
+  'ledger.feed': method(
+    'lists what is new or changed for one account, in the order of arrival',
+    feedParams,
+    feed,
+  ),
   'ledger.journal': method(
     'lists entries and rulings, also of all accounts or of a period',
     period,
