@@ -21,11 +21,14 @@ import { filesOf, type KeyOptions } from './nodes/homes.ts';
 import type { NodeMethods } from './nodes/methods.ts';
 
 export type { Did, RecordId } from '#contracts/identifiers.ts';
+export type * from './nodes/council-types.ts';
 export type { NodeErrorCode } from './nodes/errors.ts';
 export type { NodeEvent } from './nodes/events.ts';
 export { createHome, foundNetwork, joinNetwork } from './nodes/homes.ts';
-export type { Founding, FoundingCurrency, Home, KeyOptions } from './nodes/homes.ts';
-export type { Account, Currency, Entry, NodeMethods, Proposal, Trust } from './nodes/methods.ts';
+export type { Founding, FoundingCurrency, Home, JoinedHome, KeyOptions } from './nodes/homes.ts';
+export type * from './nodes/ledger-types.ts';
+export type { NodeMethods } from './nodes/methods.ts';
+export type * from './nodes/network-types.ts';
 export { NodeError };
 
 const DELIVERY_MS_DEFAULT = 15_000;

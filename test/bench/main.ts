@@ -29,6 +29,7 @@ const benches: { readonly [name: string]: () => Promise<Bench> } = {
   transport: async () => (await import('./transport.ts')).transport,
   start: async () => (await import('./start.ts')).start,
   list: async () => (await import('./list.ts')).list,
+  feed: async () => (await import('./feed.ts')).feed,
   demo: async () => (await import('./demo.ts')).demo,
   lab: async () => (await import('./lab.ts')).lab,
   workbench: async () => (await import('./workbench.ts')).workbench,
@@ -40,7 +41,7 @@ const benches: { readonly [name: string]: () => Promise<Bench> } = {
 };
 
 /** They take minutes: run when they are named. */
-const PATIENT: readonly string[] = ['delivery', 'explore', 'rest', 'soak', 'workbench'];
+const PATIENT: readonly string[] = ['delivery', 'explore', 'feed', 'rest', 'soak', 'workbench'];
 
 const optionSpec: OptionSpec = {
   full: {

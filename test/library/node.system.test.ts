@@ -1,7 +1,6 @@
-import { existsSync, symlinkSync } from 'node:fs';
+import { existsSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import type { Json } from '#contracts/identifiers.ts';
 import { openStore } from '#reference/host/level-store.ts';
 import {
   createReader,
@@ -13,50 +12,13 @@ import {
   foundNetwork,
   joinNetwork,
   startNode,
-  type NodeErrorCode,
-  type NodeMethods,
   type NodeOptions,
   type RunningNode,
 } from '#reference/library/node.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
-import type { MethodName, methods, ParamsOf, ResultOf } from '#reference/operations/methods.ts';
 import { callNode, readControl } from '#reference/operations/serving/client.ts';
-import { temporary } from '#test/support/command.ts';
+import { inProcess, resultOf, temporary } from '#test/support/command.ts';
 import { spoil } from './spoil.ts';
-
-/** The type without `readonly`: answers are copies, and methods change no parameters. */
-type Mutable<Value> = [Json] extends [Value]
-  ? Value
-  : Value extends string | number | boolean | null | undefined
-    ? Value
-    : { -readonly [Name in keyof Value]: Mutable<Value[Name]> };
-type Kept<Name extends MethodName & keyof NodeMethods> =
-  Mutable<Exclude<Parameters<NodeMethods[Name]>[0], undefined>> extends ParamsOf<Name>
-    ? Mutable<ResultOf<Name>> extends ReturnType<NodeMethods[Name]>
-      ? 'kept'
-      : 'answers less'
-    : 'takes less';
-/** What the library promises and the methods do not keep. */
-type Broken = {
-  [Name in keyof NodeMethods as Kept<Name> extends 'kept' ? never : Name]: Kept<Name>;
-};
-/** @typeTest */
-export const broken: Broken = {};
-
-type StatusOf<Name extends MethodName> = Extract<
-  Awaited<ReturnType<(typeof methods)[Name]['run']>>,
-  { readonly ok: false }
->['status'];
-/** Statuses of the methods that are no code of the library. */
-type Uncoded = {
-  [
-    Name in MethodName & keyof NodeMethods as [StatusOf<Name>] extends [NodeErrorCode]
-      ? never
-      : Name
-  ]: Exclude<StatusOf<Name>, NodeErrorCode>;
-};
-/** @typeTest */
-export const uncoded: Uncoded = {};
 
 const nodes: RunningNode[] = [];
 const start = async (directory: string, options?: NodeOptions): Promise<RunningNode> => {
@@ -190,12 +152,58 @@ describe('nodes in one process', () => {
   });
 });
 
+describe('a newcomer', () => {
+  const invited = async () => {
+    const [annsHome] = await twoHomes();
+    const ann = await start(annsHome, { control: true });
+    const { invitation } = resultOf(await inProcess('invite', 'json', 'data', annsHome));
+    return { ann, invitation, home: join(temporary(), 'till') };
+  };
+
+  it('joins by an invitation, gets the books by sync, and is admitted', async () => {
+    const { ann, invitation, home } = await invited();
+    await ann.ask('ledger.pay', { to: 'ben', amount: '2' });
+    const { did, peers, transport } = await joinNetwork(home, invitation);
+    const till = await start(home, { peers, transport });
+    expect(await till.ask('network.sync')).toMatchObject({ peers: ['ann'] });
+    expect(await balanceOf(till, 'ben')).toBe('+2.00');
+
+    const { waiting } = await ann.ask('council.waiting');
+    expect(waiting).toMatchObject([{ did }]);
+    const account = waiting[0].fingerprint;
+    await ann.ask('council.propose', { kind: 'member', account, name: 'till' });
+    await ann.ask('ledger.pay', { to: 'till', amount: '3' });
+    await till.ask('network.sync');
+    expect((await till.ask('ledger.feed')).items).toMatchObject([{ to: 'till', change: '+3.00' }]);
+  });
+
+  it('gets the same from the file of an invitation, also the second time', async () => {
+    const { ann, invitation, home } = await invited();
+    const file = join(temporary(), 'invitation.txt');
+    writeFileSync(file, `\uFEFF${invitation}\r\n`, 'utf16le');
+    const joined = await joinNetwork(home, file);
+    expect(joined).toMatchObject({ peers: [ann.address], transport: 'quic' });
+    expect(await joinNetwork(home, invitation)).toEqual(joined);
+    const byDocument = await joinNetwork(home, joined.networkFile);
+    expect(byDocument).toEqual({ ...joined, peers: [], transport: undefined });
+  });
+
+  it('gets no home from a damaged invitation', async () => {
+    const { invitation, home } = await invited();
+    const joining = joinNetwork(home, invitation.slice(0, -20));
+    await expect(joining).rejects.toMatchObject({ name: 'NodeError', code: 'invitation_damaged' });
+    expect(existsSync(home)).toBe(false);
+  });
+});
+
 describe('a node says why not', () => {
   it('with a code for the program and a sentence for people', async () => {
     const node = await start((await twoHomes())[0]);
     const pay = (amount: string) => node.ask('ledger.pay', { to: 'ben', amount });
     await expect(pay('101')).rejects.toMatchObject({ name: 'NodeError', code: 'over_limit' });
     await expect(pay('much')).rejects.toThrow(/much/);
+    const sync = node.ask('network.sync', { timeoutMs: 0 });
+    await expect(sync).rejects.toMatchObject({ code: 'no_peer_answered' });
     await node.stop();
     await expect(pay('1')).rejects.toMatchObject({ code: 'node_not_running' });
   });

@@ -95,7 +95,11 @@ describe('the page of the library', () => {
   it('has short examples for each path, each with its output', () => {
     expect([...new Set(examples.map(({ path }) => path))].toSorted()).toEqual(LIBRARY.toSorted());
     expect(textOf('reference/library/README.md').match(/^```ts$/gm)).toHaveLength(examples.length);
-    const long = examples.filter(({ code }) => code.trimEnd().split('\n').length > 30);
+    // The example of a node has to found a network first.
+    const linesMax = (path) => (path === 'node' ? 40 : 30);
+    const long = examples.filter(
+      ({ path, code }) => code.trimEnd().split('\n').length > linesMax(path),
+    );
     expect(long).toEqual([]);
   });
 

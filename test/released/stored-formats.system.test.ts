@@ -1,6 +1,6 @@
 /**
  * Version 1 of the backup, the resume point and the acknowledged records, as ca7307d wrote them, version 2 of the
- * ordering records, and version 1 of the invitation and of `start.json`.
+ * ordering records, and version 1 of the invitation, of `start.json` and of the feed's cursor.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,6 +9,7 @@ import { openStore } from '#reference/host/level-store.ts';
 import { openOffline } from '#reference/operations/daemon/daemon.ts';
 import { homeAt } from '#reference/operations/home/home.ts';
 import { readStartFile } from '#reference/operations/home/start-file.ts';
+import { runMethod } from '#reference/operations/methods.ts';
 import { inProcess, resultOf, temporary } from '#test/support/command.ts';
 import { releasedHomes, runIn, stoppedAtMs, today } from '#test/support/released-commands.ts';
 import { RELEASED } from '#test/support/released.ts';
@@ -127,4 +128,19 @@ it('the invitation of a9b2fc60 leads into its network, to the address that its s
   await ask(home, 'join', join(homes, 'invitation.txt'));
   expect(jsonIn(home, 'network.json')).toEqual(jsonIn(homes, 'alice/network.json'));
   expect((await readStartFile(homeAt(home))).peers).toEqual(remembered.peers);
+});
+
+it('a cursor of version 1 goes on in the store that it was made for', async () => {
+  const home = join(releasedHomes(VERSION), 'alice');
+  const node = await openOffline(today.homeAt(home), today.referenceLayers, today.readSettings());
+  const idsAfter = async (after) => {
+    const answer = await runMethod(node, 'ledger.feed', { after });
+    return answer.ok ? answer.value.items.map(({ id }) => id.slice(0, 8)) : answer;
+  };
+  const range = 'did:key:z6Mkm8pqC3w2ohsoC2SvjLpqQRFr3Z4m6GqV7hNazy7J5ga1.2.2';
+  expect(await idsAfter(`1.18.18.5207869028881463216.5.3.${range}.09ab9eccb4e7bd1a`)).toEqual([
+    'dba76f0d',
+  ]);
+  expect(await idsAfter('1.18.18.5207869028881463216.5.3.083e48d3661bd1f9')).toEqual([]);
+  await node.stop();
 });

@@ -1,6 +1,6 @@
 /** The one error class of `murmuration-kit/node`, and its codes. */
 import type { HomeStatus } from '#contracts/acknowledged.ts';
-import type { ProposeStatus, VoteStatus } from '#contracts/certificates.ts';
+import type { ProposeStatus, VoteStatus, WithdrawStatus } from '#contracts/certificates.ts';
 import { Fault, type FaultCode } from '#contracts/faults.ts';
 import type { LedgerStatus } from '#contracts/ledger.ts';
 import type { TopicOpenStatus } from '#contracts/topics.ts';
@@ -33,6 +33,7 @@ type Unfit =
 /** It was done before, or something else has to be done first. */
 type Untimely =
   | 'busy'
+  | 'no_peer_answered'
   | 'not_permitted'
   | 'nothing_to_refund'
   | 'paid_already'
@@ -41,6 +42,7 @@ type Untimely =
   | 'refunded_already'
   | 'ruled_already'
   | 'ruling_above_entry'
+  | 'sync_incomplete'
   | 'vote_wanted'
   | 'votes_split';
 
@@ -52,6 +54,7 @@ export type NodeErrorCode =
   | ProposeStatus
   | TopicOpenStatus
   | VoteStatus
+  | WithdrawStatus
   | NotFound
   | Unfit
   | Untimely;

@@ -3,11 +3,11 @@
  * `node join` make the same.
  */
 import { readFile } from 'node:fs/promises';
-import { CONTENT_BYTES_MAX } from '#contracts/content.ts';
-import { Fault, messageOf } from '#contracts/faults.ts';
+import { Fault } from '#contracts/faults.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { isPlainKey } from '#reference/host/key-file.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
+import { transportOf } from '#reference/operations/daemon/transports.ts';
 import { homeAt, type Home as HomeFiles } from '#reference/operations/home/home.ts';
 import { init } from '#reference/operations/home/membership.ts';
 import {
@@ -15,7 +15,7 @@ import {
   parseNetwork,
   writeNetwork,
 } from '#reference/operations/home/key-and-genesis.ts';
-import { readNamedText } from '#reference/operations/read-input.ts';
+import { readSource } from '#reference/operations/joining/source.ts';
 import { quoted } from '#reference/terminal/quoted.ts';
 import { copyJson } from '../copy.ts';
 import { withNodeErrors } from './errors.ts';
@@ -26,6 +26,14 @@ export interface Home {
   did: Did;
   /** The founding document of its network. It is there as soon as the home has founded or joined one. */
   networkFile: string;
+}
+
+/** A home that has joined a network, with the options of `startNode` that lead to the inviter. */
+export interface JoinedHome extends Home {
+  /** The addresses in the invitation. A `network.json` has none. */
+  peers: string[];
+  /** The transport of these addresses. */
+  transport: 'quic' | 'webtransport' | undefined;
 }
 
 /** How the private key is kept. */
@@ -135,24 +143,23 @@ export const foundNetwork = (directory: string, founding: Founding): Promise<Hom
   });
 
 /**
- * Joins the network whose founding document is in `networkFile`; makes the home if it is not there. A founding member
- * can pay at once, unless the key was copied into the home: then a peer must answer first. Others need the vote of the
- * stewards: `council.propose` with the kind `member`. Rejects with a NodeError: `network_missing`, `network_invalid` or
- * `network_other`.
+ * Joins a network, and makes the home if it is not there. `source` is an invitation, the path of a file with one, or the
+ * path of a `network.json`. The home does not remember the addresses of an invitation, so a program may call this before
+ * every start: a second call changes nothing.
+ *
+ * A founding member can pay at once, unless the key was copied into the home: then a peer must answer first. Others need
+ * the vote of the stewards: `council.propose` with the kind `member`. Rejects with a NodeError: `network_missing`,
+ * `network_invalid`, `network_other`, `invitation_damaged` or `invitation_newer`.
  */
 export const joinNetwork = (
   directory: string,
-  networkFile: string,
+  source: string,
   options: KeyOptions = {},
-): Promise<Home> =>
+): Promise<JoinedHome> =>
   withNodeErrors(async () => {
     const { passphrase } = options;
-    const bytes = await readNamedText(networkFile, CONTENT_BYTES_MAX).catch((cause: unknown) => {
-      const reason = `${messageOf(cause)}. Expected the network.json that the founder of the network made`;
-      throw new Fault('network_missing', `${networkFile}: ${reason}`, { cause });
-    });
-    const { genesis } = parseNetwork(networkFile, bytes);
+    const { network, addresses } = await readSource(source, parseNetwork);
     const home = await createHome(directory, { passphrase });
-    await writeNetwork(await filesOf(directory, { passphrase }), genesis);
-    return home;
+    await writeNetwork(await filesOf(directory, { passphrase }), network.genesis);
+    return { ...home, peers: [...addresses], transport: addresses.map(transportOf)[0] };
   });

@@ -1,90 +1,20 @@
 /**
- * What a program may ask a node: the everyday methods of the control server, with the fields that are promised. The
- * manual describes all of them under "The control server"; the compiler compares these types with the methods.
+ * What a program may ask a node: the everyday methods of the control server, with all that they take and answer. The
+ * manual lists every method under "The control server". A test keeps these types equal to those of the methods.
  */
-import type { Did, RecordId } from '#contracts/identifiers.ts';
-
-/** An account in one currency. */
-export interface Account {
-  name: string;
-  did: Did;
-  /** With its sign: `+2.50`, `-2.50`. The balances of a currency add up to zero. */
-  balance: string;
-  /** How far the balance may fall below zero. */
-  limit: string;
-}
-
-/** An entry of a ledger: somebody acknowledged a debt. */
-export interface Entry {
-  id: RecordId;
-  /** When it was signed, by the clock of its author. Milliseconds since 1970. */
-  timestamp: number;
-  /** Who owes more after it. */
-  from: string;
-  /** Who provided something. */
-  to: string;
-  amount: string;
-  /** What it changed for the account whose history this is. */
-  change: string;
-  memo: string | null;
-  /** `accepted`, or why the entry is invalid; `reason` says the same for people. */
-  status: string;
-  reason: string;
-  /** An accepted entry changes balances if it `stands`. After a `fork`, its author has signed another one in its place. */
-  standing: string;
-  /** The entry that this one gives back. */
-  refunds: RecordId | null;
-  /** Whether a dispute about it is open. */
-  disputed: boolean;
-  /** Whether this node has signed it, and no peer is known to hold it. */
-  unconfirmed?: boolean;
-}
-
-/** How far this node trusts somebody. */
-export interface Trust {
-  name: string;
-  did: Did;
-  /** From 0 to 1. */
-  score: number;
-  class: 'Isolated' | 'Known' | 'Partner' | 'Federated';
-}
-
-/** A currency of the network. */
-export interface Currency {
-  name: string;
-  /** How people write it, if that is not its code: `€`. */
-  shown?: string;
-  /** Digits after the point. */
-  decimals: number;
-  /** Whether this node keeps its ledger. */
-  isFollowed: boolean;
-}
-
-/**
- * What stewards can decide. `baseline` is what a member may owe at first, `cap` what it may owe at most. Default:
- * `decimals` 2, `baseline` `100`, `cap` `1000`.
- */
-export type Proposal =
-  | {
-      kind: 'member';
-      account: string;
-      name: string;
-      currency?: string;
-      baseline?: string;
-      cap?: string;
-    }
-  | { kind: 'grant'; accounts: readonly string[]; currency?: string; baseline: string; cap: string }
-  | {
-      kind: 'currency';
-      name: string;
-      shown?: string;
-      decimals?: number;
-      baseline?: string;
-      cap?: string;
-    }
-  | { kind: 'replace'; replaces: string; account: string }
-  | { kind: 'stewards'; stewards: readonly string[]; quorum: number }
-  | { kind: 'ruling'; dispute: string; from: string; to: string; amount: string; reason: string };
+import type { RecordId } from '#contracts/identifiers.ts';
+import type { CouncilRecord, CouncilStatus, Proposal, WaitingList } from './council-types.ts';
+import type {
+  Balances,
+  Currency,
+  Dispute,
+  EntryCount,
+  FeedPage,
+  HistoryPage,
+  SignedPayment,
+  UnmovedPayment,
+} from './ledger-types.ts';
+import type { NetworkStatus, OpenTopic, Peer, TopicStatus, Trust } from './network-types.ts';
 
 /**
  * Each method with its parameters and its answer.
@@ -120,48 +50,56 @@ export interface NodeMethods {
     };
     /** The entry that this one gives back. */
     refunds?: string;
-  }): {
-    id: RecordId;
-    to: string;
-    amount: string;
-    currency: string;
-    timestamp: number;
-    /** Set if this key has a fork, so that the payee cannot spend the payment. */
-    keyWarning?: string;
+    /** Pays also to a key that would be refused, such as one that differs from a member's in a character. */
+    anyway?: boolean;
+    /** Pays only if the payee could spend it. If this key has a fork, the code is `key_forked`. */
+    spendable?: boolean;
+  }): SignedPayment & {
+    /** A warning, as of an equal payment a moment ago. */
+    note?: string;
   };
-  /** Every account that an entry names, and the `idle` members whom none names. */
-  'ledger.balance'(params?: { currency?: string }): {
-    currency: string;
-    accounts: Account[];
-    idle: Account[];
-    sum: string;
-  };
-  /** Entries that name an account, by default the own one, oldest first. `cursor` is the next `after`. */
+  /** The balance and the limit of each account. */
+  'ledger.balance'(params?: { currency?: string }): Balances;
+  /**
+   * What is new or changed for an account, by default the own one, in the order in which this node learned of it. An item
+   * comes again when a fork displaces it or when it becomes final, and may also come again unchanged. So keep the newest
+   * item for each `id`. Their `change` then adds up to the balance of the account and of the keys that it replaces.
+   *
+   * A cursor survives a restart. The code `cursor_unknown` means that it is of another account, currency or node, or that
+   * the store was restored or a key replaced since. Then empty your book, and begin again without `after`.
+   */
+  'ledger.feed'(params?: {
+    account?: string | undefined;
+    currency?: string | undefined;
+    /** The `cursor` of the last answer. */
+    after?: string | undefined;
+  }): FeedPage;
+  /**
+   * Entries that name an account, by default the own one, oldest first. `after` skips an entry that arrives late and is
+   * older than that one, and any change of an earlier entry. To follow an account, use `ledger.feed`.
+   */
   'ledger.history'(params?: {
     account?: string;
     currency?: string;
+    /** The id of an entry, such as the `cursor` of the last page. */
     after?: string;
     /** At most 1 000, which is the default. */
     limit?: number;
-  }): { account: string; currency: string; entries: Entry[]; cursor: RecordId | null };
-  /** Gives back what an entry gave this node. */
-  'ledger.refund'(params: { entry: string; memo?: string }): {
-    id: RecordId;
-    refunds: RecordId;
-    to: string;
-    amount: string;
-    currency: string;
-  };
+  }): HistoryPage;
+  /** Gives back what an entry gave this node. With `anyway`, also if the stewards have ruled about it. */
+  'ledger.refund'(params: {
+    entry: string;
+    memo?: string;
+    anyway?: boolean;
+  }): SignedPayment & { refunds: RecordId };
   /** Files a dispute about an entry that names this node. */
-  'ledger.dispute'(params: { entry: string; reason: string }): { id: RecordId; entry: RecordId };
-  /** Every dispute. `open`, `settled` if the filer got everything back, `ruled` if the stewards decided, or `moot`. */
-  'ledger.disputes'(params?: { currency?: string }): {
+  'ledger.dispute'(params: { entry: string; reason: string }): {
     id: RecordId;
     entry: RecordId;
-    filer: string;
-    reason: string;
-    state: string;
-  }[];
+    peers: number;
+  };
+  /** The disputes in a currency, or `everywhere`. */
+  'ledger.disputes'(params?: { currency?: string; everywhere?: boolean }): Dispute[];
 
   /** Every currency of the network. */
   'currency.list'(): Currency[];
@@ -173,30 +111,31 @@ export interface NodeMethods {
   /** Whom this node trusts; with `who`, how far it trusts that person. */
   'trust.list'(params?: { who?: string }): Trust[];
   /** Says to others how far this node trusts somebody, from 0 to 1, for so many days (365). */
-  'trust.attest'(params: { who: string; score: number; days?: number }): Trust & { id: RecordId };
+  'trust.attest'(params: {
+    who: string;
+    score: number;
+    days?: number;
+  }): Trust & { id: RecordId; peers: number };
 
   /** The stewards, and the proposals on which they have to vote. */
-  'council.status'(): {
-    stewards: string[];
-    /** Votes that decide. */
-    quorum: number;
-    isSteward: boolean;
-    open: { id: RecordId; by: string; gist: string; votes: string[] }[];
+  'council.status'(): CouncilStatus;
+  /** The newcomers who wait for admission. */
+  'council.waiting'(): WaitingList;
+  /** Proposes a decision, and votes for it. A running node votes for a plain checkpoint in its turn. For stewards. */
+  'council.propose'(params: Proposal): CouncilRecord & {
+    voted: boolean;
+    /** Why the vote failed. */
+    refused: string | null;
+    /** The credit limits before and after, in words. */
+    limits: string[];
   };
-  /** Proposes a decision, and votes for it. For stewards. `gist` is the decision in words. */
-  'council.propose'(params: Proposal): { id: RecordId; gist: string; voted: boolean };
-  /** Votes for an open proposal. For stewards. */
-  'council.vote'(params: { id: string }): { id: RecordId; proposal: RecordId; gist: string };
+  /** Votes for an open proposal. With `anyway`, the steward confirms an unusual vote. For stewards. */
+  'council.vote'(params: { id: string; anyway?: boolean }): CouncilRecord & { proposal: RecordId };
+  /** Takes back an own proposal. */
+  'council.withdraw'(params: { id: string }): CouncilRecord & { proposal: RecordId };
 
-  /** The topics of this node, ledgers included. Two nodes with one `fingerprint` hold the same records. */
-  'gossip.topics'(): {
-    topic: string;
-    access: string;
-    records: number;
-    /** Records that wait for other records, which this node does not have. */
-    waiting: number;
-    fingerprint: string;
-  }[];
+  /** The topics of this node, ledgers included. */
+  'gossip.topics'(): TopicStatus[];
   /**
    * Opens a topic for notes: for everybody, or only for some people (`allowed`). It keeps so many `records` for so many
    * `days`. Default: 10 000 records, 30 days.
@@ -206,9 +145,15 @@ export interface NodeMethods {
     allowed?: readonly string[];
     /** Accepts the private topic that this person opened for you. */
     by?: string;
+    /** Opens the topic for everybody, although somebody has opened a private one of this name for you. */
+    public?: boolean;
+    /** Opens it only for those whom this node trusts so far. */
+    minTrust?: Trust['class'];
+    /** A `local` topic is for this node only. Default: `network`. */
+    scope?: 'network' | 'local';
     records?: number;
     days?: number;
-  }): { topic: string; access: string };
+  }): OpenTopic;
   /** Closes it on this node. */
   'gossip.close'(params: { topic: string }): { closed: string };
   /** Signs a note and sends it to the readers of an open topic. */
@@ -220,24 +165,36 @@ export interface NodeMethods {
     limit?: number;
   }): {
     topic: string;
-    said: { id: RecordId; author: string; timestamp: number; text: string }[];
+    said: {
+      id: RecordId;
+      author: string;
+      sequence: number;
+      timestamp: number;
+      kind: string;
+      text: string;
+    }[];
   };
 
   /** Who this node is, and at which `addresses` others reach it. */
-  'network.status'(): {
-    did: Did;
-    name: string;
-    network: { name: string; id: string };
-    addresses: string[];
-    /** Open links. */
-    peers: number;
-    records: number;
-  };
+  'network.status'(): NetworkStatus;
   /** The peers with an open link. */
-  'network.peers'(): { name: string; did: Did; address: string; roundTripMs: number | null }[];
+  'network.peers'(): Peer[];
+  /**
+   * Waits until this node has all that its linked peers have, and they have its payments. Rejects with the code
+   * `no_peer_answered` or `sync_incomplete` after `timeoutMs`: by default 15 000, at most 60 000.
+   */
+  'network.sync'(params?: { timeoutMs?: number }): {
+    /** The names of those who answered. */
+    peers: string[];
+    /** Payments that this node has made meanwhile. */
+    unconfirmed: EntryCount[];
+    /** Set if this key is replaced. */
+    keyWarning?: string;
+    unmoved?: UnmovedPayment[];
+  };
   /** Dials `host:port` until it answers, and again if that link is lost. If `forget` is true, the node stops dialling it. */
   'network.dial'(params: {
     address: string;
     forget?: boolean;
-  }): { dialling: string } | { forgotten: string };
+  }): { dialling: string; remembered?: true } | { forgotten: string };
 }

@@ -2,7 +2,7 @@
  * Joining at a terminal: `invite`, `join` and `council waiting`. The way of a newcomer:
  *
  *   invite.ts      a member makes an invitation (`invitation.ts`), the same for everybody
- *   join.ts        the newcomer gets a key, the founding document, and addresses to dial
+ *   join.ts        the newcomer gets a key, the founding document, and addresses to dial (`source.ts`)
  *   requests.ts    at its start, the new node publishes the wished name
  *   waiting.ts     a steward sees it, and proposes the key by its fingerprint (`fingerprint.ts`)
  */

@@ -1,9 +1,6 @@
 /** What `node join` does: makes a key, and takes over an invitation or a `network.json`. */
-import { existsSync } from 'node:fs';
-import { CONTENT_BYTES_MAX } from '#contracts/content.ts';
-import { Fault, messageOf } from '#contracts/faults.ts';
+import { Fault } from '#contracts/faults.ts';
 import type { Did, NetworkId } from '#contracts/identifiers.ts';
-import type { Network } from '#contracts/node.ts';
 import { nameFault, normalName } from '#reference/layers/shared/names/names.ts';
 import { printWarning } from '#reference/terminal/print.ts';
 import type { Home } from '../home/home.ts';
@@ -11,9 +8,8 @@ import { ensureIdentity, isOldKey, networkIn, writeNetwork } from '../home/key-a
 import { readStartFile, updateStartFile, withAddresses } from '../home/start-file.ts';
 import { ownHosts, reachableAt } from '../network/reachable.ts';
 import { personNamed } from '../people.ts';
-import { readNamedText } from '../read-input.ts';
 import { fingerprintOf } from './fingerprint.ts';
-import { decodeInvitation, looksLikeInvitation } from './invitation.ts';
+import { readSource } from './source.ts';
 
 export interface Joined {
   readonly did: Did;
@@ -33,29 +29,6 @@ export interface Joined {
   readonly addresses: readonly string[];
 }
 
-interface Source {
-  readonly network: Network;
-  readonly addresses: readonly string[];
-}
-
-const fromInvitation = (text: string): Source => {
-  const { addresses, document } = decodeInvitation(text);
-  return { network: networkIn('the invitation', document), addresses };
-};
-
-const readSource = async (typed: string): Promise<Source> => {
-  if (looksLikeInvitation(typed) && !existsSync(typed)) return fromInvitation(typed);
-  const bytes = await readNamedText(typed, CONTENT_BYTES_MAX).catch((error: unknown) => {
-    throw new Fault(
-      'network_missing',
-      `${typed}: ${messageOf(error)}. Expected the network.json of the founder, or an invitation`,
-    );
-  });
-  return looksLikeInvitation(bytes.toString())
-    ? fromInvitation(bytes.toString())
-    : { network: networkIn(typed, bytes), addresses: [] };
-};
-
 const checkedName = (typed: string): string => {
   const fault = typed === 'NAME' ? 'type your name in place of NAME' : nameFault(typed);
   if (fault !== undefined) throw new Fault('usage', `name: ${fault}`);
@@ -69,7 +42,7 @@ export const join = async (
   { name, sealed }: { readonly name: string | undefined; readonly sealed: boolean },
 ): Promise<Joined> => {
   const wish = name === undefined ? undefined : checkedName(name);
-  const { network, addresses: invited } = await readSource(source);
+  const { network, addresses: invited } = await readSource(source, networkIn);
   const { genesis } = network;
   const { did, created } = await ensureIdentity(home, { sealed });
   await writeNetwork(home, genesis);

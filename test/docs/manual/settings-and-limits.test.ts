@@ -75,6 +75,7 @@ import { NOTICE_HEADS_MAX } from '#reference/layers/council/notices.ts';
 import { createPeers } from '#reference/layers/gossip/peers.ts';
 import { CURRENCY_LENGTH_MAX } from '#reference/layers/shared/names/currency.ts';
 import {
+  FEED_STEPS_MAX,
   HISTORY_ROWS_MAX,
   LIST_PAYMENTS_MAX,
   NOTES_MAX,
@@ -173,6 +174,7 @@ const TABLES = {
       'refused',
     ],
     ['a page of `history`', `${count(HISTORY_ROWS_MAX)} entries`, 'a next page'],
+    ['a page of `ledger.feed`', `${count(FEED_STEPS_MAX)} records of any account`, 'a next page'],
     ['waiting entries of a ledger', count(PENDING_MAX), OLDEST],
   ]),
 

@@ -10,6 +10,7 @@ import { keyFileText } from '#reference/host/key-file.ts';
 import { referenceLayers as layers } from '#reference/layers/layers.ts';
 import { SAVE_INTERVAL_MS } from '#reference/node/durable/snapshotter.ts';
 import { POINT_VERSION } from '#reference/node/durable/resume-point.ts';
+import { encodeCursor } from '#reference/node/feed/cursor.ts';
 import { FILES } from '#reference/operations/backup/format.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { cleanUp, inProcess, resultOf, temporary } from '#test/support/command.ts';
@@ -214,6 +215,15 @@ describe('with real data directories', () => {
   it('has the versions that are written', async () => {
     resultOf(await run('council export certificates.json json data ./alice'));
     const invited = await run('invite data ./alice');
+    const position = {
+      arrivals: 0,
+      summed: 0,
+      sum: 0n,
+      certificate: 0,
+      heads: 0,
+      range: undefined,
+    };
+    const cursor = encodeCursor(position, () => '');
     const field = (text: Buffer | string, name = 'kind'): string =>
       String((JSON.parse(text.toString()) as { [name: string]: string | number })[name]);
     const versions = rowsUnder(PAGE, 'Formats and their versions').flatMap(
@@ -232,6 +242,7 @@ describe('with real data directories', () => {
       contract: field(textOf('reference/operations/contract-language/examples/shared-garden.json')),
       invitation: /^murmur(\d)/.exec(invited.out)![1],
       '`start.json`': field(read('./alice', 'start.json')),
+      'cursor of the feed': cursor.split('.')[0],
       'file of certificates': field(read('certificates.json')),
     });
   });
