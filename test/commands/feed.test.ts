@@ -94,6 +94,9 @@ describe('the feed', () => {
     expect(await news()).toMatchObject([{ settled: false }, { settled: false }]);
     await settle(cluster);
     expect(await news(1)).toMatchObject([second, third].map(({ id }) => ({ id, settled: true })));
+    const rival = sign(undefined, cleo, 4);
+    await spread(rival);
+    expect(await news()).toMatchObject([{ id: rival.id, standing: 'fork' }]);
   });
 
   it('has a branch again when a fork displaces it, and when the stewards choose it', async () => {
@@ -255,6 +258,19 @@ describe('a cursor', () => {
     await restart(backup);
     for (const name of names) await take(entries[name]);
     await news();
+    expect(till.beginnings).toBe(1);
+  });
+
+  it('is refused at once if another record is at its position, however much is left to read', async () => {
+    const { signedBy, take, news, till, place, cutOff, backUp, restart } = await shop();
+    cutOff();
+    const entries = [signedBy(1, 1), signedBy(3, 2), signedBy(4, 4)];
+    const backup = backUp();
+    await take(entries[0]);
+    await news();
+    await restart(backup);
+    await take(...entries.toReversed());
+    await till.readPage(nodeOf(place), 1);
     expect(till.beginnings).toBe(1);
   });
 
