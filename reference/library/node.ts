@@ -9,8 +9,10 @@ import { Fault } from '#contracts/faults.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { readSettings } from '#reference/config.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
+import { nameFault, normalName } from '#reference/layers/shared/names/names.ts';
 import { END_MS_MAX, startDaemon } from '#reference/operations/daemon/daemon.ts';
 import { checkPeers, TRANSPORTS } from '#reference/operations/daemon/transports.ts';
+import { requestToJoin } from '#reference/operations/joining/requests.ts';
 import { methodNamed, methods, prepareMethod } from '#reference/operations/methods.ts';
 import { createChanges } from '#reference/operations/serving/changes.ts';
 import { eventView } from '#reference/operations/serving/events.ts';
@@ -45,6 +47,11 @@ export interface NodeOptions extends KeyOptions {
   /** Addresses to dial: `host:port`, for WebTransport `host:port/hash`. */
   readonly peers?: readonly string[] | undefined;
   /**
+   * Asks the stewards to admit this key under this name, unless it is a member. Tell one of them the fingerprint in
+   * `newcomer` of `network.status`.
+   */
+  readonly wishedName?: string | undefined;
+  /**
    * Turns on discovery by mDNS. `true` uses every network interface. An IPv4 address selects one interface. Default:
    * false.
    */
@@ -75,7 +82,10 @@ export interface RunningNode {
     method: Name,
     ...params: Parameters<NodeMethods[Name]>
   ): Promise<ReturnType<NodeMethods[Name]>>;
-  /** All events from this call on, for a `for await` loop. The loop ends when the node stops. */
+  /**
+   * All events from this call on, for a `for await` loop. The loop ends when the node stops. During its last events, `ask`
+   * already rejects with `node_not_running`.
+   */
   events(): AsyncIterableIterator<NodeEvent>;
   /**
    * Resolves when a peer is known to hold each payment that this node has made so far, also in earlier runs. Rejects
@@ -104,12 +114,14 @@ const shared = globalThis as { [RUNNING]?: Set<string> };
 const running = (shared[RUNNING] ??= new Set());
 
 const start = async (directory: string, options: NodeOptions): Promise<RunningNode> => {
-  const { peers = [], mdns = false, transport = 'quic', control, log } = options;
+  const { peers = [], mdns = false, transport = 'quic', control, log, wishedName } = options;
   const { listen = `${mdns === true ? '0.0.0.0' : mdns || '127.0.0.1'}:0` } = options;
   if (!TRANSPORTS.includes(transport)) {
     throw new Fault('usage', `transport: expected ${TRANSPORTS.join(' or ')}, got ${transport}`);
   }
   checkPeers(transport, peers);
+  const fault = wishedName === undefined ? undefined : nameFault(wishedName);
+  if (fault !== undefined) throw new Fault('usage', `wishedName: ${fault}`);
   const dials = peers.map((address) => ({ address, did: undefined }));
   const settings = readSettings(options.settings);
   const home = await filesOf(directory, options);
@@ -127,6 +139,11 @@ const start = async (directory: string, options: NodeOptions): Promise<RunningNo
     transport,
     listen,
     peers: dials,
+    async connect(node) {
+      const bound = await node.start(listen, dials);
+      if (wishedName !== undefined) await requestToJoin(node, normalName(wishedName));
+      return bound;
+    },
     multicast: mdns === false ? undefined : mdns === true ? {} : { interface: mdns },
     logLevel: 'warn',
     // What the program throws there is its own affair, and breaks nothing here.

@@ -77,6 +77,10 @@ describe('the feed', () => {
         change: '+2.00',
         memo: 'invoice 1',
         settled: false,
+        lines: [
+          { did: cleo.did, change: '+2.00' },
+          { did: ben.did, change: '-2.00' },
+        ],
       },
     ]);
     expect(await news()).toEqual([]);
@@ -116,17 +120,22 @@ describe('the feed', () => {
     expect(till.balance()).toBe(300n);
   });
 
-  it('lists a booked payment as removed if its payer has made the node delete it', async () => {
-    const { cleo, rivals, take, news, till, restart, place } = await shop();
-    const [least, next, booked] = rivals(cleo, cleo, cleo);
-    await take(booked);
-    await news();
-    await take(least, next);
-    await restart();
-    expect(nodeOf(place).knowledge(TOPIC).has(booked.id)).toBe(false);
-    await news(1);
-    expect(new Set(till.book.keys())).toEqual(new Set([least.id, next.id]));
-  });
+  it.each([false, true])(
+    'lists a booked payment once as removed if the node has deleted it (restart: %s)',
+    async (restarts) => {
+      const { cleo, rivals, signedBy, take, news, till, restart, place } = await shop();
+      const [least, next, booked] = rivals(cleo, cleo, cleo);
+      await take(booked);
+      await news();
+      await take(least, next);
+      if (restarts) await restart();
+      expect(nodeOf(place).knowledge(TOPIC).has(booked.id)).toBe(false);
+      await news(1);
+      expect(new Set(till.book.keys())).toEqual(new Set([least.id, next.id]));
+      await take(signedBy(3, 1), signedBy(3, 2));
+      expect(await till.readPage(nodeOf(place))).toMatchObject({ items: [{}, {}], removed: [] });
+    },
+  );
 
   it('has a ruling under its id in the history, and no notice', async () => {
     const { ben, fresh, must, agree, propose, news } = await shop();
@@ -274,6 +283,20 @@ describe('a cursor', () => {
     expect(till.beginnings).toBe(1);
   });
 
+  it('is refused if a restored store lacks a later record, whose effect the till has seen', async () => {
+    const { cleo, rivals, signedBy, take, news, till, cutOff, backUp, restart } = await shop();
+    cutOff();
+    const [least, displaced] = rivals(cleo, cleo);
+    await news();
+    await take(displaced, signedBy(1, 1));
+    const backup = backUp();
+    await take(least);
+    expect((await till.readPage(cleo, 1)).items).toMatchObject([{ standing: 'fork' }]);
+    await restart(backup);
+    await news();
+    expect(till.beginnings).toBe(1);
+  });
+
   it('is refused if the store has lost an earlier record, and the next one holds', async () => {
     const { signedBy, take, news, till, cutOff, backUp, restart } = await shop();
     cutOff();
@@ -303,9 +326,10 @@ describe('a cursor', () => {
     for (const params of wrong) {
       expect(await ask(cleo, 'ledger.feed', params)).toMatchObject({
         status: 'cursor_unknown',
-        reason: expect.stringContaining('Leave out "after"'),
+        reason: expect.stringContaining('Empty your book, and leave out "after"'),
       });
     }
+    expect(await must(cleo, 'ledger.feed', { after: null })).toMatchObject({ cursor });
     const same = { after: cursor, account: 'cleo', currency: 'hours' };
     expect(await must(cleo, 'ledger.feed', same)).toMatchObject({ items: [], cursor, more: false });
   });

@@ -164,14 +164,15 @@ describe('a newcomer', () => {
     const { ann, invitation, home } = await invited();
     await ann.ask('ledger.pay', { to: 'ben', amount: '2' });
     const { did, peers, transport } = await joinNetwork(home, invitation);
-    const till = await start(home, { peers, transport });
+    const till = await start(home, { peers, transport, wishedName: 'till' });
     expect(await till.ask('network.sync')).toMatchObject({ peers: ['ann'] });
     expect(await balanceOf(till, 'ben')).toBe('+2.00');
 
-    const { waiting } = await ann.ask('council.waiting');
-    expect(waiting).toMatchObject([{ did }]);
-    const account = waiting[0].fingerprint;
-    await ann.ask('council.propose', { kind: 'member', account, name: 'till' });
+    const { fingerprint } = (await till.ask('network.status')).newcomer;
+    await expect
+      .poll(() => ann.ask('council.waiting'))
+      .toMatchObject({ waiting: [{ did, fingerprint, name: 'till' }] });
+    await ann.ask('council.propose', { kind: 'newcomers', fingerprints: [fingerprint] });
     await ann.ask('ledger.pay', { to: 'till', amount: '3' });
     await till.ask('network.sync');
     expect((await till.ask('ledger.feed')).items).toMatchObject([{ to: 'till', change: '+3.00' }]);
@@ -192,6 +193,7 @@ describe('a newcomer', () => {
     const { invitation, home } = await invited();
     const joining = joinNetwork(home, invitation.slice(0, -20));
     await expect(joining).rejects.toMatchObject({ name: 'NodeError', code: 'invitation_damaged' });
+    await expect(joinNetwork(home, undefined)).rejects.toMatchObject({ code: 'network_missing' });
     expect(existsSync(home)).toBe(false);
   });
 });
@@ -220,6 +222,7 @@ describe('a node says why not', () => {
     await expect(startNode(home, { peers: ['somewhere'] })).rejects.toThrow(
       'peers: expected host:port',
     );
+    await expect(startNode(home, { wishedName: '' })).rejects.toThrow(/^wishedName: /);
     const other = { network: 'vineyard', members: { eve: did } };
     await expect(foundNetwork(home, other)).rejects.toMatchObject({ code: 'network_other' });
     const { address } = await start(home);

@@ -137,10 +137,9 @@ it('a cursor of version 1 goes on in the store that it was made for', async () =
     const answer = await runMethod(node, 'ledger.feed', { after });
     return answer.ok ? answer.value.items.map(({ id }) => id.slice(0, 8)) : answer;
   };
+  const place = '1.18.5.18.18.5207869028881463216.5.3';
   const range = 'did:key:z6Mkm8pqC3w2ohsoC2SvjLpqQRFr3Z4m6GqV7hNazy7J5ga1.2.2';
-  expect(await idsAfter(`1.18.18.5207869028881463216.5.3.${range}.09ab9eccb4e7bd1a`)).toEqual([
-    'dba76f0d',
-  ]);
-  expect(await idsAfter('1.18.18.5207869028881463216.5.3.083e48d3661bd1f9')).toEqual([]);
+  expect(await idsAfter(`${place}.${range}.1dc7797200f85455`)).toEqual(['dba76f0d']);
+  expect(await idsAfter(`${place}.e873d669f92fcaf3`)).toEqual([]);
   await node.stop();
 });

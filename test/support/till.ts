@@ -43,12 +43,11 @@ export const createTill = (asked = {}) => {
       const { value } = await runMethod(node, 'ledger.journal', asked);
       const balances = node.balances(ledgerTopic(value.currency));
       const keys = node.council.keysOf(value.did);
-      // A record that the node deletes after the till has seen it displaced stays in the book, and changes nothing.
-      const held = [...till.book.values()].filter(
-        ({ id, kind, change }) => kind === 'ruling' || node.verdict(id) || unitsOf(change) !== 0n,
-      );
       return [
-        { balance: till.balance(), entries: Object.fromEntries(held.map(stateOf)) },
+        {
+          balance: till.balance(),
+          entries: Object.fromEntries([...till.book.values()].map(stateOf)),
+        },
         {
           balance: keys.reduce((sum, key) => sum + (balances.get(key) ?? 0n), 0n),
           entries: Object.fromEntries(value.entries.map(stateOf)),

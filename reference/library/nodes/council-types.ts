@@ -128,7 +128,7 @@ export interface CouncilStatus extends Obstacles {
   waitsFor: string[];
   /** The newest open proposal that has the vote of this node. */
   voted: RecordId | null;
-  /** How many newcomers ask to join. `council.waiting` lists them. */
+  /** How many newcomers have sent a wished name. `council.waiting` also lists linked keys that have not. */
   requests: number;
   /** The certificates that have their votes, and those that this node has accepted. `hindrance` explains a difference. */
   certified: number;

@@ -148,7 +148,7 @@ export const foundNetwork = (directory: string, founding: Founding): Promise<Hom
  * every start: a second call changes nothing.
  *
  * A founding member can pay at once, unless the key was copied into the home: then a peer must answer first. Others need
- * the vote of the stewards: `council.propose` with the kind `member`. Rejects with a NodeError: `network_missing`,
+ * the vote of the stewards, and ask for it with the option `wishedName` of `startNode`. Rejects with a NodeError: `network_missing`,
  * `network_invalid`, `network_other`, `invitation_damaged` or `invitation_newer`.
  */
 export const joinNetwork = (
@@ -158,6 +158,11 @@ export const joinNetwork = (
 ): Promise<JoinedHome> =>
   withNodeErrors(async () => {
     const { passphrase } = options;
+    if (!source)
+      throw new Fault(
+        'network_missing',
+        'source: expected an invitation or the path of a file, got nothing',
+      );
     const { network, addresses } = await readSource(source, parseNetwork);
     const home = await createHome(directory, { passphrase });
     await writeNetwork(await filesOf(directory, { passphrase }), network.genesis);

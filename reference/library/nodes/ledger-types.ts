@@ -16,7 +16,7 @@ export interface Currency {
   shown?: string;
   /** Digits after the point. */
   decimals: number;
-  /** Whether this node keeps its ledger. */
+  /** Whether this node shows its ledger. It stores a founding currency in any case. */
   isFollowed: boolean;
   isFounding: boolean;
   /** The number of the certificate that added it. */
@@ -70,9 +70,9 @@ export interface Obstacles {
 
 /** The answer of `ledger.balance`. */
 export interface Balances extends Unit, Obstacles {
-  /** Every account that an entry names. */
+  /** Every account that a counting entry or a ruling names. */
   accounts: Account[];
-  /** The members whom no entry names. */
+  /** The other members. */
   idle: Account[];
   sum: string;
   /** The other currencies, unless the call named one. */
@@ -111,14 +111,22 @@ export interface FeedItem {
   amount: string;
   /** What it changes now for the account that was asked for: `+2.50`, `-2.50`, or `0.00` if it does not count. */
   change: string;
+  /** Each account that it names. Know a person by `did`: a name can change, and the item does not come again for that. */
+  lines: { name: string; did: Did; change: string }[];
   /** Of a ruling: its reason. */
   memo: string | null;
   /** `accepted`, or why the entry is invalid; `reason` says the same for people. */
   status: string;
   reason: string;
-  /** An accepted entry changes balances if it `stands`. After a `fork`, its author has signed another one in its place. */
+  /**
+   * An accepted entry changes balances if it `stands`. If its author has signed two entries with one number, one of them
+   * and all later entries are a `fork`, until the stewards choose a branch. An `unlinked` entry fits no chain.
+   */
   standing: string;
-  /** Whether it is final. Until a checkpoint of the stewards covers an entry, a fork can displace it. */
+  /**
+   * Whether a checkpoint of the stewards covers it, so that no fork can displace it any more. A branch that the stewards
+   * have not chosen never becomes settled. A ruling always is.
+   */
   settled: boolean;
   /** The entry that this one gives back. */
   refunds: RecordId | null;
@@ -185,7 +193,7 @@ export interface Dispute extends Unit {
   filer: string;
   isOwn: boolean;
   reason: string;
-  /** `open`, `settled` if the filer got everything back, `ruled` if the stewards decided, or `moot`. */
+  /** `open`, `settled` if everything was given back, `ruled` if the stewards decided, or `moot`. */
   state: string;
   /** False if it only carries a decision of the stewards. */
   isObjection: boolean;

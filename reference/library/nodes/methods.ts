@@ -72,7 +72,7 @@ export interface NodeMethods {
     account?: string | undefined;
     currency?: string | undefined;
     /** The `cursor` of the last answer. */
-    after?: string | undefined;
+    after?: string | null | undefined;
   }): FeedPage;
   /**
    * Entries that name an account, by default the own one, oldest first. `after` skips an entry that arrives late and is

@@ -40,8 +40,11 @@ export interface Archive {
   arrival(number: number): RecordId | undefined;
   /** What an arrival of this record adds to the sum in the tally, also if the record was given up. */
   digest(id: RecordId): string | undefined;
-  /** The records that were given up, and not taken again. */
-  forgotten(): Promise<readonly RecordId[]>;
+  /**
+   * The records that were given up for the arrivals from the number `from` up to, but without, `to`, and not taken again.
+   * The store does not say when an earlier run gave one up, so all those count for the last arrival before this run.
+   */
+  forgotten(from: number, to: number): Promise<readonly RecordId[]>;
   /** Each gives the writes that do it. */
   add(record: SignedRecord, text: string): readonly Write[];
   forget(id: RecordId, text: string): readonly Write[];
@@ -68,8 +71,14 @@ export const createArchive = (options: ArchiveOptions, prefix: string): Archive 
   let nextArrival = 0;
   /** Records that have no arrival, because their ancestors were lost. */
   const aside = new Set<RecordId>();
+  /** The records that this run has given up, by the number of the last arrival before that. */
+  const givenUp = new Map<number, RecordId[]>();
+  let lastAtStart = -1;
 
   const textOf = (id: RecordId): string | undefined => store.get(`record/${id}`);
+
+  const allForgotten = async (): Promise<readonly RecordId[]> =>
+    (await entriesUnder(store, 'forgotten/')).map(([id]) => id as RecordId);
 
   const placed = (writes: readonly Write[]): readonly Write[] =>
     writes.map(({ key, value }) => ({ key: `${prefix}${key}`, value }));
@@ -81,6 +90,7 @@ export const createArchive = (options: ArchiveOptions, prefix: string): Archive 
         visit,
       );
       tally = counted;
+      lastAtStart = tally.arrival;
       nextArrival = tally.arrival + 1;
       for (const { id } of found.aside) aside.add(id);
       return { ...found, repairs: placed(found.repairs) };
@@ -98,9 +108,12 @@ export const createArchive = (options: ArchiveOptions, prefix: string): Archive 
     text: textOf,
     arrival: (number) => store.get(arrivalKey(number)) as RecordId | undefined,
     digest: (id) => digestOf({ store, content }, id, textOf(id)),
-    async forgotten() {
-      const ids = (await entriesUnder(store, 'forgotten/')).map(([id]) => id as RecordId);
-      return ids.filter((id) => textOf(id) === undefined);
+    async forgotten(from, to) {
+      const ids: (readonly RecordId[])[] = [];
+      for (let arrival = from; arrival < to; arrival++) {
+        ids.push(arrival === lastAtStart ? await allForgotten() : (givenUp.get(arrival) ?? []));
+      }
+      return ids.flat().filter((id) => textOf(id) === undefined);
     },
     add(record, text) {
       const { id } = record;
@@ -114,6 +127,9 @@ export const createArchive = (options: ArchiveOptions, prefix: string): Archive 
     },
     forget(id, text) {
       tally = withoutEnd(tally, id);
+      const ids = givenUp.get(tally.arrival) ?? [];
+      givenUp.set(tally.arrival, ids);
+      ids.push(id);
       return placed([
         { key: `record/${id}`, value: undefined },
         { key: `forgotten/${id}`, value: content.hash(text) },

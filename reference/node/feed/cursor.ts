@@ -1,6 +1,9 @@
 /** The cursor of the change feed: how far a reader has come, as a text that the reader stores. */
 import type { Did } from '#contracts/identifiers.ts';
 
+const VERSION = 1;
+const CURSOR = /^(?:\d{1,20}\.){8}(?:did:key:\w+\.\d+\.\d+\.)?[0-9a-f]{16}$/;
+
 /** A part of an author's chain that is reported again, on all its branches. */
 export interface ChainRange {
   readonly author: Did;
@@ -9,6 +12,7 @@ export interface ChainRange {
   readonly to: number;
 }
 
+/** How far a reader has come in the arrivals and in the certificates. */
 export interface Position {
   /** How many arrivals are read. */
   readonly arrivals: number;
@@ -22,33 +26,41 @@ export interface Position {
   readonly range: ChainRange | undefined;
 }
 
-/** Gives 16 hex digits that depend on this text, and on the records that the store has at the position. */
-export type Seal = (text: string, position: Position) => string;
+/** A position, and how many arrivals and certificates the node had. The items so far show the state after these. */
+export interface Cursor {
+  readonly position: Position;
+  readonly seen: { readonly arrivals: number; readonly certificates: number };
+}
 
-/** Version 1: the fields of the position in their order, and the seal. A range without an end has 0 for it. */
-const CURSOR =
-  /^1\.(\d{1,15})\.(\d{1,15})\.(\d{1,20})\.(\d{1,15})\.(\d{1,15})(?:\.(did:key:\w+)\.(\d{1,15})\.(\d{1,15}))?\.[0-9a-f]{16}$/;
+/** Gives 16 hex digits that depend on this text, and on the records that the store has at the places of the cursor. */
+export type Seal = (text: string, cursor: Cursor) => string;
 
-export const encodeCursor = (position: Position, seal: Seal): string => {
+/** The version, the fields of `seen` and of `position` in their order, and the seal. A range without an end has 0 for it. */
+export const encodeCursor = (cursor: Cursor, seal: Seal): string => {
+  const { seen, position } = cursor;
   const { arrivals, summed, sum, certificate, heads, range } = position;
   const rest = range ? [range.author, range.from, range.to === Infinity ? 0 : range.to] : [];
-  const text = [1, arrivals, summed, sum, certificate, heads, ...rest].join('.');
-  return `${text}.${seal(text, position)}`;
+  const fields = [seen.arrivals, seen.certificates, arrivals, summed, sum, certificate, heads];
+  const text = [VERSION, ...fields, ...rest].join('.');
+  return `${text}.${seal(text, cursor)}`;
 };
 
 /** The result is undefined if the text is not a cursor, or if its seal does not fit. */
-export const decodeCursor = (cursor: string, seal: Seal): Position | undefined => {
-  const [, arrivals, summed, sum, certificate, heads, author, from, to] = CURSOR.exec(cursor) ?? [];
-  if (sum === undefined) return undefined;
-  const position: Position = {
-    arrivals: Number(arrivals),
-    summed: Number(summed),
-    sum: BigInt(sum),
-    certificate: Number(certificate),
-    heads: Number(heads),
-    range: author
-      ? { author: author as Did, from: Number(from), to: Number(to) || Infinity }
-      : undefined,
+export const decodeCursor = (text: string, seal: Seal): Cursor | undefined => {
+  if (!CURSOR.test(text)) return undefined;
+  const fields = text.split('.').slice(1, -1);
+  const at = (index: number): number => Number(fields[index]);
+  const author = fields[7] as Did | undefined;
+  const cursor: Cursor = {
+    seen: { arrivals: at(0), certificates: at(1) },
+    position: {
+      arrivals: at(2),
+      summed: at(3),
+      sum: BigInt(fields[4]!),
+      certificate: at(5),
+      heads: at(6),
+      range: author && { author, from: at(8), to: at(9) || Infinity },
+    },
   };
-  return encodeCursor(position, seal) === cursor ? position : undefined;
+  return encodeCursor(cursor, seal) === text ? cursor : undefined;
 };

@@ -6,7 +6,8 @@
  *
  * After a fork or a head, a range of that author's chain is reported again (ranges.ts). A position in both lists is a
  * cursor (cursor.ts). A restored or damaged store may have other records before that position, which the reader would
- * never get. So the cursor names the records at its position, and has a checksum of all arrivals.
+ * never get, or lack records whose effect the reader has seen. So the cursor names the records at its position and at
+ * the ends of both lists, and has a checksum of the arrivals.
  */
 import type { Decision } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
@@ -34,7 +35,7 @@ export interface FeedOptions {
   readonly whenDurable: () => Promise<void>;
 }
 
-const BEGIN_AGAIN = 'Leave out "after" to read the feed from its beginning';
+const BEGIN_AGAIN = 'Empty your book, and leave out "after" to read the feed from its beginning';
 const OTHER_FEED = `after: expected a cursor that this node gave for this account and currency. If it is one, the store was restored or repaired since, or a key of the account was replaced. ${BEGIN_AGAIN}`;
 const OTHER_STORE = `after: the store was restored or repaired since this cursor was made. ${BEGIN_AGAIN}`;
 
@@ -74,7 +75,6 @@ export const createFeed = (options: FeedOptions): ReadFeed => {
     const held = gossipOf(gossips, topic).knowledge;
     const chains = { held, ledger, read };
     const items = new Map<RecordId, FeedItem>();
-    let hasPassedFork = false;
 
     const report = (record: SignedRecord): void => {
       const isNamed =
@@ -88,7 +88,6 @@ export const createFeed = (options: FeedOptions): ReadFeed => {
       const ids = held.run(author, from, from);
       for (const id of ids) report(read(id));
       const isLast = from >= to || ids.length === 0;
-      hasPassedFork ||= isLast && to === Infinity;
       return { ...at, range: isLast ? undefined : { ...range, from: from + 1 } };
     };
 
@@ -139,7 +138,7 @@ export const createFeed = (options: FeedOptions): ReadFeed => {
       more = next !== undefined;
       position = next ?? position;
     }
-    return { items: [...items.values()], position, more, hasPassedFork };
+    return { items: [...items.values()], position, more };
   };
 
   return async (query) => {
@@ -151,23 +150,30 @@ export const createFeed = (options: FeedOptions): ReadFeed => {
     await whenDurable();
     if (!gossips.has(topic)) return refused('currency_unknown', `this node has left ${topic}`);
 
-    const seal: Seal = (text, { arrivals, certificate }) => {
-      const named = [archive.arrival(arrivals - 1), council.accepted[certificate - 1]?.id];
+    const seal: Seal = (text, { position, seen }) => {
+      const named = [
+        ...[position.arrivals, seen.arrivals].map((count) => archive.arrival(count - 1)),
+        ...[position.certificate, seen.certificates].map(
+          (count) => council.accepted[count - 1]?.id,
+        ),
+      ];
       return content.hash([text, topic, ...accounts, ...named].join(' ')).slice(0, 16);
     };
     const start =
       after === undefined
         ? { arrivals: 0, summed: end, sum, certificate: 0, heads: 0, range: undefined }
-        : decodeCursor(after, seal);
+        : decodeCursor(after, seal)?.position;
     if (!start) return refused('cursor_unknown', OTHER_FEED);
-    const { items, position, more, hasPassedFork } = readPage(query, start, end);
-    if (position.summed >= end && position.sum !== sum)
+    const { items, position, more } = readPage(query, start, end);
+    if (position.summed >= end && position.sum !== sum) {
       return refused('cursor_unknown', OTHER_STORE);
-    const cursor = encodeCursor(position, seal);
+    }
+    const seen = { arrivals: archive.tally().arrival + 1, certificates: council.accepted.length };
 
     // The ledger is ahead of the store. A state that a crash can take back must not reach the reader.
     await whenDurable();
-    const removed = hasPassedFork ? await archive.forgotten() : [];
+    const cursor = encodeCursor({ position, seen }, seal);
+    const removed = await archive.forgotten(start.arrivals, position.arrivals);
     return accepted({ items, removed, cursor, more });
   };
 };

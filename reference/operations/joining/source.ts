@@ -21,7 +21,7 @@ export const readSource = async (
     const { addresses, document } = decodeInvitation(text);
     return { network: parse('the invitation', document), addresses };
   };
-  if (looksLikeInvitation(typed) && !existsSync(typed)) return fromInvitation(typed);
+  if (!existsSync(typed) && looksLikeInvitation(typed)) return fromInvitation(typed);
   const bytes = await readNamedText(typed, CONTENT_BYTES_MAX).catch((cause: unknown) => {
     const reason = `${messageOf(cause)}. Expected the network.json of the founder, or an invitation`;
     throw new Fault('network_missing', `${typed}: ${reason}`, { cause });

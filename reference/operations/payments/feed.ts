@@ -13,11 +13,25 @@ export const feedParams = z.strictObject({
   account: person.optional(),
   currency,
   /** The `cursor` of an earlier answer. */
-  after: z.string().optional(),
+  after: z.string().nullish(),
 });
 
-const changeBy = (booking: Booking, accounts: readonly Did[]): bigint =>
-  isCounting(booking) ? accounts.reduce((sum, did) => sum + (booking.nets.get(did) ?? 0n), 0n) : 0n;
+const itemView = (node: Node, decimals: number, booking: Booking, accounts: readonly Did[]) => {
+  const changeOf = (dids: readonly Did[]): string => {
+    const net = dids.reduce((sum, did) => sum + (booking.nets.get(did) ?? 0n), 0n);
+    return formatAmount(isCounting(booking) ? net : 0n, decimals, true);
+  };
+  const lines = [...booking.nets].map(([did, amount]) => ({ did, amount }));
+  return {
+    ...bookingView(node, decimals, { ...booking, lines }),
+    change: changeOf(accounts),
+    lines: lines.map(({ did }) => ({
+      name: nameOf(did, node.network.genesis),
+      did,
+      change: changeOf([did]),
+    })),
+  };
+};
 
 /** As in the history, an account includes the keys that it replaces. */
 export const feed = async (
@@ -31,14 +45,11 @@ export const feed = async (
   const account = asked.account === undefined ? ok(node.did) : who(node, asked.account);
   if (!account.ok) return account;
   const accounts = node.council.keysOf(account.value);
-  const page = await node.feed({ topic, accounts, after: asked.after, stepsMax });
+  const page = await node.feed({ topic, accounts, after: asked.after ?? undefined, stepsMax });
   if (!page.ok) return page;
-  const items = page.value.items.map((item) => {
-    const booking = 'ruling' in item ? bookingOfRuling(item) : bookingOf(item, null);
-    const lines = [...booking.nets].map(([did, amount]) => ({ did, amount }));
-    const change = formatAmount(changeBy(booking, accounts), decimals, true);
-    return { ...bookingView(node, decimals, { ...booking, lines }), change };
-  });
+  const items = page.value.items
+    .map((item) => ('ruling' in item ? bookingOfRuling(item) : bookingOf(item, null)))
+    .map((booking) => itemView(node, decimals, booking, accounts));
   return ok({
     account: nameOf(account.value, node.network.genesis),
     ...unitOf(found.value),

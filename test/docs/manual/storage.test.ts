@@ -223,7 +223,7 @@ describe('with real data directories', () => {
       heads: 0,
       range: undefined,
     };
-    const cursor = encodeCursor(position, () => '');
+    const cursor = encodeCursor({ position, seen: { arrivals: 0, certificates: 0 } }, () => '');
     const field = (text: Buffer | string, name = 'kind'): string =>
       String((JSON.parse(text.toString()) as { [name: string]: string | number })[name]);
     const versions = rowsUnder(PAGE, 'Formats and their versions').flatMap(
