@@ -18,8 +18,5 @@ export const LIST_PAYMENTS_MAX = 10_000;
 /** Payments that a node signs in one go. It answers nobody in that time. */
 export const BATCH_PAYMENTS_MAX = 200;
 
-/** How long `sync` waits by default. */
-export const SYNC_MS_DEFAULT = 15_000;
-
 /** The longest wait of one call of `network.sync`. */
 export const SYNC_CALL_MS_MAX = 60_000;

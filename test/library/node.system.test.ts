@@ -165,7 +165,7 @@ describe('a newcomer', () => {
     await ann.ask('ledger.pay', { to: 'ben', amount: '2' });
     const { did, peers, transport } = await joinNetwork(home, invitation);
     const till = await start(home, { peers, transport, wishedName: 'till' });
-    expect(await till.ask('network.sync')).toMatchObject({ peers: ['ann'] });
+    expect(await till.ask('network.sync', { timeoutMs: 60_000 })).toMatchObject({ peers: ['ann'] });
     expect(await balanceOf(till, 'ben')).toBe('+2.00');
 
     const { fingerprint } = (await till.ask('network.status')).newcomer;
@@ -174,7 +174,7 @@ describe('a newcomer', () => {
       .toMatchObject({ waiting: [{ did, fingerprint, name: 'till' }] });
     await ann.ask('council.propose', { kind: 'newcomers', fingerprints: [fingerprint] });
     await ann.ask('ledger.pay', { to: 'till', amount: '3' });
-    await till.ask('network.sync');
+    await till.ask('network.sync', { timeoutMs: 60_000 });
     expect((await till.ask('ledger.feed')).items).toMatchObject([{ to: 'till', change: '+3.00' }]);
   });
 

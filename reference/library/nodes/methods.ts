@@ -181,9 +181,9 @@ export interface NodeMethods {
   'network.peers'(): Peer[];
   /**
    * Waits until this node has all that its linked peers have, and they have its payments. Rejects with the code
-   * `no_peer_answered` or `sync_incomplete` after `timeoutMs`: by default 15 000, at most 60 000.
+   * `no_peer_answered` or `sync_incomplete` after `timeoutMs`, which is at most 60 000.
    */
-  'network.sync'(params?: { timeoutMs?: number }): {
+  'network.sync'(params: { timeoutMs: number }): {
     /** The names of those who answered. */
     peers: string[];
     /** Payments that this node has made meanwhile. */

@@ -6,7 +6,7 @@ import { wholeNumber, type ParsedArgs } from '#reference/terminal/words.ts';
 import { runningOr } from '../ask.ts';
 import { keyWarningLines, unmovedLines } from '../credit/advice.ts';
 import type { Home } from '../home/home.ts';
-import { SYNC_CALL_MS_MAX, SYNC_MS_DEFAULT } from '../limits.ts';
+import { SYNC_CALL_MS_MAX } from '../limits.ts';
 import { noteLoss } from '../loss.ts';
 import type { MethodAnswer } from '../method.ts';
 import type { ResultOf } from '../methods.ts';
@@ -16,7 +16,7 @@ import { callNode, type Control } from '../serving/client.ts';
 import { show, subcommand } from '../subcommand.ts';
 import { linkWords, peersOf } from './link-words.ts';
 
-const TIMEOUT_SECONDS_DEFAULT = SYNC_MS_DEFAULT / 1_000;
+const TIMEOUT_SECONDS_DEFAULT = 15;
 const TIMEOUT_SECONDS_MAX = 3_600;
 
 type Answer = MethodAnswer<ResultOf<'network.sync'>>;

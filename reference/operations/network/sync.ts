@@ -6,14 +6,12 @@ import { refused } from '#contracts/outcome.ts';
 import { keyNewsOf } from '../credit/unmoved.ts';
 import { commandLines } from '../command-lines.ts';
 import { notRunning, ok } from '../method.ts';
-import { SYNC_CALL_MS_MAX, SYNC_MS_DEFAULT } from '../limits.ts';
+import { SYNC_CALL_MS_MAX } from '../limits.ts';
 import { nameOf } from '../people.ts';
 import { foreignLines, foreignView, noLinkLine, reasonText } from './link-advice.ts';
 import { unconfirmedOf, unconfirmedText } from './unconfirmed.ts';
 
-export const syncParams = z.strictObject({
-  timeoutMs: z.int().min(0).max(SYNC_CALL_MS_MAX).default(SYNC_MS_DEFAULT),
-});
+export const syncParams = z.strictObject({ timeoutMs: z.int().min(0).max(SYNC_CALL_MS_MAX) });
 
 /** Why there may be no link. */
 const obstaclesOf = (node: Node): readonly string[] => [

@@ -41,9 +41,15 @@ const entryView = (
   accounts: ReadonlySet<Did> | undefined,
 ) => {
   const { record, counts, lines } = row;
+  const view = bookingView(node, decimals, row);
+  const { from, to, amount, status, reason, standing, settled, refunds, memo, ...head } = view;
+  // Programs print these objects, so the fields keep their order.
   return {
-    ...bookingView(node, decimals, row),
+    ...head,
     estimate: row.estimate,
+    from,
+    to,
+    amount,
     change: formatAmount(row.change, decimals, true),
     balance: accounts ? formatAmount(row.total, decimals, true) : null,
     lines: lines.map(({ did, amount, balance }) => ({
@@ -52,7 +58,13 @@ const entryView = (
       change: formatAmount(counts ? amount : 0n, decimals, true),
       balance: accounts && !accounts.has(did) ? null : formatAmount(balance, decimals, true),
     })),
+    status,
+    reason,
+    standing,
+    settled,
     certificate: record.certificate ?? null,
+    refunds,
+    memo,
   };
 };
 
