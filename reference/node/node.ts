@@ -204,6 +204,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     home,
     conductReports: output.conductReports,
     byteQuotas,
+    pacing: output.pacing,
     send: sending.send,
     effectRunner,
     events,

@@ -5,6 +5,7 @@
  *   durable/acknowledging.ts        notes each commit outside of the store too
  *   durable/resume-point-writer.ts  stores what makes the next start quick, and checks what this start skipped
  *   peers/sending.ts                messages become frames for linked peers
+ *   peers/pacing.ts                 they are sent no faster than the peers take them
  *   peers/conduct-reports.ts        what a peer did wrong is reported to the trust layer
  *   operator/events.ts              events go to watchers, counters and the log
  */
@@ -14,10 +15,10 @@ import type { CouncilLayer } from '#contracts/council.ts';
 import type { Frames } from '#contracts/frames.ts';
 import type { Host, Write } from '#contracts/host.ts';
 import type { Did } from '#contracts/identifiers.ts';
-import type { Ledger } from '#contracts/ledger.ts';
 import type { Quarantine } from '#contracts/quarantine.ts';
 import type { TrustLayer } from '#contracts/trust.ts';
 import type { Attestations } from './authoring/attestations.ts';
+import type { Ledgers } from './currencies/ledgers.ts';
 import { createAcknowledging, type Acknowledging } from './durable/acknowledging.ts';
 import { createEffectRunner, type EffectRunner } from './durable/effect-runner.ts';
 import type { RecordStore } from './durable/record-store.ts';
@@ -27,6 +28,7 @@ import type { Counters } from './operator/counters.ts';
 import { createEvents, type Events } from './operator/events.ts';
 import { createByteQuotas, type ByteQuotas } from './peers/byte-quotas.ts';
 import { createConductReports, type ConductReports } from './peers/conduct-reports.ts';
+import { createPacing, type Pacing } from './peers/pacing.ts';
 import { createSending, type Sending } from './peers/sending.ts';
 import type { Session } from './peers/session.ts';
 import type { Gossips } from './topics/gossips.ts';
@@ -41,9 +43,9 @@ export interface OutputOptions {
   readonly content: Pick<Content, 'hash'>;
   readonly frames: Pick<Frames, 'encode'>;
   readonly store: RecordStore;
-  readonly ledger: Ledger;
+  readonly ledger: Ledgers;
   readonly council: Pick<CouncilLayer, 'add' | 'entryAdded'>;
-  readonly trust: Pick<TrustLayer, 'budget' | 'mayRead' | 'noted'>;
+  readonly trust: Pick<TrustLayer, 'budget' | 'classOf' | 'mayRead' | 'noted'>;
   readonly quarantine: Quarantine;
   readonly gossips: Gossips;
   readonly attestations: Pick<Attestations, 'onDelivered'>;
@@ -63,6 +65,7 @@ export interface Output {
   readonly conductReports: ConductReports;
   readonly events: Events;
   readonly byteQuotas: ByteQuotas;
+  readonly pacing: Pacing;
   readonly sending: Sending;
   readonly effectRunner: EffectRunner;
   readonly resumePointWriter: ResumePointWriter;
@@ -88,7 +91,24 @@ export const createOutput = (options: OutputOptions): Output => {
   const peers = (): readonly Did[] => [...sessions.keys()].sort();
   const session = (peer: Did): Session | undefined => sessions.get(peer);
   const byteQuotas = createByteQuotas(trust);
-  const sending = createSending({ frames, counters, trust, byteQuotas, monotonic, session });
+  const pacing = createPacing({
+    host,
+    classAt(peer) {
+      if (!ledger.isGranted(self)) return 'Isolated';
+      // Trust is mutual as a rule, and a grant gives at least Known.
+      const mutual = trust.classOf(peer);
+      return mutual === 'Isolated' ? 'Known' : mutual;
+    },
+  });
+  const sending = createSending({
+    frames,
+    counters,
+    trust,
+    byteQuotas,
+    pacing,
+    monotonic,
+    session,
+  });
 
   // To the store, and then to both of the above.
   const home = createAcknowledging(self, host.store, notes, store.tallies);
@@ -132,6 +152,7 @@ export const createOutput = (options: OutputOptions): Output => {
     conductReports,
     events,
     byteQuotas,
+    pacing,
     sending,
     effectRunner,
     resumePointWriter,

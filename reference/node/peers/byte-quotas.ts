@@ -9,6 +9,7 @@
  * No peer is refused for ever, and no peer waits for another. A new link does not clear the debt.
  */
 import type { Did } from '#contracts/identifiers.ts';
+import type { PullRequest, PullResponse } from '#contracts/messages.ts';
 import type { Trust } from '#contracts/trust.ts';
 
 /** Accounts in memory. Those without debt are dropped first. */
@@ -32,6 +33,17 @@ interface Account {
 /** The answer to a pull. `silence`: the peer had to wait and has asked again too often, so it gets no answer. */
 export type PullAnswer =
   { readonly answer: 'served' | 'silence' } | { readonly answer: 'wait'; readonly waitMs: number };
+
+/** The answer to a pull that has to wait: no records now, ask again after `waitMs`. */
+export const deferred = ({ topic, nonce }: PullRequest, waitMs: number): PullResponse => ({
+  type: 'pull-response',
+  topic,
+  records: [],
+  done: true,
+  truncated: true,
+  waitMs,
+  nonce,
+});
 
 export interface ByteQuotas {
   /** A peer pulls. If it is served, the pull counts as open. */

@@ -32,6 +32,7 @@ import type { Clocks } from './clocks.ts';
 import type { ConductReports } from './conduct-reports.ts';
 import { createForeigners, type Foreigners } from './foreigners.ts';
 import { createSessionOpener } from './open-session.ts';
+import type { Pacing } from './pacing.ts';
 import { createPeering, type Peering } from './peering.ts';
 import { createRateLimits } from './rates.ts';
 import type { Sending } from './sending.ts';
@@ -46,7 +47,7 @@ export interface PeersOptions {
   readonly content: Pick<Content, 'id'>;
   readonly frames: Frames;
   readonly records: Pick<Records, 'proveHello' | 'checkHello'>;
-  readonly trust: Pick<TrustLayer, 'mayRead' | 'budget' | 'spend' | 'conduct'>;
+  readonly trust: Pick<TrustLayer, 'mayRead' | 'mayPublish' | 'budget' | 'spend' | 'conduct'>;
   /** Whether nobody here trusts a peer. */
   readonly isStranger: (peer: Did) => boolean;
   readonly gossips: Gossips;
@@ -55,6 +56,7 @@ export interface PeersOptions {
   readonly home: Pick<Acknowledging, 'duplicateKey'>;
   readonly conductReports: Pick<ConductReports, 'afterRemoteEffects' | 'onDisconnected'>;
   readonly byteQuotas: ByteQuotas;
+  readonly pacing: Pick<Pacing, 'onPostponed' | 'onMessage' | 'onDisconnected'>;
   readonly send: Sending['send'];
   readonly effectRunner: Pick<EffectRunner, 'onDisconnected'>;
   readonly events: Pick<Events, 'emit' | 'count'>;
@@ -78,7 +80,7 @@ export interface Peers {
 export const createPeers = (options: PeersOptions): Peers => {
   const { host, network, signer, settings, counters, content, frames, records, trust } = options;
   const { isStranger, gossips, sessions, home, conductReports, byteQuotas, send } = options;
-  const { effectRunner, clocks, guard, ownChain, topicPeers, privateTopics } = options;
+  const { pacing, effectRunner, clocks, guard, ownChain, topicPeers, privateTopics } = options;
   const { emit, count } = options.events;
   const { monotonic } = host;
   const self = signer.did;
@@ -107,6 +109,7 @@ export const createPeers = (options: PeersOptions): Peers => {
       guard.afterRemoteEffects();
     },
   });
+  pacing.onPostponed(receive);
 
   // What happens to a link.
   const foreigners = createForeigners({
@@ -127,7 +130,10 @@ export const createPeers = (options: PeersOptions): Peers => {
     onNonce: clocks.onNonce,
     onDuplicateKey: guard.onDuplicateKey,
     onEstablished: (session, peer) => peering.onEstablished(session, peer),
-    onMessage: receive,
+    onMessage(peer, message) {
+      pacing.onMessage(peer, message);
+      receive(peer, message);
+    },
     onEnded(session, reason, peer) {
       if (session.foreigner) foreigners.meet(session.foreigner);
       peering.onEnded(session, reason, peer);
@@ -151,9 +157,8 @@ export const createPeers = (options: PeersOptions): Peers => {
       emit({ event: 'connected', peer });
     },
     onDisconnected(peer) {
-      for (const each of [topicPeers, privateTopics, effectRunner, rateLimits, conductReports]) {
-        each.onDisconnected(peer);
-      }
+      const parts = [topicPeers, privateTopics, effectRunner, rateLimits, conductReports, pacing];
+      for (const part of parts) part.onDisconnected(peer);
       emit({ event: 'disconnected', peer });
     },
     onUnanswered: (address, reason) => emit({ event: 'unanswered', address, reason }),

@@ -9,6 +9,7 @@ import type { Trust } from '#contracts/trust.ts';
 import type { Counters } from '../operator/counters.ts';
 import type { ByteQuotas } from './byte-quotas.ts';
 import { fragmentsOf } from './fragmentation.ts';
+import type { Pacing } from './pacing.ts';
 import type { Session } from './session.ts';
 
 export interface SendingOptions {
@@ -16,6 +17,7 @@ export interface SendingOptions {
   readonly counters: Pick<Counters, 'onSent'>;
   readonly trust: Pick<Trust, 'mayRead'>;
   readonly byteQuotas: Pick<ByteQuotas, 'charge'>;
+  readonly pacing: Pick<Pacing, 'admitPull' | 'send'>;
   readonly monotonic: Host['monotonic'];
   /** The session with a peer, if it is linked. */
   readonly session: (peer: Did) => Session | undefined;
@@ -29,13 +31,14 @@ export interface Sending {
 }
 
 export const createSending = (options: SendingOptions): Sending => {
-  const { frames, counters, trust, byteQuotas, monotonic, session } = options;
+  const { frames, counters, trust, byteQuotas, pacing, monotonic, session } = options;
 
   /** Gives the number of bytes that each peer was sent. */
   const sendFrame = (peers: readonly Did[], message: GossipMessage): number => {
+    if (message.type === 'pull-request' && !pacing.admitPull(peers[0]!, message)) return 0;
     const frame = frames.encode(message);
     counters.onSent(peers, message, frame.length);
-    for (const peer of peers) session(peer)?.send(frame, message);
+    for (const peer of peers) pacing.send(peer, message, () => session(peer)?.send(frame, message));
     return frame.length;
   };
 

@@ -4,6 +4,7 @@
  * Three questions are the same for every topic, so they are answered here and not in gossip. Is the topic open? May the
  * peer read it? How many bytes may the answer have (`peers/byte-quotas.ts`)?
  */
+import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { Effect } from '#contracts/effects.ts';
 import type { Host } from '#contracts/host.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
@@ -21,7 +22,8 @@ import { isPrivate } from '#contracts/topics.ts';
 import type { Trust } from '#contracts/trust.ts';
 import type { Holdings } from '../delivery/holdings.ts';
 import type { CountedFields } from '../operator/counters.ts';
-import type { ByteQuotas } from '../peers/byte-quotas.ts';
+import { deferred, type ByteQuotas } from '../peers/byte-quotas.ts';
+import { councilPartsOf } from './council-parts.ts';
 import { gossipOf, type Gossips } from './gossips.ts';
 import type { TopicPeers } from './topic-peers.ts';
 
@@ -34,21 +36,10 @@ const isDelivery = (
 ): message is Exclude<TopicMessage, Digest | PullRequest | Request> =>
   !['digest', 'request', 'pull-request'].includes(message.type);
 
-/** The answer to a pull of a peer that has used its byte quota: no records now, ask again after `waitMs`. */
-const deferred = ({ topic, nonce }: PullRequest, waitMs: number): PullResponse => ({
-  type: 'pull-response',
-  topic,
-  records: [],
-  done: true,
-  truncated: true,
-  waitMs,
-  nonce,
-});
-
 export interface ReceivingOptions {
   readonly gossips: Gossips;
   readonly topicPeers: Pick<TopicPeers, 'isConnected' | 'receive'>;
-  readonly trust: Pick<Trust, 'mayRead' | 'budget'>;
+  readonly trust: Pick<Trust, 'mayRead' | 'mayPublish' | 'budget'>;
   readonly host: Pick<Host, 'monotonic'>;
   readonly send: (peer: Did, message: SubscriptionMessage | PullResponse) => void;
   /** How many bytes each peer may still get. */
@@ -109,9 +100,12 @@ export const createReceiving = (options: ReceivingOptions): Receive => {
 
   const pass = (peer: Did, message: TopicMessage): void => {
     const gossip = gossipOf(gossips, message.topic);
-    const effects = gossip.receive(host.monotonic(), peer, message);
-    perform(message.topic, effects);
-    options.afterRemoteEffects(peer, effects);
+    const parts = message.topic === COUNCIL_TOPIC ? councilPartsOf(message, trust) : [message];
+    for (const part of parts) {
+      const effects = gossip.receive(host.monotonic(), peer, part);
+      perform(message.topic, effects);
+      options.afterRemoteEffects(peer, effects);
+    }
   };
 
   return (peer, message) => {

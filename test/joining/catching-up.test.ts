@@ -1,0 +1,103 @@
+/** A node that joins late, or returns, catches up within the limits of its peer and refuses nothing true. */
+import { describe, expect, it } from 'vitest';
+import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
+import { readSettings } from '#reference/config.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
+import { councilPartsOf } from '#reference/node/topics/council-parts.ts';
+import { requestToJoin } from '#reference/operations/joining/requests.ts';
+import { createCluster, TOPIC } from '#reference/sim/cluster.ts';
+import { grantFor } from '#reference/sim/founding.ts';
+import { answerOf, nodeOf, run } from '#test/support/clusters.ts';
+
+const FAULTS = ['record_not_permitted', 'pull_timed_out', 'rate_exceeded', 'response_unsolicited'];
+const LATE = 5;
+
+/** Five members, each the steward in turn. The sixth place knows only the first, and has not started. */
+const afterFourElections = async (seed: string, { isAdmitted = false, payments = 1 } = {}) => {
+  const cluster = createCluster({
+    seed,
+    nodes: 6,
+    unlisted: 1,
+    settings: readSettings(),
+    layersOf: () => referenceLayers,
+    dials: (from, to) => to === 0 && from > 0,
+  });
+  const at = (index: number) => nodeOf(cluster.places[index]);
+  const decide = async (steward: number, decision) => {
+    const proposed = await answerOf(cluster, at(steward).council.propose(decision));
+    expect(proposed.reason).toBeUndefined();
+    await answerOf(cluster, at(steward).council.vote(proposed.value));
+    await run(cluster, 1_000);
+  };
+  for (let index = 0; index < LATE; index++) await cluster.start(index);
+  await run(cluster, 1_000);
+  for (let steward = 1; steward < LATE; steward++) {
+    const { did } = at(steward);
+    await decide(steward - 1, { kind: 'stewards', stewards: [did], quorum: 1 });
+    await decide(steward, { kind: 'grant', grants: [{ ...grantFor(did), baseline: 15_000 }] });
+    for (let count = 0; count < payments; count++) cluster.pay(steward, 0, 1n);
+    await answerOf(cluster, at(steward).attest(at(0).did, 0.5, 30));
+  }
+  const { did } = cluster.places[LATE]!;
+  if (isAdmitted) await decide(4, { kind: 'grant', grants: [grantFor(did)] });
+  await run(cluster, 2_000);
+  const faults = () =>
+    [0, LATE].flatMap((index) => FAULTS.filter((fault) => at(index).counters().has(fault)));
+  return { cluster, at, faults };
+};
+
+describe('a late newcomer', () => {
+  it.each([
+    ['a stranger', {}],
+    ['a stranger to a ledger of several pulls', { payments: 50 }],
+    ['admitted before its first start', { isAdmitted: true }],
+  ])('catches up with four elections before `sync` gives up: %s', async (seed, options) => {
+    const { cluster, at, faults } = await afterFourElections(seed, options);
+    await cluster.start(LATE);
+    await answerOf(cluster, requestToJoin(at(LATE), 'pia'));
+    expect(await answerOf(cluster, at(LATE).sync(15_000))).toMatchObject({ isComplete: true });
+    expect(at(LATE).council.view().accepted).toBe(at(0).council.view().accepted);
+    expect(at(LATE).balances(TOPIC)).toEqual(at(0).balances(TOPIC));
+    await run(cluster, 10_000);
+    expect(faults()).toEqual([]);
+  });
+
+  it('pulls more topics than its class allows at once, and no pull is dropped', async () => {
+    const { cluster, at, faults } = await afterFourElections('topics', { isAdmitted: true });
+    const policies = [...'abcdefg'].map((name) => ({
+      topic: `garden:${name}`,
+      access: { access: 'Public' },
+      scope: 'network',
+      retention: { recordsMax: 10, ageMsMax: 3_600_000 },
+    }));
+    await cluster.start(LATE);
+    await run(cluster, 5_000);
+    for (const policy of policies) {
+      at(0).open(policy);
+      await answerOf(cluster, at(0).publish(policy.topic, 'beans'));
+    }
+    for (const policy of policies) at(LATE).open(policy);
+    await run(cluster, 6_000);
+    expect(policies.map(({ topic }) => at(LATE).said(topic).length)).toEqual(Array(7).fill(1));
+    expect(faults()).toEqual([]);
+  });
+});
+
+describe('a message of the council', () => {
+  it('is cut before each author who is no steward at that moment, and is done once', () => {
+    const stewards = new Set(['ann']);
+    const trust = { mayPublish: (_topic, author) => stewards.has(author) };
+    const records = ['ann', 'ann', 'ben', 'ben', 'mallory', 'ann'].map((author) => ({ author }));
+    const message = { type: 'pull-response', topic: COUNCIL_TOPIC, records, done: true };
+    const parts = [];
+    for (const part of councilPartsOf(message, trust)) {
+      parts.push([part.records.map(({ author }) => author).join(' '), part.done]);
+      stewards.add('ben');
+    }
+    expect(parts).toEqual([
+      ['ann ann', false],
+      ['ben ben', false],
+      ['mallory ann', true],
+    ]);
+  });
+});
