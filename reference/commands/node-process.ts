@@ -67,14 +67,14 @@ export interface Program {
   readonly flags?: readonly string[];
 }
 
-/** A node as people start it, that finds others by mDNS on loopback. */
+/** A node that finds others by mDNS on loopback. It has no peer exchange, which would add links to a story. */
 const NODE: Program = {
   file: 'reference/main.ts',
-  words: ['node', 'start', 'interface', '127.0.0.1'],
+  words: ['node', 'start', 'unshared', 'interface', '127.0.0.1'],
 };
 
 /** The same without mDNS: whom it should meet it is told. */
-export const NODE_ALONE: Program = { ...NODE, words: ['node', 'start', 'alone'] };
+export const NODE_ALONE: Program = { ...NODE, words: ['node', 'start', 'unshared', 'alone'] };
 
 export interface ActorOptions {
   readonly name: string;

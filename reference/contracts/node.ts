@@ -17,6 +17,7 @@ import type { LayerReport } from './layers.ts';
 import type { Conflict, Credit, Dispute, HistoryRow, LedgerStatus, Verdict } from './ledger.ts';
 import type { MergeDecision } from './merge.ts';
 import type { Outcome, Refused } from './outcome.ts';
+import type { PeerExchange } from './peer-exchange.ts';
 import type { QuarantineRecord } from './quarantine.ts';
 import type { EntryBody, SignedRecord } from './records.ts';
 import type { CoordinationState, SnapshotStore } from './snapshot.ts';
@@ -417,6 +418,8 @@ export interface Node extends NodeCurrencies, NodeDelivery {
 
   /** Undefined if the program that starts the node gives it all addresses each time. */
   readonly addressBook?: AddressBook | undefined;
+  /** The addresses that members learn from each other. */
+  readonly peerExchange: PeerExchange;
   /** Adds an address to dial. */
   meet(candidate: Candidate): void;
   /**

@@ -14,6 +14,7 @@ import { END_MS_MAX, startDaemon } from '#reference/operations/daemon/daemon.ts'
 import { checkPeers, TRANSPORTS } from '#reference/operations/daemon/transports.ts';
 import { requestToJoin } from '#reference/operations/joining/requests.ts';
 import { methodNamed, methods, prepareMethod } from '#reference/operations/methods.ts';
+import { ownAddressesOf } from '#reference/operations/network/reachable.ts';
 import { createChanges } from '#reference/operations/serving/changes.ts';
 import { eventView } from '#reference/operations/serving/events.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
@@ -56,6 +57,11 @@ export interface NodeOptions extends KeyOptions {
    * false.
    */
   readonly mdns?: boolean | string | undefined;
+  /**
+   * Turns on peer exchange: members see the address of this node, and it dials some of them. `false` also withdraws an
+   * address that an earlier run has shared. By default, the node does neither.
+   */
+  readonly shared?: boolean | undefined;
   /** The transport of the links. Only nodes with the same transport can link. Default: `quic`. */
   readonly transport?: 'quic' | 'webtransport' | undefined;
   /**
@@ -141,6 +147,8 @@ const start = async (directory: string, options: NodeOptions): Promise<RunningNo
     peers: dials,
     async connect(node) {
       const bound = await node.start(listen, dials);
+      if (options.shared) node.peerExchange.start(() => ownAddressesOf(node));
+      else if (options.shared === false) node.peerExchange.withdraw();
       if (wishedName !== undefined) await requestToJoin(node, normalName(wishedName));
       return bound;
     },
@@ -182,7 +190,8 @@ const start = async (directory: string, options: NodeOptions): Promise<RunningNo
   const stop = async (): Promise<void> => {
     isStopping = true;
     changes.close();
-    if (hasSigned && (mdns !== false || node.peers().length + node.dials().length > 0)) {
+    const known = node.peers().length + node.dials().length + node.peerExchange.addresses().size;
+    if (hasSigned && (mdns !== false || known > 0)) {
       // If the node has failed, `stopped` reports it.
       await node.waitForDelivery(GRACE_MS).catch(() => false);
     }

@@ -51,6 +51,7 @@ export interface ApiOptions {
   readonly following: Following;
   readonly decisions: Node['decisions'];
   readonly peering: Peering;
+  readonly peerExchange: Node['peerExchange'];
   readonly delivery: NodeDelivery;
   readonly foreigners: Pick<Foreigners, 'meet' | 'list'>;
   readonly lifecycle: Lifecycle;
@@ -136,6 +137,7 @@ export const createApi = (options: ApiOptions): Node => {
 
     // Peers, and the search for them.
     peers: peering.peers,
+    peerExchange: options.peerExchange,
     meet: peering.add,
     lose: peering.drop,
     dials: peering.dials,

@@ -33,6 +33,7 @@ export interface LifecycleOptions {
   readonly privateTopics: Pick<PrivateTopics, 'review'>;
   readonly snapshotter: Pick<Snapshotter, 'start' | 'stop'>;
   readonly peering: Pick<Peering, 'accept' | 'add' | 'stop'>;
+  readonly peerExchange: { stop(): void };
   readonly delivery: Pick<Delivery, 'stop'>;
 }
 
@@ -63,6 +64,7 @@ export const createLifecycle = (options: LifecycleOptions): Lifecycle => {
     ownChain.stop();
     steward.stop();
     delivery.stop();
+    options.peerExchange.stop();
     effectRunner.stop();
     peering.stop();
   };

@@ -44,6 +44,7 @@ import { createNodeQuarantine } from './operator/quarantine.ts';
 import { createQueries } from './operator/queries.ts';
 import type { NodeOptions } from './options.ts';
 import { createOutput } from './output.ts';
+import { createPeerExchange } from './peer-exchange/peer-exchange.ts';
 import { createClocks } from './peers/clocks.ts';
 import { createPeers } from './peers/peers.ts';
 import { restoreStack } from './startup.ts';
@@ -216,6 +217,22 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     holdings: delivery.holdings,
     performRemote: topics.performRemote,
   });
+  const peerExchange = createPeerExchange({
+    self,
+    host,
+    trust,
+    gossips,
+    store,
+    openTopics: topics.openTopics,
+    topicPeers,
+    peering,
+    peers,
+    author,
+    publish,
+    certificates: () => council.accepted.length,
+    listening: (): string | undefined => lifecycle.address(),
+    write: effectRunner.write,
+  });
 
   // 6. The operator: starts and stops the node, watches it, and gives it orders.
   const lifecycle = createLifecycle({
@@ -232,6 +249,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     privateTopics,
     snapshotter,
     peering,
+    peerExchange,
     delivery,
   });
   registerGauges({
@@ -299,6 +317,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     following,
     decisions,
     peering,
+    peerExchange,
     delivery,
     foreigners,
     lifecycle,

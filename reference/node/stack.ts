@@ -4,12 +4,13 @@ import type { Content } from '#contracts/content.ts';
 import type { AddedCurrencyRules, CouncilLayer } from '#contracts/council.ts';
 import type { Frames } from '#contracts/frames.ts';
 import type { Gossip } from '#contracts/gossip.ts';
-import { ledgerTopic } from '#contracts/identifiers.ts';
+import { ledgerTopic, type RecordId } from '#contracts/identifiers.ts';
 import { WAITING_TOPIC } from '#contracts/joining.ts';
 import type { Node } from '#contracts/node.ts';
+import { ADDRESS_TOPIC } from '#contracts/peer-exchange.ts';
 import type { Quarantine } from '#contracts/quarantine.ts';
 import type { Reconciliation } from '#contracts/reconciliation.ts';
-import type { Records } from '#contracts/records.ts';
+import type { Records, SignedRecord } from '#contracts/records.ts';
 import type { TopicPolicy } from '#contracts/topics.ts';
 import type { TrustLayer } from '#contracts/trust.ts';
 import { talliesIn } from './durable/acknowledging.ts';
@@ -17,6 +18,7 @@ import { createRecordStore, type RecordStore } from './durable/record-store.ts';
 import { createLedgers, type Ledgers } from './currencies/ledgers.ts';
 import type { NodeOptions } from './options.ts';
 import { createHistory } from './operator/history.ts';
+import { createParticipants } from './peer-exchange/participants.ts';
 import {
   COUNCIL_POLICY,
   createPolicies,
@@ -26,6 +28,9 @@ import {
   TRUST_POLICY,
   type Policies,
 } from './topics/policies.ts';
+
+/** Topics whose records may have any date: a node writes there by itself, before anybody could set a wrong clock. */
+const UNDATED = [WAITING_TOPIC, ADDRESS_TOPIC];
 
 /** The results of entries and certificates. `verify` makes them a second time, and compares. */
 export interface LedgerAndCouncil {
@@ -124,13 +129,22 @@ export const createStack = (options: StackOptions): Stack => {
     now,
     isGranted: ledger.isGranted,
   });
+  const isParticipant = createParticipants({ council, ledger, policies, read });
   const trust: TrustLayer = {
     ...trustOfMembers,
-    // In the council's topic only stewards may publish, and those who were stewards before.
-    mayPublish: (topic, author) =>
-      topic === COUNCIL_TOPIC
-        ? council.chain.isSteward(author)
-        : trustOfMembers.mayPublish(topic, author),
+    mayPublish(topic, author) {
+      // In the council's topic only stewards may publish, and those who were stewards before.
+      if (topic === COUNCIL_TOPIC) return council.chain.isSteward(author);
+      if (topic === ADDRESS_TOPIC) return isParticipant(author);
+      return trustOfMembers.mayPublish(topic, author);
+    },
+    mayRead: (topic, peer) =>
+      topic === ADDRESS_TOPIC ? isParticipant(peer) : trustOfMembers.mayRead(topic, peer),
+  };
+  /** A stored note is no longer passed on when its key is replaced or frozen. */
+  const readAddressNote = (id: RecordId): SignedRecord | undefined => {
+    const note = read(id);
+    return note && isParticipant(note.author) ? note : undefined;
   };
 
   const reconciliation = layers.reconciliation({ content });
@@ -141,12 +155,11 @@ export const createStack = (options: StackOptions): Stack => {
       records,
       trust,
       reconciliation,
-      read,
+      read: topic === ADDRESS_TOPIC ? readAddressNote : read,
       random: host.random,
       settings: settings.gossip,
-      // A newcomer signs its request before any peer could warn it of a wrong clock.
       ...(retention && {
-        window: { retention, now, aheadMsMax: topic === WAITING_TOPIC ? Infinity : undefined },
+        window: { retention, now, aheadMsMax: UNDATED.includes(topic) ? Infinity : undefined },
       }),
       ...(topic === COUNCIL_TOPIC && { isNamed: () => true }),
       ...(isLedger(topic) && {

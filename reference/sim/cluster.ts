@@ -49,6 +49,8 @@ export interface Cluster {
   start(index: number, coordination?: CoordinationState): Promise<void>;
   /** Ends a node as a power cut would; `survivors` as for the disk. */
   crash(index: number, survivors?: number): void;
+  /** A place whose node is down gets another address. */
+  move(index: number, address: string): void;
   /** Nothing reaches the node until it is resumed. */
   pause(index: number): void;
   resume(index: number): void;
@@ -131,6 +133,7 @@ export const createCluster = (options: ClusterOptions): Cluster => {
       );
     },
     crash: (index, survivors = 0) => machineAt(index).crash(survivors),
+    move: (index, address) => machineAt(index).move(address),
     pause: (index) => machineAt(index).pause(),
     resume: (index) => machineAt(index).resume(),
     setClock: (index, offsetMs) => machineAt(index).setClock(offsetMs),

@@ -80,6 +80,8 @@ export interface Machine {
   start(peers: readonly Candidate[], coordination?: CoordinationState): Promise<void>;
   /** Ends the node as a power cut would; `survivors` as for the disk. */
   crash(survivors: number): void;
+  /** The next start is at this address. Throws if a node runs. */
+  move(address: string): void;
   pause(): void;
   resume(): void;
   setClock(offsetMs: number): void;
@@ -104,7 +106,7 @@ export const createMachine = (
   const { scheduler, random, network, cooperative, verify, nextStart } = surroundings;
   const { did } = signer;
   const name = `node-${index + 1}`;
-  const address = `10.0.0.${index + 1}:7000`;
+  let address = `10.0.0.${index + 1}:7000`;
   const disk = createDisk({ scheduler, random: random.fork(`disk ${index}`) });
   const notes = createNotes();
   let running: Running | undefined;
@@ -123,9 +125,11 @@ export const createMachine = (
     did,
     signer,
     name,
-    address,
     disk,
     notes,
+    get address() {
+      return address;
+    },
     get node() {
       return running?.node;
     },
@@ -200,6 +204,10 @@ export const createMachine = (
       failed = false;
       network.crash(address);
       disk.crash(survivors);
+    },
+    move(to) {
+      if (running) throw new Error(`node ${index + 1} runs: crash it before it moves`);
+      address = to;
     },
     pause: () => running?.pauser.pause(),
     resume: () => running?.pauser.resume(),

@@ -64,7 +64,7 @@ describe('a late newcomer', () => {
 
   it('pulls more topics than its class allows at once, and no pull is dropped', async () => {
     const { cluster, at, faults } = await afterFourElections('topics', { isAdmitted: true });
-    const policies = [...'abcdefg'].map((name) => ({
+    const policies = 'a b c d e f g'.split(' ').map((name) => ({
       topic: `garden:${name}`,
       access: { access: 'Public' },
       scope: 'network',

@@ -1,8 +1,9 @@
 /** Four hosts without mDNS go from nothing to a first payment, restart, and agree. */
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { cleanUp, MAIN, temporary, until, within, type Started } from '#test/support/command.ts';
-import { laySwitch, whyNoCable, type Machine } from '#test/support/namespaces.ts';
+import { cleanUp, MAIN, until } from '#test/support/command.ts';
+import { laySwitch, whyNoCable } from '#test/support/namespaces.ts';
+import { personAt } from '#test/support/people-on-hosts.ts';
 import { releasedWords, VERSIONS } from '#test/support/released.ts';
 import { itSampled } from '#test/support/variants.ts';
 
@@ -12,30 +13,7 @@ afterAll(cleanUp);
 
 const NAMES = ['ann', 'ben', 'cleo', 'dan'];
 
-const personAt = (machine: Machine, name: string, program: readonly string[]) => {
-  const home = join(temporary(), name);
-  const begin = (...words: string[]) =>
-    machine.launch(process.execPath, [...program, 'node', ...words, 'data', home]);
-  let node: Started;
-  return {
-    name,
-    home,
-    node: () => node,
-    async type(line: string, ...more: string[]) {
-      const { code, out, err } = await within(line, begin(...line.split(' '), ...more).ended);
-      expect(code, `${name}: ${line}: ${err}`).toBe(0);
-      return out.trim();
-    },
-    async start(...words: string[]) {
-      node = begin('start', 'alone', ...words);
-      await node.said(/listening at/);
-    },
-  };
-};
 type Person = ReturnType<typeof personAt>;
-
-const accountsAt = async (person: Person) =>
-  JSON.parse(await person.type('balances json')).result.accounts as { balance: string }[];
 
 /** dan runs this program. A released one joins by the file, and is told at each start whom to dial. */
 const play = async (ofDan: readonly string[]) => {
@@ -91,9 +69,7 @@ const play = async (ofDan: readonly string[]) => {
   await Promise.all(all.map(start));
   await allPay();
   for (const person of all) {
-    await expect
-      .poll(async () => new Set((await accountsAt(person)).map(({ balance }) => Number(balance))))
-      .toEqual(new Set([14, -2, -4, -8]));
+    await expect.poll(person.balances).toEqual(new Set([14, -2, -4, -8]));
   }
   for (const person of all) person.node().child.kill('SIGKILL');
   return [ann, ...invited].map((person) => person.node().err());

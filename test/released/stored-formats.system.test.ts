@@ -2,7 +2,7 @@
  * Version 1 of the backup, the resume point and the acknowledged records, as ca7307d wrote them, version 2 of the
  * ordering records, and version 1 of the invitation, of `start.json` and of the feed's cursor.
  */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { openStore } from '#reference/host/level-store.ts';
@@ -128,6 +128,14 @@ it('the invitation of a9b2fc60 leads into its network, to the address that its s
   await ask(home, 'join', join(homes, 'invitation.txt'));
   expect(jsonIn(home, 'network.json')).toEqual(jsonIn(homes, 'alice/network.json'));
   expect((await readStartFile(homeAt(home))).peers).toEqual(remembered.peers);
+});
+
+it('a start.json of version 1 may also have the host and the choice to share the address', async () => {
+  const home = temporary();
+  const text =
+    '{"kind":"murmuration/start/1","listening":"0.0.0.0:7001","peers":[],"wishedName":null,"host":"10.77.0.1","isShared":false}';
+  writeFileSync(join(home, 'start.json'), text);
+  expect(await readStartFile(homeAt(home))).toEqual(JSON.parse(text));
 });
 
 it('a cursor of version 1 goes on in the store that it was made for', async () => {

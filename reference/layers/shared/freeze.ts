@@ -1,4 +1,5 @@
 /** A freeze is a fork that the owner of a stolen key signs on purpose. Its two entries are known by their memos. */
+import type { ConflictView } from '#contracts/node.ts';
 import { netsOf, type SignedRecord } from '#contracts/records.ts';
 
 /** Every release with `freeze account` writes these memos. */
@@ -12,3 +13,9 @@ export const isFreeze = ({ body }: SignedRecord): boolean =>
   'accounts' in body &&
   FREEZE_MEMOS.includes(body.memo ?? '') &&
   [...netsOf(body.accounts).values()].every((net) => net === 0n);
+
+/** Whether a fork is a freeze that holds. It does until the stewards choose one of its own entries. */
+export const isFrozenBy = ({ records, decided }: Omit<ConflictView, 'conflict'>): boolean => {
+  const entries = records.filter(isFreeze);
+  return entries.length > 0 && entries.every(({ id }) => id !== decided);
+};

@@ -17,6 +17,7 @@ import type {
   PublishStatus,
 } from '#contracts/node.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
+import { ADDRESS_TOPIC } from '#contracts/peer-exchange.ts';
 import {
   asJson,
   linksOf,
@@ -30,10 +31,9 @@ import {
   type Signer,
 } from '#contracts/records.ts';
 import type { OwnTip } from '#contracts/snapshot.ts';
-import { isReserved } from '#contracts/topics.ts';
 import type { Trust } from '#contracts/trust.ts';
 import type { CommandLines } from '../command-lines.ts';
-import { isDurable, isLedger } from '../topics/policies.ts';
+import { isBuiltIn, isDurable, isLedger } from '../topics/policies.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import type { TimestampFor } from './timestamps.ts';
 import { linksAfter, linksFor, type Links, type Read } from './links.ts';
@@ -156,7 +156,9 @@ export const createAuthor = (options: AuthorOptions): Author => {
     const links = isDurable(topic)
       ? linksFor(gossip.knowledge, signer.did, read)
       : linksAfter(ownTip(topic), gossip.knowledge, signer.did, read);
-    return accepted(publish(sign(kind, topic, links, body)));
+    // A note with addresses names no other one: peers may refuse that one, and this one would wait for it.
+    const parents = topic === ADDRESS_TOPIC ? [] : links.parents;
+    return accepted(publish(sign(kind, topic, { ...links, parents }, body)));
   };
 
   const sign = <Kind extends RecordKind>(
@@ -199,7 +201,7 @@ export const createAuthor = (options: AuthorOptions): Author => {
     dispute: (topic, entry, reason) => signIfAccepted('icn/dispute/1', topic, { entry, reason }),
 
     note: (topic, text) =>
-      isReserved(topic)
+      isBuiltIn(topic)
         ? refused('topic_reserved', `${topic} takes no notes: open a topic of your own`)
         : write('icn/note/1', topic, { text }),
     write,

@@ -7,6 +7,7 @@
 import type { SyncReport } from '#contracts/delivery.ts';
 import type { Host } from '#contracts/host.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
+import { ADDRESS_TOPIC } from '#contracts/peer-exchange.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import { isLedger } from '../topics/policies.ts';
 import { tipsBy, type Confirmations } from './confirmations.ts';
@@ -50,6 +51,10 @@ export const createExchange = (options: ExchangeOptions): Exchange => {
     { readonly all: readonly RecordId[]; readonly own: readonly RecordId[] }
   >();
 
+  /** Addresses are fetched if there is time, but no exchange fails for them. */
+  const required = (): readonly Holding[] =>
+    holdings.all().filter(({ topic }) => topic !== ADDRESS_TOPIC);
+
   const goalIn = (topic: Topic, whose: 'all' | 'own'): readonly RecordId[] => {
     const { knowledge } = gossipOf(gossips, topic);
     const goal = goals.get(topic) ?? {
@@ -75,7 +80,7 @@ export const createExchange = (options: ExchangeOptions): Exchange => {
   };
 
   const report = (): SyncReport => {
-    const all = holdings.all();
+    const all = required();
     const answered = peersOf(all.filter(hasAnswered));
     const ahead = peersOf(all.filter((holding) => !holdings.isCaughtUp(holding)));
     const topics = new Set([...gossips.keys(), ...options.ledgers()]);
@@ -92,7 +97,7 @@ export const createExchange = (options: ExchangeOptions): Exchange => {
       rounds += 1;
       // A certificate that has just arrived may have opened the ledger of a new currency.
       if (topicCount !== gossips.size) [topicCount, barrier] = [gossips.size, randomId()];
-      const all = holdings.all().toSorted((a, b) => (turns.get(a) ?? 0) - (turns.get(b) ?? 0));
+      const all = required().toSorted((a, b) => (turns.get(a) ?? 0) - (turns.get(b) ?? 0));
       for (const peer of peersOf(all)) {
         const shared = all.filter((holding) => holding.peer === peer);
         const isAnswered = shared.some(hasAnswered);
@@ -106,13 +111,14 @@ export const createExchange = (options: ExchangeOptions): Exchange => {
       }
     },
     isOver() {
-      const all = holdings.all();
+      const all = required();
       const count = all.reduce((sum, { requests }) => sum + requests, all.length);
       if (count !== progress.count) progress = { count, atMs: host.monotonic() };
       const { isComplete, answered } = report();
       if (!isComplete || topicCount !== gossips.size) return false;
       const isEverybodyDone =
         answered.length === peers().length &&
+        holdings.all().every(holdings.isCaughtUp) &&
         all.every((each) => lackedBy(each, 'all').length === 0);
       return isEverybodyDone || host.monotonic() - progress.atMs >= LINGER_MS;
     },

@@ -16,6 +16,7 @@ import type { Ledger, LedgerChange } from '#contracts/ledger.ts';
 import type { TopicMessage } from '#contracts/messages.ts';
 import type { MergeDecision } from '#contracts/merge.ts';
 import type { NodeCount, NodeEvent } from '#contracts/node.ts';
+import { ADDRESS_TOPIC } from '#contracts/peer-exchange.ts';
 import type { MergeBatch, Quarantine } from '#contracts/quarantine.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import type { RecordStore } from './record-store.ts';
@@ -104,6 +105,15 @@ const GENUINE: ReadonlySet<NodeCount> = new Set([
   'record_surplus_child',
 ]);
 
+/**
+ * Effects in the topic of addresses that are not reported. A note is no event for people. And a refused author is no
+ * fault, because nodes learn of an admission or a freeze at different times.
+ */
+const isUnreported = (topic: Topic, effect: Effect): boolean =>
+  topic === ADDRESS_TOPIC &&
+  (effect.effect === 'deliver' ||
+    (effect.effect === 'log' && effect.event === 'record_not_permitted'));
+
 export const createEffectRunner = (options: EffectRunnerOptions): EffectRunner => {
   const { host, gossips, ledger, quarantine, store, onDelivered, council, emit, count } = options;
   const batcher = createAnnounceBatcher({ host, send: options.send });
@@ -119,7 +129,7 @@ export const createEffectRunner = (options: EffectRunnerOptions): EffectRunner =
       return;
     }
     const step = newStep();
-    for (const effect of effects) gather(topic, effect, step);
+    for (const effect of effects) if (!isUnreported(topic, effect)) gather(topic, effect, step);
     complete(topic, step);
     const committed = (): void => {
       store.durable(step.stored);

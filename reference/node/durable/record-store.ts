@@ -15,6 +15,7 @@
  *   recovery/witnesses        the peers that a restored node does not believe (../authoring/witnesses.ts)
  *   confirmed/TOPIC           the newest own records that a peer is known to hold (../delivery/confirmations.ts)
  *   tag/ID                    the tags of an own payment (../authoring/tags.ts)
+ *   peers/forgotten           learned addresses that are not dialled (../peer-exchange/peer-exchange.ts)
  *   own/TOPIC                 the end of the own chain in a topic that forgets, so that no number is signed twice
  *   said/ID, left/TOPIC/AUTHOR  what topics that forget still have (recent-records.ts)
  *

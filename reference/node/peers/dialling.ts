@@ -48,6 +48,8 @@ export interface DiallingOptions {
 export interface Dialling {
   /** An address to dial, from now on. */
   add(candidate: Candidate): void;
+  /** Dials a peer once. False if no dial was made: the address is dialled anyway, or the link would not be kept. */
+  dialOnce(address: string, peer: Did): boolean;
   /**
    * Forgets an address that this peer has announced, by default all. An address that a person gave is forgotten only
    * without a peer.
@@ -92,6 +94,19 @@ interface Target {
   /** Forgotten: no more dials. */
   gone: boolean;
 }
+
+const targetAt = (address: string, did: Did | undefined): Target => ({
+  address,
+  announced: did !== undefined,
+  did,
+  failure: undefined,
+  foreigner: undefined,
+  unansweredAt: undefined,
+  attempts: 0,
+  dialling: false,
+  retry: undefined,
+  gone: false,
+});
 
 /** Knows no address at first. */
 export const createDialling = (options: DiallingOptions): Dialling => {
@@ -218,23 +233,22 @@ export const createDialling = (options: DiallingOptions): Dialling => {
       if (known) forget(known);
       const others = did === undefined ? [] : announcedBy(did);
       others.slice(0, 1 - ANNOUNCED_MAX).forEach(forget);
-      const target: Target = {
-        address,
-        announced: did !== undefined,
-        did,
-        failure: undefined,
-        foreigner: undefined,
-        unansweredAt: host.monotonic() + UNANSWERED_MS,
-        attempts: 0,
-        dialling: false,
-        retry: undefined,
-        gone: false,
-      };
+      const target = { ...targetAt(address, did), unansweredAt: host.monotonic() + UNANSWERED_MS };
       targets.set(address, target);
       // When both sides learn of each other at once, the larger DID gives way for a moment. A further address of a peer
       // gives way to those before it, so that a peer in two networks is not linked twice.
       const yields = (did !== undefined && self > did ? 1 : 0) + others.length;
       target.retry = host.after(yields * settings.redialMsMin, () => dial(target));
+    },
+    dialOnce(address, peer) {
+      const known = targets.get(address);
+      if (known && (known.did ?? peer) === peer) return false;
+      const target = targetAt(address, peer);
+      dial(target);
+      const isUnderWay = target.dialling;
+      target.gone = true;
+      target.retry?.();
+      return isUnderWay;
     },
     drop(peer, address) {
       const known = peer === undefined ? givenTargets() : announcedBy(peer);

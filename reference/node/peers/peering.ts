@@ -15,7 +15,7 @@ import type { PeerView } from '#contracts/node.ts';
 import type { DialView } from '#contracts/surroundings.ts';
 import type { PeeringSettings } from '#contracts/settings.ts';
 import type { CloseReason, Link } from '#contracts/transport.ts';
-import { createDialling } from './dialling.ts';
+import { createDialling, type Dialling } from './dialling.ts';
 import type { Session } from './session.ts';
 
 /**
@@ -47,7 +47,7 @@ export interface PeeringOptions {
   readonly onUnanswered?: (address: string, reason: string) => void;
 }
 
-export interface Peering {
+export interface Peering extends Pick<Dialling, 'dialOnce'> {
   /** A peer to dial, from now on. */
   add(candidate: Candidate): void;
   /**
@@ -124,6 +124,7 @@ export const createPeering = (options: PeeringOptions): Peering => {
 
   return {
     add: dialling.add,
+    dialOnce: dialling.dialOnce,
     drop: dialling.drop,
 
     accept(link) {

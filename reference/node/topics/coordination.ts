@@ -4,6 +4,7 @@
  */
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
+import { ADDRESS_TOPIC } from '#contracts/peer-exchange.ts';
 import type { CoordinationState } from '#contracts/snapshot.ts';
 import { isPrivate, type TopicPolicy } from '#contracts/topics.ts';
 import type { RecordStore } from '../durable/record-store.ts';
@@ -37,9 +38,9 @@ export const othersIn = (
 export const createCoordination = (options: CoordinationOptions): Node['coordination'] => {
   const { self, policies, gossips, store, topicPeers } = options;
 
-  /** All topics except private ones, which `private/storage.ts` stores. */
+  /** All topics except private ones, which `private/storage.ts` stores, and the addresses, which each start opens or not. */
   const snapshotted = (): readonly TopicPolicy[] =>
-    policies.all().filter(({ topic }) => !isPrivate(topic));
+    policies.all().filter(({ topic }) => !isPrivate(topic) && topic !== ADDRESS_TOPIC);
 
   /** The values of those topics that have one. */
   const byTopic = <Value>(valueOf: (topic: Topic) => Value | undefined) =>

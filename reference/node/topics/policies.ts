@@ -7,6 +7,7 @@
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import { LEDGER_TOPIC_PATTERN, TRUST_TOPIC, type Did, type Topic } from '#contracts/identifiers.ts';
 import { accepted, refused, type Outcome, type Refused } from '#contracts/outcome.ts';
+import { ADDRESS_TOPIC } from '#contracts/peer-exchange.ts';
 import {
   isReserved,
   isShareable,
@@ -27,6 +28,9 @@ export const isLedger = (topic: Topic): boolean => LEDGER_TOPIC_PATTERN.test(top
 
 /** Whether a topic keeps all its records. All other topics forget old ones. */
 export const isDurable = (topic: Topic): boolean => isLedger(topic) || topic === COUNCIL_TOPIC;
+
+/** Whether only the node itself opens a topic, closes it and publishes there. */
+export const isBuiltIn = (topic: Topic): boolean => isReserved(topic) || topic === ADDRESS_TOPIC;
 
 /** Everybody may read what the council decides. Only stewards may publish there (`mayPublish` in stack.ts). */
 export const COUNCIL_POLICY: TopicPolicy = {
@@ -59,7 +63,7 @@ export const openedBefore = (
   onMadeLocal: (topic: Topic) => void,
 ): readonly TopicPolicy[] =>
   topics
-    .filter(({ topic }) => !isReserved(topic))
+    .filter(({ topic }) => !isBuiltIn(topic))
     .map((policy) => {
       if (policy.scope === 'local' || isShareable(policy.topic)) return policy;
       onMadeLocal(policy.topic);
@@ -103,7 +107,7 @@ export const createPolicies = (self: Did, given: readonly TopicPolicy[]): Polici
           'choose a shorter name, or add "local" to keep it here',
       );
     }
-    if (isReserved(topic))
+    if (isBuiltIn(topic))
       return refused('topic_reserved', `${topic} is reserved for the node: choose another name`);
     return policies.has(topic) ? refused('topic_exists', `${topic} is open already`) : undefined;
   };
@@ -131,7 +135,7 @@ export const createPolicies = (self: Did, given: readonly TopicPolicy[]): Polici
       return accepted(undefined);
     },
     put: (policy) => void policies.set(policy.topic, policy),
-    mayClose: (topic) => !isReserved(topic) && policies.has(topic),
+    mayClose: (topic) => !isBuiltIn(topic) && policies.has(topic),
     drop: (topic) => void policies.delete(topic),
   };
 };

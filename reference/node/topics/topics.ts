@@ -30,7 +30,7 @@ import type { Events } from '../operator/events.ts';
 import type { Queries } from '../operator/queries.ts';
 import type { Sending } from '../peers/sending.ts';
 import { createCoordination, othersIn } from './coordination.ts';
-import { createOpenTopics } from './open-topics.ts';
+import { createOpenTopics, type OpenTopics } from './open-topics.ts';
 import type { Policies } from './policies.ts';
 import { createNamed, type NamedTopics } from './private/named.ts';
 import { createPrivateTopics, type PrivateTopics } from './private/private-topics.ts';
@@ -65,6 +65,7 @@ export interface TopicsOptions {
 
 export interface Topics {
   readonly topicPeers: TopicPeers;
+  readonly openTopics: OpenTopics;
   readonly privateTopics: PrivateTopics;
   readonly named: NamedTopics;
   readonly coordination: Node['coordination'];
@@ -146,5 +147,5 @@ export const createTopics = (options: TopicsOptions): Topics => {
     queries,
   });
 
-  return { topicPeers, privateTopics, named, coordination, snapshotter, performRemote };
+  return { topicPeers, openTopics, privateTopics, named, coordination, snapshotter, performRemote };
 };

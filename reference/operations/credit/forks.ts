@@ -3,7 +3,7 @@ import { currencyIn, ledgerTopic, type Did, type Topic } from '#contracts/identi
 import type { ConflictView, Node } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { isFreeze } from '#reference/layers/shared/freeze.ts';
+import { isFrozenBy } from '#reference/layers/shared/freeze.ts';
 import { fingerprintOf } from '../joining/fingerprint.ts';
 import { isCounting } from '../payments/journal.ts';
 import { nameOf } from '../people.ts';
@@ -22,12 +22,6 @@ export interface ForkedKey {
   /** The earliest first. */
   readonly forks: readonly ConflictView[];
 }
-
-/** A freeze holds until the stewards choose one of its own entries. */
-const isFrozenBy = ({ records, decided }: ConflictView): boolean => {
-  const entries = records.filter(isFreeze);
-  return entries.length > 0 && entries.every(({ id }) => id !== decided);
-};
 
 /** A fork on an excluded branch needs no decision. */
 export const needsDecision = (node: Node, { conflict, decided }: ConflictView): boolean =>

@@ -14,7 +14,7 @@ import { printLine, printWarning } from '#reference/terminal/print.ts';
 import { printable, timeNow } from '#reference/terminal/text.ts';
 import { wholeNumber, type ParsedArgs, type OptionSpec } from '#reference/terminal/words.ts';
 import type { Home } from '../home/home.ts';
-import { admissionLines } from '../joining/lines.ts';
+import { adviseNewcomer, stewardLines } from '../joining/lines.ts';
 import { importProgram } from '../course-program.ts';
 import { foreignView, joiningLines, searchLine } from '../network/link-advice.ts';
 import { warnIfNoPeers } from '../network/no-peers-warning.ts';
@@ -25,6 +25,7 @@ import { createPrinter } from '../serving/printing.ts';
 import { show, subcommand, type Subcommand } from '../subcommand.ts';
 import type { Daemon, DaemonOptions } from './daemon.ts';
 import { linkWords } from './link-words.ts';
+import { sharingLines, sharingWords, type Sharing } from './sharing.ts';
 
 const startWords: OptionSpec = {
   with: {
@@ -33,12 +34,16 @@ const startWords: OptionSpec = {
     mayBeValue: true,
   },
   ...linkWords,
+  ...sharingWords,
   control: {
     value: 'N',
     summary: 'the TCP port of the control server on 127.0.0.1; 0 is any free port',
     byDefault: '0',
   },
-  verbose: { summary: 'logs every refusal and every dial, as JSON on standard error' },
+  verbose: {
+    summary:
+      'prints every proposal and vote; logs every refusal and dial, as JSON on standard error',
+  },
 };
 
 /** Every setting of a node is a word of `start`. */
@@ -82,22 +87,26 @@ const mayBeUnderNohup = (): boolean => !process.stdout.isTTY && process.platform
 const printStarted = (
   { did, network, address, addresses, transport, control, layers }: ReturnType<typeof startedView>,
   search: Search,
+  sharing: Sharing,
   node: Node,
 ): readonly string[] => [
   `${did} runs in ${network}`,
   ...(layers ? [`your layers: ${layers.yours.join(', ')}`] : []),
   `listening at ${addresses.join(' and ')} (${transport}), control server at ${control ?? ''}`,
+  ...sharingLines(sharing),
   searchLine(search),
   ...(node.dials().length > 0
     ? [printable(`dials ${someOf(node.dials().map((each) => each.address))}`)]
     : []),
-  ...(search.reason === undefined || isOffline(address, addresses) || node.dials().length > 0
+  ...(search.reason === undefined ||
+  isOffline(address, addresses) ||
+  node.dials().length + node.peerExchange.addresses().size > 0
     ? []
     : [
         'It cannot find other nodes by itself. The option "peers HOST:PORT" gives it their addresses.',
       ]),
   ...(mayBeUnderNohup() ? [HANGUP] : []),
-  ...admissionLines(node),
+  ...stewardLines(node),
   'Ctrl-C stops it.',
 ];
 
@@ -114,7 +123,7 @@ const isOfRounds = ({ body }: SignedRecord): boolean =>
 const createEventPrinter = (
   node: Node,
   home: Home,
-  json: boolean,
+  { values }: ParsedArgs,
   printCalls: () => boolean,
   newsOf: (node: Node, event: NodeEvent) => string | undefined,
 ): ((event: NodeEvent) => void) => {
@@ -133,7 +142,7 @@ const createEventPrinter = (
 
   return (event) => {
     const view = eventView(node, event);
-    if (json) {
+    if (values.has('json')) {
       console.log(JSON.stringify({ time: new Date().toISOString(), ...view }));
       return;
     }
@@ -142,6 +151,8 @@ const createEventPrinter = (
     const isOfCouncil = event.event === 'heard' && event.record.topic === COUNCIL_TOPIC;
     if ((isOfCouncil || event.event === 'certified') && printCalls() && isOfCouncil) return;
     if (isOfCouncil && isOfRounds(event.record)) return;
+    // For other members, only the decisions matter.
+    if (isOfCouncil && !values.has('verbose') && !node.council.view().isSteward) return;
     const news = newsOf(node, event);
     if (event.event === 'heard' && event.record.topic === WAITING_TOPIC && !news) return;
     print(view, news);
@@ -160,7 +171,7 @@ export const runNode = async (home: Home, args: ParsedArgs, own?: OwnNode): Prom
   const { values } = args;
   // Loaded here: a question to a running node passes through this file and needs none of it.
   const { rememberedLinks } = await import('./remembered-links.ts');
-  const links = rememberedLinks(home, args, 'start');
+  const { sharing, ...links } = rememberedLinks(home, args, 'start');
   const { readSettings, settingsSchema } = await import('#reference/config.ts');
   const isSetting = ([word]: readonly [string, string]) =>
     Object.hasOwn(settingsSchema.shape, word);
@@ -193,7 +204,7 @@ export const runNode = async (home: Home, args: ParsedArgs, own?: OwnNode): Prom
       }
       const { search = { places: [], reason: daemon.multicastUnavailable } } = node;
       show(accepted(startedView(daemon, hosts, args)), args, (started) =>
-        printStarted(started, search, node),
+        printStarted(started, search, sharing(), node),
       );
       // JSON in a pipe is for a program that has started the node, and ends it.
       if (values.has('json') && mayBeUnderNohup() && fstatSync(1).isFile()) printWarning(HANGUP);
@@ -204,7 +215,7 @@ export const runNode = async (home: Home, args: ParsedArgs, own?: OwnNode): Prom
         for (const line of lines) printAdvice([line]);
         return lines.length > 0;
       };
-      const printEvent = createEventPrinter(node, home, values.has('json'), printCalls, newsOf);
+      const printEvent = createEventPrinter(node, home, args, printCalls, newsOf);
       // What happened before anybody listened.
       for (const { did } of node.peers()) printEvent({ event: 'connected', peer: did });
       for (const foreigner of node.foreigners()) printEvent({ event: 'foreign', foreigner });
@@ -217,6 +228,7 @@ export const runNode = async (home: Home, args: ParsedArgs, own?: OwnNode): Prom
         };
         printKeyWarnings();
         node.watch(printKeyWarnings);
+        void adviseNewcomer(node, (line) => printAdvice([line]));
         endAdvice = warnIfNoPeers({ node, home, after, print: printAdvice });
       }
     },

@@ -14,8 +14,10 @@ import {
 } from '../home/start-file.ts';
 import { requestToJoin } from '../joining/requests.ts';
 import { whyHopeless } from '../network/hopeless-address.ts';
+import { mainHostOf, ownAddressesOf, ownHosts } from '../network/reachable.ts';
 import type { DaemonOptions } from './daemon.ts';
 import { linkOptionsOf, peersOf } from './link-words.ts';
+import { sharingOf, type Sharing } from './sharing.ts';
 import { transportOf } from './transports.ts';
 
 const AFTER_MOVE =
@@ -46,6 +48,15 @@ const moveWarning = (before: string, now: string): string | undefined => {
   return hasMoved(before, now) ? `this node had ${what} before. ${AFTER_MOVE}` : undefined;
 };
 
+/** The same for a node that listens at all addresses, if its computer has lost the main one and has another. */
+const hostWarning = async (
+  before: string | undefined,
+  now: string | undefined,
+): Promise<string | undefined> =>
+  before === undefined || now === undefined || (await ownHosts()).includes(before)
+    ? undefined
+    : printable(`this node had another address before, ${before}. ${AFTER_MOVE}`);
+
 /** An address may be of the other transport, or be this node's own by now. */
 const dialRemembered = (node: Node, address: string): void => {
   const obstacle =
@@ -61,6 +72,12 @@ const dialRemembered = (node: Node, address: string): void => {
     );
 };
 
+export interface RememberedLinks
+  extends ReturnType<typeof linkOptionsOf>, Pick<DaemonOptions, 'addressBook' | 'connect'> {
+  /** Known when `connect` has run. */
+  readonly sharing: () => Sharing;
+}
+
 /**
  * The options of a daemon that remembers. Throws Fault `usage`. A `sync` is over in a moment, so its own address does not
  * replace the one that peers know.
@@ -69,19 +86,23 @@ export const rememberedLinks = (
   home: Home,
   args: ParsedArgs,
   command: 'start' | 'sync',
-): ReturnType<typeof linkOptionsOf> & Pick<DaemonOptions, 'addressBook' | 'connect'> => {
+): RememberedLinks => {
   const typed = linkOptionsOf(args);
   const typedPeers = peersOf(args);
+  let sharing = sharingOf(args, undefined);
 
   const connect = async (node: Node): Promise<string> => {
-    const { listening, peers, wishedName } = await readStartFile(home);
+    const before = await readStartFile(home);
+    const { listening, peers, wishedName } = before;
+    sharing = sharingOf(args, before.isShared);
     const keepsPort = listening !== null && !args.values.has('port') && parseAddress(typed.listen);
     const address = await (keepsPort
       ? listenAt(node, typed.listen, portOf(listening))
       : node.start(typed.listen, []));
 
+    const host = await mainHostOf(address);
     if (command === 'start' && listening !== null) {
-      const warning = moveWarning(listening, address);
+      const warning = moveWarning(listening, address) ?? (await hostWarning(before.host, host));
       if (keepsPort && portOf(address) !== portOf(listening)) {
         printWarning(
           `port ${portOf(listening)} is in use or not allowed, so this node uses port ${portOf(address)} from now on. ${AFTER_MOVE}`,
@@ -90,11 +111,17 @@ export const rememberedLinks = (
     }
     await updateStartFile(home, (file) => ({
       peers: withAddresses(file.peers, typedPeers),
-      ...(command === 'start' && { listening: address }),
+      ...(command === 'start' && {
+        listening: address,
+        host: host ?? file.host,
+        isShared: sharing.toRemember,
+      }),
     })).catch((error: unknown) => {
       printWarning(`this node cannot remember its port and its peers: ${messageOf(error)}`);
     });
 
+    if (!sharing.isShared) node.peerExchange.withdraw();
+    else node.peerExchange.start(command === 'start' ? () => ownAddressesOf(node) : undefined);
     if (wishedName !== null) {
       await requestToJoin(node, wishedName).catch((error: unknown) => {
         printWarning(`your wished name was not sent (${messageOf(error)}): tell it to a steward`);
@@ -107,5 +134,5 @@ export const rememberedLinks = (
     return address;
   };
 
-  return { ...typed, addressBook: addressBookOf(home), connect };
+  return { ...typed, addressBook: addressBookOf(home), connect, sharing: () => sharing };
 };

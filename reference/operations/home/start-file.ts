@@ -26,6 +26,10 @@ const schema = z.object({
   /** The addresses to dial, the oldest first. */
   peers: z.array(hostAndPort).max(ADDRESSES_MAX),
   wishedName: z.string().max(256).nullable(),
+  /** The main address of this computer at that time, if the node listens at all of them. */
+  host: z.string().max(64).optional(),
+  /** Whether the node takes part in peer exchange. Absent until a start has told its owner about that. */
+  isShared: z.boolean().optional(),
 });
 
 export type StartFile = Readonly<z.infer<typeof schema>>;

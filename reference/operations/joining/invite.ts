@@ -8,7 +8,7 @@ import type { Home } from '../home/home.ts';
 import { readHomeNetwork } from '../home/key-and-genesis.ts';
 import { refuseIfInUse } from '../home/running-nodes.ts';
 import { readStartFile, updateStartFile } from '../home/start-file.ts';
-import { ownHosts, reachableAt } from '../network/reachable.ts';
+import { mainHostOf, ownHosts, reachableAt } from '../network/reachable.ts';
 import { callNode, type Control } from '../serving/client.ts';
 import {
   encodeInvitation,
@@ -51,7 +51,8 @@ const freePort = async (): Promise<number> => {
 const placeOfStopped = async (home: Home): Promise<Place> => {
   await refuseIfInUse(home);
   const listening = (await readStartFile(home)).listening ?? `0.0.0.0:${await freePort()}`;
-  await updateStartFile(home, () => ({ listening }));
+  const host = await mainHostOf(listening);
+  await updateStartFile(home, () => ({ listening, ...(host && { host }) }));
   return { listening, running: false };
 };
 

@@ -16,18 +16,35 @@ import type { Flag, WaitingList } from './waiting.ts';
 
 const TO_LIST = 'To see who waits: npm run node council waiting';
 
-export const newcomerLine = ({ fingerprint }: Newcomer): string =>
-  `you are not a member yet, as far as this node knows. Tell a steward your fingerprint: ${fingerprint}`;
+/** How long a new node waits for a first peer, and then for that peer's records, before it speaks of admission. */
+const FIRST_PEER_MS = 3_000;
+const CATCHING_UP_MS = 15_000;
+
+/** A node that is not up to date cannot know whether its key was admitted. */
+export const newcomerLine = ({ fingerprint }: Newcomer, isUpToDate: boolean): string =>
+  isUpToDate
+    ? `you are not a member yet, as far as this node knows. Tell a steward your fingerprint: ${fingerprint}`
+    : `no admission has reached this node so far. If you are not a member yet, tell a steward your fingerprint: ${fingerprint}`;
+
+/** For a node that has just started. It first asks its peers, because a steward may have admitted the key long ago. */
+export const adviseNewcomer = async (node: Node, print: (line: string) => void): Promise<void> => {
+  if (!newcomerView(node).newcomer) return;
+  // A wait is rejected only if the node has ended.
+  const sync = (timeoutMs: number) => node.sync(timeoutMs).catch(() => undefined);
+  const first = await sync(FIRST_PEER_MS);
+  const report = first?.ahead.length ? await sync(CATCHING_UP_MS) : first;
+  if (!report) return;
+  const { newcomer } = newcomerView(node);
+  const isUpToDate = report.answered.length > 0 && report.ahead.length === 0;
+  if (newcomer) print(newcomerLine(newcomer, isUpToDate));
+};
 
 export const requestLines = (count: number): readonly string[] =>
   count > 0 ? [`${requestsText(count)} ${TO_LIST}`] : [];
 
 /** For a node that has just started. */
-export const admissionLines = (node: Node): readonly string[] => {
-  const { newcomer } = newcomerView(node);
-  if (newcomer) return [newcomerLine(newcomer)];
-  return node.council.view().isSteward ? requestLines(openRequestCount(node)) : [];
-};
+export const stewardLines = (node: Node): readonly string[] =>
+  node.council.view().isSteward ? requestLines(openRequestCount(node)) : [];
 
 /** A request is news only to a steward, and only while it is open. */
 export const requestNews = (node: Node, record: SignedRecord): string | undefined => {

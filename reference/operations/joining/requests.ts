@@ -66,6 +66,8 @@ export const requestToJoin = async (node: Node, name: string): Promise<void> => 
 
 export type Newcomer = { readonly fingerprint: string };
 
-/** A field of the node's status, if it knows of no admission of its key. */
+/** A field of the node's status, if it knows of no admission of its key, and of no election as a steward. */
 export const newcomerView = (node: Node): { readonly newcomer?: Newcomer } =>
-  membersOf(node).has(node.did) ? {} : { newcomer: { fingerprint: fingerprintOf(node.did) } };
+  membersOf(node).has(node.did) || node.council.view().isSteward
+    ? {}
+    : { newcomer: { fingerprint: fingerprintOf(node.did) } };

@@ -61,7 +61,7 @@ const printStatus = ({
   ...unconfirmedLines(unconfirmed),
   ...keyWarningLines(keyWarning),
   ...unmovedLines(unmoved),
-  ...(newcomer ? [newcomerLine(newcomer)] : []),
+  ...(newcomer ? [newcomerLine(newcomer, facts.peers > 0)] : []),
   ...(home?.checking ? ['this node is still checking its older records'] : []),
   ...(home?.loss ? [home.loss.reason] : []),
   ...(home?.objection ? [`this node signs nothing for now: ${home.objection.reason}`] : []),

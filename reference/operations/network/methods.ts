@@ -9,7 +9,7 @@ import { unmovedFor, unmovedViews } from '../credit/unmoved.ts';
 import { nameOf } from '../people.ts';
 import { whyHopeless } from './hopeless-address.ts';
 import { foreignView, reasonText } from './link-advice.ts';
-import { ownHosts, reachableAt } from './reachable.ts';
+import { ownAddressesOf } from './reachable.ts';
 import { sync, syncParams } from './sync.ts';
 import { unconfirmedOf } from './unconfirmed.ts';
 import { homeView } from '../home/methods.ts';
@@ -40,7 +40,7 @@ const status = async (node: Node) =>
     name: nameOf(node.did, node.network.genesis),
     network: { name: node.network.genesis.name, id: node.network.id },
     address: node.address ?? null,
-    addresses: node.address === undefined ? [] : reachableAt(node.address, await ownHosts()),
+    addresses: await ownAddressesOf(node),
     running: node.address !== undefined,
     peers: node.peers().length,
     cut: node.cutPeers.map((did) => nameOf(did, node.network.genesis)),
@@ -102,13 +102,15 @@ const dial = async (node: Node, { address, forget = false }: z.infer<typeof toDi
   if (forget) {
     const isKnown =
       (await node.addressBook?.remove(address)) ||
-      node.dials().some((each) => each.address === address);
+      node.dials().some((each) => each.address === address) ||
+      node.peerExchange.hasLearned(address);
     if (!isKnown)
       return refused(
         'address_unknown',
         `${address} is not among the addresses that this node dials`,
       );
     node.lose(undefined, address);
+    await node.peerExchange.forget(address);
     return ok({ forgotten: address });
   }
   const hopeless = whyHopeless(address, node.address);

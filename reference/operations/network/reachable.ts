@@ -1,4 +1,5 @@
 /** The addresses that others can dial, for a node that listens at all addresses of its computer. */
+import type { Node } from '#contracts/node.ts';
 import { listNetworks } from '#reference/host/mdns/interfaces.ts';
 import { formatAddress, isAnywhere, parseAddress } from '#reference/host/transport/address.ts';
 
@@ -14,6 +15,16 @@ export const reachableAt = (listening: string, hosts: readonly string[]): readon
   const parsed = parseAddress(listening);
   if (!parsed || !isAnywhere(parsed.host)) return [listening];
   return hosts.map((host) => formatAddress({ ...parsed, host }));
+};
+
+/** The addresses at which others can dial a node now. None if it does not run. */
+export const ownAddressesOf = async ({ address }: Node): Promise<readonly string[]> =>
+  address === undefined ? [] : reachableAt(address, await ownHosts());
+
+/** The main address of this computer, for a node that listens at all of them. Undefined without a network. */
+export const mainHostOf = async (listening: string): Promise<string | undefined> => {
+  const [main] = await ownHosts();
+  return isAnywhere(parseAddress(listening)!.host) && main !== '127.0.0.1' ? main : undefined;
 };
 
 /** Whether only this computer itself can dial a node that listens everywhere, because there is no network. */

@@ -7,7 +7,7 @@ import { keyNewsOf } from '../credit/unmoved.ts';
 import { commandLines } from '../command-lines.ts';
 import { notRunning, ok } from '../method.ts';
 import { SYNC_CALL_MS_MAX } from '../limits.ts';
-import { nameOf } from '../people.ts';
+import { nameOf, someOf } from '../people.ts';
 import { foreignLines, foreignView, noLinkLine, reasonText } from './link-advice.ts';
 import { unconfirmedOf, unconfirmedText } from './unconfirmed.ts';
 
@@ -48,9 +48,14 @@ export const sync = async (node: Node, { timeoutMs }: z.infer<typeof syncParams>
   if (answered.length + ahead.length === 0) {
     const facts = ['no peer has answered', ...obstaclesOf(node), payments];
     const dialled = node.dials().map(({ address }) => address);
+    const members = namesOf([...node.peerExchange.addresses().keys()]);
+    const nodes = [
+      ...(dialled.length > 0 ? [`a node runs at ${dialled.join(' or ')}`] : []),
+      ...(members.length > 0 ? [`one of these members is online: ${someOf(members)}`] : []),
+    ];
     const retry =
-      dialled.length > 0
-        ? `Try again while a node runs at ${dialled.join(' or ')}`
+      nodes.length > 0
+        ? `Try again while ${nodes.join(', or while ')}`
         : 'Try again while another node runs. If mDNS does not find it, add "peers HOST:PORT"';
     const advice =
       node.cutPeers.length > 0

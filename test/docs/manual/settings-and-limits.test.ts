@@ -10,6 +10,11 @@ import { CANDIDATES_MAX } from '#contracts/discovery.ts';
 import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
 import { AMOUNT_MAX, PENDING_MAX } from '#contracts/ledger.ts';
 import { BATCH_MAX, TOPICS_MAX } from '#contracts/messages.ts';
+import {
+  DIALS_PER_MINUTE_MAX,
+  FORGOTTEN_MAX,
+  MEMBER_ADDRESSES_MAX,
+} from '#contracts/peer-exchange.ts';
 import { LINES_MAX, MEMO_BYTES_MAX, PARENTS_MAX, RECORD_BYTES_MAX } from '#contracts/records.ts';
 import {
   QUARANTINE_BYTES_MAX,
@@ -276,6 +281,9 @@ const TABLES = {
     ],
     ['peers from mDNS', count(CANDIDATES_MAX), 'ignored'],
     ['addresses that mDNS refreshes', count(RECORDS_MAX), 'They expire unless announced.'],
+    ['learned addresses of a member', count(MEMBER_ADDRESSES_MAX), 'ignored'],
+    ['dials of them', `${DIALS_PER_MINUTE_MAX} in a minute`, 'They wait.'],
+    ['forgotten addresses', count(FORGOTTEN_MAX), OLDEST],
     ['known nodes of other networks', count(FOREIGNERS_MAX), OLDEST],
     ['reports about them', rate(FOREIGN_REPORTS_MAX, FOREIGN_REPORT_SPACING_MS), 'reported later'],
   ]),

@@ -7,6 +7,7 @@ import type { Host } from '#contracts/host.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { Node, TopicView } from '#contracts/node.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
+import { ADDRESS_TOPIC } from '#contracts/peer-exchange.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
 import {
   isPrivate,
@@ -163,7 +164,7 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
     knowledge: (name) => queries.knowledge(registry.behind(name)[0]?.topic ?? name),
     topics() {
       const views = queries.topics();
-      const others = views.filter(({ topic }) => !isPrivate(topic));
+      const others = views.filter(({ topic }) => !isPrivate(topic) && topic !== ADDRESS_TOPIC);
       return [...others, ...registry.channels().flatMap((channel) => viewsOf(views, channel))];
     },
     invitations: () =>
