@@ -17,6 +17,9 @@ it('a member reads decisions, votes only with "verbose", and is not told to ask 
     const { did } = resultOf(await type(name, `join ${join(root, 'ann', 'network.json')} json`));
     if (name !== 'dan') await type('ann', `council propose member ${did} name ${name}`);
   }
+  expect((await type('ben', 'pay ann 1')).err).toMatch(
+    /unless you are a member already: then "npm run node sync data \S+" fetches/,
+  );
   const ben = up('ben', 'peers', address);
   const cleo = up('cleo', 'peers', address, 'verbose');
   await Promise.all([ben, cleo].map((node) => node.said(/cleo may owe/)));

@@ -1,6 +1,6 @@
 /**
  * Which learned addresses a node dials. A member can write anything into a note, and must not be able to aim other
- * members' nodes at their own computers, at a cloud's metadata service, or at a whole network.
+ * members' nodes at their own computers, at link-local services, or at a whole network.
  *
  * Only one spelling of each address is accepted, so that none gets past these rules, or past `forget`, in another.
  */

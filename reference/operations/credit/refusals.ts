@@ -24,8 +24,13 @@ const undecidedTexts = (node: Node, { name }: Currency): readonly string[] =>
 /** For an account that may owe nothing. */
 const wayToCredit = (node: Node, { name }: Currency): string => {
   const { newcomer } = newcomerView(node);
+  // Without a peer, a node cannot know whether its key was admitted.
+  const unlessMember =
+    newcomer && node.peers().length === 0
+      ? ', unless you are a member already: then "npm run node sync" fetches your admission'
+      : '';
   if (newcomer && requestsIn(node).has(node.did)) {
-    return `No admission has reached this node yet. Ask a steward to type "npm run node council propose member ${newcomer.fingerprint}"`;
+    return `No admission has reached this node yet. Ask a steward to type "npm run node council propose member ${newcomer.fingerprint}"${unlessMember}`;
   }
   const isNamed = Object.values(node.network.genesis.names).includes(node.did);
   const wish = node.council.wasLent(node.did, name)
@@ -33,7 +38,7 @@ const wayToCredit = (node: Node, { name }: Currency): string => {
     : isNamed
       ? `grant ${node.did} ${name}`
       : `member ${node.did} name NAME`;
-  return `Ask a steward to type "npm run node council propose ${wish}"`;
+  return `Ask a steward to type "npm run node council propose ${wish}"${unlessMember}`;
 };
 
 /** Why the account cannot pay this amount. */

@@ -185,11 +185,12 @@ const newcomers: Check = (node, { council }) => {
 
 const admission: Check = (node) => {
   const { newcomer } = newcomerView(node);
-  return newcomer && requestsIn(node).has(node.did)
-    ? {
-        text: `You wait for admission. Read out your fingerprint to a steward: ${newcomer.fingerprint}`,
-      }
-    : undefined;
+  if (!newcomer || !requestsIn(node).has(node.did)) return undefined;
+  const advice =
+    node.peers().length > 0
+      ? 'You wait for admission. Read out'
+      : 'No admission has reached this node so far. If you are not a member yet, read out';
+  return { text: `${advice} your fingerprint to a steward: ${newcomer.fingerprint}` };
 };
 
 const quarantine: Check = (node, situation) => {
