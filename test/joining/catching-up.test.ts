@@ -3,10 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import { readSettings } from '#reference/config.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
+import { createPacing } from '#reference/node/peers/pacing.ts';
 import { councilPartsOf } from '#reference/node/topics/council-parts.ts';
 import { requestToJoin } from '#reference/operations/joining/requests.ts';
 import { createCluster, TOPIC } from '#reference/sim/cluster.ts';
 import { grantFor } from '#reference/sim/founding.ts';
+import { createScheduler } from '#reference/sim/scheduler.ts';
 import { answerOf, nodeOf, run } from '#test/support/clusters.ts';
 
 const FAULTS = ['record_not_permitted', 'pull_timed_out', 'rate_exceeded', 'response_unsolicited'];
@@ -81,6 +83,17 @@ describe('a late newcomer', () => {
     expect(policies.map(({ topic }) => at(LATE).said(topic).length)).toEqual(Array(7).fill(1));
     expect(faults()).toEqual([]);
   });
+});
+
+it('a gossip that ignores "wait" and asks again at once gets its slot', () => {
+  const { after, now, step } = createScheduler(0);
+  const pacing = createPacing({ host: { after, monotonic: now }, classAt: () => 'Isolated' });
+  let isSent = false;
+  const ask = () => (isSent = pacing.admitPull('ann', { topic: TOPIC, nonce: 'n' }));
+  pacing.onPostponed(ask);
+  expect(ask()).toBe(false);
+  for (let steps = 0; steps < 100; steps++) step();
+  expect(isSent).toBe(true);
 });
 
 describe('a message of the council', () => {

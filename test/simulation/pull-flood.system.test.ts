@@ -10,6 +10,7 @@ import { readSettings } from '#reference/config.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { createCluster, CURRENCY, TOPIC } from '#reference/sim/cluster.ts';
 import { flooding, type Loot } from '#test/support/flooder.ts';
+import { layoutOf, releasedModule } from '#test/support/released.ts';
 
 const SCALE = 16;
 const ENTRIES = 450;
@@ -17,6 +18,9 @@ const [SERVER, PARTNER] = [0, 1];
 const FLOODERS = [2, 3, 4];
 const DEADLINE_MS = 120_000;
 const STEP_MS = 10;
+
+/** Today's node would pace the pulls of a flooder. This release sends whatever its gossip says. */
+const unpaced = await releasedModule('a9b2fc60', layoutOf('a9b2fc60').node);
 
 const scaled = (budget: Budget): Budget => ({
   ...budget,
@@ -40,20 +44,21 @@ const run = async (silent: boolean) => {
   const layersOf = (index: number): NodeLayers => {
     const loot = loots[FLOODERS.indexOf(index)];
     if (!loot) return layers;
-    const gossip = flooding(referenceLayers.gossip, {
+    const gossip = flooding(unpaced.referenceLayers.gossip, {
       victim: () => places[SERVER]!.did,
       authors: () => [places[SERVER]!.did],
       everyMs: 50,
       silent,
       loot,
     });
-    return { ...layers, gossip };
+    return { ...unpaced.referenceLayers, gossip };
   };
   const cluster = createCluster({
     seed: 'flood',
     nodes: 5,
     settings: readSettings({ digestIntervalMs: 1_000, digestJitterMs: 100 }),
     layersOf,
+    programOf: (index) => (FLOODERS.includes(index) ? unpaced.createNode : undefined),
   });
   ({ places } = cluster);
   for (const index of FLOODERS) strangers.add(cluster.places[index]!.did);

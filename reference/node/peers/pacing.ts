@@ -25,6 +25,8 @@ const QUEUED_MAX = 8;
 const POLL_MS = 100;
 /** Topics that wait for the same slot ask again so far apart, in the order of their turns. */
 const TURN_MS = 10;
+/** The own answer takes some time, as a peer's does. A learner's gossip may ask again at once, and would stop the clock. */
+const ANSWER_MS = 5;
 
 /** The messages for which `rates.ts` spends a token of the sender's class. */
 const COSTLY: readonly GossipMessage['type'][] = [
@@ -117,7 +119,7 @@ export const createPacing = ({ host, classAt }: PacingOptions): Pacing => {
       }
       // The council goes first, because entries wait for its certificates, and one of them may admit this node.
       const turn = topic === COUNCIL_TOPIC ? 0 : [...waiting.add(topic)].indexOf(topic) + 1;
-      host.after(0, () => receive(peer, deferred(request, waitMs + turn * TURN_MS)));
+      host.after(ANSWER_MS, () => receive(peer, deferred(request, waitMs + turn * TURN_MS)));
       return false;
     },
     onPostponed(receiver) {
