@@ -85,10 +85,11 @@ it('shows the holes in a list', async () => {
   });
 });
 
-it('does not wait for groups that move the rest of a long list each time', async () => {
-  const spliced = `const rest = [...members];
-  while (rest.length > 0) all.push(rest.splice(0, size));`;
-  expect(await firstFailure(spliced)).toMatchObject({
+it('does not wait for groups that copy the rest of a long list each time', async () => {
+  // A fast machine gets through with `splice`, which only moves memory.
+  const copying = `for (let rest = [...members]; rest.length > 0; rest = rest.filter((_, at) => at >= size))
+    all.push(rest.slice(0, size));`;
+  expect(await firstFailure(copying)).toMatchObject({
     id: '13.7',
     verdict: 'fail',
     reason: expect.stringMatching(/was still running after/),
