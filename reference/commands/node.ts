@@ -17,6 +17,7 @@ import { Fault } from '#contracts/faults.ts';
 import { contract } from '#reference/operations/agreements/commands.ts';
 import { backup, restore } from '#reference/operations/backup/commands.ts';
 import { exportRecords, importRecords, verify } from '#reference/operations/books/commands.ts';
+import { compare } from '#reference/operations/comparison/command.ts';
 import { council } from '#reference/operations/council/commands.ts';
 import { currencies } from '#reference/operations/currencies/commands.ts';
 import { start } from '#reference/operations/daemon/commands.ts';
@@ -59,7 +60,7 @@ import { readFlags, readWords, type Flags, type OptionSpec } from '../terminal/w
 export const groups: Groups<Subcommand> = {
   'Set up and run': { init, invite, join, start, stop, status },
   Payments: { pay, balances, history, currencies, contract },
-  Network: { sync, peers, dial, fault },
+  Network: { sync, peers, compare, dial, fault },
   'Topics and trust': { topics, invitations, open, close, publish, read, trust },
   'Disputes and forks': { dispute, disputes, refund, ledger, quarantine },
   'Stewards and keys': { council, passphrase, freeze },

@@ -65,6 +65,8 @@ export interface Gossip {
      */
     readonly own?: number;
   };
+  /** The records that wait, oldest first. Without it, `compare` cannot name them. */
+  waitingRecords?(): readonly SignedRecord[];
 
   /**
    * Adds a record from the store. Call it at start, in causal order, before any other input.

@@ -20,6 +20,7 @@ import type { Outcome, Refused } from './outcome.ts';
 import type { PeerExchange } from './peer-exchange.ts';
 import type { QuarantineRecord } from './quarantine.ts';
 import type { EntryBody, SignedRecord } from './records.ts';
+import type { NodeReplicas } from './replicas.ts';
 import type { CoordinationState, SnapshotStore } from './snapshot.ts';
 import type { Invitation, TopicOpenStatus, TopicPolicy } from './topics.ts';
 import type {
@@ -255,7 +256,7 @@ export interface TopicView extends TopicPolicy {
 }
 
 /** A node, for callers in the same process. The control server offers nearly the same functions to other processes. */
-export interface Node extends NodeCurrencies, NodeDelivery {
+export interface Node extends NodeCurrencies, NodeDelivery, NodeReplicas {
   readonly did: Did;
   /**
    * The network with its current genesis. It includes the keys that the stewards replaced, the members that they named

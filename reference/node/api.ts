@@ -52,7 +52,8 @@ export interface ApiOptions {
   readonly decisions: Node['decisions'];
   readonly peering: Peering;
   readonly peerExchange: Node['peerExchange'];
-  readonly delivery: NodeDelivery;
+  readonly delivery: NodeDelivery & Pick<Node, 'lags'>;
+  readonly replicas: Node['replicas'];
   readonly foreigners: Pick<Foreigners, 'meet' | 'list'>;
   readonly lifecycle: Lifecycle;
   readonly merges: Pick<Node, 'mergeReport' | 'quarantine'>;
@@ -165,6 +166,10 @@ export const createApi = (options: ApiOptions): Node => {
     unconfirmed: delivery.unconfirmed,
     waitForDelivery: delivery.waitForDelivery,
     sync: delivery.sync,
+
+    // How this node differs from its peers.
+    replicas: options.replicas,
+    lags: delivery.lags,
 
     // Time.
     clock: clocks.view,

@@ -42,6 +42,7 @@ import { registerGauges } from './operator/gauges.ts';
 import { createImporting } from './operator/importing.ts';
 import { createNodeQuarantine } from './operator/quarantine.ts';
 import { createQueries } from './operator/queries.ts';
+import { createReplicas } from './operator/replicas.ts';
 import type { NodeOptions } from './options.ts';
 import { createOutput } from './output.ts';
 import { createPeerExchange } from './peer-exchange/peer-exchange.ts';
@@ -189,7 +190,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     isRecovering: () => guard.view().objection?.status === 'home_copied',
     tracksDelivery: options.tracksDelivery ?? false,
   });
-  const { peering, foreigners } = createPeers({
+  const { peering, foreigners, throttles } = createPeers({
     host,
     network: network.id,
     signer,
@@ -264,6 +265,16 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
   const decisions = createDecisions({ founding: network.genesis, ledger, council, gossips });
   const { write, performAndWait } = effectRunner;
   const merges = createNodeQuarantine({ quarantine, ledger, host, gossips, write, performAndWait });
+  const replicas = createReplicas({
+    host,
+    gossips,
+    read: store.read,
+    trust,
+    registry: restored.privateStorage.registry,
+    topicPeers,
+    throttles,
+    delivery,
+  });
   const feed = createFeed({
     founding: network.genesis,
     content,
@@ -319,6 +330,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     peering,
     peerExchange,
     delivery,
+    replicas,
     foreigners,
     lifecycle,
     merges,

@@ -11,6 +11,7 @@ import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
 import { agreementMethods } from './agreements/methods.ts';
 import { booksMethods } from './books/methods.ts';
+import { comparisonMethods } from './comparison/method.ts';
 import { councilMethods } from './council/methods.ts';
 import { currencyMethods } from './currencies/methods.ts';
 import { disputeMethods } from './disputes/methods.ts';
@@ -28,6 +29,7 @@ import { trustMethods } from './trust/methods.ts';
 /** Every method by its name on the wire. */
 export const methods = {
   ...networkMethods,
+  ...comparisonMethods,
   ...topicMethods,
   ...paymentMethods,
   ...booksMethods,

@@ -11,6 +11,7 @@ export { quoted } from './quoted.ts';
 /** Fields of answers with sentences of the kit, and so with commands of it. In all others, commands are people's text. */
 const OF_KIT = [
   'command',
+  'commandThere',
   'hindrance',
   'keyWarning',
   'note',

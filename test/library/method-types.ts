@@ -80,6 +80,6 @@ type ForCommands =
   | `gossip.${'digest' | 'heads' | 'invitations'}`
   | `ledger.${'conflicts' | 'export' | 'freeze' | 'head' | 'import' | 'journal' | 'verify'}`
   | `ledger.${'merge.report' | 'refund.preview'}`
-  | `network.${'fault' | 'stats'}`;
+  | `network.${'compare' | 'fault' | 'stats'}`;
 /** @typeTest */
 export type Unplaced = None<Exclude<MethodName, Name | ForCommands>>;

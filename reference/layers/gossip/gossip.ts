@@ -162,5 +162,6 @@ export const create: CreateGossip = (options) => {
       const own = waiting.countOf(self);
       return { records: waiting.size, missing: waiting.missing(), ...(own > 0 && { own }) };
     },
+    waitingRecords: waiting.records,
   };
 };

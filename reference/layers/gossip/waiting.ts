@@ -16,6 +16,8 @@ import type { SignedRecord } from '#contracts/records.ts';
 export interface WaitingRoom {
   readonly size: number;
   has(id: RecordId): boolean;
+  /** The waiting records, oldest first. */
+  records(): readonly SignedRecord[];
   /** How many waiting records are by this author. */
   countOf(author: Did): number;
   /** Adds a record with its unmet dependencies, at least one. Returns the records that were dropped to make room. */
@@ -99,6 +101,7 @@ export const createWaitingRoom = (sizeMax: number): WaitingRoom => {
       return waiters.size;
     },
     has: (id) => waiters.has(id),
+    records: () => [...waiters.values()].map(({ record }) => record),
     countOf: (author) => perAuthor.get(author) ?? 0,
 
     add(record, missing) {

@@ -105,6 +105,8 @@ export interface NetworkStatus {
   search: { places: string[]; reason: string | null } | null;
   foreign: ForeignNode[];
   cut: string[];
+  /** The linked peers to which a difference has lasted. `behind` is the side that lacks records: `peer` or `self`. */
+  lags: { peer: string; topic: string; behind: string; durationMs: number }[];
   counters: { [event: string]: number };
   layers?: { yours: string[]; reference: string[]; warnings: string[] };
 }

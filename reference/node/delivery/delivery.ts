@@ -5,13 +5,15 @@
  *   holdings.ts       what each linked peer holds, by its digests and its answers to probes
  *   digest-tips.ts    which records a digest stands for
  *   exchange.ts       when `sync` is done
+ *   lags.ts           which peers stay behind this node, or ahead of it
  */
 import type { NodeDelivery } from '#contracts/delivery.ts';
 import { Fault } from '#contracts/faults.ts';
 import type { Cancel, Host } from '#contracts/host.ts';
-import { ledgerTopic, type Did, type Topic } from '#contracts/identifiers.ts';
+import { ledgerTopic, type Did, type RecordId, type Topic } from '#contracts/identifiers.ts';
 import type { Ledger } from '#contracts/ledger.ts';
 import type { Node } from '#contracts/node.ts';
+import type { NodeReplicas } from '#contracts/replicas.ts';
 import type { EffectRunner } from '../durable/effect-runner.ts';
 import { gossipOf } from '../topics/gossips.ts';
 import { isLedger } from '../topics/policies.ts';
@@ -19,6 +21,7 @@ import type { TopicPeers } from '../topics/topic-peers.ts';
 import { createConfirmations, type ConfirmationsOptions } from './confirmations.ts';
 import { createExchange } from './exchange.ts';
 import { createHoldings, type Holding, type Holdings, type HoldingsOptions } from './holdings.ts';
+import { createLags } from './lags.ts';
 
 /** The time between two probes of a peer. It leaves half of a stranger's rate limit to gossip. */
 const ROUND_MS = 200;
@@ -43,8 +46,15 @@ export interface DeliveryOptions
   readonly tracksDelivery: boolean;
 }
 
-export interface Delivery extends NodeDelivery {
+export interface Delivery extends NodeDelivery, Pick<NodeReplicas, 'lags'> {
   readonly holdings: Holdings;
+  /** See `Replica.probe`. */
+  probe(
+    topic: Topic,
+    id: RecordId,
+    peers: readonly Did[],
+    timeoutMs: number,
+  ): Promise<readonly Did[]>;
   /** Ends all waits and timers. */
   stop(): void;
 }
@@ -65,12 +75,15 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
       if (tracksDelivery) effectRunner.write([write]).catch(() => undefined);
     },
   });
+  const lags = createLags(gossips, host.monotonic);
   const holdings = createHoldings({
     self,
     content,
     gossips,
     confirmations,
-    isOwn: (id) => read(id)?.author === self,
+    monotonic: host.monotonic,
+    read,
+    onDigest: lags.onDigest,
     send: (peer, message) =>
       effectRunner.perform(message.topic, [{ effect: 'send', peer, message }]),
   });
@@ -116,6 +129,7 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
 
   options.watch((event) => {
     if (event.event === 'disconnected') holdings.forget(event.peer);
+    if (event.event === 'delivered' || event.event === 'heard') lags.onChange(event.record.topic);
     const isOwn = event.event === 'delivered' && event.record.author === self;
     if (tracksDelivery && (isOwn || event.event === 'connected')) probeLater(ROUND_MS);
   });
@@ -151,6 +165,21 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
 
   return {
     holdings,
+    lags: () => lags.list(holdings),
+
+    async probe(topic, id, asked, timeoutMs) {
+      const ofAsked = (): readonly Holding[] =>
+        holdings.all().filter((each) => each.topic === topic && asked.includes(each.peer));
+      const unanswered = (): readonly Holding[] =>
+        ofAsked().filter(({ probed }) => probed.get(id) === 'asked');
+      for (const { probed } of ofAsked()) if (probed.get(id) !== 'held') probed.set(id, 'asked');
+      await repeat(
+        timeoutMs,
+        () => unanswered().length === 0,
+        () => unanswered().forEach((holding) => holdings.probe(holding, [id])),
+      );
+      return ofAsked().flatMap(({ peer, probed }) => (probed.get(id) === 'missing' ? peer : []));
+    },
 
     unconfirmed(topic) {
       const records = confirmations.unconfirmed(topic);

@@ -7,10 +7,15 @@
 import type { Content } from '#contracts/content.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { tipsText, type Knowledge, type Tip } from '#contracts/knowledge.ts';
+import { CLOCK_COMPONENTS_MAX } from '#contracts/messages.ts';
 import type { Summary } from '#contracts/reconciliation.ts';
 
 /** Each branch that is tried costs one hash of all tips. */
 const BRANCHES_MAX = 16;
+
+/** A digest with the maximum number of authors may have left others out. */
+export const isPartial = ({ clock }: Summary): boolean =>
+  Object.keys(clock).length >= CLOCK_COMPONENTS_MAX;
 
 /** Whether the clock of a digest counts records that this node lacks. */
 export const isBehind = (knowledge: Knowledge, digest: Summary): boolean => {

@@ -4,16 +4,21 @@
  * The next digest of a peer may be many seconds away. A _probe_ is faster: an ordinary Request for records that this
  * node has already. Peers of every version answer with those that they have stored, and list the others as missing.
  */
+import type { VectorClock } from '#contracts/clock.ts';
 import type { Content } from '#contracts/content.ts';
+import type { Host } from '#contracts/host.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import { BATCH_MAX, type Digest, type Response, type TopicMessage } from '#contracts/messages.ts';
+import type { RecordStore } from '../durable/record-store.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import { isDurable, isLedger } from '../topics/policies.ts';
 import type { Confirmations } from './confirmations.ts';
-import { isBehind, tipsOfSender } from './digest-tips.ts';
+import { isBehind, isPartial, tipsOfSender } from './digest-tips.ts';
 
 /** How many probed ids are remembered for each peer and topic. */
 const PROBED_MAX = 8 * BATCH_MAX;
+/** The holdings of so many peers are kept after their links have ended. */
+const DEPARTED_MAX = 128;
 
 /** One peer in one topic. It begins with the peer's first digest. */
 export interface Holding {
@@ -21,6 +26,8 @@ export interface Holding {
   readonly topic: Topic;
   /** The last digest of the peer. */
   digest: Digest;
+  /** When that digest arrived, in monotonic time. */
+  receivedAtMs: number;
   /** The tips that this digest stands for, once they are known. */
   tips: ReadonlySet<RecordId> | undefined;
   /** Whether the peer has answered a pull completely since this digest. */
@@ -35,7 +42,9 @@ export interface HoldingsOptions {
   readonly content: Pick<Content, 'hash'>;
   readonly gossips: Gossips;
   readonly confirmations: Pick<Confirmations, 'confirm' | 'tipsNotShown'>;
-  readonly isOwn: (id: RecordId) => boolean;
+  readonly monotonic: Host['monotonic'];
+  readonly read: RecordStore['read'];
+  readonly onDigest: (holding: Holding) => void;
   readonly send: (peer: Did, message: TopicMessage) => void;
 }
 
@@ -48,7 +57,11 @@ export interface Holdings {
   forget(peer: Did, topics?: readonly Topic[]): void;
   /** The holdings in open topics. */
   all(): readonly Holding[];
+  /** The holding of a peer, or the one that it had when its last link ended. */
+  last(peer: Did, topic: Topic): Holding | undefined;
   holds(holding: Holding, id: RecordId): boolean;
+  /** The clock of the digest, raised by the records that the peer has shown in answers to probes. */
+  clockOf(holding: Holding): VectorClock;
   /** Whether this node has fetched all that the peer's digest shows. */
   isCaughtUp(holding: Holding): boolean;
   probe(holding: Holding, ids: readonly RecordId[]): void;
@@ -57,8 +70,11 @@ export interface Holdings {
 }
 
 export const createHoldings = (options: HoldingsOptions): Holdings => {
-  const { self, content, gossips, confirmations, isOwn, send } = options;
+  const { self, content, gossips, confirmations, read, send } = options;
   const byPeer = new Map<Did, Map<Topic, Holding>>();
+  const departed = new Map<Did, Map<Topic, Holding>>();
+
+  const isOwn = (id: RecordId): boolean => read(id)?.author === self;
 
   const tipsOf = (holding: Holding): Holding['tips'] => {
     if (holding.tips) return holding.tips;
@@ -76,7 +92,18 @@ export const createHoldings = (options: HoldingsOptions): Holdings => {
     const topics = byPeer.get(peer) ?? new Map<Topic, Holding>();
     byPeer.set(peer, topics);
     const kept = topics.get(topic) ?? { peer, topic, requests: 0, probed: new Map() };
-    topics.set(topic, Object.assign(kept, { digest, tips: undefined, isPulled: false }));
+    const fresh = { digest, receivedAtMs: options.monotonic(), tips: undefined, isPulled: false };
+    const holding = Object.assign(kept, fresh);
+    topics.set(topic, holding);
+    departed.delete(peer);
+    options.onDigest(holding);
+  };
+
+  const depart = (peer: Did): void => {
+    const topics = byPeer.get(peer);
+    byPeer.delete(peer);
+    if (topics) departed.set(peer, topics);
+    if (departed.size > DEPARTED_MAX) departed.delete(departed.keys().next().value!);
   };
 
   const onResponse = ({ topic, probed }: Holding, { records, missing }: Response): boolean => {
@@ -114,14 +141,25 @@ export const createHoldings = (options: HoldingsOptions): Holdings => {
       if (confirmations.tipsNotShown(topic).length > 0) tipsOf(holding);
     },
     forget(peer, topics) {
-      if (!topics) byPeer.delete(peer);
+      if (!topics) depart(peer);
       for (const topic of topics ?? []) byPeer.get(peer)?.delete(topic);
     },
     all: () =>
       [...byPeer.values()]
         .flatMap((topics) => [...topics.values()])
         .filter(({ topic }) => gossips.has(topic)),
+    last: (peer, topic) => (byPeer.get(peer) ?? departed.get(peer))?.get(topic),
     holds: (holding, id) => holding.probed.get(id) === 'held' || holding.tips?.has(id) === true,
+    clockOf({ digest, probed }) {
+      const clock = new Map(Object.entries(digest.clock) as [Did, number][]);
+      const absent = isPartial(digest) ? Infinity : 0;
+      for (const [id, state] of probed) {
+        const record = state === 'held' ? read(id) : undefined;
+        if (!record || record.sequence <= (clock.get(record.author) ?? absent)) continue;
+        clock.set(record.author, record.sequence);
+      }
+      return clock;
+    },
     isCaughtUp(holding) {
       if (tipsOf(holding)) return true;
       // In a topic with a retention, a clock also counts records that nobody can send any more.

@@ -6,6 +6,7 @@
  *   deltas.ts                   a digest carries only the changes of its clock
  *   foreigners.ts               nodes of other networks that were met
  *   rates.ts                    how many messages of a peer the node takes
+ *   throttles.ts                when a limit last held up the records of a topic
  *   topics/receiving.ts         the way of a message to the gossip of its topic
  */
 import type { Content } from '#contracts/content.ts';
@@ -37,6 +38,7 @@ import { createPeering, type Peering } from './peering.ts';
 import { createRateLimits } from './rates.ts';
 import type { Sending } from './sending.ts';
 import type { Session } from './session.ts';
+import { createThrottles, type Throttles } from './throttles.ts';
 
 export interface PeersOptions {
   readonly host: Host;
@@ -75,6 +77,7 @@ export interface PeersOptions {
 export interface Peers {
   readonly peering: Peering;
   readonly foreigners: Foreigners;
+  readonly throttles: Throttles;
 }
 
 export const createPeers = (options: PeersOptions): Peers => {
@@ -87,6 +90,7 @@ export const createPeers = (options: PeersOptions): Peers => {
 
   // What happens to a message.
   const rateLimits = createRateLimits({ trust, monotonic, count });
+  const throttles = createThrottles(gossips, monotonic);
   const receive = createReceiving({
     gossips,
     topicPeers,
@@ -97,6 +101,7 @@ export const createPeers = (options: PeersOptions): Peers => {
     send,
     perform: options.performRemote,
     isWithinLimits: rateLimits.isWithinLimits,
+    onHeldUp: throttles.onHeldUp,
     takeInvitations: privateTopics.takeInvitations,
     holdings: options.holdings,
     onDigest(peer, digest) {
@@ -132,6 +137,7 @@ export const createPeers = (options: PeersOptions): Peers => {
     onEstablished: (session, peer) => peering.onEstablished(session, peer),
     onMessage(peer, message) {
       pacing.onMessage(peer, message);
+      throttles.onMessage(peer, message);
       receive(peer, message);
     },
     onEnded(session, reason, peer) {
@@ -158,11 +164,11 @@ export const createPeers = (options: PeersOptions): Peers => {
     },
     onDisconnected(peer) {
       const parts = [topicPeers, privateTopics, effectRunner, rateLimits, conductReports, pacing];
-      for (const part of parts) part.onDisconnected(peer);
+      for (const part of [...parts, throttles]) part.onDisconnected(peer);
       emit({ event: 'disconnected', peer });
     },
     onUnanswered: (address, reason) => emit({ event: 'unanswered', address, reason }),
   });
 
-  return { peering, foreigners };
+  return { peering, foreigners, throttles };
 };

@@ -49,6 +49,8 @@ export interface ReceivingOptions {
   readonly count: (event: NodeCount, fields: CountedFields) => void;
   /** Whether a message is within the limits of its peer (`peers/rates.ts`). */
   readonly isWithinLimits: (peer: Did, message: GossipMessage) => boolean;
+  /** A message was dropped or deferred because of a limit (`peers/throttles.ts`). */
+  readonly onHeldUp?: (peer: Did, message: GossipMessage) => void;
   /** The effects that a message of a peer led to, after they were performed. */
   readonly afterRemoteEffects: (peer: Did, effects: readonly Effect[]) => void;
   /** Takes invitations out of every message first. True if nothing else is in it (`private/private-topics.ts`). */
@@ -85,12 +87,14 @@ export const createReceiving = (options: ReceivingOptions): Receive => {
     if (message.type === 'request') {
       if (byteQuotas.mayRequest(host.monotonic(), peer)) return message;
       count('request_deferred', { peer, detail: topic });
+      options.onHeldUp?.(peer, message);
       return undefined;
     }
     if (message.type === 'digest') return message;
     const pull = byteQuotas.pull(host.monotonic(), peer);
     if (pull.answer !== 'served') {
       count('pull_deferred', { peer, detail: topic });
+      options.onHeldUp?.(peer, message);
       if (pull.answer === 'wait') send(peer, deferred(message, pull.waitMs));
       return undefined;
     }
@@ -110,7 +114,8 @@ export const createReceiving = (options: ReceivingOptions): Receive => {
 
   return (peer, message) => {
     // A link that is closing may still deliver messages.
-    if (!topicPeers.isConnected(peer) || !options.isWithinLimits(peer, message)) return;
+    if (!topicPeers.isConnected(peer)) return;
+    if (!options.isWithinLimits(peer, message)) return options.onHeldUp?.(peer, message);
     if (options.takeInvitations?.(peer, message)) return;
     switch (message.type) {
       case 'subscribe':

@@ -5,8 +5,8 @@
  * The answer has a status for each topic. A peer is accepted if the topic is open here, if it may read it, and if it
  * has not too many topics for its class. A peer never learns of a topic that it may not read.
  *
- * If a peer had no such topic when this node asked, and subscribes to it later, it has the topic by then. So this node
- * asks again.
+ * If a peer had no such topic when this node asked, or has closed it since, and subscribes to it later, it has the topic
+ * by then. So this node asks again.
  *
  * Subscriptions are remembered when a session ends, and in snapshots. So a peer that comes back gets news at once. If
  * it does not want a topic any more, it unsubscribes.
@@ -19,6 +19,7 @@ import {
   type SubscriptionMessage,
   type SubscriptionStatus,
 } from '#contracts/messages.ts';
+import type { SubscriptionView } from '#contracts/replicas.ts';
 import { isPrivate } from '#contracts/topics.ts';
 import type { Trust } from '#contracts/trust.ts';
 
@@ -59,13 +60,17 @@ export interface Subscriptions {
   review(): void;
   /** The subscribers of a topic, absent ones included. */
   subscribers(topic: Topic): readonly Did[];
+  /** What this node and a connected peer have answered each other about a topic. */
+  subscription(peer: Did, topic: Topic): SubscriptionView;
 }
 
 interface PeerState {
   /** Topics for which our Subscribe has no answer yet. */
   readonly unacknowledged: Set<Topic>;
-  /** Topics that the peer has refused to us. */
-  readonly denied: Set<Topic>;
+  /** Topics that the peer has refused to us, each with its answer. */
+  readonly denied: Map<Topic, SubscriptionStatus>;
+  /** Topics that it asked for when it had too many. */
+  readonly surplus: Set<Topic>;
   /** Topics that the peer subscribes to. */
   readonly wanted: Set<Topic>;
   /** Topics that it asked for, and may not read now. */
@@ -136,7 +141,7 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
 
   /** Answers a Subscribe with a status for each topic. The peer joins those that it was not in. */
   const onSubscribe = (peer: Did, sides: PeerState, asked: readonly Topic[]): void => {
-    const { wanted, denied, barred } = sides;
+    const { wanted, denied, barred, surplus } = sides;
     const fresh: Topic[] = [];
     const acknowledged = asked.map((topic): SubscribeAck['topics'][number] => {
       const status = statusFor(topic, peer, wanted);
@@ -144,8 +149,9 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
         wanted.add(topic);
         fresh.push(topic);
       }
-      // This set cannot grow without limit, because only open topics have this status.
+      // These sets cannot grow without limit, because only open topics have these statuses.
       if (status === 'not_permitted') barred.add(topic);
+      if (status === 'full') surplus.add(topic);
       return { topic, status };
     });
     send(peer, { type: 'subscribe-ack', topics: acknowledged });
@@ -159,7 +165,7 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
     { topics: answers }: SubscribeAck,
   ): void => {
     for (const { topic, status } of answers) {
-      if (unacknowledged.delete(topic) && status !== 'subscribed') denied.add(topic);
+      if (unacknowledged.delete(topic) && status !== 'subscribed') denied.set(topic, status);
       if (status === 'subscribed') denied.delete(topic);
     }
   };
@@ -168,7 +174,8 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
     onConnected(peer) {
       const sides: PeerState = {
         unacknowledged: new Set(),
-        denied: new Set(),
+        denied: new Map(),
+        surplus: new Set(),
         wanted: new Set(),
         barred: new Set(),
         requested: new Set(),
@@ -195,6 +202,9 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
         case 'unsubscribe':
           for (const topic of message.topics) {
             sides.barred.delete(topic);
+            sides.surplus.delete(topic);
+            // A peer that closes a topic also forgets our subscription to it.
+            if (sides.requested.has(topic)) sides.denied.set(topic, 'topic_unknown');
             if (sides.wanted.delete(topic)) onLeft(topic, peer);
           }
           break;
@@ -208,9 +218,9 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
     },
     onTopicClosed(topic) {
       for (const wanted of away.values()) wanted.delete(topic);
-      for (const [peer, { unacknowledged, denied, wanted, barred, requested }] of peers) {
-        const isRequested = requested.has(topic);
-        for (const set of [unacknowledged, denied, wanted, barred, requested]) set.delete(topic);
+      for (const [peer, { retry: _, ...sets }] of peers) {
+        const isRequested = sets.requested.has(topic);
+        for (const set of Object.values(sets)) set.delete(topic);
         if (isRequested) send(peer, { type: 'unsubscribe', topics: [topic] });
       }
     },
@@ -239,6 +249,15 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
     subscribers(topic) {
       const here = [...peers].map(([peer, { wanted }]) => [peer, wanted] as const);
       return [...here, ...away].filter(([, wanted]) => wanted.has(topic)).map(([peer]) => peer);
+    },
+    subscription(peer, topic) {
+      const sides = peers.get(peer);
+      const isAnswered = sides?.requested.has(topic) && !sides.unacknowledged.has(topic);
+      const refusal = sides?.surplus.has(topic) ? 'full' : undefined;
+      return {
+        ofPeer: sides?.wanted.has(topic) ? 'subscribed' : refusal,
+        ofSelf: isAnswered ? (sides?.denied.get(topic) ?? 'subscribed') : undefined,
+      };
     },
   };
 };

@@ -10,7 +10,7 @@ import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { SubscriptionMessage } from '#contracts/messages.ts';
 import type { Trust } from '#contracts/trust.ts';
 import { gossipOf, type Gossips } from './gossips.ts';
-import { createSubscriptions } from './subscriptions.ts';
+import { createSubscriptions, type Subscriptions } from './subscriptions.ts';
 
 export interface TopicPeersOptions {
   readonly gossips: Gossips;
@@ -25,7 +25,7 @@ export interface TopicPeersOptions {
   readonly remembered?: { readonly [topic: Topic]: readonly Did[] } | undefined;
 }
 
-export interface TopicPeers {
+export interface TopicPeers extends Pick<Subscriptions, 'subscription'> {
   /** Starts the gossip of every topic, which sets its timers. */
   start(): void;
   onConnected(peer: Did): void;
@@ -84,6 +84,7 @@ export const createTopicPeers = (options: TopicPeersOptions): TopicPeers => {
     },
     onTopicClosed: subscriptions.onTopicClosed,
     subscribers: subscriptions.subscribers,
+    subscription: subscriptions.subscription,
     review: subscriptions.review,
   };
 };

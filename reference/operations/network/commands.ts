@@ -1,6 +1,7 @@
 /** The network at a terminal: `status`, `peers`, `dial`, `fault`. */
 import { quoted, allPrintable, pairs, printable } from '#reference/terminal/text.ts';
 import { ask } from '../ask.ts';
+import { lagLines } from '../comparison/lags.ts';
 import type { Home } from '../home/home.ts';
 import { newcomerLine } from '../joining/lines.ts';
 import { keyWarningLines, unmovedLines } from '../credit/advice.ts';
@@ -8,6 +9,7 @@ import { peopleTable } from '../people-table.ts';
 import type { ResultOf } from '../methods.ts';
 import { clockText, councilWaitLine, conductText } from '../phrases.ts';
 import { choice, question, show, showJson, subcommand, type Older } from '../subcommand.ts';
+import { counterLines } from './counters.ts';
 import {
   dataWords,
   dialledAt,
@@ -27,7 +29,15 @@ import { unconfirmedLines } from './unconfirmed.ts';
 /** A node that was started before an update says less. */
 type Status = Older<
   ResultOf<'network.status'>,
-  'addresses' | 'home' | 'clock' | 'search' | 'foreign' | 'dials' | 'unconfirmed' | 'unmoved'
+  | 'addresses'
+  | 'home'
+  | 'clock'
+  | 'search'
+  | 'foreign'
+  | 'dials'
+  | 'unconfirmed'
+  | 'unmoved'
+  | 'lags'
 >;
 
 /** Facts a line each; below them what is wrong, and what was counted, if anything was. */
@@ -46,6 +56,7 @@ const printStatus = ({
   keyWarning,
   unmoved,
   newcomer,
+  lags = [],
   ...facts
 }: Status): readonly string[] => [
   ...pairs({
@@ -59,6 +70,7 @@ const printStatus = ({
   ...(search ? [searchLine(search)] : []),
   ...foreignLines(foreign),
   ...unconfirmedLines(unconfirmed),
+  ...lagLines(lags),
   ...keyWarningLines(keyWarning),
   ...unmovedLines(unmoved),
   ...(newcomer ? [newcomerLine(newcomer, facts.peers > 0)] : []),
@@ -67,8 +79,7 @@ const printStatus = ({
   ...(home?.objection ? [`this node signs nothing for now: ${home.objection.reason}`] : []),
   ...(home?.councilWait ? [councilWaitLine(home.councilWait)] : []),
   ...(clock ? [clockText(clock)] : []),
-  ...(Object.keys(counters).length > 0 ? ['counted since the start:'] : []),
-  ...pairs(counters).map((line) => `  ${line}`),
+  ...counterLines(counters),
 ];
 
 export const status = question({

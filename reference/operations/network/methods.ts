@@ -4,6 +4,7 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { Candidate } from '#contracts/host.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
+import { lagViews } from '../comparison/lags.ts';
 import { keyWarningOf } from '../credit/forks.ts';
 import { unmovedFor, unmovedViews } from '../credit/unmoved.ts';
 import { nameOf } from '../people.ts';
@@ -53,6 +54,7 @@ const status = async (node: Node) =>
     clock: node.clock().aheadMs === undefined ? null : clockView(node, node.clock()),
     counters: Object.fromEntries(node.counters()),
     ...finding(node),
+    lags: lagViews(node),
     ...(node.layerReport && { layers: node.layerReport() }),
   });
 

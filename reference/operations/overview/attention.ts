@@ -7,6 +7,7 @@ import type { DisputeBody } from '#contracts/records.ts';
 import type { Notice } from '#reference/picture/live/scene.ts';
 import { capital, listed } from '#reference/picture/sentences.ts';
 import { counted } from '#reference/terminal/printable.ts';
+import { lagSentences, lagViews } from '../comparison/lags.ts';
 import { replacedAdvice, type ForkedKey, type ForkState } from '../credit/forks.ts';
 import { stateOf } from '../disputes/state.ts';
 import { newcomerView, openRequestCount, requestsIn, requestsText } from '../joining/requests.ts';
@@ -213,6 +214,12 @@ const foreigners: Check = (node) => {
   );
 };
 
+const lags: Check = (node) => {
+  const views = lagViews(node);
+  const names = views.map(({ peer }) => peer);
+  return lagSentences(views).map((text) => notice(`${capital(text, names)}.`, 'compare'));
+};
+
 const lostLinks: Check = (node, { lost }) =>
   lost.length > 0 && hasLink(node)
     ? notice(
@@ -242,6 +249,7 @@ const CHECKS = [
   fromKeys('otherVotes'),
   newcomers,
   quarantine,
+  lags,
   foreigners,
   lostLinks,
 ];

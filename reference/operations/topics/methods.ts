@@ -39,8 +39,8 @@ const DAY_MS = 86_400_000;
 const HEADS_SHOWN_MAX = 64;
 
 const EXPECTED = 'expected a topic, such as garden:plans';
-const topic = z.string().min(1, EXPECTED).max(128, EXPECTED);
-const ofTopic = z.strictObject({ topic });
+export const topicName = z.string().min(1, EXPECTED).max(128, EXPECTED);
+const ofTopic = z.strictObject({ topic: topicName });
 type OfTopic = z.infer<typeof ofTopic>;
 
 /** A rule as people write it: `public`, `alice, bob`, `trusted as Partner`. */
@@ -119,7 +119,7 @@ const kept = async <Value>(
 };
 
 const wish = z.strictObject({
-  topic,
+  topic: topicName,
   allowed: z.array(people).max(ALLOWED_MAX).optional(),
   minTrust: z.enum(TRUST_CLASSES).optional(),
   by: person.optional(),
@@ -178,7 +178,7 @@ const open = async (node: Node, asked: z.infer<typeof wish>) => {
   return kept(node, opened, `${asked.topic} is open`);
 };
 
-const unknown = (node: Node, name: Topic): Refused<'topic_unknown'> =>
+export const unknownTopic = (node: Node, name: Topic): Refused<'topic_unknown'> =>
   refused(
     'topic_unknown',
     `${name} is not open here: type ${offersOf(node, name) || `"open ${name}"`}`,
@@ -196,7 +196,7 @@ const close = async (node: Node, asked: OfTopic) => {
 };
 
 const note = z.strictObject({
-  topic,
+  topic: topicName,
   text: z
     .string()
     .min(1, 'expected a text that is not empty')
@@ -209,7 +209,7 @@ const publish = async (node: Node, asked: z.infer<typeof note>) => {
   if (refusal) return refusal;
   const outcome = await node.publish(asked.topic, asked.text);
   if (outcome.ok) return ok({ id: outcome.value, topic: asked.topic });
-  return outcome.status === 'topic_unknown' ? unknown(node, asked.topic) : outcome;
+  return outcome.status === 'topic_unknown' ? unknownTopic(node, asked.topic) : outcome;
 };
 
 /** What was said, in one line of text each where it is a note. */
@@ -226,7 +226,7 @@ const said = (node: Node, asked: OfTopic & { readonly limit: number }) => {
   const refusal = notRunning(node);
   if (refusal) return refusal;
   const known = node.topics().find((each) => each.topic === asked.topic);
-  if (!known) return unknown(node, asked.topic);
+  if (!known) return unknownTopic(node, asked.topic);
   if (known.retention === undefined) {
     const command = asked.topic === COUNCIL_TOPIC ? 'council status' : 'history';
     return refused('topic_reserved', `${asked.topic} has no notes: type "npm run node ${command}"`);
@@ -236,7 +236,8 @@ const said = (node: Node, asked: OfTopic & { readonly limit: number }) => {
 };
 
 const heads = (node: Node, asked: OfTopic) => {
-  if (!node.topics().some((each) => each.topic === asked.topic)) return unknown(node, asked.topic);
+  if (!node.topics().some((each) => each.topic === asked.topic))
+    return unknownTopic(node, asked.topic);
   const ids = node.knowledge(asked.topic).heads();
   return ok({ topic: asked.topic, count: ids.length, heads: ids.slice(0, HEADS_SHOWN_MAX) });
 };
@@ -244,7 +245,7 @@ const heads = (node: Node, asked: OfTopic) => {
 /** What a digest of a topic would say just now. */
 const digest = (node: Node, asked: OfTopic) => {
   const found = node.topics().find((each) => each.topic === asked.topic);
-  if (!found) return unknown(node, asked.topic);
+  if (!found) return unknownTopic(node, asked.topic);
   const components = [...node.knowledge(asked.topic).clock()];
   return ok({
     topic: found.topic,
@@ -273,7 +274,7 @@ export const topicMethods = {
   'gossip.publish': change('publishes a text in a topic that you opened', note, publish),
   'gossip.said': method(
     'lists the records of an open topic, in causal order',
-    z.strictObject({ topic, limit: z.int().min(1).max(NOTES_MAX).default(NOTES_MAX) }),
+    z.strictObject({ topic: topicName, limit: z.int().min(1).max(NOTES_MAX).default(NOTES_MAX) }),
     said,
   ),
   'gossip.digest': method(

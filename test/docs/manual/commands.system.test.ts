@@ -80,7 +80,16 @@ const typed = <Value>(...names: readonly FieldOf<Value>[]): readonly FieldOf<Val
  */
 const RARE: { readonly [command: string]: readonly string[] } = {
   init: typed<Founded>('unnamed', 'account', 'name'),
-  status: typed<ResultOf<'network.status'>>('status', 'aheadMs', 'sure', 'proven'),
+  status: typed<ResultOf<'network.status'>>(
+    'status',
+    'aheadMs',
+    'sure',
+    'proven',
+    'topic',
+    'behind',
+    'durationMs',
+  ),
+  compare: typed<ResultOf<'network.compare'>>('author', 'from', 'to'),
   topics: typed<ResultOf<'gossip.topics'>>('outdated'),
   'ledger merge-report': typed<ResultOf<'ledger.merge.report'>>('id', 'status'),
   'quarantine release': typed<ResultOf<'ledger.quarantine.release'>>('key', 'released'),
@@ -155,6 +164,7 @@ invitations
 peers
 dial BOB
 status
+compare entry ENTRY
 sync alone host 127.0.0.1
 dial BOB forget
 stats
@@ -162,6 +172,7 @@ spans
 spans otlp
 page
 fault cut bob
+compare
 fault heal
 stop
 freeze account

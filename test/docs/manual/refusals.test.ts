@@ -110,6 +110,14 @@ const NO_REFUSALS: Words = [
   'same_name',
   'taken',
   'waiting',
+  // The causes that `compare` finds, and its evidence for a rate limit.
+  'another_network',
+  'in_quarantine',
+  'no_link',
+  'not_subscribed',
+  'rate_limit',
+  'delivery_dropped',
+  'request_held',
   // The caller drops the status, or passes on only the reason.
   'announced',
   'inbox_full',

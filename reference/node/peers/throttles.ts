@@ -1,0 +1,46 @@
+/** Throttles: when a rate limit last held up the records of a topic, for each linked peer. `compare` reports that. */
+import type { Host } from '#contracts/host.ts';
+import type { Did, Topic } from '#contracts/identifiers.ts';
+import type { GossipMessage } from '#contracts/messages.ts';
+import type { Throttle } from '#contracts/replicas.ts';
+import type { Gossips } from '../topics/gossips.ts';
+
+export interface Throttles {
+  /** This node has dropped or deferred a message because of a limit. */
+  onHeldUp(peer: Did, message: GossipMessage): void;
+  /** Takes each message that has arrived on a link. */
+  onMessage(peer: Did, message: GossipMessage): void;
+  onDisconnected(peer: Did): void;
+  msAgo(peer: Did, topic: Topic): ReadonlyMap<Throttle, number>;
+}
+
+export const createThrottles = (gossips: Gossips, monotonic: Host['monotonic']): Throttles => {
+  const timesMs = new Map<Did, Map<Topic, Map<Throttle, number>>>();
+
+  const note = (peer: Did, topic: Topic, throttle: Throttle): void => {
+    // A peer can invent any number of topics.
+    if (!gossips.has(topic)) return;
+    const topics = timesMs.get(peer) ?? new Map<Topic, Map<Throttle, number>>();
+    timesMs.set(peer, topics);
+    topics.set(topic, (topics.get(topic) ?? new Map()).set(throttle, monotonic()));
+  };
+
+  return {
+    onHeldUp(peer, message) {
+      if ('records' in message) note(peer, message.topic, 'delivery_dropped');
+      if (message.type === 'request' || message.type === 'pull-request') {
+        note(peer, message.topic, 'request_held');
+      }
+    },
+    onMessage(peer, message) {
+      if (message.type === 'pull-response' && message.waitMs !== undefined) {
+        note(peer, message.topic, 'pull_deferred');
+      }
+    },
+    onDisconnected: (peer) => void timesMs.delete(peer),
+    msAgo(peer, topic) {
+      const times = [...(timesMs.get(peer)?.get(topic) ?? [])];
+      return new Map(times.map(([throttle, atMs]) => [throttle, monotonic() - atMs]));
+    },
+  };
+};

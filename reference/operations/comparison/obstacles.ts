@@ -1,0 +1,119 @@
+/**
+ * Obstacles between this node and one peer: first those of the link, and then those of a topic. Each function returns
+ * the first obstacle for which this node has evidence, or undefined.
+ */
+import type { Did } from '#contracts/identifiers.ts';
+import type { Node } from '#contracts/node.ts';
+import type { Replica, Throttle } from '#contracts/replicas.ts';
+import type { Foreigner } from '#contracts/surroundings.ts';
+import { isLedger } from '#reference/node/topics/policies.ts';
+import { foreignLine, foreignView } from '../network/link-advice.ts';
+import { currencyIn, nameIn, typedName, type Finding } from './findings.ts';
+
+/** A limit that held up records longer ago is no cause. The longest back-off takes half of this time. */
+const THROTTLED_MS_MAX = 10_000;
+
+/** A cut link needs a moment to close. */
+export const linkedPeers = (node: Node): readonly Did[] =>
+  node.peers().flatMap(({ did }) => (node.cutPeers.includes(did) ? [] : did));
+
+const NOT_RUNNING: Finding = {
+  cause: 'no_link',
+  reason: 'this node is not running, so it sends and receives nothing',
+  here: 'start',
+};
+
+const foreignFinding = (node: Node, foreigner: Foreigner): Finding => ({
+  cause: foreigner.network === undefined ? 'no_link' : 'another_network',
+  reason: foreignLine(foreignView(foreigner, node.network.genesis)),
+  peer: foreigner.did,
+  here: 'peers',
+});
+
+const cutFinding = (node: Node, peers: readonly Did[]): Finding => ({
+  cause: 'no_link',
+  reason: `this node has cut itself off from ${peers.map((did) => nameIn(node, did)).join(', ')}`,
+  peer: peers.length === 1 ? peers[0] : undefined,
+  here: 'fault heal',
+});
+
+/** What keeps this node from peers in general. */
+export const obstaclesOfLinks = (node: Node): readonly Finding[] => {
+  if (node.address === undefined) return [NOT_RUNNING];
+  const known = [
+    ...(node.cutPeers.length > 0 ? [cutFinding(node, node.cutPeers)] : []),
+    ...node.foreigners().map((foreigner) => foreignFinding(node, foreigner)),
+  ];
+  return known.length > 0 || linkedPeers(node).length > 0
+    ? known
+    : [{ cause: 'no_link', reason: 'this node has no link with any peer', here: 'peers' }];
+};
+
+/** `there` is the command with which the peer can look at the same records. */
+export const obstacleOfLink = (node: Node, peer: Did, there: string): Finding | undefined => {
+  if (node.address === undefined) return NOT_RUNNING;
+  if (node.cutPeers.includes(peer)) return cutFinding(node, [peer]);
+  const name = nameIn(node, peer);
+  if (linkedPeers(node).includes(peer)) {
+    if (node.trust(peer).conduct.level !== 'ignored') return undefined;
+    const reason = `this node drops all messages of ${name}, whose node has sent too many bad ones. That ends by itself if no more of them come`;
+    return { cause: 'rate_limit', reason, peer, here: `trust of ${typedName(node, peer)}` };
+  }
+  const foreigner = node.foreigners().find(({ did }) => did === peer);
+  if (foreigner) return foreignFinding(node, foreigner);
+  const reason = `this node has no link with ${name}. It cannot know whether that node is off, out of reach, or linked with others who pass records on`;
+  return { cause: 'no_link', reason, peer, here: 'peers', there };
+};
+
+export const obstacleOfTopic = (node: Node, replica: Replica, peer: Did): Finding | undefined => {
+  const { mayRead, subscription } = replica.at(peer);
+  const { ofPeer, ofSelf } = subscription;
+  const [name, topic] = [nameIn(node, peer), replica.name];
+  if (!mayRead) {
+    return { cause: 'not_permitted', reason: `${name} may not read ${topic}`, here: 'topics' };
+  }
+  if (ofSelf === 'not_permitted') {
+    const reason = `${name} has answered that this node may not read ${topic}`;
+    return { cause: 'not_permitted', reason, there: 'topics' };
+  }
+  if (ofPeer === 'full') {
+    const reason = `this node has refused the subscription of ${name} to ${topic}, because the trust class of ${name} allows no more topics`;
+    return { cause: 'not_subscribed', reason, here: `trust of ${typedName(node, peer)}` };
+  }
+  if (ofSelf === 'full') {
+    const reason = `${name} has refused the subscription to ${topic}, because the trust class of this node there allows no more topics`;
+    return { cause: 'not_subscribed', reason, there: 'trust' };
+  }
+  // A peer that has not answered may not have sent its own subscriptions either.
+  if (ofPeer === 'subscribed' || ofSelf === undefined) return undefined;
+  const fact = `${name} does not subscribe to ${topic}`;
+  return isLedger(topic)
+    ? {
+        cause: 'not_subscribed',
+        reason: `${fact}. This node cannot know whether ${name} has left the currency, or has not learned of it`,
+        there: `currencies follow ${currencyIn(topic)}`,
+      }
+    : { cause: 'not_subscribed', reason: fact, there: 'topics' };
+};
+
+/** The limit that has just held up records on their way to the side that is behind. */
+export const obstacleOfRate = (
+  node: Node,
+  replica: Replica,
+  peer: Did,
+  behind: 'peer' | 'self',
+): Finding | undefined => {
+  const { throttledMsAgo } = replica.at(peer);
+  const isRecent = (throttle: Throttle): boolean =>
+    (throttledMsAgo.get(throttle) ?? Infinity) <= THROTTLED_MS_MAX;
+  const name = nameIn(node, peer);
+  const remedy = 'The records come later, and sooner with a higher trust class';
+  if (isRecent(behind === 'peer' ? 'request_held' : 'delivery_dropped')) {
+    const what = behind === 'peer' ? 'held back requests of' : 'dropped messages with records from';
+    const reason = `this node has just ${what} ${name}, who has reached the limit of the class ${node.trust(peer).trustClass}. ${remedy}`;
+    return { cause: 'rate_limit', reason, here: `trust of ${typedName(node, peer)}` };
+  }
+  if (behind === 'peer' || !isRecent('pull_deferred')) return undefined;
+  const reason = `${name} has just asked this node to wait, because it has reached its limit there. ${remedy}`;
+  return { cause: 'rate_limit', reason, there: 'trust' };
+};

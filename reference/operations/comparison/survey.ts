@@ -1,0 +1,71 @@
+/** A survey: the topics and peers that one `compare` is about, and the findings about all their records. */
+import type { Did, Topic } from '#contracts/identifiers.ts';
+import type { Node } from '#contracts/node.ts';
+import type { Replica } from '#contracts/replicas.ts';
+import { differencesOf, silence, type Pair } from './differences.ts';
+import type { Finding } from './findings.ts';
+import { linkedPeers, obstacleOfLink, obstaclesOfLinks } from './obstacles.ts';
+import { leftCurrencies, stuckIn } from './stuck.ts';
+
+export interface Survey {
+  readonly node: Node;
+  /** The peer and the topic that were asked for, if any. */
+  readonly who: Did | undefined;
+  readonly topic: Topic | undefined;
+  /** The peers that have answered during this comparison. */
+  readonly answered: readonly Did[];
+}
+
+/** The replicas of the topic that was asked for. By default those of the ledgers and of the council. */
+export const replicasIn = ({ node, topic }: Survey): readonly Replica[] =>
+  node
+    .replicas()
+    .filter(({ name, isDurable }) => (topic === undefined ? isDurable : name === topic))
+    .sort((left, right) => (left.name < right.name ? -1 : 1));
+
+/** Unless one peer is asked for, those who may not read a topic have no part in it. */
+export const peersIn = ({ node, who }: Survey, replica: Replica): readonly Did[] =>
+  who ? [who] : linkedPeers(node).filter((peer) => replica.at(peer).mayRead);
+
+export const pairIn = (survey: Survey, replica: Replica, peer: Did, there: string): Pair => {
+  const { node, answered } = survey;
+  return { node, replica, peer, hasAnswered: answered.includes(peer), there };
+};
+
+/** The command with which a peer can look at a topic. The name of a topic is only for its readers. */
+export const compareThere = (replica: Replica | undefined, peer: Did): string =>
+  replica?.at(peer).mayRead ? `compare topic ${replica.name}` : 'compare';
+
+/** The findings about the links with the peers, and about their vectors. */
+export const peerFindings = (survey: Survey): readonly Finding[] => {
+  const { node, who, topic, answered } = survey;
+  const replicas = replicasIn(survey);
+  const findings = (who ? [who] : linkedPeers(node)).flatMap((peer) => {
+    const there = compareThere(topic === undefined ? undefined : replicas[0], peer);
+    const obstacle = obstacleOfLink(node, peer, there);
+    if (obstacle) return [obstacle];
+    const differences = replicas
+      .filter((replica) => who !== undefined || replica.at(peer).mayRead)
+      .flatMap((each) => differencesOf(pairIn(survey, each, peer, compareThere(each, peer))));
+    const isSilent = differences.length === 0 && !answered.includes(peer);
+    return isSilent ? [silence(node, peer, there)] : differences;
+  });
+  const hasGaps = ({ gaps }: Finding): number => Number(gaps !== undefined);
+  return [
+    ...findings.sort((left, right) => hasGaps(right) - hasGaps(left)),
+    ...(who ? [] : obstaclesOfLinks(node)),
+  ];
+};
+
+export const leftIn = ({ node, topic }: Survey): readonly Finding[] =>
+  leftCurrencies(node, topic === undefined ? undefined : [topic]);
+
+/** All findings of a survey. A stuck record that explains a gap is not named again. */
+export const allFindings = (survey: Survey): readonly Finding[] => {
+  const { node, who } = survey;
+  const ofPeers = peerFindings(survey);
+  const stuck = replicasIn(survey)
+    .flatMap((replica) => stuckIn(node, replica, who))
+    .filter(({ reason }) => !ofPeers.some((each) => each.reason === reason));
+  return [...stuck, ...leftIn(survey), ...ofPeers];
+};
