@@ -61,6 +61,7 @@ export interface Replica {
   read(id: RecordId): SignedRecord;
   /** The records that wait for a parent or a certificate. Empty if a learner's gossip cannot list them. */
   waiting(): readonly SignedRecord[];
+  readonly waitingCount: number;
   mayPublish(author: Did): boolean;
   at(peer: Did): PeerReplica;
   /**

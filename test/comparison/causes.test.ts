@@ -8,6 +8,7 @@ import { networkOf } from '#reference/node/genesis.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import { councilRecord } from '#test/support/council-records.ts';
 import { addEur, EUR } from '#test/support/currencies.ts';
+import { createAuthors } from '#test/support/many-authors.ts';
 import { chain, content, inventedId, signerOf, siblings, write } from '#test/support/village.ts';
 import { altering, ANN, BEN, causesOf, CLEO, street, withoutRecords } from './street.ts';
 
@@ -125,6 +126,18 @@ describe('not subscribed', () => {
     expect((await compare(ANN, { entry })).findings).toEqual([]);
   });
 
+  it('is named for a relay, also if the question is about the payee behind it', async () => {
+    const { at, cluster, compare, did, must, pay } = await street('relay');
+    await addEur(cluster);
+    await must(BEN, 'currency.leave', { currency: 'eur' });
+    at(CLEO).cut([did(ANN)]);
+    const entry = await pay(ANN, CLEO, 'eur');
+    expect((await compare(ANN, { entry, peer: 'cleo' })).findings).toMatchObject([
+      { cause: 'no_link', peer: 'cleo' },
+      { cause: 'not_subscribed', peer: 'ben', commandThere: 'npm run node currencies follow eur' },
+    ]);
+  });
+
   it('is named for an entry that is stored, but hidden with its founding currency', async () => {
     const { cluster, compare, must, pay } = await street('hidden');
     await addEur(cluster);
@@ -227,17 +240,27 @@ describe('waiting', () => {
     at(CLEO).cut([did(ANN), did(BEN)]);
     const ids = [await pay(ANN, CLEO), await pay(ANN, CLEO), await pay(ANN, CLEO)];
     await give(CLEO, claims(ANN).slice(1));
-    const parent = ids[0].slice(0, 8);
     expect((await compare(CLEO, { entry: ids[2] })).findings).toMatchObject([
       {
         cause: 'waiting',
         reason: 'ann#3 has arrived, and waits for its ancestor ann#1, which this node lacks',
-        command: `npm run node compare ann entry ${parent} topic ${TOPIC}`,
+        command: `npm run node compare entry "ann#1" topic ${TOPIC}`,
       },
     ]);
-    const next = { peer: 'ann', entry: parent, topic: TOPIC };
+    const next = { entry: 'ann#1', topic: TOPIC };
     expect(causesOf(await compare(CLEO, next))).toEqual(['no_link']);
     expect(causesOf(await compare(CLEO))).toEqual(['waiting', 'no_link']);
+  });
+
+  it('is only counted if the gossip of a learner cannot list the records', async () => {
+    const gossip = (options) => ({ ...referenceLayers.gossip(options), waitingRecords: undefined });
+    const world = await street('unlisted', onlyAt(ANN, { ...referenceLayers, gossip }));
+    const [, second] = chain(signerOf('mallory'), 2, { network: world.cluster.cooperative.id });
+    await world.give(ANN, [asJson(second)]);
+    expect(causesOf(await world.compare(ANN, { entry: second.id }))).toEqual([
+      'unknown',
+      'waiting',
+    ]);
   });
 
   it('names a missing certificate, which the payer cannot see', async () => {
@@ -299,10 +322,12 @@ describe('a rate limit', () => {
       behind: 'peer',
       command: 'npm run node trust of ben',
     });
-    expect((await compare(BEN)).findings.at(-1)).toMatchObject({
+    const { findings } = await compare(BEN);
+    expect(causesOf({ findings })).not.toContain('waiting');
+    expect(findings.at(-1)).toMatchObject({
       cause: 'rate_limit',
       behind: 'self',
-      commandThere: 'npm run node trust',
+      commandThere: 'npm run node trust of ben',
     });
   });
 
@@ -330,6 +355,20 @@ describe('a rate limit', () => {
       { cause: 'unknown', reason: expect.stringContaining('ann has not answered') },
     ]);
   });
+});
+
+it('a digest without room for all authors makes no claim about the others', async () => {
+  const layersOf = (index) => (index === BEN ? altering(withoutRecords) : referenceLayers);
+  const { claims, cluster, compare, give, pay, wait } = await street('partial', { layersOf }, 2);
+  await createAuthors(cluster, 1_030)(ANN, 1_030);
+  await give(BEN, claims(ANN));
+  await wait(30_000);
+  const ofBen = async () => (await compare(ANN)).findings.filter(({ peer }) => peer === 'ben');
+  expect(await ofBen()).toEqual([]);
+  await pay(ANN, BEN);
+  expect(await ofBen()).toMatchObject([
+    { cause: 'unknown', gaps: [], reason: expect.stringContaining('no room for all authors') },
+  ]);
 });
 
 it('equal counters do not hide another branch of a fork', async () => {

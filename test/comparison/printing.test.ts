@@ -51,7 +51,7 @@ it('shows of 200 authors first those who differ, and all of them if asked', asyn
   for (const columns of [80, 40]) {
     const lines = linesOf(comparison, columns);
     expect(lines.join(' ').match(/\.\.\.\w{8} 2/g)).toHaveLength(4);
-    expect(lines).toContain('  200 authors, of whom 2 differ. "all" shows them all.');
+    expect(lines).toContain('  2 of 200 counters differ. Add "all" to see every one.');
     const whole = linesOf(comparison, columns, true).slice(0, -1);
     expect(whole.join(' ').match(/\.\.\.\w{8} \d/g)).toHaveLength(600);
     expect(whole.filter((line) => line.length > columns)).toEqual([]);

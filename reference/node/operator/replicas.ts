@@ -79,6 +79,7 @@ export const createReplicas = (options: ReplicasOptions): NodeReplicas['replicas
       throw new Fault('store_inconsistent', `record ${id} is in the index, but not in the store`);
     },
     waiting: () => gossip.waitingRecords?.() ?? [],
+    waitingCount: gossip.waiting().records,
     mayPublish: (author) => trust.mayPublish(topic, author),
     at: (peer) => peerReplica(gossip.knowledge, topic, peer),
     probe: (id, peers, timeoutMs) => delivery.probe(topic, id, peers, timeoutMs),

@@ -5,10 +5,16 @@ import type { Replica } from '#contracts/replicas.ts';
 import { isLedger } from '#reference/node/topics/policies.ts';
 import { brief } from '../phrases.ts';
 import { notPermitted, whyPeerLacks } from './differences.ts';
-import { labelOf, nameIn, type Finding } from './findings.ts';
+import { isInGap, labelOf, nameIn, type Finding } from './findings.ts';
 import { linkedPeers, obstacleOfLink, obstaclesOfLinks } from './obstacles.ts';
 import type { Found, Sought } from './sought.ts';
-import { leftCurrencies, quarantineFinding, verdictFinding, waitingFinding } from './stuck.ts';
+import {
+  leftCurrencies,
+  quarantineFinding,
+  unlistedWaiting,
+  verdictFinding,
+  waitingFinding,
+} from './stuck.ts';
 import { leftIn, pairIn, peerFindings, peersIn, replicasIn, type Survey } from './survey.ts';
 
 /** How long a peer gets to say whether it holds the entry. */
@@ -21,15 +27,17 @@ export interface Diagnosis {
   readonly findings: readonly Finding[];
 }
 
-/** Unless one peer is asked for, these are the people whom the entry names, and then the linked peers. */
+/** The peer that was asked for, or else the payees. Unless that peer is linked, the peers who could pass it on follow. */
 export const receiversOf = (
   survey: Survey,
   replica: Replica,
-  { body }: SignedRecord,
+  { author, body }: SignedRecord,
 ): readonly Did[] => {
-  const named = !survey.who && 'accounts' in body ? body.accounts : [];
-  const all = new Set([...named.map(({ account }) => account), ...peersIn(survey, replica)]);
-  return [...all].filter((did) => did !== survey.node.did);
+  const { node, who } = survey;
+  if (who && (linkedPeers(node).includes(who) || !replica.at(who).mayRead)) return [who];
+  const named = 'accounts' in body ? body.accounts.map(({ account }) => account) : [];
+  const first = who ? [who] : named.filter((did) => did !== author && did !== node.did);
+  return [...new Set([...first, ...peersIn({ ...survey, who: undefined }, replica)])];
 };
 
 const diagnoseHeld = async (
@@ -79,8 +87,12 @@ const whyIdIsAbsent = (survey: Survey, prefix: string): readonly Finding[] => {
   const isClosed = ({ cause, gaps }: Finding): boolean =>
     !gaps && (cause === 'not_subscribed' || cause === 'not_permitted');
   if (who && topic !== undefined && ofPeers.every(isClosed) && ofPeers.length > 0) return ofPeers;
-  const hints = [...leftIn(survey), ...ofPeers.filter((each) => !isClosed(each))];
-  const reason = `this node has no trace of the entry, and an id does not tell its author${hints.length > 0 ? '. So it cannot know whether one of the next findings is the cause' : ''}`;
+  const hints = [
+    ...replicasIn(survey).flatMap(unlistedWaiting),
+    ...leftIn(survey),
+    ...ofPeers.filter((each) => !isClosed(each)),
+  ];
+  const reason = `this node has not found the entry, and an id does not tell its author${hints.length > 0 ? '. So it cannot know whether one of the next findings is the cause' : ''}`;
   return [{ cause: 'unknown', reason, peer: who, there }, ...hints];
 };
 
@@ -91,10 +103,7 @@ const whyNumberIsAbsent = (survey: Survey, author: Did, sequence: number): reado
   if (first && !replicas.some((each) => each.mayPublish(author))) {
     return [notPermitted(node, first, author)];
   }
-  const isCounted = ({ behind, gaps = [] }: Finding): boolean =>
-    behind === 'self' &&
-    gaps.some((gap) => gap.author === author && gap.from <= sequence && sequence <= gap.to);
-  const counting = peerFindings(survey).filter(isCounted);
+  const counting = peerFindings(survey).filter((each) => isInGap(each, { author, sequence }));
   if (counting.length > 0) return counting;
   const source = who ?? (author === node.did ? undefined : author);
   const obstacles = source

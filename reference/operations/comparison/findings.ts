@@ -33,6 +33,14 @@ export interface Finding {
   readonly gaps?: readonly SequenceRange[] | undefined;
 }
 
+/** Whether a finding says that this node lacks a record. */
+export const isInGap = (
+  { behind, gaps = [] }: Finding,
+  { author, sequence }: Pick<SignedRecord, 'author' | 'sequence'>,
+): boolean =>
+  behind === 'self' &&
+  gaps.some((gap) => gap.author === author && gap.from <= sequence && sequence <= gap.to);
+
 export const nameIn = (node: Node, did: Did): string => nameOf(did, node.network.genesis);
 
 export const currencyIn = (ledger: Topic): string => ledger.slice(ledgerTopic('').length);
@@ -61,7 +69,9 @@ export const findingView = (node: Node, finding: Finding) => {
     peer: peer === undefined ? null : nameIn(node, peer),
     topic,
     behind,
-    gaps: gaps.map(({ author, from, to }) => ({ author: nameIn(node, author), from, to })),
+    gaps: gaps
+      .map(({ author, from, to }) => ({ author: nameIn(node, author), from, to }))
+      .sort((left, right) => (left.author < right.author ? -1 : 1)),
     command: here === undefined ? null : `npm run node ${here}`,
     commandThere: there === undefined ? null : `npm run node ${there}`,
   };

@@ -33,7 +33,7 @@ export const lagSentences = (lags: ReturnType<typeof lagViews>): readonly string
       : `for ${time}, this node has lacked records that ${names} ${peers.length > 1 ? 'claim' : 'claims'} to hold`;
   });
 
-/** The sentences and their command. No lines if there is no lag. */
+/** The lines of `status`. */
 export const lagLines = (lags: ReturnType<typeof lagViews>): readonly string[] =>
   lags.length === 0
     ? []

@@ -8,6 +8,7 @@ import type { Replica, Throttle } from '#contracts/replicas.ts';
 import type { Foreigner } from '#contracts/surroundings.ts';
 import { isLedger } from '#reference/node/topics/policies.ts';
 import { foreignLine, foreignView } from '../network/link-advice.ts';
+import { membersOf, someOf } from '../people.ts';
 import { currencyIn, nameIn, typedName, type Finding } from './findings.ts';
 
 /** A limit that held up records longer ago is no cause. The longest back-off takes half of this time. */
@@ -17,22 +18,30 @@ const THROTTLED_MS_MAX = 10_000;
 export const linkedPeers = (node: Node): readonly Did[] =>
   node.peers().flatMap(({ did }) => (node.cutPeers.includes(did) ? [] : did));
 
+const trustOf = (node: Node, did: Did): string => `trust of ${typedName(node, did)}`;
+
 const NOT_RUNNING: Finding = {
   cause: 'no_link',
   reason: 'this node is not running, so it sends and receives nothing',
   here: 'start',
 };
 
-const foreignFinding = (node: Node, foreigner: Foreigner): Finding => ({
-  cause: foreigner.network === undefined ? 'no_link' : 'another_network',
-  reason: foreignLine(foreignView(foreigner, node.network.genesis)),
-  peer: foreigner.did,
-  here: 'peers',
-});
+/** `peers` has advice only if there is no link at all, or if a dial fails. */
+const adviceOnLinks = (node: Node): string | undefined =>
+  node.peers().length === 0 || node.dials().some(({ peer }) => !peer) ? 'peers' : undefined;
+
+const foreignFinding = (node: Node, foreigner: Foreigner): Finding => {
+  const view = foreignView(foreigner, node.network.genesis);
+  const [reason, peer] = [foreignLine(view), foreigner.did];
+  if (view.network === null) return { cause: 'no_link', reason, peer };
+  const remedy = `. ${view.peer} is a member of this network, and can join it with the same key: see "Two networks" in modules/manual/running.md`;
+  const isMember = membersOf(node).has(peer);
+  return { cause: 'another_network', reason: isMember ? reason + remedy : reason, peer };
+};
 
 const cutFinding = (node: Node, peers: readonly Did[]): Finding => ({
   cause: 'no_link',
-  reason: `this node has cut itself off from ${peers.map((did) => nameIn(node, did)).join(', ')}`,
+  reason: `this node has cut itself off from ${someOf(peers.map((did) => nameIn(node, did)))}`,
   peer: peers.length === 1 ? peers[0] : undefined,
   here: 'fault heal',
 });
@@ -40,13 +49,11 @@ const cutFinding = (node: Node, peers: readonly Did[]): Finding => ({
 /** What keeps this node from peers in general. */
 export const obstaclesOfLinks = (node: Node): readonly Finding[] => {
   if (node.address === undefined) return [NOT_RUNNING];
-  const known = [
-    ...(node.cutPeers.length > 0 ? [cutFinding(node, node.cutPeers)] : []),
-    ...node.foreigners().map((foreigner) => foreignFinding(node, foreigner)),
-  ];
-  return known.length > 0 || linkedPeers(node).length > 0
-    ? known
-    : [{ cause: 'no_link', reason: 'this node has no link with any peer', here: 'peers' }];
+  const foreign = node.foreigners().map((foreigner) => foreignFinding(node, foreigner));
+  if (node.cutPeers.length > 0) return [cutFinding(node, node.cutPeers), ...foreign];
+  if (linkedPeers(node).length > 0) return foreign;
+  const reason = 'this node has no link with any peer';
+  return [{ cause: 'no_link', reason, here: 'peers' }, ...foreign];
 };
 
 /** `there` is the command with which the peer can look at the same records. */
@@ -57,12 +64,12 @@ export const obstacleOfLink = (node: Node, peer: Did, there: string): Finding | 
   if (linkedPeers(node).includes(peer)) {
     if (node.trust(peer).conduct.level !== 'ignored') return undefined;
     const reason = `this node drops all messages of ${name}, whose node has sent too many bad ones. That ends by itself if no more of them come`;
-    return { cause: 'rate_limit', reason, peer, here: `trust of ${typedName(node, peer)}` };
+    return { cause: 'rate_limit', reason, peer, here: trustOf(node, peer) };
   }
   const foreigner = node.foreigners().find(({ did }) => did === peer);
   if (foreigner) return foreignFinding(node, foreigner);
   const reason = `this node has no link with ${name}. It cannot know whether that node is off, out of reach, or linked with others who pass records on`;
-  return { cause: 'no_link', reason, peer, here: 'peers', there };
+  return { cause: 'no_link', reason, peer, here: adviceOnLinks(node), there };
 };
 
 export const obstacleOfTopic = (node: Node, replica: Replica, peer: Did): Finding | undefined => {
@@ -78,15 +85,15 @@ export const obstacleOfTopic = (node: Node, replica: Replica, peer: Did): Findin
   }
   if (ofPeer === 'full') {
     const reason = `this node has refused the subscription of ${name} to ${topic}, because the trust class of ${name} allows no more topics`;
-    return { cause: 'not_subscribed', reason, here: `trust of ${typedName(node, peer)}` };
+    return { cause: 'not_subscribed', reason, here: trustOf(node, peer) };
   }
   if (ofSelf === 'full') {
     const reason = `${name} has refused the subscription to ${topic}, because the trust class of this node there allows no more topics`;
-    return { cause: 'not_subscribed', reason, there: 'trust' };
+    return { cause: 'not_subscribed', reason, there: trustOf(node, node.did) };
   }
   // A peer that has not answered may not have sent its own subscriptions either.
   if (ofPeer === 'subscribed' || ofSelf === undefined) return undefined;
-  const fact = `${name} does not subscribe to ${topic}`;
+  const fact = `${name} does not subscribe to ${topic}, and so passes none of it on`;
   return isLedger(topic)
     ? {
         cause: 'not_subscribed',
@@ -111,9 +118,9 @@ export const obstacleOfRate = (
   if (isRecent(behind === 'peer' ? 'request_held' : 'delivery_dropped')) {
     const what = behind === 'peer' ? 'held back requests of' : 'dropped messages with records from';
     const reason = `this node has just ${what} ${name}, who has reached the limit of the class ${node.trust(peer).trustClass}. ${remedy}`;
-    return { cause: 'rate_limit', reason, here: `trust of ${typedName(node, peer)}` };
+    return { cause: 'rate_limit', reason, here: trustOf(node, peer) };
   }
   if (behind === 'peer' || !isRecent('pull_deferred')) return undefined;
-  const reason = `${name} has just asked this node to wait, because it has reached its limit there. ${remedy}`;
-  return { cause: 'rate_limit', reason, there: 'trust' };
+  const reason = `${name} has just asked this node to wait, because this node has reached its limit there. ${remedy}`;
+  return { cause: 'rate_limit', reason, there: trustOf(node, node.did) };
 };

@@ -20,20 +20,23 @@ export interface Layout {
   readonly columns: number;
 }
 
-/** Words in lines of at most `columns`. A word may have spaces, such as `ann 3,`. */
-const filled = (
-  first: string,
-  words: readonly string[],
-  indent: number,
-  columns: number,
-): string[] => {
-  const lines = [first];
-  for (const word of words) {
-    const longer = `${lines.at(-1)!} ${word}`;
-    if (stringWidth(longer) <= columns) lines[lines.length - 1] = longer;
-    else lines.push(`${' '.repeat(indent)}${word}`);
+const some = (items: readonly string[], { isWhole }: Layout): string =>
+  listed(items, isWhole ? Infinity : ITEMS_MAX);
+
+/** Indented lines of at most `columns`, which end only between items. */
+const filled = (items: readonly string[], columns: number): string[] => {
+  const lines: string[] = [];
+  for (const item of items) {
+    const longer = `${lines.at(-1)} ${item}`;
+    if (lines.length > 0 && stringWidth(longer) <= columns) lines[lines.length - 1] = longer;
+    else lines.push(`    ${item}`);
   }
-  return lines.map((line) => line.trimEnd());
+  return lines;
+};
+
+const padded = (cells: readonly string[]): readonly string[] => {
+  const width = Math.max(...cells.map((cell) => stringWidth(cell)));
+  return cells.map((cell) => cell + ' '.repeat(width - stringWidth(cell)));
 };
 
 const countsOf = ({ clock }: Vector): ReadonlyMap<string, number> =>
@@ -55,43 +58,47 @@ const authorsOf = (vectors: readonly Vector[]): { names: readonly string[]; diff
   };
 };
 
-const vectorLines = ({ topic, opener, vectors }: TopicVectors, layout: Layout): string[] => {
+/** `author` is shown in any case. If one vector does not fit beside its node, all stand below theirs. */
+const vectorLines = (
+  { topic, opener, vectors }: TopicVectors,
+  author: string | undefined,
+  { isWhole, columns }: Layout,
+): string[] => {
   const { names, differing } = authorsOf(vectors);
-  const shown = (layout.isWhole ? names : names.slice(0, ITEMS_MAX)).toSorted();
-  const rows = vectors.map((vector, row) => ({
-    vector,
-    who: row === 0 ? 'this node' : vector.name,
-    age: row === 0 ? 'now' : `${ageText(vector.ageMs)} ago`,
-  }));
-  const padded = (cell: string, cells: readonly string[]): string =>
-    cell + ' '.repeat(Math.max(...cells.map((each) => stringWidth(each))) - stringWidth(cell));
-  const [whos, ages] = [rows.map(({ who }) => who), rows.map(({ age }) => age)];
-  const lines = rows.flatMap(({ vector, who, age }) => {
+  const ranked = names.toSorted(
+    (left, right) => Number(right === author) - Number(left === author),
+  );
+  const shown = (isWhole ? ranked : ranked.slice(0, ITEMS_MAX)).toSorted();
+  const isCut = shown.length < names.length;
+  const nodes = padded(vectors.map(({ name }, row) => (row === 0 ? 'this node' : name)));
+  const ages = padded(
+    vectors.map(({ ageMs }, row) => (row === 0 ? 'now' : `${ageText(ageMs)} ago`)),
+  );
+  const rows = vectors.map((vector, row) => {
     const counts = countsOf(vector);
-    const items = [
-      ...shown.map((name) => `${name} ${counts.get(name) ?? (vector.isPartial ? '?' : 0)}`),
-      ...(shown.length < names.length ? ['...'] : []),
-    ];
-    const words = `{${items.join(',\n')}}`.split('\n');
-    const head = `  ${padded(who, whos)}  ${padded(age, ages)} `;
-    const [beside = '', ...more] = filled(head, words, 4, layout.columns);
-    return more.length === 0
-      ? [beside]
-      : [head.trimEnd(), ...filled('   ', words, 4, layout.columns)];
+    const counters = shown.map(
+      (name) => `${name} ${counts.get(name) ?? (vector.isPartial ? '?' : 0)}`,
+    );
+    const items = `{${[...counters, ...(isCut ? ['...'] : [])].join(',\n')}}`.split('\n');
+    return { head: `  ${nodes[row]}  ${ages[row]}`, items };
   });
-  const hidden = `  ${names.length} authors, of whom ${differing} differ${differing === 1 ? 's' : ''}. "all" shows them all.`;
+  const beside = rows.map(({ head, items }) => `${head}  ${items.join(' ')}`);
   return [
     chalk.bold(opener === null ? topic : `${topic} by ${opener}`),
-    ...lines,
-    ...(shown.length < names.length ? [hidden] : []),
+    ...(beside.every((line) => stringWidth(line) <= columns)
+      ? beside
+      : rows.flatMap(({ head, items }) => [head.trimEnd(), ...filled(items, columns)])),
+    ...(isCut
+      ? [`  ${differing} of ${names.length} counters differ. Add "all" to see every one.`]
+      : []),
   ];
 };
 
 const gapText = ({ author, from, to }: Finding['gaps'][number]): string =>
   from === to ? `${author}#${from}` : `${author}#${from} to #${to}`;
 
-const gapLine = ({ behind, gaps, peer, topic }: Finding, { isWhole }: Layout): string => {
-  const records = listed(gaps.map(gapText), isWhole ? Infinity : ITEMS_MAX);
+const gapLine = ({ behind, gaps, peer, topic }: Finding, layout: Layout): string => {
+  const records = some(gaps.map(gapText), layout);
   return behind === 'peer'
     ? `${peer} lacks ${records} in ${topic}`
     : `this node lacks ${records} in ${topic}, by the vector of ${peer}`;
@@ -112,43 +119,49 @@ const entryLine = (
   layout: Layout,
 ): string => {
   const entry = `${label ?? 'the entry'}${id === null ? '' : ` (${brief(id)})`}`;
-  const others = listed(holders.slice(1), layout.isWhole ? Infinity : ITEMS_MAX);
+  const others = some(holders.slice(1), layout);
   if (holders.length === 0) return `${entry} is not stored on this node`;
   return `${entry} is stored on this node${holders.length > 1 ? `, and has reached ${others}` : ''}`;
 };
 
-/** A topic in which nobody has written needs no lines, unless it is the only one. */
 const isEmpty = ({ vectors }: TopicVectors): boolean =>
   vectors.every(({ clock }) => clock.length === 0);
 
+/** What ends a comparison of all records. */
+const summaryOf = (
+  { topics, findings, unlinked }: Comparison,
+  layout: Layout,
+): readonly string[] => {
+  const peers = topics[0]?.vectors.slice(1).map(({ name }) => name) ?? [];
+  if (peers.length === 0) return findings.length > 0 ? [] : ['no linked peer reads this topic'];
+  const same = `by the latest digests, this node holds the same records as ${some(peers, layout)}`;
+  return [
+    ...(findings.length === 0 ? [same] : []),
+    ...(unlinked.length > 0
+      ? [`not compared, because there is no link: ${some(unlinked, layout)}`]
+      : []),
+  ];
+};
+
 export const comparisonLines = (comparison: Comparison, layout: Layout): readonly string[] => {
-  const { topics, entry, unlinked } = comparison;
+  const { topics, entry } = comparison;
+  const author = entry?.label?.replace(/#\d+$/, '');
   // A finding about a link is the same in each topic.
   const findings = [
     ...new Set(comparison.findings.map((each) => findingLines(each, layout).join('\n'))),
   ];
   const shown = layout.isWhole ? findings : findings.slice(0, ITEMS_MAX);
   const more = findings.length - shown.length;
-  const peers = topics[0]?.vectors.slice(1).map(({ name }) => name) ?? [];
-  const summary =
-    peers.length > 0
-      ? `by these vectors, this node holds the same records as ${listed(peers, ITEMS_MAX)}`
-      : 'no linked peer reads this topic';
   const paragraphs = [
     ...topics
       .filter((each, index) => index === 0 || !isEmpty(each))
-      .map((each) => vectorLines(each, layout).join('\n')),
+      .map((each) => vectorLines(each, author, layout).join('\n')),
     ...(entry ? [entryLine(entry, layout)] : []),
     ...shown,
     ...(more > 0
       ? [`${counted(more, 'more finding', 'more findings')}: add a name, or "all"`]
       : []),
-    ...(findings.length === 0 && !entry ? [summary] : []),
-    ...(unlinked.length > 0 && peers.length > 0 && !entry
-      ? [
-          `not compared, because there is no link: ${listed(unlinked, layout.isWhole ? Infinity : ITEMS_MAX)}`,
-        ]
-      : []),
+    ...(entry ? [] : summaryOf(comparison, layout)),
   ];
   return paragraphs.join('\n\n').split('\n');
 };

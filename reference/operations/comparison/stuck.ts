@@ -1,10 +1,11 @@
 /** Records that have reached this node and are stuck here: they wait, are in quarantine, or are hidden. */
+import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import { ledgerTopic, type Did, type RecordId, type Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import type { QuarantineRecord } from '#contracts/quarantine.ts';
 import { linksOf, type SignedRecord } from '#contracts/records.ts';
 import type { Replica } from '#contracts/replicas.ts';
-import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
+import { counted, quoted } from '#reference/terminal/text.ts';
 import { frozenKeys } from '../credit/forks.ts';
 import { brief, noteOf } from '../phrases.ts';
 import { labelOf, nameIn, typedName, type Finding } from './findings.ts';
@@ -32,15 +33,18 @@ export const waitingFinding = (node: Node, replica: Replica, record: SignedRecor
     const reason = `${begin} the stewards' certificate ${brief(certificate)}, which this node lacks`;
     return { cause: 'waiting', reason, topic, here: `compare topic ${COUNCIL_TOPIC}` };
   }
-  const lacked =
-    parent === previous ? labelOf(node, { author, sequence: sequence - 1 }) : brief(parent);
+  const isPrevious = parent === previous;
+  const lacked = isPrevious ? labelOf(node, { author, sequence: sequence - 1 }) : brief(parent);
+  // A number can be found in the vectors of peers. It must not mean another branch that this node has.
+  const isUnique = isPrevious && (replica.knowledge.clock().get(author) ?? 0) < sequence - 1;
   // An author holds all the records that she names.
-  const source = author === node.did ? '' : ` ${typedName(node, author)}`;
+  const source = author === node.did ? '' : `${typedName(node, author)} `;
+  const question = isUnique ? `entry ${quoted(lacked)}` : `${source}entry ${brief(parent)}`;
   return {
     cause: 'waiting',
     reason: `${begin} its ${waiter === record ? 'parent' : 'ancestor'} ${lacked}, which this node lacks`,
     topic,
-    here: `compare${source} entry ${brief(parent)} topic ${topic}`,
+    here: `compare ${question} topic ${topic}`,
   };
 };
 
@@ -57,7 +61,7 @@ export const verdictFinding = (node: Node, id: RecordId): Finding | undefined =>
   const ofItem = item && `quarantine get ${brief(item.key)}`;
   return {
     cause: status === 'pending' ? 'waiting' : 'in_quarantine',
-    reason: `${labelOf(node, record)} has arrived, but ${noteOf({ status, standing, author, frozen })}`,
+    reason: `${labelOf(node, record)} (${brief(id)}) has arrived, but ${noteOf({ status, standing, author, frozen })}`,
     topic: record.topic,
     here: status === 'accepted' ? 'ledger conflicts' : ofItem,
   };
@@ -69,7 +73,7 @@ export const quarantineFinding = (node: Node, item: QuarantineRecord): Finding =
   const label = labelOf(node, { author, sequence: sequenceOf(item) });
   const sender = peer === null || peer === node.did ? 'a file' : nameIn(node, peer);
   const reason = proven
-    ? `${label} has arrived, but was refused: ${detail}`
+    ? `${label} (${brief(id)}) has arrived, but was refused: ${detail}`
     : `a forged or damaged copy of ${label} has come from ${sender}. It tells nothing about the real entry`;
   return held ?? { cause: 'in_quarantine', reason, topic, here: `quarantine get ${brief(key)}` };
 };
@@ -81,26 +85,36 @@ export const leftCurrencies = (node: Node, topics?: readonly Topic[]): readonly 
     .filter(({ name, isFollowed }) => !isFollowed && (topics?.includes(ledgerTopic(name)) ?? true))
     .map(({ name, shown = name, isFounding }) => ({
       cause: 'not_subscribed',
-      reason: `this node has left ${shown}, so it ${isFounding ? 'hides the' : 'receives no'} entries in that currency`,
+      reason: `this node has left ${shown}, so it ${isFounding ? 'hides the' : 'neither receives nor passes on'} entries in that currency`,
       topic: ledgerTopic(name),
       here: `currencies follow ${name}`,
     }));
 
-/** The oldest waiting record of a topic and its newest item in quarantine. `author` narrows them. */
-export const stuckIn = (node: Node, replica: Replica, author?: Did): readonly Finding[] => {
-  const isMeant = (each: { readonly author: Did }): boolean =>
-    each.author === (author ?? each.author);
-  const waiter = replica.waiting().find(isMeant);
+/** A learner's gossip only counts the records that wait. */
+export const unlistedWaiting = (replica: Replica): readonly Finding[] => {
+  const { name: topic, waitingCount } = replica;
+  if (waitingCount === 0 || replica.waiting().length > 0) return [];
+  const reason = `in ${topic}, the gossip of this node keeps ${counted(waitingCount, 'record', 'records')} waiting, and cannot say which`;
+  return [{ cause: 'waiting', reason, topic }];
+};
+
+/** The oldest of the waiting records that `isMeant` accepts. */
+export const oldestWaiting = (
+  node: Node,
+  replica: Replica,
+  isMeant: (record: SignedRecord) => boolean,
+): readonly Finding[] => {
+  const record = replica.waiting().find(isMeant);
+  return record ? [waitingFinding(node, replica, record)] : unlistedWaiting(replica);
+};
+
+/** The newest item of a topic in quarantine, by any author or by one. */
+export const newestInQuarantine = (node: Node, topic: Topic, author?: Did): readonly Finding[] => {
   const [item, ...older] = node.quarantine
     .list()
-    .filter((each) => each.topic === replica.name && isMeant(each));
-  const newest = item && quarantineFinding(node, item);
-  const more = newest && {
-    ...newest,
-    reason: `${newest.reason}. Older items in quarantine: ${older.length}`,
-    here: 'quarantine list',
-  };
-  return [waiter && waitingFinding(node, replica, waiter), older.length > 0 ? more : newest].filter(
-    (finding) => finding !== undefined,
-  );
+    .filter((each) => each.topic === topic && each.author === (author ?? each.author));
+  if (!item) return [];
+  const newest = quarantineFinding(node, item);
+  const reason = `${newest.reason}. The quarantine has ${counted(older.length, 'older item', 'older items')} too`;
+  return [older.length === 0 ? newest : { ...newest, reason, here: 'quarantine list' }];
 };

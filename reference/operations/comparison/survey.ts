@@ -1,11 +1,12 @@
 /** A survey: the topics and peers that one `compare` is about, and the findings about all their records. */
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
+import type { SignedRecord } from '#contracts/records.ts';
 import type { Replica } from '#contracts/replicas.ts';
 import { differencesOf, silence, type Pair } from './differences.ts';
-import type { Finding } from './findings.ts';
+import { isInGap, type Finding } from './findings.ts';
 import { linkedPeers, obstacleOfLink, obstaclesOfLinks } from './obstacles.ts';
-import { leftCurrencies, stuckIn } from './stuck.ts';
+import { leftCurrencies, newestInQuarantine, oldestWaiting } from './stuck.ts';
 
 export interface Survey {
   readonly node: Node;
@@ -60,12 +61,19 @@ export const peerFindings = (survey: Survey): readonly Finding[] => {
 export const leftIn = ({ node, topic }: Survey): readonly Finding[] =>
   leftCurrencies(node, topic === undefined ? undefined : [topic]);
 
-/** All findings of a survey. A stuck record that explains a gap is not named again. */
+/** All findings of a survey. A record that a gap covers is explained with that gap, and not named again. */
 export const allFindings = (survey: Survey): readonly Finding[] => {
   const { node, who } = survey;
   const ofPeers = peerFindings(survey);
-  const stuck = replicasIn(survey)
-    .flatMap((replica) => stuckIn(node, replica, who))
-    .filter(({ reason }) => !ofPeers.some((each) => each.reason === reason));
-  return [...stuck, ...leftIn(survey), ...ofPeers];
+  const stuck = replicasIn(survey).flatMap((replica) => {
+    const ofTopic = ofPeers.filter(({ topic }) => topic === replica.name);
+    const isMeant = (record: SignedRecord): boolean =>
+      record.author === (who ?? record.author) && !ofTopic.some((each) => isInGap(each, record));
+    return [
+      ...oldestWaiting(node, replica, isMeant),
+      ...newestInQuarantine(node, replica.name, who),
+    ];
+  });
+  const isNew = ({ reason }: Finding): boolean => !ofPeers.some((each) => each.reason === reason);
+  return [...stuck.filter(isNew), ...leftIn(survey), ...ofPeers];
 };

@@ -70,6 +70,9 @@ const printStatus = ({
   ...(search ? [searchLine(search)] : []),
   ...foreignLines(foreign),
   ...unconfirmedLines(unconfirmed),
+  ...(unconfirmed.length > 0 && facts.peers > 0 && lags.length === 0
+    ? ['if that does not help: npm run node compare']
+    : []),
   ...lagLines(lags),
   ...keyWarningLines(keyWarning),
   ...unmovedLines(unmoved),
