@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { lagLines, lagViews } from '#reference/operations/comparison/lags.ts';
+import { attentionOf } from '#reference/operations/overview/attention.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import { altering, ANN, BEN, CLEO, street, withoutRecords } from './street.ts';
 
@@ -24,6 +25,11 @@ it('reports a peer that stays behind on both sides, until it has caught up', asy
   expect(lagLines(lagViews(at(CLEO)))[0]).toMatch(
     /this node has lacked records that ann and ben claim to hold$/,
   );
+  const keys = { forkVotes: [], forks: [], unmoved: [], otherVotes: [] };
+  const calm = { council: at(ANN).council.view(), forked: [], keys, lost: [], warnings: [] };
+  expect(attentionOf(at(ANN), calm)).toEqual([
+    { text: expect.stringMatching(/other records than cleo/), command: 'npm run node compare' },
+  ]);
 
   isDeaf = false;
   await must(CLEO, 'network.compare');

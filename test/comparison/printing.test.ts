@@ -34,7 +34,7 @@ it('shows three vectors by name, and who lacks what', async () => {
   ben        N s ago  {ann 2, ben 1, cleo 1}
   cleo       N s ago  {ann 0, ben 1, cleo 1}
 
-cleo lacks ann#1 to #2 in ledger:hours
+cleo lacks ann#1 to #2 in ledger:hours, by its last report
   unknown: `);
   expect(start(40)).toContain('  cleo       N s ago\n    {ann 0, ben 1, cleo 1}\n');
 });

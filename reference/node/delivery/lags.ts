@@ -2,8 +2,8 @@
  * Lags: finds the linked peers that stay behind this node, and those that it stays behind.
  *
  * Two version vectors differ all the time, because records are on their way and a digest can be a minute old. So a
- * difference is noted as a _goal_: the counters that one side has to reach. It is a lag if the goal is still not reached
- * after `LAG_MS_MIN`. For a peer, only a digest that arrives so late can show that.
+ * difference is noted as a _goal_: the counters that one side has to reach. It is a lag if the goal is still not
+ * reached after `LAG_MS_MIN`. For a peer, only a digest that arrives so late can show that.
  */
 import type { VectorClock } from '#contracts/clock.ts';
 import type { Host } from '#contracts/host.ts';

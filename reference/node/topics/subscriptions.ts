@@ -5,8 +5,8 @@
  * The answer has a status for each topic. A peer is accepted if the topic is open here, if it may read it, and if it
  * has not too many topics for its class. A peer never learns of a topic that it may not read.
  *
- * If a peer had no such topic when this node asked, or has closed it since, and subscribes to it later, it has the topic
- * by then. So this node asks again.
+ * If a peer had no such topic when this node asked, or has closed it since, and subscribes to it later, it has the
+ * topic by then. So this node asks again.
  *
  * Subscriptions are remembered when a session ends, and in snapshots. So a peer that comes back gets news at once. If
  * it does not want a topic any more, it unsubscribes.

@@ -20,7 +20,7 @@ export interface Pair {
 }
 
 /** The records that `leader` counts and `follower` does not. An author who is absent in `follower` has `absent`. */
-export const gapsBetween = (
+const gapsBetween = (
   leader: VectorClock,
   follower: VectorClock,
   absent = 0,
@@ -96,7 +96,7 @@ const whySelfLacks = (pair: Pair, gaps: readonly SequenceRange[]): Finding => {
   );
 };
 
-const unplacedFindings = (pair: Pair): readonly Finding[] => {
+const findingsOf = (pair: Pair): readonly Finding[] => {
   const { node, replica, peer } = pair;
   const { vector } = replica.at(peer);
   if (!vector) return [whyPeerLacks(pair)];
@@ -118,4 +118,4 @@ const unplacedFindings = (pair: Pair): readonly Finding[] => {
 
 /** The findings about one pair. There are none if the vectors show the same records. */
 export const differencesOf = (pair: Pair): readonly Finding[] =>
-  unplacedFindings(pair).map((each) => ({ ...each, peer: pair.peer, topic: pair.replica.name }));
+  findingsOf(pair).map((each) => ({ ...each, peer: pair.peer, topic: pair.replica.name }));

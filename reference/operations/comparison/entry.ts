@@ -27,7 +27,7 @@ export interface Diagnosis {
   readonly findings: readonly Finding[];
 }
 
-/** The peer that was asked for, or else the payees. Unless that peer is linked, the peers who could pass it on follow. */
+/** The peer that was asked for, or else the payees. Unless that peer is linked, the possible relays follow. */
 export const receiversOf = (
   survey: Survey,
   replica: Replica,

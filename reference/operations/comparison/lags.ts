@@ -1,4 +1,4 @@
-/** Lags for `status` and the live page: the linked peers that stay behind this node, or ahead of it. */
+/** Lags for `status`: the linked peers that stay behind this node, or ahead of it. */
 import type { Node } from '#contracts/node.ts';
 import { listed } from '#reference/picture/sentences.ts';
 import { nameIn } from './findings.ts';
@@ -21,7 +21,7 @@ export const lagViews = (node: Node) =>
   }));
 
 /** One sentence for the peers that are behind, and one for those that are ahead. */
-export const lagSentences = (lags: ReturnType<typeof lagViews>): readonly string[] =>
+const lagSentences = (lags: ReturnType<typeof lagViews>): readonly string[] =>
   (['peer', 'self'] as const).flatMap((side) => {
     const some = lags.filter(({ behind }) => behind === side);
     if (some.length === 0) return [];

@@ -30,7 +30,7 @@ import { linkedPeers } from './obstacles.ts';
 import { find, isEntry, readSought, type Found, type Sought } from './sought.ts';
 import { allFindings, peersIn, replicasIn, type Survey } from './survey.ts';
 
-const EXCHANGE_MS = 2_000;
+export const EXCHANGE_MS = 2_000;
 
 const question = z.strictObject({
   peer: person.optional(),

@@ -100,8 +100,8 @@ const gapText = ({ author, from, to }: Finding['gaps'][number]): string =>
 const gapLine = ({ behind, gaps, peer, topic }: Finding, layout: Layout): string => {
   const records = some(gaps.map(gapText), layout);
   return behind === 'peer'
-    ? `${peer} lacks ${records} in ${topic}`
-    : `this node lacks ${records} in ${topic}, by the vector of ${peer}`;
+    ? `${peer} lacks ${records} in ${topic}, by its last report`
+    : `this node lacks ${records} in ${topic}, by the last report of ${peer}`;
 };
 
 const findingLines = (finding: Finding, layout: Layout): string[] => {

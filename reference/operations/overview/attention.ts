@@ -7,7 +7,6 @@ import type { DisputeBody } from '#contracts/records.ts';
 import type { Notice } from '#reference/picture/live/scene.ts';
 import { capital, listed } from '#reference/picture/sentences.ts';
 import { counted } from '#reference/terminal/printable.ts';
-import { lagSentences, lagViews } from '../comparison/lags.ts';
 import { replacedAdvice, type ForkedKey, type ForkState } from '../credit/forks.ts';
 import { stateOf } from '../disputes/state.ts';
 import { newcomerView, openRequestCount, requestsIn, requestsText } from '../joining/requests.ts';
@@ -215,9 +214,13 @@ const foreigners: Check = (node) => {
 };
 
 const lags: Check = (node) => {
-  const views = lagViews(node);
-  const names = views.map(({ peer }) => peer);
-  return lagSentences(views).map((text) => notice(`${capital(text, names)}.`, 'compare'));
+  const peers = node.lags().map(({ peer }) => peer);
+  return peers.length > 0
+    ? notice(
+        `For a while, this node has held other records than ${namesOf(node, peers)}.`,
+        'compare',
+      )
+    : undefined;
 };
 
 const lostLinks: Check = (node, { lost }) =>

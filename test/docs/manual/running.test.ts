@@ -2,7 +2,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { LAG_MS_MIN } from '#reference/node/delivery/lags.ts';
 import { CLOCKS_DIFFER_MS_MAX } from '#reference/node/peers/clocks.ts';
+import { EXCHANGE_MS } from '#reference/operations/comparison/method.ts';
 import { RESTARTS } from '#reference/operations/daemon/components.ts';
 import { CERTIFICATE_MS_MAX } from '#reference/host/transport/webtransport/certificate.ts';
 import { WEBTRANSPORT_SETTINGS } from '#reference/host/transport/webtransport/settings.ts';
@@ -21,6 +23,8 @@ it.each([
   `valid for ${CERTIFICATE_MS_MAX / DAY_MS} days`,
   `renews it ${WEBTRANSPORT_SETTINGS.renewBeforeMs / DAY_MS} days before`,
   `clocks by more than ${CLOCKS_DIFFER_MS_MAX / MINUTE_MS} minutes`,
+  `exchanges records for up to ${EXCHANGE_MS / 1_000} s`,
+  `a difference that has lasted ${LAG_MS_MIN / 1_000} s`,
 ])('says "%s"', (words) => {
   expect(page).toContain(words);
 });
