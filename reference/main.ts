@@ -32,7 +32,7 @@ const commands: { readonly [name: string]: (typed: readonly string[]) => Promise
     return { run: demo, flags: flagsOf(typed, optionSpec) };
   },
   async node(typed) {
-    const { node, nodeFlags } = await import('./commands/node.ts');
+    const { node, nodeFlags } = await import('./commands/node/node.ts');
     return { run: node, flags: await nodeFlags(typed) };
   },
   async sim(typed) {

@@ -7,7 +7,7 @@
 import chalk from 'chalk';
 import type { Place } from '#checkpoint';
 import { agree, balancesOf, pad, pay } from '#reference/commands/local-cluster.ts';
-import { CHANGES_WAITING_MAX } from '#reference/operations/serving/changes.ts';
+import { CHANGES_WAITING_MAX } from '#reference/daemon/serving/changes.ts';
 import { counted } from '#reference/terminal/text.ts';
 import { connecting, LayerFault, starting, type Cast, type Story } from '../harness/graft/story.ts';
 import { askTap, waitForTap } from '../harness/graft/tap.ts';

@@ -3,7 +3,7 @@
  * `stall` and `resume` the handler waits, so the mailbox fills up on a computer of any speed.
  */
 import type { CreateMailbox } from '#contracts/mailbox.ts';
-import { CHANGES_WAITING_MAX } from '#reference/operations/serving/changes.ts';
+import { CHANGES_WAITING_MAX } from '#reference/daemon/serving/changes.ts';
 import type { Tap } from '../harness/graft/tap.ts';
 
 /** Numbers of messages. */

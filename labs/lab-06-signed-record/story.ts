@@ -10,7 +10,7 @@ import type { Hello } from '#contracts/messages.ts';
 import type { Draft } from '#contracts/records.ts';
 import { agree, pad } from '#reference/commands/local-cluster.ts';
 import type { Actor } from '#reference/commands/node-process.ts';
-import { readIdentity } from '#reference/operations/home/key-and-genesis.ts';
+import { readIdentity } from '#reference/daemon/home/key-and-genesis.ts';
 import { createChain, offer, payment } from '../harness/graft/entries.ts';
 import { connecting, LayerFault, starting, type Cast, type Story } from '../harness/graft/story.ts';
 import { askTap, waitForTap } from '../harness/graft/tap.ts';

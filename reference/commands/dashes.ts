@@ -78,8 +78,8 @@ export const vocabularies = async (): Promise<readonly OptionSpec[]> => {
     import('./demo.ts'),
     import('./sim/words.ts'),
     import('./swarm/swarm.ts'),
-    import('./node.ts'),
-    import('#reference/operations/plumbing/commands.ts'),
+    import('./node/node.ts'),
+    import('./node/plumbing/commands.ts'),
   ]);
   const ofNode = Object.values(subcommands).map(async ({ words, moreWords }) => ({
     ...words,

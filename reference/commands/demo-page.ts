@@ -9,15 +9,10 @@ import { randomBytes } from 'node:crypto';
 import * as z from 'zod';
 import { Fault } from '#contracts/faults.ts';
 import type { Json } from '#contracts/identifiers.ts';
-import {
-  callNode,
-  readControl,
-  sceneOf,
-  type Control,
-} from '#reference/operations/serving/client.ts';
-import { jsonRoute, startGuarded } from '#reference/operations/serving/guard.ts';
-import { servePage } from '#reference/operations/serving/page/page.ts';
-import { wishShape } from '#reference/operations/serving/scenes.ts';
+import { callNode, readControl, sceneOf, type Control } from '#reference/daemon/serving/client.ts';
+import { jsonRoute, startGuarded } from '#reference/daemon/serving/guard.ts';
+import { servePage } from '#reference/daemon/serving/page/page.ts';
+import { wishShape } from '#reference/daemon/serving/scenes.ts';
 import type { Act, Acted, Scene, Wish } from '#reference/picture/live/scene.ts';
 import type { Actor } from './node-process.ts';
 

@@ -6,13 +6,13 @@ import { copyFile } from 'node:fs/promises';
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
 import type { Json } from '#contracts/identifiers.ts';
+import { foundNetwork } from '#reference/daemon/founding/found.ts';
+import { publicKeyOf, writeNetwork } from '#reference/daemon/home/key-and-genesis.ts';
+import type { TransportKind } from '#reference/daemon/transports.ts';
 import { loadLevel } from '#reference/host/level-store.ts';
 import { quicProblem } from '#reference/host/transport/quic/native.ts';
-import type { TransportKind } from '#reference/operations/daemon/transports.ts';
 import { nodeName } from './node-name.ts';
 import { within, type Actor } from './node-process.ts';
-import { foundNetwork } from '#reference/operations/home/found.ts';
-import { publicKeyOf, writeNetwork } from '#reference/operations/home/key-and-genesis.ts';
 import { table } from '../terminal/text.ts';
 
 /** Longest time to agree over loopback, with a mile to spare: the measured one is below a second. */

@@ -4,17 +4,17 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { Fault } from '#contracts/faults.ts';
 import type { Did, Json } from '#contracts/identifiers.ts';
+import { homeAt, type Home } from '#reference/daemon/home/home.ts';
+import { ensureIdentity } from '#reference/daemon/home/key-and-genesis.ts';
 import {
   callNode,
   readControl,
   watchNode,
   type Control,
-} from '#reference/operations/serving/client.ts';
+} from '#reference/daemon/serving/client.ts';
+import { TRANSPORT_NAMES, type TransportKind } from '#reference/daemon/transports.ts';
 import type { ParamsOf, ResultOf } from '#reference/operations/methods.ts';
 import { wordsToRun } from '#start/built.mjs';
-import { TRANSPORT_NAMES, type TransportKind } from '#reference/operations/daemon/transports.ts';
-import { homeAt, type Home } from '#reference/operations/home/home.ts';
-import { ensureIdentity } from '#reference/operations/home/key-and-genesis.ts';
 
 /** Lines of a process's own log that are kept to be shown when it fails. */
 const LOG_LINES_MAX = 12;

@@ -1,6 +1,6 @@
 /**
  * What an operator types to solve a problem. Some refusals and warnings of the node end with such advice. The node
- * knows no command line, so the program that makes it passes these (`operations/command-lines.ts`).
+ * knows no command line, so the program that makes it passes these (`operations/shared/command-lines.ts`).
  */
 import type { Topic } from '#contracts/identifiers.ts';
 

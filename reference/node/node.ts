@@ -6,7 +6,7 @@
  *
  * One payment, from `npm run node pay` on Bob's node to a balance on Alice's:
  *
- *   operations/payments/pay-command.ts  parses the command, and sends it to Bob's running node
+ *   commands/node/payments/             parses the command, and sends it to Bob's running node
  *   operations/payments/pay.ts          turns names and amounts into DIDs and minor units, and calls `pay`
  *   api.ts                              shows which part serves `pay`, and each other member of a node
  *   authoring/statements.ts             chooses what to sign, and the topic

@@ -12,7 +12,7 @@ import type { NodeSettings } from '#contracts/settings.ts';
 import type { CoordinationState, SnapshotStore } from '#contracts/snapshot.ts';
 import type { Telemetry } from '#contracts/telemetry.ts';
 import { createNode } from '#reference/node/node.ts';
-import { commandLines } from '#reference/operations/command-lines.ts';
+import { commandLines } from '#reference/operations/shared/command-lines.ts';
 import type { Observed } from './checkers.ts';
 import { createDisk, type Disk } from './disk.ts';
 import { CURRENCY } from './founding.ts';

@@ -1,8 +1,8 @@
 /** A data directory of the first member whose store has many entries, for benchmarks. */
 import type { Json } from '#contracts/identifiers.ts';
 import { BATCH_MAX } from '#contracts/messages.ts';
+import type { Home } from '#reference/daemon/home/home.ts';
 import { openAcknowledged } from '#reference/host/acknowledged-file.ts';
-import type { Home } from '#reference/operations/home/home.ts';
 import { TOPIC, entriesOf, type Cooperative } from '#test/support/cooperative.ts';
 import { openNode } from '#test/support/rig.ts';
 import { makeHome } from './running-node.ts';

@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
-import { LIST_PAYMENTS_MAX } from '#reference/operations/limits.ts';
+import { LIST_PAYMENTS_MAX } from '#reference/operations/shared/limits.ts';
 import { wordsToRun } from '#start/built.mjs';
 import { foundCooperative } from '#test/support/cooperative.ts';
 import { withFolder } from '#test/support/rig.ts';

@@ -1,8 +1,8 @@
 /** The baseline of a node's durable writes: a bare LevelDB and a bare `acknowledged.json`, which get the same writes. */
 import { mkdir } from 'node:fs/promises';
 import type { DurableStore, Write } from '#contracts/host.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
 import { openAcknowledged } from '#reference/host/acknowledged-file.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
 import { commitDurably, openStore } from '#test/support/rig.ts';
 
 export interface Mirror {

@@ -1,19 +1,19 @@
 /** Nodes for benchmarks: the daemon that `start` runs, in this process, with default settings and without mDNS. */
 import { mkdir } from 'node:fs/promises';
+import { createPrinter } from '#reference/commands/node/serving/printing.ts';
 import { readSettings } from '#reference/config.ts';
-import { createKeyFile } from '#reference/host/key-file.ts';
-import { referenceLayers } from '#reference/layers/layers.ts';
 import {
   openOffline,
   startDaemon,
   type Daemon,
   type DaemonOptions,
-} from '#reference/operations/daemon/daemon.ts';
-import { homeAt, type Home } from '#reference/operations/home/home.ts';
-import { writeNetwork } from '#reference/operations/home/key-and-genesis.ts';
-import { eventView } from '#reference/operations/serving/events.ts';
-import { newsOf } from '#reference/operations/serving/news.ts';
-import { createPrinter } from '#reference/operations/serving/printing.ts';
+} from '#reference/daemon/daemon.ts';
+import { homeAt, type Home } from '#reference/daemon/home/home.ts';
+import { writeNetwork } from '#reference/daemon/home/key-and-genesis.ts';
+import { newsOf } from '#reference/daemon/serving/news.ts';
+import { createKeyFile } from '#reference/host/key-file.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
+import { eventView } from '#reference/operations/events.ts';
 import type { Cooperative } from '#test/support/cooperative.ts';
 import { sink } from './measure.ts';
 

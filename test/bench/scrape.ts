@@ -1,6 +1,6 @@
 /** What a running node says of itself at `/metrics`: the very numbers that an operator has. */
-import { readControl, readMetrics, type Control } from '#reference/operations/serving/client.ts';
 import type { Actor } from '#reference/commands/node-process.ts';
+import { readControl, readMetrics, type Control } from '#reference/daemon/serving/client.ts';
 
 /** Sums of all values of a metric's label, by the name of the metric. */
 export type Sample = ReadonlyMap<string, number>;

@@ -5,8 +5,8 @@
  * control server takes an operator's changes one at a time, each until it is durable: that measures a disk.
  */
 import type { Node } from '#contracts/node.ts';
-import { runDaemon } from '#reference/operations/daemon/daemon.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
+import { runDaemon } from '#reference/daemon/daemon.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
 import { CURRENCY } from '#test/support/cooperative.ts';
 import { formatEvents, optionsOf } from './running-node.ts';
 import { BEGIN } from './soak.ts';

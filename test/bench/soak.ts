@@ -11,7 +11,7 @@
 import { join } from 'node:path';
 import { createActor, type Actor } from '#reference/commands/node-process.ts';
 import { foundTogether, introduce } from '#reference/commands/local-cluster.ts';
-import type { Control } from '#reference/operations/serving/client.ts';
+import type { Control } from '#reference/daemon/serving/client.ts';
 import { median, slopeOf } from './measure.ts';
 import type { Bench, BenchOptions, Figure } from './report.ts';
 import { withFolder } from '#test/support/rig.ts';

@@ -1,6 +1,6 @@
 /** The process that `start` measures: `node FOLDER` starts a node there, `read FOLDER` only reads. */
 import { existsSync, readFileSync } from 'node:fs';
-import { homeAt } from '#reference/operations/home/home.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
 import { CURRENCY } from '#test/support/cooperative.ts';
 import { sink, timedAsync } from './measure.ts';
 import { openStore } from '#test/support/rig.ts';

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createActor, NODE_ALONE, type Actor } from '#reference/commands/node-process.ts';
 import { startDemoPage, type Controls, type DemoPage } from '#reference/commands/demo-page.ts';
 import { foundTogether, introduce } from '#reference/commands/local-cluster.ts';
-import { pageOf, readControl, sceneOf } from '#reference/operations/serving/client.ts';
+import { pageOf, readControl, sceneOf } from '#reference/daemon/serving/client.ts';
 import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
 import { cleanUp, temporary, until } from '#test/support/command.ts';
 import { playPartition, showing, textsOf } from '#test/support/live-page.ts';

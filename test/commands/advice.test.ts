@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readRequest } from '#labs/harness/commands/request.ts';
-import { subcommands } from '#reference/commands/node.ts';
+import { subcommands } from '#reference/commands/node/node.ts';
 import { historySpec, ledgersSpec, optionSpec as simWords } from '#reference/commands/sim/words.ts';
 import { optionSpec as swarmWords } from '#reference/commands/swarm/swarm.ts';
 import { withDataWords } from '#reference/terminal/commands-here.ts';
@@ -18,7 +18,14 @@ const exampleOf = (expression: string): string => {
 };
 
 /** The code of the commands, without comments. */
-const code = ['reference/commands', 'reference/host', 'reference/operations', 'labs/harness']
+const code = [
+  'reference/commands',
+  'reference/daemon',
+  'reference/host',
+  'reference/operations',
+  'reference/terminal',
+  'labs/harness',
+]
   .flatMap((folder) =>
     readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.ts'))

@@ -1,7 +1,7 @@
 /** The order in which an import offers the lines of a file. */
 import { expect, it } from 'vitest';
 import type { RecordId } from '#contracts/identifiers.ts';
-import { causesFirst, type Line } from '#reference/operations/books/causes-first.ts';
+import { causesFirst, type Line } from '#reference/commands/node/books/causes-first.ts';
 import { createRandom } from '#reference/sim/random.ts';
 
 const LINES = 6_000;

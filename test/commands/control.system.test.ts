@@ -7,21 +7,21 @@ import { request as httpRequest, type IncomingHttpHeaders } from 'node:http';
 import { connect, type Socket } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Json } from '#contracts/identifiers.ts';
-import { openOffline } from '#reference/operations/daemon/daemon.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers/layers.ts';
-import { refused } from '#contracts/outcome.ts';
-import type { Node, NodeEvent } from '#contracts/node.ts';
-import { create } from '#reference/layers/mailbox/mailbox.ts';
-import { callNode, readStore, watchNode } from '#reference/operations/serving/client.ts';
+import { openOffline } from '#reference/daemon/daemon.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
+import { CHANGES_WAITING_MAX, createChanges } from '#reference/daemon/serving/changes.ts';
+import { callNode, readStore, watchNode } from '#reference/daemon/serving/client.ts';
 import {
   BODY_BYTES_MAX,
   startControl,
   type ControlServer,
-} from '#reference/operations/serving/control.ts';
-import { CHANGES_WAITING_MAX, createChanges } from '#reference/operations/serving/changes.ts';
-import { BATCH_REQUESTS_MAX } from '#reference/operations/serving/json-rpc.ts';
+} from '#reference/daemon/serving/control.ts';
+import { BATCH_REQUESTS_MAX } from '#reference/daemon/serving/json-rpc.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
+import { refused } from '#contracts/outcome.ts';
+import type { Node, NodeEvent } from '#contracts/node.ts';
+import { create } from '#reference/layers/mailbox/mailbox.ts';
 import { methodNamed, methods } from '#reference/operations/methods.ts';
 import { countBeats } from '#test/support/beats.ts';
 import { cleanUp, inProcess, temporary, until, within } from '#test/support/command.ts';

@@ -2,9 +2,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startDaemon, type Daemon } from '#reference/operations/daemon/daemon.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
 import { readSettings } from '#reference/config.ts';
+import { startDaemon, type Daemon } from '#reference/daemon/daemon.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { cleanUp, inProcess, refusal, resultOf, temporary, until } from '#test/support/command.ts';
 

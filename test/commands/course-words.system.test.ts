@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { optionSpec } from '#labs/harness/commands/grammar.ts';
 import { COMMANDS } from '#labs/harness/course/folder.ts';
-import { sceneOf } from '#reference/operations/serving/client.ts';
+import { sceneOf } from '#reference/daemon/serving/client.ts';
 import { cleanUp, launch, until, within, type Started } from '#test/support/command.ts';
 import { KIT, installedCourse, textsIn } from '#test/support/installed.ts';
 

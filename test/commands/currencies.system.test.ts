@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { eventLine, eventView } from '#reference/operations/serving/events.ts';
+import { eventLine, eventView } from '#reference/operations/events.ts';
 import { cleanUp, inProcess, inProcessOf, resultOf, temporary } from '#test/support/command.ts';
 import { decideAlone, eurFor } from '#test/support/currencies.ts';
 import { FIRST_RELEASE } from '#test/support/released.ts';

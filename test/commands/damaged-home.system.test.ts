@@ -5,8 +5,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { homeAt } from '#reference/operations/home/home.ts';
-import { readControl, sceneOf } from '#reference/operations/serving/client.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
+import { readControl, sceneOf } from '#reference/daemon/serving/client.ts';
 import { startHere } from '#test/docs/manual/worked.ts';
 import { inProcess, refusal } from '#test/support/command.ts';
 import { changeBytes, paidHome } from './damaged-home.ts';

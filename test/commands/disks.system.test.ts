@@ -4,9 +4,9 @@ import { mkdirSync, readdirSync, rmSync, statfsSync, truncateSync, writeFileSync
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { readSettings } from '#reference/config.ts';
+import { startDaemon } from '#reference/daemon/daemon.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
-import { startDaemon } from '#reference/operations/daemon/daemon.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
 import { cleanUp, inProcess, refusal, temporary } from '#test/support/command.ts';
 
 /** The files of a home, without the one that hides it from git. */

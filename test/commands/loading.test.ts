@@ -32,8 +32,8 @@ const loadedBy = async (contents: string): Promise<readonly string[]> => {
 };
 
 it('the node command loads neither zod nor a layer until a subcommand needs them', async () => {
-  const loaded = await loadedBy(`import './reference/commands/node.ts';`);
-  expect(loaded).toContain('reference/operations/payments/balances-command.ts');
+  const loaded = await loadedBy(`import './reference/commands/node/node.ts';`);
+  expect(loaded).toContain('reference/commands/node/payments/balances-command.ts');
   const heavy =
     /^zod$|^classic-level$|^@|^reference\/(config|node|layers\/(layers|content|council|gossip|ledger|quarantine|snapshot|trust))\b/;
   expect(loaded.filter((file) => heavy.test(file))).toEqual([]);

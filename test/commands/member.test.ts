@@ -1,14 +1,14 @@
 /** What a node gives the page of its member: her account, reviews, payments and statements. The nodes are simulated. */
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Node } from '#contracts/node.ts';
+import { createAccount } from '#reference/daemon/serving/account.ts';
+import { createChanges } from '#reference/daemon/serving/changes.ts';
+import { statementOf } from '#reference/daemon/serving/download.ts';
+import { createOrders } from '#reference/daemon/serving/orders.ts';
+import type { Order } from '#reference/daemon/serving/page/messages.ts';
 import { create as createMailbox } from '#reference/layers/mailbox/mailbox.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { runMethod } from '#reference/operations/methods.ts';
-import { createAccount } from '#reference/operations/serving/account.ts';
-import { createChanges } from '#reference/operations/serving/changes.ts';
-import { statementOf } from '#reference/operations/serving/download.ts';
-import { createOrders } from '#reference/operations/serving/orders.ts';
-import type { Order } from '#reference/operations/serving/page/messages.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import { allAgree, answerOf, nodeOf, run, runUntil } from '#test/support/clusters.ts';
 import { lines } from '#test/support/histories.ts';

@@ -2,9 +2,9 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { spellFounding } from '#reference/daemon/founding/spell-founding.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
 import { cleanUp, inProcess, refusal, resultOf, temporary } from '#test/support/command.ts';
-import { spellFounding } from '#reference/operations/council/founding.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 
 const [anna, jorg, eve, tom] = [temporary(), temporary(), temporary(), temporary()];

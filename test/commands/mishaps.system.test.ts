@@ -5,8 +5,8 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { isSilent } from '#reference/daemon/serving/silence.ts';
 import { createHome } from '#reference/library/node.ts';
-import { isSilent } from '#reference/operations/serving/silence.ts';
 import {
   cleanUp,
   inProcess,

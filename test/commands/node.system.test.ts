@@ -23,7 +23,7 @@ import { text as textOf } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Did } from '#contracts/identifiers.ts';
 import type { EntryLine } from '#contracts/records.ts';
-import { contentLayer, publicKeyOf } from '#reference/operations/home/key-and-genesis.ts';
+import { contentLayer, publicKeyOf } from '#reference/daemon/home/key-and-genesis.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { readNetwork } from '#reference/node/genesis.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';

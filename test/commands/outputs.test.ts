@@ -8,7 +8,7 @@ it('no other source file writes files, except where the kit chooses folder and n
   const writers = [
     /^reference\/host\/(output-file|acknowledged-file|key-file|reseal|snapshot-file|store-folder|host)\.ts$/,
     // The data directory. A backup calls the guard, and then writes a stream.
-    /^reference\/operations\/(backup\/(backup|restore)|daemon\/(components|transports)|home\/(home|key-and-genesis|start-file))\.ts$/,
+    /^reference\/daemon\/(backup\/(backup|restore)|components|transports|home\/(home|key-and-genesis|start-file))\.ts$/,
     // Temporary folders, and `.state/`.
     /^reference\/commands\/local-cluster\.ts$/,
     /^labs\/harness\/(class\/cohort\/unpack|class\/submissions\/(clone|take-files)|graft\/(graft|cluster\/server)|matrix\/subjects|play\/opening)\.ts$/,

@@ -1,6 +1,6 @@
 /** The live page as a document; `test/browser/page.system.test.ts` has it in a browser. */
 import { describe, expect, it } from 'vitest';
-import { livePage } from '#reference/operations/serving/page/page.ts';
+import { livePage } from '#reference/daemon/serving/page/page.ts';
 
 describe('the document', () => {
   it('has a nonce of its own each time, on its script and style, and takes nothing from elsewhere', async () => {

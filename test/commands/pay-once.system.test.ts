@@ -2,8 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { ask as askNode } from '#reference/operations/ask.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
+import { ask as askNode } from '#reference/daemon/ask.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
 import {
   cleanUp,
   inProcess,

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { readList, type Listed } from '#reference/operations/payments/list/read.ts';
+import { readList, type Listed } from '#reference/commands/node/payments/list/read.ts';
 import { cleanUp, temporary } from '#test/support/command.ts';
 
 afterAll(cleanUp);

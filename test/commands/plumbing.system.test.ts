@@ -4,11 +4,11 @@
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Did, Json, Topic } from '#contracts/identifiers.ts';
+import { plumbing } from '#reference/commands/node/plumbing/commands.ts';
+import { plumbs } from '#reference/commands/node/plumbing/layers.ts';
+import { foundNetwork } from '#reference/daemon/founding/found.ts';
+import { contentLayer, publicKeyOf } from '#reference/daemon/home/key-and-genesis.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
-import { foundNetwork } from '#reference/operations/home/found.ts';
-import { contentLayer, publicKeyOf } from '#reference/operations/home/key-and-genesis.ts';
-import { plumbing } from '#reference/operations/plumbing/commands.ts';
-import { plumbs } from '#reference/operations/plumbing/layers.ts';
 import { networkOf } from '#reference/node/genesis.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { cleanUp, refusal, run, start, within, type Started } from '#test/support/command.ts';

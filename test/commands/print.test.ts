@@ -1,7 +1,7 @@
 /** Tables as a terminal shows them. */
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { peopleTable } from '#reference/operations/people-table.ts';
+import { peopleTable } from '#reference/commands/node/people-table.ts';
 import { explained, fittedMessage } from '#reference/terminal/fitted.ts';
 import { allPrintable, table } from '#reference/terminal/text.ts';
 import { commandsHere, asWritten } from '#reference/terminal/commands-here.ts';

@@ -1,7 +1,7 @@
 /** A passphrase that is asked for at a terminal, which a stream plays here. */
 import { PassThrough } from 'node:stream';
 import { afterEach, expect, it, vi } from 'vitest';
-import { askSecret } from '#reference/operations/home/prompt.ts';
+import { askSecret } from '#reference/daemon/home/prompt.ts';
 
 afterEach(() => vi.restoreAllMocks());
 

@@ -8,7 +8,7 @@ import { createHash } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ledgerTopic, type Json } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
-import { contentLayer, publicKeyOf } from '#reference/operations/home/key-and-genesis.ts';
+import { contentLayer, publicKeyOf } from '#reference/daemon/home/key-and-genesis.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { readNetwork } from '#reference/node/genesis.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';

@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import { asJson } from '#contracts/records.ts';
-import { createKeyWarnings } from '#reference/operations/credit/warnings.ts';
+import { createKeyWarnings } from '#reference/commands/node/daemon/key-warnings.ts';
+import { createAccount } from '#reference/daemon/serving/account.ts';
 import { runMethod } from '#reference/operations/methods.ts';
-import { createAccount } from '#reference/operations/serving/account.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import { answerOf, nodeOf, run } from '#test/support/clusters.ts';
 import { addEur, EUR } from '#test/support/currencies.ts';

@@ -10,15 +10,15 @@ import {
 } from 'node:fs';
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { isReserved } from '#contracts/topics.ts';
-import { startDaemon, type Daemon } from '#reference/operations/daemon/daemon.ts';
-import { foundNetwork } from '#reference/operations/home/found.ts';
-import { homeAt, type Home } from '#reference/operations/home/home.ts';
+import { readSettings } from '#reference/config.ts';
+import { startDaemon, type Daemon } from '#reference/daemon/daemon.ts';
+import { foundNetwork } from '#reference/daemon/founding/found.ts';
+import { homeAt, type Home } from '#reference/daemon/home/home.ts';
 import {
   ensureIdentity,
   publicKeyOf,
   writeNetwork,
-} from '#reference/operations/home/key-and-genesis.ts';
-import { readSettings } from '#reference/config.ts';
+} from '#reference/daemon/home/key-and-genesis.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { createFormat } from '#reference/layers/snapshot/snapshot.ts';
 import { cleanUp, inProcess, refusal, resultOf, temporary } from '#test/support/command.ts';

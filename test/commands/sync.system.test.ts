@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
+import type { Home } from '#reference/daemon/home/home.ts';
 import { startNode, type NodeOptions } from '#reference/library/node.ts';
-import type { Home } from '#reference/operations/home/home.ts';
 import { inProcess, resultOf, run, until } from '#test/support/command.ts';
 import { DEADLINE_MS } from '#test/support/deadline.ts';
 import { foundLane } from '#test/support/lane.ts';

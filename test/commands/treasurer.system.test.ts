@@ -6,14 +6,14 @@ import { copyFileSync, lstatSync, readFileSync, symlinkSync, writeFileSync } fro
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ask as askNode } from '#reference/operations/ask.ts';
-import { foundNetwork } from '#reference/operations/home/found.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
+import { ask as askNode } from '#reference/daemon/ask.ts';
+import { foundNetwork } from '#reference/daemon/founding/found.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
 import {
   ensureIdentity,
   publicKeyOf,
   writeNetwork,
-} from '#reference/operations/home/key-and-genesis.ts';
+} from '#reference/daemon/home/key-and-genesis.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import {
   cleanUp,

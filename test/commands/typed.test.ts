@@ -3,11 +3,11 @@ import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, test, vi } from 'vitest';
 import type { Did } from '#contracts/identifiers.ts';
-import { foundNetwork } from '#reference/operations/home/found.ts';
-import { publicKeyOf } from '#reference/operations/home/key-and-genesis.ts';
-import { resolvePerson } from '#reference/operations/resolve-person.ts';
+import { foundNetwork } from '#reference/daemon/founding/found.ts';
+import { publicKeyOf } from '#reference/daemon/home/key-and-genesis.ts';
 import { encodeDid } from '#reference/layers/records/did.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
+import { resolvePerson } from '#reference/operations/shared/resolve-person.ts';
 import { cleanUp, inProcess, refusal, resultOf, temporary } from '#test/support/command.ts';
 import { similarTo } from '#test/support/similar-did.ts';
 

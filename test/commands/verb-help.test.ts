@@ -1,7 +1,7 @@
 /** `help` after the verb of a subcommand explains that verb. */
 import { expect, it } from 'vitest';
-import { helpOfVerb } from '#reference/commands/help.ts';
-import { council } from '#reference/operations/council/commands.ts';
+import { council } from '#reference/commands/node/council/commands.ts';
+import { helpOfVerb } from '#reference/commands/node/help.ts';
 import { inProcess } from '#test/support/command.ts';
 
 it.each([

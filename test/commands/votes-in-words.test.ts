@@ -1,9 +1,9 @@
 /** A proposal says in names and amounts what it does, and the ledger then does what it said. */
 import { describe, expect, it } from 'vitest';
+import { newsOf } from '#reference/daemon/serving/news.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { createCalls } from '#reference/operations/council/calls.ts';
 import { gist } from '#reference/operations/council/gist.ts';
-import { newsOf } from '#reference/operations/serving/news.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import { answerOf } from '#test/support/clusters.ts';
 import { village } from './keys-village.ts';

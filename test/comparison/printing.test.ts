@@ -1,9 +1,9 @@
 /** What `compare` and `status` print, with few authors and with many, in a wide terminal and a narrow one. */
 import { stripVTControlCharacters } from 'node:util';
 import { expect, it } from 'vitest';
+import { comparisonLines } from '#reference/commands/node/comparison/printing.ts';
+import { counterLines } from '#reference/commands/node/network/counters.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
-import { comparisonLines } from '#reference/operations/comparison/printing.ts';
-import { counterLines } from '#reference/operations/network/counters.ts';
 import { createAuthors } from '#test/support/many-authors.ts';
 import { altering, ANN, BEN, CLEO, street, withoutRecords } from './street.ts';
 

@@ -4,8 +4,8 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { afterAll, expect, it } from 'vitest';
-import { fromBase32, toBase32 } from '#reference/operations/joining/base32.ts';
-import { decodeInvitation, looksLikeInvitation } from '#reference/operations/joining/invitation.ts';
+import { fromBase32, toBase32 } from '#reference/daemon/joining/base32.ts';
+import { decodeInvitation, looksLikeInvitation } from '#reference/daemon/joining/invitation.ts';
 import { cleanUp, inProcess, refusal, resultOf, temporary } from '#test/support/command.ts';
 
 afterAll(cleanUp);

@@ -4,9 +4,9 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
+import type { Home } from '#reference/daemon/home/home.ts';
+import { ADDRESSES_MAX, withAddresses } from '#reference/daemon/home/start-file.ts';
 import { startNode } from '#reference/library/node.ts';
-import type { Home } from '#reference/operations/home/home.ts';
-import { ADDRESSES_MAX, withAddresses } from '#reference/operations/home/start-file.ts';
 import {
   cleanUp,
   inProcess,

@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { REQUESTS_MAX, WAITING_TOPIC } from '#contracts/joining.ts';
 import { asJson } from '#contracts/records.ts';
+import { waitingLines } from '#reference/commands/node/joining/lines.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { fingerprintOf } from '#reference/operations/joining/fingerprint.ts';
-import { waitingLines } from '#reference/operations/joining/lines.ts';
 import { requestToJoin } from '#reference/operations/joining/requests.ts';
 import { keyWith, waitingList } from '#reference/operations/joining/waiting.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';

@@ -1,8 +1,8 @@
 /** `npm run lab capstone stay`: the nodes can be used after the report, and leave neither a process nor a file. */
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { homeAt } from '#reference/operations/home/home.ts';
-import { callNode, readControl } from '#reference/operations/serving/client.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
+import { callNode, readControl } from '#reference/daemon/serving/client.ts';
 import { expectNothingLeft, play } from '#test/network/demo.ts';
 import { browserMissing, openPage } from '#test/support/browser.ts';
 import { cleanUp, ROOT, run, within } from '#test/support/command.ts';

@@ -1,6 +1,8 @@
 import { existsSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
+import { homeAt } from '#reference/daemon/home/home.ts';
+import { callNode, readControl } from '#reference/daemon/serving/client.ts';
 import { openStore } from '#reference/host/level-store.ts';
 import {
   createReader,
@@ -15,8 +17,6 @@ import {
   type NodeOptions,
   type RunningNode,
 } from '#reference/library/node.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
-import { callNode, readControl } from '#reference/operations/serving/client.ts';
 import { inProcess, resultOf, temporary } from '#test/support/command.ts';
 import { spoil } from './spoil.ts';
 

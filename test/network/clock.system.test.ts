@@ -6,11 +6,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { Did, Topic } from '#contracts/identifiers.ts';
-import { startDaemon } from '#reference/operations/daemon/daemon.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
 import { readSettings } from '#reference/config.ts';
+import { startDaemon } from '#reference/daemon/daemon.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
+import { callNode, readControl } from '#reference/daemon/serving/client.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
-import { callNode, readControl } from '#reference/operations/serving/client.ts';
 import { cleanUp, inProcess, launch, MAIN, ROOT, temporary, until } from '#test/support/command.ts';
 
 const closers: (() => Promise<unknown>)[] = [];

@@ -2,9 +2,9 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, expect, it } from 'vitest';
-import { isBlockedPort } from '#reference/operations/serving/blocked-ports.ts';
-import { callNode, readMetrics, watchNode } from '#reference/operations/serving/client.ts';
-import { startGuarded } from '#reference/operations/serving/guard.ts';
+import { isBlockedPort } from '#reference/daemon/serving/blocked-ports.ts';
+import { callNode, readMetrics, watchNode } from '#reference/daemon/serving/client.ts';
+import { startGuarded } from '#reference/daemon/serving/guard.ts';
 
 const TOKEN = 't'.repeat(43);
 const closing: (() => unknown)[] = [];

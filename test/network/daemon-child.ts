@@ -1,7 +1,7 @@
 /** A process that runs a daemon, stops it, and says what is still open: for daemon.system.test.ts. */
-import { startDaemon } from '#reference/operations/daemon/daemon.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
 import { readSettings } from '#reference/config.ts';
+import { startDaemon } from '#reference/daemon/daemon.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 
 /** What holds the loop until it is closed. A request ends by itself: the loader of modules has some under way. */

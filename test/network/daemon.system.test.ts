@@ -8,20 +8,16 @@ import { Server } from 'node:net';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { DialResult } from '#contracts/transport.ts';
 import { readSettings } from '#reference/config.ts';
-import {
-  openOffline,
-  startDaemon,
-  type DaemonOptions,
-} from '#reference/operations/daemon/daemon.ts';
-import { foundNetwork } from '#reference/operations/home/found.ts';
-import { homeAt, type Home } from '#reference/operations/home/home.ts';
+import { openOffline, startDaemon, type DaemonOptions } from '#reference/daemon/daemon.ts';
+import { foundNetwork } from '#reference/daemon/founding/found.ts';
+import { homeAt, type Home } from '#reference/daemon/home/home.ts';
 import {
   ensureIdentity,
   publicKeyOf,
   writeNetwork,
-} from '#reference/operations/home/key-and-genesis.ts';
+} from '#reference/daemon/home/key-and-genesis.ts';
+import { callNode, readControl } from '#reference/daemon/serving/client.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
-import { callNode, readControl } from '#reference/operations/serving/client.ts';
 import { encodeDid } from '#reference/layers/records/did.ts';
 import { createQuicTransport } from '#reference/host/transport/quic/quic.ts';
 import { wordsToRun } from '#start/built.mjs';

@@ -1,6 +1,6 @@
 /** `npm run demo` with its words, and as far as Ctrl-C lets it: it leaves neither a process nor a file. */
 import { describe, expect, it } from 'vitest';
-import { sceneOf } from '#reference/operations/serving/client.ts';
+import { sceneOf } from '#reference/daemon/serving/client.ts';
 import { run, until, within } from '#test/support/command.ts';
 import { DIRECT, expectNothingLeft, NPM, play } from './demo.ts';
 

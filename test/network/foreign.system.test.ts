@@ -5,16 +5,16 @@ import { afterAll, describe, expect, it } from 'vitest';
 import type { NodeEvent } from '#contracts/node.ts';
 import type { Foreigner } from '#contracts/surroundings.ts';
 import { readSettings } from '#reference/config.ts';
-import { referenceLayers } from '#reference/layers/layers.ts';
-import { startDaemon, type Daemon } from '#reference/operations/daemon/daemon.ts';
-import { TRANSPORTS, type TransportKind } from '#reference/operations/daemon/transports.ts';
-import { foundNetwork } from '#reference/operations/home/found.ts';
-import { homeAt, type Home } from '#reference/operations/home/home.ts';
+import { startDaemon, type Daemon } from '#reference/daemon/daemon.ts';
+import { foundNetwork } from '#reference/daemon/founding/found.ts';
+import { homeAt, type Home } from '#reference/daemon/home/home.ts';
 import {
   ensureIdentity,
   publicKeyOf,
   writeNetwork,
-} from '#reference/operations/home/key-and-genesis.ts';
+} from '#reference/daemon/home/key-and-genesis.ts';
+import { TRANSPORTS, type TransportKind } from '#reference/daemon/transports.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import {
   cleanUp,
   inProcess,

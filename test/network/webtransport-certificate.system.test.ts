@@ -4,8 +4,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { openTransport } from '#reference/operations/daemon/transports.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
+import { openTransport } from '#reference/daemon/transports.ts';
 import { makeCertificate } from '#reference/host/transport/webtransport/certificate.ts';
 import { until } from './quic-pair.ts';
 import { cleanUp, cleanups } from './webtransport-pair.ts';

@@ -7,15 +7,15 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import { readSettings } from '#reference/config.ts';
-import { startDaemon, type Daemon } from '#reference/operations/daemon/daemon.ts';
-import { foundNetwork } from '#reference/operations/home/found.ts';
-import { homeAt, type Home } from '#reference/operations/home/home.ts';
+import { startDaemon, type Daemon } from '#reference/daemon/daemon.ts';
+import { foundNetwork } from '#reference/daemon/founding/found.ts';
+import { homeAt, type Home } from '#reference/daemon/home/home.ts';
 import {
   ensureIdentity,
   publicKeyOf,
   writeNetwork,
-} from '#reference/operations/home/key-and-genesis.ts';
-import { checkPeers } from '#reference/operations/daemon/transports.ts';
+} from '#reference/daemon/home/key-and-genesis.ts';
+import { checkPeers } from '#reference/daemon/transports.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { cleanUp, temporary, until } from '#test/support/command.ts';
 

@@ -1,4 +1,4 @@
-/** The core knows no command line: the node is given those that it recommends (`operations/command-lines.ts`). */
+/** The core knows no command line: the node is given those that it recommends (`operations/shared/command-lines.ts`). */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import type { Node } from '#contracts/node.ts';
 import { asJson } from '#contracts/records.ts';
+import { newsOf } from '#reference/daemon/serving/news.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
-import { newsOf } from '#reference/operations/serving/news.ts';
 import { CURRENCY, TOPIC } from '#reference/sim/cluster.ts';
 import { answerOf, nodeOf, recordsOf, run, startCluster } from '#test/support/clusters.ts';
 

@@ -1,8 +1,8 @@
 /** What `start` and `watch` print for people. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { createPrinter } from '#reference/commands/node/serving/printing.ts';
+import type { EventView } from '#reference/operations/events.ts';
 import { reachableAt } from '#reference/operations/network/reachable.ts';
-import type { EventView } from '#reference/operations/serving/events.ts';
-import { createPrinter } from '#reference/operations/serving/printing.ts';
 
 const linked = { event: 'connected', peer: 'cy' } as const;
 const lost = { event: 'disconnected', peer: 'cy' } as const;

@@ -9,7 +9,7 @@ import {
   isPrivate,
   READERS_MAX,
 } from '#contracts/topics.ts';
-import { printTopics } from '#reference/operations/topics/commands.ts';
+import { printTopics } from '#reference/commands/node/topics.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { createRegistry } from '#reference/node/topics/private/registry.ts';
 import { createRules, type Rule } from '#reference/node/topics/private/rule.ts';

@@ -10,10 +10,10 @@ import { createHost } from '#reference/host/host.ts';
 import { createSignatureThreads } from '#reference/host/signature-threads.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { createNode } from '#reference/node/node.ts';
-import { commandLines } from '#reference/operations/command-lines.ts';
 import { PREFETCH_MIN } from '#reference/layers/records/prefetch.ts';
 import { create } from '#reference/layers/records/records.ts';
 import { recordText } from '#reference/layers/records/signature.ts';
+import { commandLines } from '#reference/operations/shared/command-lines.ts';
 import { foundCooperative, signEntries, TOPIC } from '#test/support/cooperative.ts';
 import { noTransport, openStore, withFolder } from '#test/support/rig.ts';
 

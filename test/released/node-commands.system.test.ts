@@ -5,8 +5,8 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { currentName } from '#reference/operations/shared/old-names.ts';
 import type { OptionSpec } from '#reference/terminal/words.ts';
-import { currentName } from '#reference/operations/old-names.ts';
 import { inProcessOf, resultOf, temporary, until, type Ran } from '#test/support/command.ts';
 import {
   ownedHome,

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
-import type { Daemon } from '#reference/operations/daemon/daemon.ts';
+import type { Daemon } from '#reference/daemon/daemon.ts';
 import { cleanUp, inProcess, inProcessOf, resultOf, temporary } from '#test/support/command.ts';
 import {
   ask,

@@ -5,10 +5,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { openOffline } from '#reference/daemon/daemon.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
+import { readStartFile } from '#reference/daemon/home/start-file.ts';
 import { openStore } from '#reference/host/level-store.ts';
-import { openOffline } from '#reference/operations/daemon/daemon.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
-import { readStartFile } from '#reference/operations/home/start-file.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { inProcess, resultOf, temporary } from '#test/support/command.ts';
 import { releasedHomes, runIn, stoppedAtMs, today } from '#test/support/released-commands.ts';

@@ -6,6 +6,8 @@ import { describe, expect, test } from 'vitest';
 import type { Certificate, CertificateFile, Decision } from '#contracts/certificates.ts';
 import type { Json, RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
+import { verifyCertificates } from '#reference/commands/node/council/certificate-file.ts';
+import type { MethodAnswer } from '#reference/operations/shared/method.ts';
 import type { Cluster, NodePlace } from '#reference/sim/cluster.ts';
 import {
   allAgree,
@@ -19,9 +21,7 @@ import {
   startCluster,
 } from '#test/support/clusters.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
-import { verifyCertificates } from '#reference/operations/council/certificate-file.ts';
 import { runMethod } from '#reference/operations/methods.ts';
-import type { MethodAnswer } from '#reference/operations/method.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import { createLiar } from '#test/support/liar.ts';
 import { startDirect, startMixed } from '#test/support/mixed.ts';

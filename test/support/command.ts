@@ -12,8 +12,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, vi } from 'vitest';
+import { node } from '#reference/commands/node/node.ts';
 import { reportFailure } from '#reference/terminal/exit.ts';
-import { node } from '#reference/commands/node.ts';
 import { cleanups } from './cleanups.ts';
 import { DEADLINE_MS } from './deadline.ts';
 

@@ -2,11 +2,11 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
+import { node, subcommands } from '#reference/commands/node/node.ts';
+import { plumbing } from '#reference/commands/node/plumbing/commands.ts';
+import { startDaemon, type Daemon } from '#reference/daemon/daemon.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
 import { EXIT, reportFailure } from '#reference/terminal/exit.ts';
-import { startDaemon, type Daemon } from '#reference/operations/daemon/daemon.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
-import { node, subcommands } from '#reference/commands/node.ts';
-import { plumbing } from '#reference/operations/plumbing/commands.ts';
 import { readSettings } from '#reference/config.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { unpack } from '#test/released/archive.ts';

@@ -13,8 +13,8 @@ import { openStore } from '#reference/host/level-store.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import type { Node } from '#contracts/node.ts';
 import { createNode } from '#reference/node/node.ts';
-import { commandLines } from '#reference/operations/command-lines.ts';
 import type { NodeOptions } from '#reference/node/options.ts';
+import { commandLines } from '#reference/operations/shared/command-lines.ts';
 import type { Cooperative } from './cooperative.ts';
 
 /** Runs `work` with a fresh folder and removes it afterwards, however that went. */

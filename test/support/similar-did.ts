@@ -1,5 +1,5 @@
 /** Another key whose DID differs in the last characters only, as after a typing mistake. */
-import { isPossibleKey } from '#reference/operations/accounts.ts';
+import { isPossibleKey } from '#reference/operations/shared/accounts.ts';
 
 const LETTERS = 'abcdefghijkmnopqrstuvwxyz'.split('');
 

@@ -9,9 +9,9 @@ import { join } from 'node:path';
 import { ledgerTopic } from '#contracts/identifiers.ts';
 import { Fault } from '#contracts/faults.ts';
 import type { Node } from '#contracts/node.ts';
-import { openOffline } from '#reference/operations/daemon/daemon.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
 import { readSettings } from '#reference/config.ts';
+import { openOffline } from '#reference/daemon/daemon.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 
 const [home = '', backup = '', file = '', first, step] = process.argv.slice(2);

@@ -1,6 +1,6 @@
 /** Stewards in the simulator, asked as their commands ask them. */
 import type { Json } from '#contracts/identifiers.ts';
-import { printStatus } from '#reference/operations/council/status-lines.ts';
+import { printStatus } from '#reference/commands/node/council/status-lines.ts';
 import { runMethod, type ResultOf } from '#reference/operations/methods.ts';
 import type { Cluster } from '#reference/sim/cluster.ts';
 import { answerOf, nodeOf, run, startCluster } from './clusters.ts';

@@ -1,13 +1,13 @@
 /** The directories of alice and bob, who are the two members of one network. */
 import { copyFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { foundNetwork } from '#reference/operations/home/found.ts';
-import { homeAt, type Home } from '#reference/operations/home/home.ts';
+import { foundNetwork } from '#reference/daemon/founding/found.ts';
+import { homeAt, type Home } from '#reference/daemon/home/home.ts';
 import {
   ensureIdentity,
   publicKeyOf,
   writeNetwork,
-} from '#reference/operations/home/key-and-genesis.ts';
+} from '#reference/daemon/home/key-and-genesis.ts';
 import { temporary } from './command.ts';
 
 export const twoHomes = async (): Promise<readonly [alice: Home, bob: Home]> => {

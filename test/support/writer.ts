@@ -9,9 +9,9 @@
 import { writeSync } from 'node:fs';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { homeAt } from '#reference/operations/home/home.ts';
-import { openOffline } from '#reference/operations/daemon/daemon.ts';
 import { readSettings } from '#reference/config.ts';
+import { openOffline } from '#reference/daemon/daemon.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 
 const STDOUT = 1;

@@ -5,8 +5,8 @@
 import type { Did } from '../../../reference/contracts/identifiers.ts';
 import { readSettings } from '../../../reference/config.ts';
 import { referenceLayers } from '../../../reference/layers/layers.ts';
-import { formatAmount, parseAmount } from '../../../reference/operations/amounts.ts';
 import { createOverview } from '../../../reference/operations/overview/overview.ts';
+import { formatAmount, parseAmount } from '../../../reference/operations/shared/amounts.ts';
 import type { Act, Acted, Scene } from '../../../reference/picture/live/scene.ts';
 import { createCluster, CURRENCY, TOPIC } from '../../../reference/sim/cluster.ts';
 

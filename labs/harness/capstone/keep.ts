@@ -1,7 +1,7 @@
 /** The command that leads from a passed capstone to a node that the learner keeps. */
 import { existsSync } from 'node:fs';
 import type { Lab } from '#labs/catalog.ts';
-import type { Home } from '#reference/operations/home/home.ts';
+import type { Home } from '#reference/daemon/home/home.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import { objectionTo } from '../graft/layer-labs.ts';
 

@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';

@@ -1,9 +1,9 @@
 /** `npm run node start with mine`: a real node, in a real home, with the layers that a learner wrote. */
 import { Fault } from '#contracts/faults.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
-import { runNode } from '#reference/operations/daemon/commands.ts';
-import type { Home } from '#reference/operations/home/home.ts';
-import { acknowledgedCount } from '#reference/operations/home/lost-key.ts';
+import { runNode } from '#reference/commands/node/daemon/commands.ts';
+import type { Home } from '#reference/daemon/home/home.ts';
+import { acknowledgedCount } from '#reference/daemon/home/lost-key.ts';
 import { dataWords } from '#reference/operations/network/link-advice.ts';
 import { advisingWith } from '#reference/terminal/commands-here.ts';
 import { reportFailure } from '#reference/terminal/exit.ts';

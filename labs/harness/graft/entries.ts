@@ -2,9 +2,9 @@
 import type { NetworkId, RecordId } from '#contracts/identifiers.ts';
 import type { EntryBody, EntryLine, SignedRecord } from '#contracts/records.ts';
 import type { Actor } from '#reference/commands/node-process.ts';
+import { readIdentity } from '#reference/daemon/home/key-and-genesis.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import { create as createRecords } from '#reference/layers/records/records.ts';
-import { readIdentity } from '#reference/operations/home/key-and-genesis.ts';
 import type { Cast } from './story.ts';
 
 export const LEDGER_TOPIC = 'ledger:hours';

@@ -17,7 +17,7 @@ import {
   type Actor,
   type Program,
 } from '#reference/commands/node-process.ts';
-import type { TransportKind } from '#reference/operations/daemon/transports.ts';
+import type { TransportKind } from '#reference/daemon/transports.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import {
   chooseTransport,

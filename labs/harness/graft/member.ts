@@ -4,9 +4,9 @@
  */
 import { readFileSync } from 'node:fs';
 import type { NodeLayers } from '#contracts/layers.ts';
-import { startDaemon, untilStopped } from '#reference/operations/daemon/daemon.ts';
-import type { TransportKind } from '#reference/operations/daemon/transports.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
+import { startDaemon, untilStopped } from '#reference/daemon/daemon.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
+import type { TransportKind } from '#reference/daemon/transports.ts';
 import { readWords, type OptionSpec } from '#reference/terminal/words.ts';
 import { readSettings } from '#reference/config.ts';
 import { referenceLayers, reportOn } from '#reference/layers/layers.ts';

@@ -16,7 +16,7 @@ import {
   pay,
   type LocalCluster,
 } from '#reference/commands/local-cluster.ts';
-import type { TransportKind } from '#reference/operations/daemon/transports.ts';
+import type { TransportKind } from '#reference/daemon/transports.ts';
 import type { Tap } from './tap.ts';
 
 export interface Cast extends LocalCluster {

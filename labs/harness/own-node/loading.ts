@@ -11,8 +11,8 @@
 import type { Parts } from '#checkpoint';
 import type { CreateLedger } from '#contracts/ledger.ts';
 import type { Rule } from '#given/lab-09-merge-quarantine';
+import type { OwnNode } from '#reference/commands/node/daemon/commands.ts';
 import { reportOn } from '#reference/layers/layers.ts';
-import type { OwnNode } from '#reference/operations/daemon/commands.ts';
 import { printError, printWarning } from '#reference/terminal/print.ts';
 import { watched, type Watch } from '../graft/guard.ts';
 import { partsOf, startWatchdog } from '../graft/guarding.ts';

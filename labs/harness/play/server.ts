@@ -13,8 +13,8 @@
 import { randomBytes } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
 import { Fault } from '#contracts/faults.ts';
-import { readBody, reply, type Route, startGuarded } from '#reference/operations/serving/guard.ts';
-import { servedPage } from '#reference/operations/serving/page/page.ts';
+import { readBody, reply, type Route, startGuarded } from '#reference/daemon/serving/guard.ts';
+import { servedPage } from '#reference/daemon/serving/page/page.ts';
 import type { PageBundle } from '#reference/picture/document.ts';
 import { createLatest, REPLACED } from './latest.ts';
 import type { Beginning, PlayWorld } from './world.ts';

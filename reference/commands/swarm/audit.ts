@@ -1,10 +1,10 @@
 /** Two forms of `npm run swarm`: `audit` writes the proof of one agent's state, and `check` checks such a proof. */
 import { createReadStream } from 'node:fs';
 import { Fault, messageOf } from '#contracts/faults.ts';
-import { readAll } from '#reference/operations/read-input.ts';
 import { openAudit, PROOF_BYTES_MAX, proveReport, type Report } from '#reference/swarm/audit.ts';
 import { aggregatorOf, verifierOf } from '#reference/swarm/engines/keys.ts';
 import { fromHex, isHash, toHex } from '#reference/layers/swarm/hash.ts';
+import { readAll } from '#reference/terminal/read-input.ts';
 import { giveReason, printJson, wantsJson } from '../../terminal/envelope.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { printError, printLine } from '../../terminal/print.ts';

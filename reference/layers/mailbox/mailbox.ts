@@ -3,7 +3,7 @@
  * runs the handler and the timers.
  *
  * The node uses mailboxes where a fast producer meets a slow consumer: for the operator's changes, and for the events
- * of each watcher (operations/). Gossip messages do not pass through one. They are handled synchronously, so only bytes
+ * of each watcher (daemon/). Gossip messages do not pass through one. They are handled synchronously, so only bytes
  * on a connection and commits to the disk can pile up, and both are bounded already. A queue would add a turn of the
  * event loop to every hop, and one more place where the order can differ from run to run.
  */

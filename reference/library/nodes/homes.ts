@@ -5,17 +5,17 @@
 import { readFile } from 'node:fs/promises';
 import { Fault } from '#contracts/faults.ts';
 import type { Did } from '#contracts/identifiers.ts';
-import { isPlainKey } from '#reference/host/key-file.ts';
-import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
-import { transportOf } from '#reference/operations/daemon/transports.ts';
-import { homeAt, type Home as HomeFiles } from '#reference/operations/home/home.ts';
-import { init } from '#reference/operations/home/membership.ts';
+import { init } from '#reference/daemon/founding/membership.ts';
+import { homeAt, type Home as HomeFiles } from '#reference/daemon/home/home.ts';
 import {
   ensureIdentity,
   parseNetwork,
   writeNetwork,
-} from '#reference/operations/home/key-and-genesis.ts';
-import { readSource } from '#reference/operations/joining/source.ts';
+} from '#reference/daemon/home/key-and-genesis.ts';
+import { readSource } from '#reference/daemon/joining/source.ts';
+import { transportOf } from '#reference/daemon/transports.ts';
+import { isPlainKey } from '#reference/host/key-file.ts';
+import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { quoted } from '#reference/terminal/quoted.ts';
 import { copyJson } from '../copy.ts';
 import { withNodeErrors } from './errors.ts';

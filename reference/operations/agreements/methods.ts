@@ -11,13 +11,13 @@ import type { Node } from '#contracts/node.ts';
 import { refused, type Outcome } from '#contracts/outcome.ts';
 import { MEMO_BYTES_MAX, netsOf, type EntryLine } from '#contracts/records.ts';
 import { currencyNamed } from '#reference/layers/shared/names/currency.ts';
+import { formatAmount, parseAmount } from '../shared/amounts.ts';
+import { peopleIn, change, currencyOf, method, ok, who } from '../shared/method.ts';
+import { nameOf } from '../shared/people.ts';
+import type { PersonStatus } from '../shared/resolve-person.ts';
 import { memoOf, ownCapability, readAgreement, stateOf } from './agreements.ts';
-import { formatAmount, parseAmount } from '../amounts.ts';
 import { keyWarningOf } from '../credit/forks.ts';
 import { explainRefusal } from '../credit/refusals.ts';
-import { nameOf } from '../people.ts';
-import { peopleIn, change, currencyOf, method, ok, who } from '../method.ts';
-import type { PersonStatus } from '../resolve-person.ts';
 
 const document: z.ZodType<Json, Json> = z.json();
 /** What people type for one argument. */

@@ -17,8 +17,8 @@ import {
   none,
   ok,
   type InCurrency,
-} from '../method.ts';
-import { nameOf } from '../people.ts';
+} from '../shared/method.ts';
+import { nameOf } from '../shared/people.ts';
 import { claimedBy, topicsOfBooks, type Claimed } from './claims.ts';
 
 /** The topics of one currency; of all where none was asked for. */

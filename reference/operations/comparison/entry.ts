@@ -3,7 +3,7 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import type { Replica } from '#contracts/replicas.ts';
 import { isLedger } from '#reference/node/topics/policies.ts';
-import { brief } from '../phrases.ts';
+import { brief } from '../shared/phrases.ts';
 import { notPermitted, whyPeerLacks } from './differences.ts';
 import { isInGap, labelOf, nameIn, type Finding } from './findings.ts';
 import { linkedPeers, obstacleOfLink, obstaclesOfLinks } from './obstacles.ts';

@@ -5,7 +5,7 @@ import type { Node } from '#contracts/node.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import { capital } from '#reference/terminal/words.ts';
-import { nameOf } from '../people.ts';
+import { nameOf } from '../shared/people.ts';
 
 export type Cause =
   | 'no_link'

@@ -5,8 +5,8 @@ import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import type { QuarantineRecord } from '#contracts/quarantine.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import type { Replica } from '#contracts/replicas.ts';
-import { onlyOne } from '../entries.ts';
-import { who } from '../method.ts';
+import { onlyOne } from '../shared/entries.ts';
+import { who } from '../shared/method.ts';
 import { sequenceOf } from './stuck.ts';
 
 /** The beginning of an id, or the place of a record in its author's chain. */

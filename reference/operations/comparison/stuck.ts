@@ -7,7 +7,7 @@ import { linksOf, type SignedRecord } from '#contracts/records.ts';
 import type { Replica } from '#contracts/replicas.ts';
 import { counted, quoted } from '#reference/terminal/text.ts';
 import { frozenKeys } from '../credit/forks.ts';
-import { brief, noteOf } from '../phrases.ts';
+import { brief, noteOf } from '../shared/phrases.ts';
 import { labelOf, nameIn, typedName, type Finding } from './findings.ts';
 
 /** The waiting record at the bottom of those for which `record` waits, and the parent that it lacks, if any. */

@@ -3,8 +3,8 @@ import type { OpenProposal } from '#contracts/certificates.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
-import { nameOf } from '../people.ts';
-import { short } from '../phrases.ts';
+import { nameOf } from '../shared/people.ts';
+import { short } from '../shared/phrases.ts';
 import { gist } from './gist.ts';
 import { leftToPerson, splitBy } from './votes.ts';
 

@@ -4,8 +4,8 @@ import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { currencyNamed, currencyOfText } from '#reference/layers/shared/names/currency.ts';
-import { formatAmount } from '../amounts.ts';
-import { ok } from '../method.ts';
+import { formatAmount } from '../shared/amounts.ts';
+import { ok } from '../shared/method.ts';
 import { creditOf, limits } from './grants.ts';
 import { announce } from './notices.ts';
 

@@ -14,10 +14,10 @@ import type { DisputeBody } from '#contracts/records.ts';
 import { NO_DISPUTE } from '#reference/layers/council/notices.ts';
 import { movesBalance } from '#reference/layers/council/replacements.ts';
 import { counted } from '#reference/terminal/printable.ts';
-import { formatAmount } from '../amounts.ts';
 import { choicesIn } from '../credit/branches.ts';
 import { NO_END } from '../credit/leases.ts';
-import { nameOf } from '../people.ts';
+import { formatAmount } from '../shared/amounts.ts';
+import { nameOf } from '../shared/people.ts';
 import { creditWords, noticeGist } from './notices.ts';
 
 /** Names of people. */

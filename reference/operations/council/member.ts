@@ -4,8 +4,8 @@ import type { Node } from '#contracts/node.ts';
 import { refused, type Outcome } from '#contracts/outcome.ts';
 import { isFingerprint, PLACEHOLDER } from '../joining/fingerprint.ts';
 import { keyWith } from '../joining/waiting.ts';
-import { peopleIn, who } from '../method.ts';
-import type { PersonStatus } from '../resolve-person.ts';
+import { peopleIn, who } from '../shared/method.ts';
+import type { PersonStatus } from '../shared/resolve-person.ts';
 
 /** As `who`, and also the fingerprint of a key that waits. */
 export const keyOf = (node: Node, typed: string, isMeant = false): Outcome<Did, PersonStatus> => {

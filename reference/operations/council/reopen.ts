@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
-import { ok } from '../method.ts';
+import { ok } from '../shared/method.ts';
 import { named } from './gist.ts';
 
 export const reopenWish = z.strictObject({

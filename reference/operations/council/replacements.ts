@@ -4,12 +4,12 @@ import type { Decision, ReplacementView } from '#contracts/certificates.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
-import { similarTo } from '../accounts.ts';
 import { movableOf } from '../credit/unmoved.ts';
-import { nameOf } from '../people.ts';
-import { ok, person } from '../method.ts';
-import { short } from '../phrases.ts';
-import { amountsOf, notFollowed } from '../units.ts';
+import { similarTo } from '../shared/accounts.ts';
+import { ok, person } from '../shared/method.ts';
+import { nameOf } from '../shared/people.ts';
+import { short } from '../shared/phrases.ts';
+import { amountsOf, notFollowed } from '../shared/units.ts';
 import { keyOf } from './member.ts';
 import { announce, replacementGist } from './notices.ts';
 

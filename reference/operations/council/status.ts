@@ -12,8 +12,8 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { obstaclesIn } from '../credit/shortfalls.ts';
 import { openRequestCount } from '../joining/requests.ts';
-import { ok } from '../method.ts';
-import { nameOf } from '../people.ts';
+import { ok } from '../shared/method.ts';
+import { nameOf } from '../shared/people.ts';
 import { gist, named, subjectOf, withNamesIn } from './gist.ts';
 import { oldKeyIn, replacementView } from './replacements.ts';
 

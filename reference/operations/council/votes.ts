@@ -9,8 +9,8 @@ import type {
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
-import { nameOf } from '../people.ts';
-import { short } from '../phrases.ts';
+import { nameOf } from '../shared/people.ts';
+import { short } from '../shared/phrases.ts';
 
 /** The reasons for which a node leaves a vote to its steward. */
 export const BY_HAND: readonly Abstention[] = ['needs_a_person', 'decides_a_fork', 'votes_by_hand'];

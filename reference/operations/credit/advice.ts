@@ -1,6 +1,6 @@
 /** Why balances cannot be spent, and what to type, as lines for people. */
-import { brief } from '../phrases.ts';
-import { unitText } from '../units.ts';
+import { brief } from '../shared/phrases.ts';
+import { unitText } from '../shared/units.ts';
 import { replaceCommand, type ForkView } from './forks.ts';
 import type { Obstacles, Shortfall } from './shortfalls.ts';
 import type { UnmovedView } from './unmoved.ts';

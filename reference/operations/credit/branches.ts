@@ -11,8 +11,8 @@ import { isFreeze } from '#reference/layers/shared/freeze.ts';
 import { listed } from '#reference/picture/sentences.ts';
 import { paidBy, paymentPhrases } from '../payments/in-words.ts';
 import { isCounting } from '../payments/journal.ts';
-import { nameOf } from '../people.ts';
-import { brief } from '../phrases.ts';
+import { nameOf } from '../shared/people.ts';
+import { brief } from '../shared/phrases.ts';
 import { forkedKeys, needsDecision } from './forks.ts';
 import { idsFrom, settledBefore } from './settled.ts';
 

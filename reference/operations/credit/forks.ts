@@ -6,7 +6,7 @@ import type { SignedRecord } from '#contracts/records.ts';
 import { isFrozenBy } from '#reference/layers/shared/freeze.ts';
 import { fingerprintOf } from '../joining/fingerprint.ts';
 import { isCounting } from '../payments/journal.ts';
-import { nameOf } from '../people.ts';
+import { nameOf } from '../shared/people.ts';
 
 /**
  * - `frozen`: the owner has stopped the account, in any currency. Nobody should decide a fork of this key.

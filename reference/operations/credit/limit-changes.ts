@@ -2,9 +2,9 @@
 import type { Currency } from '#contracts/genesis.ts';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import { formatAmount, limitOf } from '../amounts.ts';
-import { someOf } from '../people.ts';
-import { unitOf, unitText } from '../units.ts';
+import { formatAmount, limitOf } from '../shared/amounts.ts';
+import { someOf } from '../shared/people.ts';
+import { unitOf, unitText } from '../shared/units.ts';
 import {
   creditLinesIn,
   highest,

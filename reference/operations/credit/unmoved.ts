@@ -11,12 +11,12 @@ import { ledgerTopic, type Did, type RecordId, type Topic } from '#contracts/ide
 import type { Node } from '#contracts/node.ts';
 import { netsOf, type EntryBody, type SignedRecord } from '#contracts/records.ts';
 import { movesBalance } from '#reference/layers/council/replacements.ts';
-import { formatAmount } from '../amounts.ts';
 import { REMINDED_NUMBERS } from '../council/votes.ts';
 import { paidBy } from '../payments/in-words.ts';
 import { isCounting, rulingsIn } from '../payments/journal.ts';
-import { nameOf } from '../people.ts';
-import { unitOf, type Unit } from '../units.ts';
+import { formatAmount } from '../shared/amounts.ts';
+import { nameOf } from '../shared/people.ts';
+import { unitOf, type Unit } from '../shared/units.ts';
 import { contestedIn, keyWarningOf } from './forks.ts';
 import { idsFrom, settledBefore } from './settled.ts';
 

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import type { CurrencyView } from '#contracts/currencies.ts';
 import type { Node } from '#contracts/node.ts';
 import { currencyMeant } from '#reference/layers/shared/names/currency.ts';
-import { change, method, none, ok } from '../method.ts';
+import { change, method, none, ok } from '../shared/method.ts';
 
 const viewOf = ({
   name,

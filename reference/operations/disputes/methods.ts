@@ -5,12 +5,12 @@ import { HASH_PATTERN, ledgerTopic, type RecordId, type Topic } from '#contracts
 import type { Chronicle, DisputeView, Node } from '#contracts/node.ts';
 import { isObjection, meaningOf } from '#contracts/objections.ts';
 import type { DisputeBody } from '#contracts/records.ts';
-import { formatAmount } from '../amounts.ts';
-import { nameOf } from '../people.ts';
-import { entryOf, idPrefix } from '../entries.ts';
-import { change, currencyOf, currency, memo, method, none, ok } from '../method.ts';
 import { explainKey } from '../credit/refusals.ts';
-import { notFollowed, unitOf } from '../units.ts';
+import { formatAmount } from '../shared/amounts.ts';
+import { entryOf, idPrefix } from '../shared/entries.ts';
+import { change, currencyOf, currency, memo, method, none, ok } from '../shared/method.ts';
+import { nameOf } from '../shared/people.ts';
+import { notFollowed, unitOf } from '../shared/units.ts';
 import { giving, previewRefund, refund } from './refund.ts';
 import { effectOf, stateOf } from './state.ts';
 

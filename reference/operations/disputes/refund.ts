@@ -5,20 +5,20 @@ import type { HistoryRow, Node } from '#contracts/node.ts';
 import { accepted, refused, type Refused } from '#contracts/outcome.ts';
 import type { EntryBody, SignedRecord } from '#contracts/records.ts';
 import { quoted } from '#reference/terminal/text.ts';
-import { formatAmount } from '../amounts.ts';
 import { gist } from '../council/gist.ts';
 import { replacedAlready } from '../council/replacements.ts';
 import { keyWarningOf } from '../credit/forks.ts';
 import { explainRefusal } from '../credit/refusals.ts';
 import { unmovedIds } from '../credit/unmoved.ts';
-import { idPrefix, refundableOf } from '../entries.ts';
-import { dateOf } from '../entry-date.ts';
-import { memo, ok } from '../method.ts';
 import { rulingsIn } from '../payments/journal.ts';
 import { awaitTurn, previewOf } from '../payments/preview.ts';
-import { nameOf } from '../people.ts';
-import { short } from '../phrases.ts';
-import { unitOf, unitText } from '../units.ts';
+import { formatAmount } from '../shared/amounts.ts';
+import { idPrefix, refundableOf } from '../shared/entries.ts';
+import { dateOf } from '../shared/entry-date.ts';
+import { memo, ok } from '../shared/method.ts';
+import { nameOf } from '../shared/people.ts';
+import { short } from '../shared/phrases.ts';
+import { unitOf, unitText } from '../shared/units.ts';
 
 /** Refuses an entry about which the stewards have ruled, because to give it back as well moves the amount twice. */
 const ruledAlready = (

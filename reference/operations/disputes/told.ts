@@ -4,9 +4,9 @@ import type { Node, NodeEvent } from '#contracts/node.ts';
 import { meaningOf, NO_OBJECTION } from '#contracts/objections.ts';
 import type { DisputeBody } from '#contracts/records.ts';
 import { asWritten } from '#reference/terminal/commands-here.ts';
-import { formatAmount } from '../amounts.ts';
-import { brief } from '../phrases.ts';
-import { unitOf, unitText } from '../units.ts';
+import { formatAmount } from '../shared/amounts.ts';
+import { brief } from '../shared/phrases.ts';
+import { unitOf, unitText } from '../shared/units.ts';
 
 /** Undefined for every other record. */
 export const disputeTold = (

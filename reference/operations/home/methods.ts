@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
-import { change, method, none, ok } from '../method.ts';
+import { change, method, none, ok } from '../shared/method.ts';
 
 /** What is wrong with a home; nulls where nothing is. */
 export const homeView = (node: Node) => {

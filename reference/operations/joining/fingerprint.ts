@@ -4,7 +4,7 @@
  */
 import type { Did } from '#contracts/identifiers.ts';
 import { quoted } from '#reference/terminal/quoted.ts';
-import { END_LENGTH } from '../people.ts';
+import { END_LENGTH } from '../shared/people.ts';
 
 /** About 70 bits, so that nobody can search for a key with the fingerprint of another. */
 const FINGERPRINT_LENGTH = 12;

@@ -5,7 +5,7 @@ import type { Node } from '#contracts/node.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { nameFault, normalName } from '#reference/layers/shared/names/names.ts';
 import { counted } from '#reference/terminal/printable.ts';
-import { membersOf } from '../people.ts';
+import { membersOf } from '../shared/people.ts';
 import { fingerprintOf } from './fingerprint.ts';
 
 const DAY_MS = 86_400_000;

@@ -2,11 +2,11 @@
 import { existsSync } from 'node:fs';
 import type { Genesis } from '#contracts/genesis.ts';
 import type { Foreigner } from '#contracts/surroundings.ts';
+import { homeAt, type Home } from '#reference/daemon/home/home.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import { parseAddress, type HostPort } from '#reference/host/transport/address.ts';
-import { homeAt, type Home } from '../home/home.ts';
-import { nameOf } from '../people.ts';
-import { short } from '../phrases.ts';
+import { nameOf } from '../shared/people.ts';
+import { short } from '../shared/phrases.ts';
 
 /** Where a linked or met node can be dialled. Nobody listens at the port from which a node dials. */
 export const dialledAt = ({ address, side }: Pick<Foreigner, 'address' | 'side'>): string =>

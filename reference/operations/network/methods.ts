@@ -7,7 +7,9 @@ import { refused } from '#contracts/outcome.ts';
 import { lagViews } from '../comparison/lags.ts';
 import { keyWarningOf } from '../credit/forks.ts';
 import { unmovedFor, unmovedViews } from '../credit/unmoved.ts';
-import { nameOf } from '../people.ts';
+import { clockView } from '../events.ts';
+import { change, method, none, notRunning, ok, person, who } from '../shared/method.ts';
+import { nameOf } from '../shared/people.ts';
 import { whyHopeless } from './hopeless-address.ts';
 import { foreignView, reasonText } from './link-advice.ts';
 import { ownAddressesOf } from './reachable.ts';
@@ -15,9 +17,7 @@ import { sync, syncParams } from './sync.ts';
 import { unconfirmedOf } from './unconfirmed.ts';
 import { homeView } from '../home/methods.ts';
 import { newcomerView } from '../joining/requests.ts';
-import { clockView } from '../serving/events.ts';
 import { conductView, hundredths } from '../trust/methods.ts';
-import { change, method, none, notRunning, ok, person, who } from '../method.ts';
 
 /** Where this node looks for peers, and what it found instead of them. */
 const finding = (node: Node) => {

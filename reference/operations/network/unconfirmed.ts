@@ -1,7 +1,7 @@
 /** Own payments that no peer is known to hold: how many there are, and the sentence about them. */
 import { ledgerTopic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import { unitOf, unitText, type Unit } from '../units.ts';
+import { unitOf, unitText, type Unit } from '../shared/units.ts';
 
 export type Unconfirmed = Unit & { readonly count: number };
 

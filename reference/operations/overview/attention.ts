@@ -10,8 +10,8 @@ import { counted } from '#reference/terminal/printable.ts';
 import { replacedAdvice, type ForkedKey, type ForkState } from '../credit/forks.ts';
 import { stateOf } from '../disputes/state.ts';
 import { newcomerView, openRequestCount, requestsIn, requestsText } from '../joining/requests.ts';
-import { nameOf } from '../people.ts';
-import { clockText } from '../phrases.ts';
+import { nameOf } from '../shared/people.ts';
+import { clockText } from '../shared/phrases.ts';
 import type { KeyNotices } from './keys.ts';
 
 /** The facts that the caller has already read. */

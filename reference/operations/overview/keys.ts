@@ -11,8 +11,8 @@ import { effectOfFork } from '../credit/branches.ts';
 import { needsDecision, type ForkedKey } from '../credit/forks.ts';
 import { unmovedFor } from '../credit/unmoved.ts';
 import { paymentPhrases } from '../payments/in-words.ts';
-import { nameOf } from '../people.ts';
-import { unitOf, unitText } from '../units.ts';
+import { nameOf } from '../shared/people.ts';
+import { unitOf, unitText } from '../shared/units.ts';
 
 /** Of each kind. The command of a notice lists the others. */
 const NOTICES_MAX = 3;

@@ -15,12 +15,12 @@ import type {
   Some,
   Wish,
 } from '#reference/picture/live/scene.ts';
-import { formatAmount, limitOf } from '../amounts.ts';
 import { keysToReplace } from '../credit/forks.ts';
 import { unconfirmedOf, unconfirmedText } from '../network/unconfirmed.ts';
 import { inOrder, rulingsOf, type Booking } from '../payments/journal.ts';
-import { membersOf, nameOf } from '../people.ts';
-import { unitOf, unitText } from '../units.ts';
+import { formatAmount, limitOf } from '../shared/amounts.ts';
+import { membersOf, nameOf } from '../shared/people.ts';
+import { unitOf, unitText } from '../shared/units.ts';
 import { attentionOf } from './attention.ts';
 import { createKeyNotices } from './keys.ts';
 import { createNewest } from './newest.ts';

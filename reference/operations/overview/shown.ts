@@ -8,8 +8,8 @@ import { printable } from '#reference/terminal/printable.ts';
 import { frozenKeys } from '../credit/forks.ts';
 import { unmovedIds } from '../credit/unmoved.ts';
 import { disputedIn, isCounting, timeOf, transferOf, type Booking } from '../payments/journal.ts';
-import { nameOf } from '../people.ts';
-import { noteOf } from '../phrases.ts';
+import { nameOf } from '../shared/people.ts';
+import { noteOf } from '../shared/phrases.ts';
 
 /** The limit of a list of payments. */
 export const PAYMENTS_MAX = 100;

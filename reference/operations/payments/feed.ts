@@ -2,11 +2,11 @@
 import * as z from 'zod';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import { formatAmount } from '../amounts.ts';
-import { FEED_STEPS_MAX } from '../limits.ts';
-import { currency, currencyOf, ok, person, who } from '../method.ts';
-import { nameOf } from '../people.ts';
-import { unitOf } from '../units.ts';
+import { formatAmount } from '../shared/amounts.ts';
+import { FEED_STEPS_MAX } from '../shared/limits.ts';
+import { currency, currencyOf, ok, person, who } from '../shared/method.ts';
+import { nameOf } from '../shared/people.ts';
+import { unitOf } from '../shared/units.ts';
 import { bookingOf, bookingOfRuling, bookingView, isCounting, type Booking } from './journal.ts';
 
 export const feedParams = z.strictObject({

@@ -2,15 +2,15 @@
 import * as z from 'zod';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import { formatAmount } from '../amounts.ts';
 import { frozenKeys } from '../credit/forks.ts';
 import { unmovedIds } from '../credit/unmoved.ts';
-import { idPrefix, onlyOne } from '../entries.ts';
-import { HISTORY_ROWS_MAX } from '../limits.ts';
-import { currency, currencyOf, ok, person, who } from '../method.ts';
 import { unconfirmedOf } from '../network/unconfirmed.ts';
-import { nameOf } from '../people.ts';
-import { unitOf } from '../units.ts';
+import { formatAmount } from '../shared/amounts.ts';
+import { idPrefix, onlyOne } from '../shared/entries.ts';
+import { HISTORY_ROWS_MAX } from '../shared/limits.ts';
+import { currency, currencyOf, ok, person, who } from '../shared/method.ts';
+import { nameOf } from '../shared/people.ts';
+import { unitOf } from '../shared/units.ts';
 import { bookingView, disputedIn, journalOf, timeOf, type JournalRow } from './journal.ts';
 import { othersThan } from './others.ts';
 

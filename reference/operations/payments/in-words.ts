@@ -3,9 +3,9 @@ import type { Currency } from '#contracts/genesis.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { netsOf, type SignedRecord } from '#contracts/records.ts';
-import { formatAmount } from '../amounts.ts';
-import { nameOf } from '../people.ts';
-import { unitOf, unitText } from '../units.ts';
+import { formatAmount } from '../shared/amounts.ts';
+import { nameOf } from '../shared/people.ts';
+import { unitOf, unitText } from '../shared/units.ts';
 
 /** If there are more payees, the others get one sum. */
 const PAYEES_MAX = 5;

@@ -6,9 +6,9 @@ import type { Decision, Ruling } from '#contracts/certificates.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { HistoryRow, Node } from '#contracts/node.ts';
 import { netsOf, type EntryBody, type SignedRecord } from '#contracts/records.ts';
-import { formatAmount } from '../amounts.ts';
 import { stateOf } from '../disputes/state.ts';
-import { nameOf } from '../people.ts';
+import { formatAmount } from '../shared/amounts.ts';
+import { nameOf } from '../shared/people.ts';
 
 /** An entry or a ruling, before anybody asks for balances. */
 export interface Booking extends Omit<HistoryRow, 'change'> {

@@ -1,11 +1,11 @@
 /** Payments in a node: what everybody owes, and who paid whom. */
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import { formatAmount, limitOf } from '../amounts.ts';
 import { obstaclesIn } from '../credit/shortfalls.ts';
-import { change, currencyOf, inCurrency, method, ok, type InCurrency } from '../method.ts';
-import { membersOf, nameOf } from '../people.ts';
-import { unitOf } from '../units.ts';
+import { formatAmount, limitOf } from '../shared/amounts.ts';
+import { change, currencyOf, inCurrency, method, ok, type InCurrency } from '../shared/method.ts';
+import { membersOf, nameOf } from '../shared/people.ts';
+import { unitOf } from '../shared/units.ts';
 import { feed, feedParams } from './feed.ts';
 import { history, journal, page, period } from './history.ts';
 import { checkList, paymentList } from './list/check.ts';

@@ -4,9 +4,9 @@
  */
 import type { Node } from '#contracts/node.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
-import type { MethodAnswer } from '../method.ts';
-import { newer } from '../newer.ts';
-import type { Unit } from '../units.ts';
+import type { MethodAnswer } from '../shared/method.ts';
+import { newer } from '../shared/newer.ts';
+import type { Unit } from '../shared/units.ts';
 
 /** The other currencies that this node follows; none if one was asked for. */
 export const othersThan = (node: Node, asked: string | undefined) =>

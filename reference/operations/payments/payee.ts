@@ -4,11 +4,11 @@ import type { Node } from '#contracts/node.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { plainName } from '#reference/layers/shared/names/names.ts';
-import { accountsOf, knownTo } from '../accounts.ts';
 import { replacedAlready } from '../council/replacements.ts';
-import { who } from '../method.ts';
-import { nameOf, personNamed } from '../people.ts';
-import type { PersonStatus } from '../resolve-person.ts';
+import { accountsOf, knownTo } from '../shared/accounts.ts';
+import { who } from '../shared/method.ts';
+import { nameOf, personNamed } from '../shared/people.ts';
+import type { PersonStatus } from '../shared/resolve-person.ts';
 
 export interface Payee {
   readonly did: Did;

@@ -3,12 +3,12 @@ import type { Currency } from '#contracts/genesis.ts';
 import { ledgerTopic } from '#contracts/identifiers.ts';
 import type { Node, Payment } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
-import { formatAmount } from '../amounts.ts';
 import { isStoppedByFork, keyWarningOf, refusalIfReplaced } from '../credit/forks.ts';
 import { overLimit } from '../credit/refusals.ts';
-import { ok } from '../method.ts';
-import { nameOf } from '../people.ts';
-import { unitOf } from '../units.ts';
+import { formatAmount } from '../shared/amounts.ts';
+import { ok } from '../shared/method.ts';
+import { nameOf } from '../shared/people.ts';
+import { unitOf } from '../shared/units.ts';
 
 /** This objection stops a payment directly before its signature. */
 const ONLY_A_PREVIEW = refused('paid_already', 'a preview signs nothing');

@@ -1,8 +1,8 @@
 /** A statement: the journal as rows for a spreadsheet. `history csv` and the live page both make it. */
 import type { Cell } from '#reference/terminal/sheet.ts';
 import type { ResultOf } from '../methods.ts';
-import { noteOf, signedAt } from '../phrases.ts';
-import { unitText } from '../units.ts';
+import { noteOf, signedAt } from '../shared/phrases.ts';
+import { unitText } from '../shared/units.ts';
 
 export const STATEMENT_HEADINGS = [
   'date',

@@ -3,11 +3,19 @@ import * as z from 'zod';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Outcome } from '#contracts/outcome.ts';
 import { QUARANTINE_ITEMS_MAX, type QuarantineRecord } from '#contracts/quarantine.ts';
+import { idPrefix, onlyOne } from '../shared/entries.ts';
+import {
+  change,
+  currencyOf,
+  inCurrency,
+  method,
+  none,
+  ok,
+  type InCurrency,
+} from '../shared/method.ts';
 import { decisionView, itemViews, proofViews, recordView } from './views.ts';
 import { effectOfChoice, effectOfFork } from '../credit/branches.ts';
 import { forkedKeys, forkView, keysToReplace, needsDecision } from '../credit/forks.ts';
-import { idPrefix, onlyOne } from '../entries.ts';
-import { change, currencyOf, inCurrency, method, none, ok, type InCurrency } from '../method.ts';
 
 const byId = z.strictObject({ id: idPrefix });
 type ById = z.infer<typeof byId>;

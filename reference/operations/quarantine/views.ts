@@ -4,7 +4,7 @@ import type { MergeDecision } from '#contracts/merge.ts';
 import type { ConflictView, Node } from '#contracts/node.ts';
 import type { QuarantineItem, QuarantineRecord } from '#contracts/quarantine.ts';
 import { frozenKeys } from '../credit/forks.ts';
-import { nameOf } from '../people.ts';
+import { nameOf } from '../shared/people.ts';
 
 const name = (node: Node, did: Did): string => nameOf(did, node.network.genesis);
 

@@ -3,7 +3,7 @@ import { Fault } from '#contracts/faults.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Outcome } from '#contracts/outcome.ts';
 import type { CoordinationState, SnapshotStatus, SnapshotStore } from '#contracts/snapshot.ts';
-import { change, method, none, ok } from '../method.ts';
+import { change, method, none, ok } from '../shared/method.ts';
 
 /** How much a state holds, in numbers. */
 const extent = ({ topics, subscriptions, clocks, ownTips }: CoordinationState) => ({

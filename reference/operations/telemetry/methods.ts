@@ -4,7 +4,7 @@ import type { Json } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import type { Reading } from '#contracts/telemetry.ts';
 import { otlpOf } from '#reference/host/telemetry/otlp.ts';
-import { method, none, ok } from '../method.ts';
+import { method, none, ok } from '../shared/method.ts';
 
 /** Of a label with a value the value is in the name, as Prometheus writes it. */
 const rowsOf = (reading: Reading): (readonly [string, number])[] =>

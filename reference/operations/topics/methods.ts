@@ -16,7 +16,7 @@ import {
 } from '#contracts/topics.ts';
 import { TRUST_CLASSES } from '#contracts/trust.ts';
 import { quoted } from '#reference/terminal/text.ts';
-import { NOTES_MAX, TOPIC_DAYS_MAX } from '../limits.ts';
+import { NOTES_MAX, TOPIC_DAYS_MAX } from '../shared/limits.ts';
 import {
   people,
   peopleIn,
@@ -28,8 +28,8 @@ import {
   person,
   who,
   type MethodAnswer,
-} from '../method.ts';
-import { nameOf } from '../people.ts';
+} from '../shared/method.ts';
+import { nameOf } from '../shared/people.ts';
 
 /** The most people that a request can name for a private topic. */
 const ALLOWED_MAX = 1_024;

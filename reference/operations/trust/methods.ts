@@ -2,8 +2,8 @@
 import * as z from 'zod';
 import { ATTESTATION_DAYS_DEFAULT, type Node, type TrustView } from '#contracts/node.ts';
 import type { Conduct, Statement } from '#contracts/trust.ts';
-import { nameOf } from '../people.ts';
-import { change, method, notRunning, ok, person, who } from '../method.ts';
+import { change, method, notRunning, ok, person, who } from '../shared/method.ts';
+import { nameOf } from '../shared/people.ts';
 
 /** Rows of one list. */
 export const TRUSTED_ROWS_MAX = 1_000;

@@ -2,12 +2,12 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { groups, subcommands } from '#reference/commands/node.ts';
+import { groups, subcommands } from '#reference/commands/node/node.ts';
+import { plumbing } from '#reference/commands/node/plumbing/commands.ts';
+import { plumbs } from '#reference/commands/node/plumbing/layers.ts';
+import { subcommand, type Subcommand } from '#reference/commands/node/subcommand.ts';
 import { methods } from '#reference/operations/methods.ts';
-import { currentName, olderName } from '#reference/operations/old-names.ts';
-import { plumbing } from '#reference/operations/plumbing/commands.ts';
-import { plumbs } from '#reference/operations/plumbing/layers.ts';
-import { subcommand, type Subcommand } from '#reference/operations/subcommand.ts';
+import { currentName, olderName } from '#reference/operations/shared/old-names.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { ROOT } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
@@ -48,12 +48,11 @@ it('has every exit code', () => {
 });
 
 it('has every environment variable of the kit that a node command reads', () => {
-  const sources = readdirSync(join(ROOT, 'reference/operations'), {
-    recursive: true,
-    encoding: 'utf8',
-  })
-    .filter((name) => name.endsWith('.ts'))
-    .map((name) => textOf(`reference/operations/${name}`));
+  const sources = ['commands/node', 'daemon', 'operations'].flatMap((folder) =>
+    readdirSync(join(ROOT, 'reference', folder), { recursive: true, encoding: 'utf8' })
+      .filter((name) => name.endsWith('.ts'))
+      .map((name) => textOf(`reference/${folder}/${name}`)),
+  );
   const read = [...sources, textOf('reference/main.ts')]
     .join()
     .match(/(?<=process\.env\[')[A-Z_]+/g);

@@ -21,7 +21,7 @@ it.each([
   `at most ${NAME_LENGTH_MAX} characters`,
   `up to ${CLOCKS_DIFFER_MS_MAX / 60_000} minutes`,
   `| up to ${constantOf('node/founding-trust.ts', 'MUTUAL_MEMBERS_MAX')} |`,
-  `in the last ${constantOf('operations/payments/list/commands.ts', 'DAYS')} days`,
+  `in the last ${constantOf('commands/node/payments/list/commands.ts', 'DAYS')} days`,
 ])('has the number of the code in "%s"', (words) => {
   expect(prose).toContain(words);
 });

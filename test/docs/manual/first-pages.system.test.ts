@@ -2,7 +2,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { homeAt } from '#reference/operations/home/home.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
 import { cleanUp, inProcess, start, temporary } from '#test/support/command.ts';
 import { codesIn, rowsUnder } from './page.ts';
 

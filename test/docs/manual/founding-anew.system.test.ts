@@ -2,7 +2,7 @@
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { brokenLines } from '#reference/operations/council/broken.ts';
+import { brokenLines } from '#reference/commands/node/council/broken.ts';
 import { cleanUp, inProcess, resultOf, temporary } from '#test/support/command.ts';
 import { pageOf, rowsUnder } from './page.ts';
 

@@ -125,7 +125,7 @@ it('asks a metric only for its own label', () => {
 });
 
 it('lists every warning and error of the log, with its level', () => {
-  const source = ['node', 'host', 'operations']
+  const source = ['node', 'host', 'operations', 'daemon', 'commands/node']
     .flatMap((folder) =>
       readdirSync(join(ROOT, 'reference', folder), { recursive: true, encoding: 'utf8' })
         .filter((file) => file.endsWith('.ts'))
@@ -151,10 +151,7 @@ it('lists every warning and error of the log, with its level', () => {
 });
 
 it('lists the requests of the control server', () => {
-  const routes = matches(
-    textOf('reference/operations/serving/control.ts'),
-    /^ +'([A-Z]+ \/\w*)':/gm,
-  );
+  const routes = matches(textOf('reference/daemon/serving/control.ts'), /^ +'([A-Z]+ \/\w*)':/gm);
   const [requests = []] = tablesIn(pageOf('control-server'));
   expect(requests.flatMap(([first = '']) => codesIn(first)).sort()).toEqual(routes.sort());
 });

@@ -35,9 +35,9 @@ import { TALLY_STATUSES } from '#contracts/swarm.ts';
 import { TOPIC_OPEN_STATUSES } from '#contracts/topics.ts';
 import { CLOSE_REASONS, SEND_STATUSES } from '#contracts/transport.ts';
 import { ATTESTATION_STATUSES } from '#contracts/trust.ts';
-import { VERIFY_STATUSES } from '#reference/operations/council/certificate-file.ts';
+import { VERIFY_STATUSES } from '#reference/commands/node/council/certificate-file.ts';
+import { answerBody, type RunMethod } from '#reference/daemon/serving/json-rpc.ts';
 import { runMethod } from '#reference/operations/methods.ts';
-import { answerBody, type RunMethod } from '#reference/operations/serving/json-rpc.ts';
 import { AUDIT_STATUSES } from '#reference/swarm/audit.ts';
 import { STATE_STATUSES } from '#reference/layers/swarm/state.ts';
 import { EXIT, exitOf } from '#reference/terminal/exit.ts';
@@ -137,7 +137,7 @@ const METRIC_OR_VARIABLE = /^(?:icn|nodejs|process|npm|swarm)_/;
 
 /** Statuses that the scan cannot see, each with the code that gives it. */
 const UNSCANNED = {
-  failed: ['reference/operations/serving/client.ts', "status : 'failed'"],
+  failed: ['reference/daemon/serving/client.ts', "status : 'failed'"],
   unlinked: ['reference/layers/ledger/ledger.ts', "entry && 'unlinked'"],
 } as const;
 
@@ -280,7 +280,7 @@ describe('the page', () => {
       await codeOf(request, refusing('busy')),
     ]);
     const server = ['guard', 'control'].map((name) =>
-      textOf(`reference/operations/serving/${name}.ts`),
+      textOf(`reference/daemon/serving/${name}.ts`),
     );
     const sent = new Set(server.join('').match(/(?<=reply\(response, |\[)[45]\d\d(?=,)/g));
     expect(http.map(([code]) => code)).toEqual([...sent].toSorted());

@@ -2,10 +2,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { RESTARTS } from '#reference/daemon/components.ts';
 import { LAG_MS_MIN } from '#reference/node/delivery/lags.ts';
 import { CLOCKS_DIFFER_MS_MAX } from '#reference/node/peers/clocks.ts';
 import { EXCHANGE_MS } from '#reference/operations/comparison/method.ts';
-import { RESTARTS } from '#reference/operations/daemon/components.ts';
 import { CERTIFICATE_MS_MAX } from '#reference/host/transport/webtransport/certificate.ts';
 import { WEBTRANSPORT_SETTINGS } from '#reference/host/transport/webtransport/settings.ts';
 import { ROOT } from '#test/support/command.ts';
@@ -30,7 +30,7 @@ it.each([
 });
 
 it('names the components in their order', () => {
-  const source = textOf('reference/operations/daemon/components.ts');
+  const source = textOf('reference/daemon/components.ts');
   const names = source.match(/(?<=createComponent\(\{\s+name: ')\w+/g)?.join(', ');
   expect(page).toContain(`in reverse: ${names}.`);
 });

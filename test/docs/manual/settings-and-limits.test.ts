@@ -1,8 +1,5 @@
 /** The page on settings and limits agrees with the code. */
 import { afterAll, expect, it } from 'vitest';
-import { END_MS_MAX } from '#reference/operations/daemon/daemon.ts';
-import { ADDRESSES_MAX } from '#reference/operations/home/start-file.ts';
-import { INVITATION_ADDRESSES_MAX } from '#reference/operations/joining/invitation.ts';
 import { readSettings, settingsSchema } from '#reference/config.ts';
 import { COUNCIL_GRANTS_MAX, HEADS_MAX, NAMES_MAX, STEWARDS_MAX } from '#contracts/certificates.ts';
 import { CONTENT_BYTES_MAX, DEPTH_MAX } from '#contracts/content.ts';
@@ -32,10 +29,24 @@ import {
   TOPICS_OPEN_MAX,
   TOPICS_OPENED_PER_HOUR_MAX,
 } from '#contracts/topics.ts';
+import { END_MS_MAX } from '#reference/daemon/daemon.ts';
+import { ADDRESSES_MAX } from '#reference/daemon/home/start-file.ts';
+import { INVITATION_ADDRESSES_MAX } from '#reference/daemon/joining/invitation.ts';
+import { CHANGE_MS_MAX, CHANGES_WAITING_MAX } from '#reference/daemon/serving/changes.ts';
+import { BODY_BYTES_MAX } from '#reference/daemon/serving/control.ts';
+import { BATCH_REQUESTS_MAX } from '#reference/daemon/serving/json-rpc.ts';
+import {
+  EVENT_BYTES_KEPT_MAX,
+  EVENTS_KEPT_MAX,
+  STREAMS_MAX,
+} from '#reference/daemon/serving/stream.ts';
+import {
+  EVENT_BYTES_WAITING_MAX,
+  EVENT_MS_MAX,
+  EVENTS_WAITING_MAX,
+} from '#reference/daemon/serving/watcher.ts';
 import { RECORDS_MAX } from '#reference/host/mdns/record-cache.ts';
 import { RATIO_MAX } from '#reference/layers/frames/packing.ts';
-import { CHANGE_MS_MAX, CHANGES_WAITING_MAX } from '#reference/operations/serving/changes.ts';
-import { BODY_BYTES_MAX } from '#reference/operations/serving/control.ts';
 import {
   CONTROL_MESSAGES_MAX,
   CONTROL_MESSAGE_SPACING_MS,
@@ -48,21 +59,10 @@ import {
   FOREIGNERS_MAX,
 } from '#reference/node/peers/foreigners.ts';
 import { BASES_MAX, DELTA_SPACING_MS, DELTAS_MAX } from '#reference/node/peers/deltas.ts';
-import { BATCH_REQUESTS_MAX } from '#reference/operations/serving/json-rpc.ts';
-import {
-  EVENT_BYTES_KEPT_MAX,
-  EVENTS_KEPT_MAX,
-  STREAMS_MAX,
-} from '#reference/operations/serving/stream.ts';
 import { LABEL_VALUES_MAX, SPANS_MAX } from '#reference/host/telemetry/metric-store.ts';
 import { LINES_MAX as LOG_LINES_MAX, SPAN_MS } from '#reference/host/log-rate.ts';
 import { PEERS_NAMED_MAX } from '#reference/node/operator/gauges.ts';
 import { ANNOUNCE_WINDOW_MS } from '#reference/node/peers/announce-batcher.ts';
-import {
-  EVENT_BYTES_WAITING_MAX,
-  EVENT_MS_MAX,
-  EVENTS_WAITING_MAX,
-} from '#reference/operations/serving/watcher.ts';
 import { QUIC_SETTINGS } from '#reference/host/transport/quic/settings.ts';
 import { CONDUCTS_MAX, STATEMENTS_PER_AUTHOR_MAX, STRANGERS_MAX } from '#contracts/trust.ts';
 import {
@@ -85,7 +85,7 @@ import {
   LIST_PAYMENTS_MAX,
   NOTES_MAX,
   TOPIC_DAYS_MAX,
-} from '#reference/operations/limits.ts';
+} from '#reference/operations/shared/limits.ts';
 import { TRUSTED_ROWS_MAX } from '#reference/operations/trust/methods.ts';
 import { cleanUp, inProcess, temporary } from '#test/support/command.ts';
 import { readAlerts } from '#test/support/registry.ts';
@@ -160,7 +160,7 @@ const settings =
 const limits = (rows: readonly Row[]) => (): string =>
   table(['what', 'at most', 'beyond that'], rows);
 
-const TABLE = 'operations/read-table.ts';
+const TABLE = 'terminal/read-table.ts';
 const OLDEST = 'The oldest is dropped.';
 
 const TABLES = {
@@ -302,7 +302,7 @@ const TABLES = {
   ]),
 
   'control server': limits([
-    ['connections', count(constantIn('operations/serving/guard.ts', 'CONNECTIONS_MAX')), 'closed'],
+    ['connections', count(constantIn('daemon/serving/guard.ts', 'CONNECTIONS_MAX')), 'closed'],
     ["a request's body", bytes(BODY_BYTES_MAX), 'HTTP 413'],
     ['requests in a batch', count(BATCH_REQUESTS_MAX), 'All are refused.'],
     ['waiting changes', count(CHANGES_WAITING_MAX), '`busy`'],

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { FILES } from '#reference/daemon/backup/format.ts';
 import { replayText } from '#reference/sim/protocol/steps.ts';
 import { SNAPSHOT_VERSION, type CoordinationState } from '#contracts/snapshot.ts';
 import { keyFileText } from '#reference/host/key-file.ts';
@@ -11,7 +12,6 @@ import { referenceLayers as layers } from '#reference/layers/layers.ts';
 import { SAVE_INTERVAL_MS } from '#reference/node/durable/snapshotter.ts';
 import { POINT_VERSION } from '#reference/node/durable/resume-point.ts';
 import { encodeCursor } from '#reference/node/feed/cursor.ts';
-import { FILES } from '#reference/operations/backup/format.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { cleanUp, inProcess, resultOf, temporary } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
@@ -108,7 +108,7 @@ it('lists every key of the store', () => {
 });
 
 it('names only statuses, events and versions that the code has', () => {
-  const sources = sourcesOf('contracts', 'host', 'node', 'operations');
+  const sources = sourcesOf('contracts', 'host', 'node', 'operations', 'daemon', 'commands/node');
   const names = codesIn(pageOf(TASKS) + pageOf(PAGE)).filter((name) =>
     /^[a-z]+(_[a-z]+)+$|^icn\//.test(name),
   );

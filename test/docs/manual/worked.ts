@@ -6,9 +6,9 @@ import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { readSettings } from '#reference/config.ts';
+import { startDaemon, type Daemon } from '#reference/daemon/daemon.ts';
+import { homeAt } from '#reference/daemon/home/home.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
-import { startDaemon, type Daemon } from '#reference/operations/daemon/daemon.ts';
-import { homeAt } from '#reference/operations/home/home.ts';
 import { cleanUp, inProcess, resultOf, temporary, until, type Ran } from '#test/support/command.ts';
 import { quoted } from '#reference/terminal/text.ts';
 

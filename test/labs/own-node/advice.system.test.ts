@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { findLab, LABS } from '#labs/catalog.ts';
 import { keepCommand } from '#labs/harness/capstone/keep.ts';
-import { homeAt, type Home } from '#reference/operations/home/home.ts';
+import { homeAt, type Home } from '#reference/daemon/home/home.ts';
 import { cleanUp, launch, ROOT, temporary, within, type Started } from '#test/support/command.ts';
 import { folderWith } from '../capstone.ts';
 

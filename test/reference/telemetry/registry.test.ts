@@ -17,10 +17,10 @@ import {
   type Telemetry,
 } from '#contracts/telemetry.ts';
 import { readSettings } from '#reference/config.ts';
+import { startControl } from '#reference/daemon/serving/control.ts';
 import { registerGauges } from '#reference/node/operator/gauges.ts';
-import { startControl } from '#reference/operations/serving/control.ts';
-import { eventView } from '#reference/operations/serving/events.ts';
 import { fill } from '#reference/layers/reconciliation/filter.ts';
+import { eventView } from '#reference/operations/events.ts';
 import { TOPIC, type Cluster } from '#reference/sim/cluster.ts';
 import { createMetricStore } from '#reference/host/telemetry/metric-store.ts';
 import { observeProcess } from '#reference/host/telemetry/process.ts';

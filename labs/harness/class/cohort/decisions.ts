@@ -6,7 +6,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
-import { cellOf, readTable, readTableText, visible } from '#reference/operations/read-table.ts';
+import { cellOf, readTable, readTableText, visible } from '#reference/terminal/read-table.ts';
 import { MARK, sheetOf, tableKind } from '#reference/terminal/sheet.ts';
 import type { Lab } from '#labs/catalog.ts';
 import { type ClassFile, normalName } from '../../context/class-file.ts';

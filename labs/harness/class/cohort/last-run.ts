@@ -2,8 +2,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { Fault } from '#contracts/faults.ts';
-import { cellOf, readTable, readTableText } from '#reference/operations/read-table.ts';
 import { findLab, type Lab } from '#labs/catalog.ts';
+import { cellOf, readTable, readTableText } from '#reference/terminal/read-table.ts';
 import { listed } from '../../context/layout.ts';
 import { type Grade, readGrade } from '../document.ts';
 import { labsNamed } from '../labs.ts';

@@ -2,7 +2,8 @@
 import path from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { Fault, messageOf } from '#contracts/faults.ts';
-import { readNamedText } from '#reference/operations/read-input.ts';
+import { normalName } from '#labs/harness/context/class-file.ts';
+import { readNamedText } from '#reference/terminal/read-input.ts';
 import {
   cellOf,
   readTable,
@@ -10,8 +11,7 @@ import {
   type Row,
   type Table,
   type TableKind,
-} from '#reference/operations/read-table.ts';
-import { normalName } from '#labs/harness/context/class-file.ts';
+} from '#reference/terminal/read-table.ts';
 import { readDue } from '../handout/due.ts';
 import { grouped } from '../report/grouped.ts';
 import { type Exported, exportedIn, EXPORTS, knownColumns } from './list-columns.ts';

@@ -3,7 +3,7 @@
  * the students, but the kit can neither read its times nor write a table that Moodle would accept in its place.
  */
 import { Fault } from '#contracts/faults.ts';
-import { readTable, type Table } from '#reference/operations/read-table.ts';
+import { readTable, type Table } from '#reference/terminal/read-table.ts';
 import type { ClassFile } from '../../context/class-file.ts';
 import { isAboutPerson } from './list-columns.ts';
 import { PARTICIPANT } from './owners/file-names.ts';

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { Fault } from '#contracts/faults.ts';
-import { readNamedText } from '#reference/operations/read-input.ts';
+import { readNamedText } from '#reference/terminal/read-input.ts';
 import { normalName } from '../../context/class-file.ts';
 import { EXAM_FILE, EXAM_SCHEMA } from './files.ts';
 

@@ -1,7 +1,7 @@
 /** The files of a folder. No link is followed. */
 import { createReadStream, type Dirent, readdirSync } from 'node:fs';
 import path from 'node:path';
-import { readAll } from '#reference/operations/read-input.ts';
+import { readAll } from '#reference/terminal/read-input.ts';
 import { type Entry, isIgnored, type Quota, reasonOf, refused } from './contents.ts';
 
 export const SPECIAL_REFUSAL = 'it is a link or a device';

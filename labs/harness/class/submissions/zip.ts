@@ -12,7 +12,7 @@ import {
   openPromise,
   type ZipFile,
 } from 'yauzl';
-import { readAll } from '#reference/operations/read-input.ts';
+import { readAll } from '#reference/terminal/read-input.ts';
 import { archived, type Entry, isIgnored, type Quota } from './contents.ts';
 
 const FILE_TYPES = 0o170000;

@@ -2,8 +2,8 @@
 import { randomBytes } from 'node:crypto';
 import type { Message } from '#contracts/raft.ts';
 import type { Link } from '#contracts/transport.ts';
-import { openTransport } from '#reference/operations/daemon/transports.ts';
-import type { Home } from '#reference/operations/home/home.ts';
+import type { Home } from '#reference/daemon/home/home.ts';
+import { openTransport } from '#reference/daemon/transports.ts';
 import type { Addresses, Setup } from './protocol.ts';
 
 /** The link of a killed peer counts until it times out. */

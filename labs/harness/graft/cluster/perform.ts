@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
 import { chooseTransport } from '#reference/commands/local-cluster.ts';
-import { TRANSPORT_NAMES } from '#reference/operations/daemon/transports.ts';
+import { TRANSPORT_NAMES } from '#reference/daemon/transports.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { printLine } from '#reference/terminal/print.ts';
 import { wordsToRun } from '#start/built.mjs';

@@ -1,7 +1,7 @@
 /** What the command and the process of a server send each other. Messages of Raft do not take this way. */
 import type { Finding, Place } from '#checkpoint';
 import type { Command } from '#contracts/raft.ts';
-import type { TransportKind } from '#reference/operations/daemon/transports.ts';
+import type { TransportKind } from '#reference/daemon/transports.ts';
 import type { Answer } from '../../raft-world/client.ts';
 import type { State, Stored } from '../../raft-world/run.ts';
 import type { Graft } from '../guarding.ts';

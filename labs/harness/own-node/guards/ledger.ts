@@ -13,8 +13,8 @@ import type { SignedRecord } from '#contracts/records.ts';
 import type { AdapterOptions } from '#labs/lab-05-mini-ledger/adapter.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { copyRecord } from '#reference/library/copy.ts';
-import { formatAmount } from '#reference/operations/amounts.ts';
-import { nameOf } from '#reference/operations/people.ts';
+import { formatAmount } from '#reference/operations/shared/amounts.ts';
+import { nameOf } from '#reference/operations/shared/people.ts';
 import type { Culprit, Reporter } from './reporter.ts';
 
 const BALANCES: Culprit = ['ledger', 'balances'];

@@ -2,7 +2,6 @@
 import { basename } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { Fault, messageOf } from '#contracts/faults.ts';
-import { readNamedText } from '#reference/operations/read-input.ts';
 import { STEPS_MAX } from '#reference/sim/linearizability/check.ts';
 import {
   parseJepsenHistory,
@@ -18,6 +17,7 @@ import { EXIT } from '#reference/terminal/exit.ts';
 import { fitted, terminalColumns } from '#reference/terminal/fitted.ts';
 import { typedPath } from '#reference/terminal/path.ts';
 import { printLine } from '#reference/terminal/print.ts';
+import { readNamedText } from '#reference/terminal/read-input.ts';
 import {
   describeWords,
   oneOf,

@@ -1,7 +1,6 @@
 /** `npm run sim ledgers`: the same payments, partition and double spend under gossip, a quorum and Raft. */
 import { Console } from 'node:console';
 import { Fault } from '#contracts/faults.ts';
-import { importProgram } from '#reference/operations/course-program.ts';
 import { Flood, IN_FLIGHT_MAX } from '#reference/sim/ledgers/datagrams.ts';
 import {
   gossipDesign,
@@ -27,6 +26,7 @@ import {
   wholeNumber,
   type ParsedArgs,
 } from '#reference/terminal/words.ts';
+import { importProgram } from '../../course-program.ts';
 import { freshSeed, ledgersSpec } from '../words.ts';
 import { comparisonLines, TITLES } from './table.ts';
 

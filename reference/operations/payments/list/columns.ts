@@ -6,7 +6,7 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { currencyNamed } from '#reference/layers/shared/names/currency.ts';
-import { nameOf } from '../../people.ts';
+import { nameOf } from '../../shared/people.ts';
 import type { FindMember } from '../payee.ts';
 import { datesIn } from './dates.ts';
 

@@ -1,8 +1,8 @@
 /** `ledger.pay.settle`: stores that a person took doubtful lines for paid, so that the same list asks no more. */
 import * as z from 'zod';
 import type { Node } from '#contracts/node.ts';
-import { LIST_PAYMENTS_MAX } from '../../limits.ts';
-import { ok } from '../../method.ts';
+import { LIST_PAYMENTS_MAX } from '../../shared/limits.ts';
+import { ok } from '../../shared/method.ts';
 import { earlierPayments } from '../earlier.ts';
 import { TAG_PATTERN, tagsOf } from './match.ts';
 

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { parse } from 'yaml';
 import * as z from 'zod';
 import { Fault, messageOf } from '#contracts/faults.ts';
-import { readNamedText } from '#reference/operations/read-input.ts';
+import { readNamedText } from '#reference/terminal/read-input.ts';
 import type { Sender } from './file-names.ts';
 
 /** What Gradescope knows of a folder. Several students may hand in together. */

@@ -1,0 +1,263 @@
+/** `council propose` at a terminal: the words for everything that a council can decide. */
+import { Fault } from '#contracts/faults.ts';
+import { ask } from '#reference/daemon/ask.ts';
+import { isFingerprint } from '#reference/operations/joining/fingerprint.ts';
+import type { ParamsOf, ResultOf } from '#reference/operations/methods.ts';
+import { newer } from '#reference/operations/shared/newer.ts';
+import { END_LENGTH } from '#reference/operations/shared/people.ts';
+import { short } from '#reference/operations/shared/phrases.ts';
+import { counted } from '#reference/terminal/text.ts';
+import {
+  withoutIdle,
+  wordsBesides,
+  type ParsedArgs,
+  type OptionSpec,
+} from '#reference/terminal/words.ts';
+import { listed, listedByCommas } from '#reference/terminal/lists.ts';
+import { show, subcommand, type Older } from '../subcommand.ts';
+import { forRunningNode } from './older-limits.ts';
+
+const proposalWords: OptionSpec = {
+  deciding: {
+    value: 'ID,...',
+    summary: 'checkpoint: entries after a fork that shall count',
+  },
+  from: { value: 'WHO', summary: 'ruling: the account whose balance falls' },
+  to: { value: 'WHO', summary: 'ruling: the account whose balance rises' },
+  amount: { value: 'N', summary: 'ruling: the amount that moves' },
+  reason: { value: 'TEXT', summary: 'ruling: the reason' },
+  baseline: {
+    value: 'AMOUNT',
+    summary: 'the credit limit at the start',
+    byDefault: 'the present or founding one',
+  },
+  cap: {
+    value: 'AMOUNT',
+    summary: 'the highest credit limit',
+    byDefault: 'the present or founding one',
+  },
+  until: {
+    value: 'N',
+    summary: 'grant: valid up to record N of each account',
+    byDefault: 'no end',
+  },
+  quorum: { value: 'N', summary: 'stewards: votes for a certificate' },
+  by: { value: 'KEY', summary: 'replace: the fingerprint or DID of the new key', isNewer: true },
+};
+
+/** Words of decisions that released versions do not know. */
+const noticeWords: OptionSpec = {
+  name: { value: 'NAME', summary: 'member: the name', byDefault: 'the wished one', isNewer: true },
+  decimals: {
+    value: 'N',
+    summary: 'currency: digits after the point',
+    byDefault: '2',
+    isNewer: true,
+  },
+  shown: { value: 'TEXT', summary: 'currency: how people write it, such as €', isNewer: true },
+  anyway: {
+    summary:
+      'proposes even if another proposal waits for your vote, or a ruling moves more than the disputed entry',
+    isNewer: true,
+  },
+};
+
+const FORMS = [
+  'member WHO name NAME [CURRENCY] [baseline AMOUNT] [cap AMOUNT]',
+  'member FINGERPRINT,... [CURRENCY] [baseline AMOUNT] [cap AMOUNT]',
+  'members FILE [CURRENCY] [baseline AMOUNT] [cap AMOUNT]',
+  'currency NAME [decimals N] [shown TEXT] [baseline AMOUNT] [cap AMOUNT]',
+  'checkpoint [CURRENCY] [deciding ID,...]',
+  'grant WHO,... [CURRENCY] [baseline AMOUNT] [cap AMOUNT] [until N]',
+  'ruling DISPUTE from WHO to WHO amount N reason TEXT',
+  'stewards WHO,... quorum N',
+  'replace OLD by NEW',
+];
+
+/** A usage error with the forms that begin with these words, or with all forms if none does. */
+const usage = (start = ''): Fault => {
+  const fitting = FORMS.filter((form) => form.startsWith(`${start} `));
+  const forms = (fitting.length > 0 ? fitting : FORMS).map((form) => `propose ${form}`);
+  return new Fault('usage', `expected: npm run node council ${forms.join(' | ')}`);
+};
+
+const need = ({ values, rest: [kind] }: ParsedArgs, word: string): string => {
+  const value = values.get(word);
+  if (value === undefined) throw usage(kind);
+  return value;
+};
+
+const limitsOf = ({ values }: ParsedArgs) => ({
+  baseline: values.get('baseline'),
+  cap: values.get('cap'),
+});
+
+/** The members in a file: a name and a DID a line. */
+const membersIn = async (file: string) => {
+  const { readMembersFile, rowsOf } = await import('#reference/daemon/founding/members.ts');
+  return rowsOf(await readMembersFile(file)).map(({ name, did }) => ({ account: did, name }));
+};
+
+/** Throws Fault `usage` for anything else, such as a wished name or "all". */
+const fingerprintsIn = (text: string): string[] => {
+  if (text.startsWith('did:')) throw usage('member WHO');
+  const fingerprints = listed(text).filter((each) => each !== '');
+  const wrong = fingerprints.find((each) => !isFingerprint(each));
+  if (wrong === undefined) return fingerprints;
+  throw new Fault(
+    'usage',
+    `expected a fingerprint of at least ${END_LENGTH} characters, got "${wrong}". Anybody can ask to join under any name, so ask each person for theirs. To rename a member, add "name NAME". To see who waits: npm run node council waiting`,
+  );
+};
+
+/** What a steward asks for, from the words for it. */
+const wishOf = async (args: ParsedArgs): Promise<ParamsOf<'council.propose'>> => {
+  const {
+    values,
+    rest: [kind, operand, currency],
+  } = args;
+  if (kind === 'member') {
+    const name = values.get('name');
+    if (operand === undefined) throw usage(kind);
+    if (name === undefined) {
+      return {
+        kind: 'newcomers',
+        fingerprints: fingerprintsIn(operand),
+        currency,
+        ...limitsOf(args),
+      };
+    }
+    if (operand.includes(',') && listed(operand).every(isFingerprint)) {
+      throw new Fault(
+        'usage',
+        '"name" is for one fingerprint. Without it, each key gets the name that it wishes',
+      );
+    }
+    if (name === 'NAME' && isFingerprint(operand)) {
+      throw new Fault('usage', 'name: type the name of the member in place of NAME');
+    }
+    return { kind, account: operand, name, currency, ...limitsOf(args) };
+  }
+  if (kind === 'members') {
+    if (operand === undefined) throw usage(kind);
+    return { kind, members: await membersIn(operand), currency, ...limitsOf(args) };
+  }
+  if (kind === 'currency') {
+    const decimals = values.get('decimals');
+    const isNumber = decimals === undefined || /^[0-8]$/.test(decimals);
+    if (operand === undefined || currency !== undefined || !isNumber) throw usage(kind);
+    return {
+      kind,
+      name: operand,
+      decimals: decimals === undefined ? undefined : Number(decimals),
+      shown: values.get('shown'),
+      ...limitsOf(args),
+    };
+  }
+  if (kind === 'replace') {
+    const account = values.get('by');
+    if (operand === undefined || currency !== undefined || account === undefined) {
+      throw usage(kind);
+    }
+    return { kind, replaces: operand, account };
+  }
+  if (currency !== undefined && kind !== 'grant') throw usage(kind);
+  if (kind === 'checkpoint') {
+    const deciding = values.get('deciding');
+    return {
+      kind,
+      currency: operand,
+      deciding: deciding === undefined ? undefined : listed(deciding),
+    };
+  }
+  if (operand === undefined) throw usage(kind);
+  switch (kind) {
+    case 'ruling': {
+      const [from, to, amount] = [need(args, 'from'), need(args, 'to'), need(args, 'amount')];
+      return { kind, dispute: operand, from, to, amount, reason: need(args, 'reason') };
+    }
+    case 'stewards': {
+      const quorum = need(args, 'quorum');
+      if (!/^\d{1,3}$/.test(quorum)) throw usage(kind);
+      return { kind, stewards: listedByCommas(operand), quorum: Number(quorum) };
+    }
+    case 'grant': {
+      const until = values.get('until');
+      if (until !== undefined && !/^[1-9]\d{0,14}$/.test(until)) throw usage(kind);
+      return {
+        kind,
+        accounts: listedByCommas(operand),
+        currency,
+        ...limitsOf(args),
+        until: until === undefined ? undefined : Number(until),
+      };
+    }
+    default:
+      throw usage(kind);
+  }
+};
+
+/** As it is typed. */
+type Kind = Exclude<ParamsOf<'council.propose'>['kind'], 'newcomers'>;
+
+/** The words that each kind of decision reads. */
+const TERMS: { readonly [kind in Kind]: readonly string[] } = {
+  member: ['name', 'baseline', 'cap'],
+  members: ['baseline', 'cap'],
+  currency: ['decimals', 'shown', 'baseline', 'cap'],
+  checkpoint: ['deciding'],
+  grant: ['baseline', 'cap', 'until'],
+  ruling: ['from', 'to', 'amount', 'reason'],
+  stewards: ['quorum'],
+  replace: ['by'],
+};
+
+/**
+ * Refuses a term that the decision would not have: `grant bob amount 500` would raise no limit. A reason changes
+ * no decision, and a checkpoint has no terms but its extent, so such words get a warning.
+ */
+const checkTerms = (kind: Kind, args: ParsedArgs): void => {
+  const idle = wordsBesides(args, [...TERMS[kind], 'anyway', 'data', 'json']);
+  const term = idle.find((word) => (kind === 'checkpoint' ? word === 'until' : word !== 'reason'));
+  if (term !== undefined) {
+    throw new Fault('usage', `"propose ${kind}" has no "${term}", so nothing is signed. Its words are: ${TERMS[kind].join(', ')}`); // prettier-ignore
+  }
+  withoutIdle(args, idle, `with "propose ${kind}"`);
+};
+
+const printProposed = ({
+  id,
+  gist,
+  voted,
+  refused,
+  peers,
+  limits = [],
+  notes = [],
+}: Older<ResultOf<'council.propose'>, 'limits' | 'notes'>): readonly string[] => [
+  `proposed ${short(id)}: ${gist}; sent to ${counted(peers, 'peer', 'peers')}`,
+  ...(voted ? ['you voted for it'] : []),
+  ...(refused === null ? [] : [`you have not voted for it: ${refused}`]),
+  ...limits,
+  ...notes,
+];
+
+export const propose = subcommand({
+  summary:
+    'proposes a certificate; WHAT begins with member, members, currency, checkpoint, grant, ruling, stewards or replace',
+  usage: 'WHAT',
+  forms: FORMS,
+  restMax: 3,
+  words: { ...proposalWords, ...noticeWords },
+  async run(home, args) {
+    const wish = await wishOf(args);
+    checkTerms(wish.kind === 'newcomers' ? 'member' : wish.kind, args);
+    const complete = await forRunningNode(home, wish);
+    if (!complete.ok) return show(complete, args);
+    const asked = {
+      ...complete.value,
+      ...(args.values.has('anyway') && { anyway: true }),
+    };
+    const answer = newer(await ask(home, 'council.propose', asked));
+    return show(answer, args, printProposed);
+  },
+});

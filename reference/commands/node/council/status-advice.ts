@@ -1,0 +1,151 @@
+/** The advice of `council status`: who is awaited, who must upgrade, and the safest way out of split votes. */
+import type { ResultOf } from '#reference/operations/methods.ts';
+import { short } from '#reference/operations/shared/phrases.ts';
+import type { Older } from '../subcommand.ts';
+
+/** A node that was started before an update lacks these fields, and some inside of them. */
+export type Shown = Older<
+  ResultOf<'council.status'>,
+  | 'replacements'
+  | 'promised'
+  | 'unnamed'
+  | 'requests'
+  | 'waitsFor'
+  | 'notChosen'
+  | 'passedOver'
+  | 'withdrawn'
+  | 'covered'
+  | 'suspended'
+  | 'ordering'
+  | 'forks'
+  | 'shortfalls'
+>;
+
+const REOPEN = 'npm run node council reopen';
+
+/** `bob and carol`, `bob or carol`, `2 of bob, carol, dan` */
+const someAmong = (names: readonly string[], needed: number): string => {
+  if (needed >= names.length) return names.join(' and ');
+  return needed <= 1 ? names.join(' or ') : `${needed} of ${names.join(', ')}`;
+};
+
+/** Whose vote, and whose node, the council waits for. */
+export const awaitedLines = (council: Shown): readonly string[] => {
+  const { quorum, open, next, waitsFor = [], ordering, undecidable } = council;
+  if (!ordering || ordering.mode === 'direct') {
+    const needed = quorum - Math.max(0, ...open.map(({ votes }) => votes.length));
+    return waitsFor.length > 0 && !undecidable && !ordering?.needsReopening
+      ? [`number ${next} waits for the vote of ${someAmong(waitsFor, needed)}`]
+      : [];
+  }
+  const lines = open.flatMap(({ id, votes, isRefused }) => {
+    const needed = quorum - votes.length;
+    if (isRefused && (needed > 0 || !ordering.awaited)) {
+      return `${short(id)} would elect an old key, so it waits until the replacement is certified or withdrawn`;
+    }
+    if (needed <= 0) return [];
+    const others = waitsFor.filter((name) => !votes.includes(name));
+    return others.length >= needed
+      ? `${short(id)} waits for the vote of ${someAmong(others, needed)}`
+      : `${short(id)} waits until number ${next} is decided`;
+  });
+  const { awaited } = ordering;
+  if (!awaited || undecidable) return lines;
+  const whom = someAmong(awaited.stewards, awaited.needed);
+  return [...lines, `number ${next} has enough votes, and waits for the ${awaited.needed > 1 ? 'nodes' : 'node'} of ${whom} to run and be linked`]; // prettier-ignore
+};
+
+const naming = (names: readonly string[], line: (whom: string) => string): readonly string[] =>
+  names.length > 0 ? [line(names.join(', '))] : [];
+
+/** Who cannot see which proposals. The version of a `silent` steward is unknown. */
+const hiddenLines = (
+  { quorum, open, suspended = [], ordering }: Shown,
+  silent: readonly string[],
+): readonly string[] => {
+  const unaware = ({ hiddenFrom = [] }: { readonly hiddenFrom?: readonly string[] }) => hiddenFrom;
+  const hidden = [...open.filter(({ votes }) => votes.length < quorum), ...suspended].filter(
+    (each) => unaware(each).length > 0,
+  );
+  const stewards = [...new Set(hidden.flatMap(unaware))];
+  const ids = hidden.map(({ id }) => short(id)).join(', ');
+  const [is, it] = hidden.length === 1 ? ['is', 'it'] : ['are', 'them'];
+  const must = stewards.some((name) => silent.includes(name)) ? 'may have to' : 'must';
+  const repeatable = ordering?.proposesDirectly && ordering.earlier.length > 0 ? hidden : suspended;
+  return [
+    ...naming(stewards, (whom) => `${ids} ${is} hidden from earlier versions, so ${whom} ${must} upgrade to see ${it}`), // prettier-ignore
+    ...repeatable.map(({ id, gist }) => `to decide ${short(id)} without an upgrade, propose it again: ${gist}`), // prettier-ignore
+  ];
+};
+
+/** Which stewards may run an earlier version, and what they cannot see or do. */
+export const versionLines = (council: Shown): readonly string[] => {
+  const { ordering, quorum, withdrawn = [] } = council;
+  if (!ordering) return [];
+  const versions: Older<typeof ordering, 'earlier'> = ordering;
+  const { mode, unannounced, earlier = [], withoutWithdrawals, needsReopening } = versions;
+  if (needsReopening) {
+    return naming(
+      unannounced,
+      (whom) => `may run an earlier version, which cannot reopen: ${whom}`,
+    );
+  }
+  const silent = unannounced.filter((name) => !earlier.includes(name));
+  return [
+    ...hiddenLines(council, silent),
+    ...(withdrawn.some(({ isRecent }) => isRecent)
+      ? naming(withoutWithdrawals, (whom) => `earlier versions show a withdrawn proposal as open, so ${whom} may have to upgrade`) // prettier-ignore
+      : []),
+    ...(mode === 'direct'
+      ? naming(unannounced, (whom) => `may run an earlier version: ${whom}. So each steward has only one vote for a number, and two proposals can split the votes. That ends when ${quorum} stewards have upgraded`) // prettier-ignore
+      : [
+          ...naming(earlier, (whom) => `on an earlier version, with only one vote for a number: ${whom}`), // prettier-ignore
+          ...naming(silent, (whom) => `not heard from: ${whom}`),
+        ]),
+  ];
+};
+
+/** What to type if binding votes block the next number. A vote that decides it comes before a reopening. */
+const waysOut = ({ next, stewards, undecidable, ordering }: Shown): readonly string[] => {
+  if (!ordering?.completable) {
+    return undecidable || ordering?.isBlocked
+      ? ['the running node is of an earlier version: start it again for a way out']
+      : [];
+  }
+  const { completable, isBlocked, needsReopening, isReopened, reopenedBy } = ordering;
+  if (!needsReopening) {
+    return (isBlocked ? completable : []).map(
+      ({ proposal, stewards: free, needed }) =>
+        `earlier votes hold up number ${next}. ${someAmong(free, needed)} can decide it with: npm run node council vote ${short(proposal)}`,
+    );
+  }
+  // A steward who demanded more agreements than there are is still bound by the first vote.
+  if (isReopened) {
+    return [`earlier votes still block number ${next}. Every steward types: ${REOPEN} quorum ${reopenedBy.length}`]; // prettier-ignore
+  }
+  if (reopenedBy.length > 0) {
+    const others = stewards.filter((name) => !reopenedBy.includes(name));
+    return [`not agreed yet: ${others.join(', ')}. To agree: ${REOPEN}`];
+  }
+  const wayOut = `the way out, for every steward: ${REOPEN}`;
+  return undecidable ? [wayOut] : [`earlier votes block number ${next}`, wayOut];
+};
+
+/** A direct vote for a withdrawn proposal takes its steward out of this number. */
+const wastedVotes = ({ next, withdrawn = [], ordering }: Shown): readonly string[] =>
+  withdrawn.flatMap(({ id }) => {
+    const tied = ordering?.awaited ? [] : (ordering?.tied ?? []);
+    const voters = tied.filter(({ proposal }) => proposal === id).map(({ steward }) => steward);
+    return naming(voters, (whom) => `${whom} voted for the withdrawn ${short(id)}, and can vote for nothing else in number ${next}. If the others are too few, they can accept it after all: npm run node council vote ${short(id)} anyway`); // prettier-ignore
+  });
+
+/** Split votes, and the way out. */
+export const splitLines = (council: Shown): readonly string[] => {
+  const { next, isSteward, undecidable, ordering } = council;
+  const { isReopened, reopenedBy = [] } = ordering ?? {};
+  return [
+    ...(undecidable ? [`number ${next} is undecidable: its votes are split`] : []),
+    ...naming(reopenedBy, (whom) => `agreed to reopen number ${next}: ${whom}${isReopened ? '. That is enough' : ''}`), // prettier-ignore
+    ...(isSteward ? [...wastedVotes(council), ...waysOut(council)] : []),
+  ];
+};

@@ -1,0 +1,170 @@
+/** Disputes at a terminal: `dispute`, `disputes`, `refund`, `freeze`. */
+import { Fault } from '#contracts/faults.ts';
+import { openNode } from '#reference/daemon/ask.ts';
+import { keyWarningLines } from '#reference/operations/credit/advice.ts';
+import type { ResultOf } from '#reference/operations/methods.ts';
+import { short, signedAt, toldTo, withTimes } from '#reference/operations/shared/phrases.ts';
+import { unitText } from '#reference/operations/shared/units.ts';
+import { table } from '#reference/terminal/text.ts';
+import { asWritten } from '#reference/terminal/commands-here.ts';
+import { currencyWord, question, show, showJson, subcommand, type Older } from './subcommand.ts';
+
+export const dispute = question({
+  summary: 'objects to an entry that names your account',
+  usage: 'ENTRY reason TEXT',
+  restMin: 1,
+  restMax: 1,
+  words: { reason: { value: 'TEXT', summary: 'why the entry is wrong' } },
+  method: 'ledger.dispute',
+  params({ values, rest }) {
+    const reason = values.get('reason');
+    if (reason === undefined) {
+      throw new Fault(
+        'usage',
+        'dispute: the reason is missing: npm run node dispute ENTRY reason TEXT',
+      );
+    }
+    return { entry: rest[0]!, reason };
+  },
+  print: ({ id, entry }) => [`dispute ${short(id)} about entry ${short(entry)} is stored here`],
+});
+
+type Filed = Older<
+  ResultOf<'ledger.disputes'>[number],
+  'owed' | 'gave' | 'givenBack' | 'currency' | 'isObjection' | 'isOwn'
+>;
+
+const isNothing = (amount = '0'): boolean => Number(amount) === 0;
+
+const owedText = ({ due, owed = due }: Filed): string => (isNothing(owed) ? 'nothing' : owed);
+
+/** For people, "settled" is what a certificate covers. A node of an earlier version calls "given back" open. */
+const stateText = ({ state, gave, givenBack }: Filed): string => {
+  const isGivenBack = !isNothing(gave) && Number(givenBack) >= Number(gave);
+  if (isGivenBack && (state === 'open' || state === 'settled')) return 'given back';
+  return state === 'settled' ? 'refunded' : state;
+};
+
+/** An entry that gave its filer something: nobody owes the filer anything for it. */
+const wayToGiveBack = (filed: Filed): readonly string[] => {
+  const { entry, filer, gave, shown, currency = '', isOwn } = filed;
+  const who = isOwn ? 'type' : `${filer} types`;
+  return stateText(filed) === 'open' && !isNothing(gave)
+    ? [`entry ${short(entry)} gave ${filer} ${gave} ${shown ?? currency}. To give it back, ${who}: npm run node refund ${short(entry)}`] // prettier-ignore
+    : [];
+};
+
+const print = (all: readonly Filed[], currency: string | undefined): readonly string[] => {
+  const filed = all.filter(({ isObjection = true }) => isObjection);
+  return filed.length > 0
+    ? [
+        ...withTimes(
+          table(
+            [
+              'filed (UTC)',
+              'dispute',
+              'state',
+              'by',
+              'entry',
+              'due',
+              'returned',
+              'currency',
+              'reason',
+            ],
+            filed.map((each) => [
+              signedAt(each),
+              short(each.id),
+              stateText(each),
+              each.filer,
+              short(each.entry),
+              owedText(each),
+              each.returned,
+              each.shown ?? each.currency ?? '',
+              asWritten(each.reason),
+            ]),
+          ),
+          filed,
+        ),
+        ...filed.flatMap(wayToGiveBack),
+      ]
+    : [`nobody disputes anything${currency === undefined ? '' : ` in ${currency}`}`];
+};
+
+export const disputes = subcommand({
+  summary: 'lists the disputes and their refunds',
+  words: { currency: { ...currencyWord['currency']!, byDefault: 'all' } },
+  async run(home, args) {
+    const { values } = args;
+    const currency = values.get('currency');
+    const node = openNode(home);
+    try {
+      const first = await node.ask('ledger.disputes', { currency });
+      if (!first.ok || currency !== undefined) {
+        return show(first, args, (filed) => print(filed, currency));
+      }
+      const everywhere = await node.ask('ledger.disputes', { everywhere: true });
+      // A running node of an earlier version has one currency.
+      const all = !everywhere.ok && everywhere.status === 'params_invalid' ? first : everywhere;
+      if (!all.ok || !values.has('json')) return show(all, args, (filed) => print(filed, currency));
+      // Programs of earlier versions expect only the first currency in the result.
+      const shown = new Set(first.value.map(({ id }) => id));
+      return showJson(first, { others: all.value.filter(({ id }) => !shown.has(id)) });
+    } finally {
+      await node.close();
+    }
+  },
+});
+
+export const refund = question({
+  summary: 'pays back the amount that an entry gave you',
+  usage: 'ENTRY',
+  restMin: 1,
+  restMax: 1,
+  words: {
+    memo: { value: 'TEXT', summary: 'a text for the refund' },
+    anyway: { summary: 'pays back even if the stewards have ruled on the entry', isNewer: true },
+  },
+  method: 'ledger.refund',
+  params: ({ values, rest: [entry = ''] }) => ({
+    entry,
+    memo: values.get('memo'),
+    anyway: values.has('anyway') || undefined,
+  }),
+  print: ({ amount, to, refunds, id, dated, peers, isRunning, keyWarning, ...unit }) => [
+    `you gave ${to} ${amount} ${unitText(unit)} back for entry ${short(refunds)}; entry ${short(id)} is stored here`,
+    ...(dated ? [dated] : []),
+    toldTo(peers, isRunning),
+    ...keyWarningLines(keyWarning),
+  ],
+});
+
+export const freeze = question({
+  summary: 'stops your account, if your key was stolen',
+  usage: 'account',
+  restMax: 1,
+  method: 'ledger.freeze',
+  params({ rest: [what] }) {
+    if (what === 'account') return {};
+    throw new Fault(
+      'usage',
+      'freeze: your key could pay nobody any more, and only stewards can change that. If you want it: npm run node freeze account',
+    );
+  },
+  print: ({
+    frozen,
+    peers,
+    isRunning,
+    notIn = [],
+    isReplaced,
+  }: Older<ResultOf<'ledger.freeze'>, 'notIn' | 'isRunning' | 'isReplaced'>) => [
+    `the account is stopped; ${toldTo(peers, isRunning)}`,
+    ...notIn.map(
+      (currency) =>
+        `except in ${currency}, which this node does not follow. To stop the account there too: "npm run node currencies follow ${currency}", then "npm run node freeze account"`,
+    ),
+    'with a copy of the key, a thief can still make one payment count, but only stewards can settle it',
+    isReplaced
+      ? 'the stewards have replaced this key already, and your new key is not affected'
+      : `make a new key with "npm run node join INVITATION data DIR" and ask a steward: npm run node council propose replace ${frozen} by NEW`,
+  ],
+});

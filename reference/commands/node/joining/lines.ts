@@ -1,0 +1,101 @@
+/** What newcomers and stewards read about an admission. */
+import type { Node } from '#contracts/node.ts';
+import type { SignedRecord } from '#contracts/records.ts';
+import { fingerprintOf, replaceAdvice } from '#reference/operations/joining/fingerprint.ts';
+import {
+  isRecent,
+  newcomerView,
+  openRequestCount,
+  requestsText,
+  wishIn,
+  type Newcomer,
+} from '#reference/operations/joining/requests.ts';
+import type { Flag, WaitingList } from '#reference/operations/joining/waiting.ts';
+import { membersOf } from '#reference/operations/shared/people.ts';
+import { allPrintable, table } from '#reference/terminal/text.ts';
+
+const TO_LIST = 'To see who waits: npm run node council waiting';
+
+/** How long a new node waits for a first peer, and then for that peer's records, before it speaks of admission. */
+const FIRST_PEER_MS = 3_000;
+const CATCHING_UP_MS = 15_000;
+
+/** A node that is not up to date cannot know whether its key was admitted. */
+export const newcomerLine = ({ fingerprint }: Newcomer, isUpToDate: boolean): string =>
+  isUpToDate
+    ? `you are not a member yet, as far as this node knows. Tell a steward your fingerprint: ${fingerprint}`
+    : `no admission has reached this node so far. If you are not a member yet, tell a steward your fingerprint: ${fingerprint}`;
+
+/** For a node that has just started. It first asks its peers, because a steward may have admitted the key long ago. */
+export const adviseNewcomer = async (node: Node, print: (line: string) => void): Promise<void> => {
+  if (!newcomerView(node).newcomer) return;
+  // A wait is rejected only if the node has ended.
+  const sync = (timeoutMs: number) => node.sync(timeoutMs).catch(() => undefined);
+  const first = await sync(FIRST_PEER_MS);
+  const report = first?.ahead.length ? await sync(CATCHING_UP_MS) : first;
+  if (!report) return;
+  const { newcomer } = newcomerView(node);
+  const isUpToDate = report.answered.length > 0 && report.ahead.length === 0;
+  if (newcomer) print(newcomerLine(newcomer, isUpToDate));
+};
+
+export const requestLines = (count: number): readonly string[] =>
+  count > 0 ? [`${requestsText(count)} ${TO_LIST}`] : [];
+
+/** For a node that has just started. */
+export const stewardLines = (node: Node): readonly string[] =>
+  node.council.view().isSteward ? requestLines(openRequestCount(node)) : [];
+
+/** A request is news only to a steward, and only while it is open. */
+export const requestNews = (node: Node, record: SignedRecord): string | undefined => {
+  const { author } = record;
+  if (!node.council.view().isSteward || !isRecent(node, record) || membersOf(node).has(author))
+    return undefined;
+  const name = wishIn(record);
+  const wish = name === null ? '' : ` as "${allPrintable(name)}"`;
+  return `${fingerprintOf(author)} asks to join${wish}. ${TO_LIST}`;
+};
+
+const FLAGS: { readonly [Each in Flag]: string } = {
+  same_name: 'same name as another key',
+  name_taken: 'a member has this name',
+  asked_again: 'asked more than once',
+};
+
+const howToAdmit = ({ waiting }: WaitingList): readonly string[] => [
+  'Anybody can wish for any name. Ask each person for their fingerprint, then propose one or several:',
+  '    npm run node council propose member FINGERPRINT,FINGERPRINT',
+  ...(waiting.some(({ name, flags }) => name === null || flags.length > 0)
+    ? [
+        'To choose the name yourself:',
+        '    npm run node council propose member FINGERPRINT name NAME',
+      ]
+    : []),
+];
+
+/** If several names of members are wished, the advice is about any of them. */
+const howToReplace = ({ waiting }: WaitingList): readonly string[] => {
+  const [member, other] = new Set(waiting.flatMap(({ namesake }) => namesake ?? []));
+  if (member === undefined) return [];
+  const [advice, command] = replaceAdvice(other === undefined ? member : 'NAME');
+  return [advice, `    ${command}`];
+};
+
+export const waitingLines = (list: WaitingList): readonly string[] => {
+  const { waiting, isFull, isSteward, running } = list;
+  const rows = waiting.map(({ fingerprint, name, flags }) => [
+    fingerprint,
+    name ?? '(none)',
+    flags.length > 0 ? `WARNING: ${flags.map((flag) => FLAGS[flag]).join('; ')}` : null,
+  ]);
+  return [
+    ...(rows.length > 0 ? table(['fingerprint', 'wished name', ''], rows) : ['nobody waits']),
+    ...(running ? [] : ['New requests arrive only while this node runs: npm run node start']),
+    ...(isSteward && rows.length > 0 ? [...howToAdmit(list), ...howToReplace(list)] : []),
+    ...(isFull
+      ? [
+          'The list is full, so requests may be missing. A steward can admit anybody by the whole DID: npm run node council propose member DID name NAME',
+        ]
+      : []),
+  ];
+};

@@ -1,0 +1,38 @@
+/** A running node that finds nobody: its owner reads once what may be wrong. */
+import type { Cancel, Host } from '#contracts/host.ts';
+import type { Node } from '#contracts/node.ts';
+import type { Home } from '#reference/daemon/home/home.ts';
+import { dataWords } from '#reference/operations/network/link-advice.ts';
+
+/** Nodes of one network usually find each other within 2 s. */
+export const NO_PEERS_WARNING_MS = 15_000;
+
+export interface NoPeersWarningOptions {
+  readonly node: Pick<Node, 'watch' | 'peers' | 'foreigners' | 'search'>;
+  readonly home: Home;
+  readonly after: Host['after'];
+  readonly print: (lines: readonly string[]) => void;
+}
+
+/** Prints after `LONELY_MS`, unless another node was met or mDNS gave a reason before. Gives what ends the wait. */
+export const warnIfNoPeers = ({ node, home, after, print }: NoPeersWarningOptions): Cancel => {
+  let isMet = node.peers().length > 0;
+  const unwatch = node.watch(({ event }) => {
+    isMet ||= event === 'connected';
+  });
+  const cancel = after(NO_PEERS_WARNING_MS, () => {
+    unwatch();
+    // What is wrong was printed already.
+    if (isMet || node.foreigners().length > 0 || node.search?.reason !== undefined) return;
+    print([
+      'no other node found yet',
+      '  If one runs nearby, this network may stop multicast, or it keeps its users',
+      '  apart, as guest Wi-Fi does. To see what you can do, type in another terminal:',
+      `    npm run node peers${dataWords(home)}`,
+    ]);
+  });
+  return () => {
+    unwatch();
+    cancel();
+  };
+};

@@ -1,0 +1,270 @@
+/**
+ * `pay from FILE`: pays a list. First all of it is checked, and if one line is wrong or doubtful nothing is paid.
+ *
+ * The same list may be typed again, also after an interruption: a payment that the own history of the last days has
+ * is not made twice. A list that is paid every month has more days between.
+ */
+import chalk from 'chalk';
+import { Fault } from '#contracts/faults.ts';
+import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
+import { openNode, type OpenNode } from '#reference/daemon/ask.ts';
+import type { Home } from '#reference/daemon/home/home.ts';
+import { keyWarningLines } from '#reference/operations/credit/advice.ts';
+import type { ResultOf } from '#reference/operations/methods.ts';
+import { BATCH_PAYMENTS_MAX } from '#reference/operations/shared/limits.ts';
+import { newer } from '#reference/operations/shared/newer.ts';
+import { someOf } from '#reference/operations/shared/people.ts';
+import { toldTo } from '#reference/operations/shared/phrases.ts';
+import { unitText } from '#reference/operations/shared/units.ts';
+import { EXIT, exitOf } from '#reference/terminal/exit.ts';
+import { warnOfUnread } from '#reference/terminal/read-table.ts';
+import { counted, printable, table } from '#reference/terminal/text.ts';
+import { nearest, type ParsedArgs } from '#reference/terminal/words.ts';
+import { printError, printWarning } from '#reference/terminal/print.ts';
+import { show } from '../../subcommand.ts';
+import { canConfirm, confirm } from '../confirm.ts';
+import { askAbout, readAnswers, type Answers } from './doubts.ts';
+import { readList, type Listed, type PaymentList } from './read.ts';
+
+const DAYS = 20;
+const ANSWER_WORDS = ['as-new', 'as-paid'];
+
+type Check = ResultOf<'ledger.pay.check'>;
+
+/** What to do about wrong lines, by a part of their reason. */
+const ADVICE = [
+  ['"anyway"', 'to confirm one line, add a column "anyway" to the file, and write "yes" in that line'],
+  ['the payer would be', 'a list pays from your account only: take out the lines of other payers. If that column names no payer, call it "remark"'],
+  ['the currency would be', 'give each line its currency in a column "currency". If another column still disagrees and names no unit, call it "remark"'],
+  ['no earlier payment is left', 'if such a line is new, name it after "as-new". If it is paid, take it out of the list'],
+] as const; // prettier-ignore
+
+/** One line for each wrong one, so that all can be corrected at once. */
+const refuseLines = (
+  file: string,
+  listed: readonly Listed[],
+  wrong: Check['wrong'],
+  args: ParsedArgs,
+): number => {
+  const lines = wrong.map(({ index, reason }) => `line ${listed[index]!.line}: ${reason}`);
+  for (const [part, advice] of ADVICE) {
+    if (wrong.some(({ reason }) => reason.includes(part))) lines.push(advice);
+  }
+  const summary = `nothing is paid: ${counted(wrong.length, 'line', 'lines')} of ${file} cannot be paid`;
+  if (args.values.has('json')) {
+    return show(refused('list_wrong', [summary, ...lines].join('; ')), args);
+  }
+  printError(`${chalk.red('list_wrong')}: ${printable(summary)}`);
+  for (const line of lines) printError(`  ${printable(line)}`);
+  return exitOf('list_wrong');
+};
+
+const printList = (listed: readonly Listed[], { payments, totals }: Check): readonly string[] => [
+  ...table(
+    ['line', 'to', 'amount', 'currency', 'memo', 'note'],
+    payments.map((each, index) => [
+      listed[index]!.line,
+      each.to,
+      each.amount,
+      unitText(each),
+      each.memo,
+      each.paid === null
+        ? each.note
+        : `paid already${each.isGivenBack ? ', given back since' : ''}`,
+    ]),
+  ),
+  ...totals.map(({ count, sum, balance, after, ...unit }) =>
+    count === 0
+      ? `your balance stays ${balance} ${unitText(unit)}`
+      : `${counted(count, 'payment', 'payments')}, ${sum} ${unitText(unit)} together: your balance goes from ${balance} to ${after}`,
+  ),
+];
+
+/** Checks the list. `all` answers only the doubts of the first check, because nobody has seen a later one. */
+const createCheck = (
+  node: OpenNode,
+  { payments, columns, title }: PaymentList,
+  answers: Answers,
+  days: number | undefined,
+): (() => Promise<Outcome<Check, string>>) => {
+  const settled = new Map(answers.named);
+  let { others } = answers;
+  const check = async (): Promise<Outcome<Check, string>> => {
+    const lines = payments.map(({ cells, unread, inner }, index) => ({
+      to: '',
+      amount: '',
+      ...cells,
+      ...(unread.length > 0 && { unread: [...unread] }),
+      ...(inner.length > 0 && { inner: [...inner] }),
+      ...(settled.has(index) && { settled: settled.get(index)! }),
+    }));
+    const params = { payments: lines, days, columns: [...columns], title };
+    const checked = newer(await node.ask('ledger.pay.check', params));
+    const answer = others;
+    others = undefined;
+    if (!answer || !checked.ok || checked.value.doubts.length === 0) return checked;
+    for (const { index } of checked.value.doubts) settled.set(index, answer);
+    return check();
+  };
+  return check;
+};
+
+/** Stores which doubtful lines a person has called paid. */
+const storeAnswers = async (
+  node: OpenNode,
+  { since, payments }: Check,
+): Promise<Outcome<unknown, string>> => {
+  const settled = payments.flatMap(({ paid, tag }) => (paid && tag ? [{ paid, tag }] : []));
+  if (since === null || settled.length === 0) return accepted(undefined);
+  return node.ask('ledger.pay.settle', { since, payments: settled });
+};
+
+/** The payments that are not paid yet, as `ledger.pay.list` takes them. */
+const dueIn = (listed: readonly Listed[], { payments }: Check) =>
+  payments.flatMap(({ paid, did: to, amount, currency, memo, tag }, index) => {
+    const anyway = listed[index]!.cells.anyway === true;
+    const payment = {
+      to,
+      amount,
+      currency,
+      memo: memo ?? undefined,
+      anyway,
+      tag: tag ?? undefined,
+    };
+    return paid === null ? [payment] : [];
+  });
+
+/**
+ * Signs batch after batch, until Ctrl-C. If another command signs meanwhile, the list is checked again. Gives the new
+ * entries, and whom the node has told.
+ */
+const payAll = async (
+  node: OpenNode,
+  listed: readonly Listed[],
+  first: Check,
+  checkAgain: () => Promise<Outcome<Check, string>>,
+  interrupt: AbortSignal,
+) => {
+  const isOnce = first.since !== null;
+  const ids: string[] = [];
+  let { signed } = first;
+  let due = dueIn(listed, first);
+  let [peers, isRunning] = [0, false];
+  const count = due.length;
+  const soFar = (): string =>
+    `${count - due.length} of ${count} are paid; ${isOnce ? 'type the same again for the rest' : 'take these out of the list before you type it again'}`;
+  while (due.length > 0) {
+    if (interrupt.aborted) return refused('stopped', soFar());
+    const payments = due.slice(0, BATCH_PAYMENTS_MAX);
+    const batch = newer(await node.ask('ledger.pay.list', { payments, ...(isOnce && { signed }) }));
+    if (!batch.ok) return refused(batch.status, `${batch.reason}. ${soFar()}`);
+    const { refusal, ids: made } = batch.value;
+    ids.push(...made);
+    ({ peers, isRunning } = batch.value);
+    signed += made.length;
+    due = due.slice(made.length);
+    if (refusal === null) continue;
+    if (refusal.status !== 'paid_already') {
+      return refused(refusal.status, `${refusal.reason}. ${soFar()}`);
+    }
+    const again = await checkAgain();
+    if (!again.ok) return refused(again.status, `${again.reason}. ${soFar()}`);
+    const [wrong] = again.value.wrong;
+    if (wrong) {
+      return refused(
+        'list_wrong',
+        `line ${listed[wrong.index]!.line}: ${wrong.reason}. ${soFar()}`,
+      );
+    }
+    ({ signed } = again.value);
+    due = dueIn(listed, again.value);
+  }
+  return accepted({ ids, elsewhere: count - ids.length, peers, isRunning });
+};
+
+/** On standard error, so that a script which pays the same list each week does not go on in silence. */
+const warnOfSkipped = (skipped: number, lines: number): void => {
+  const what = skipped === lines ? 'nothing is paid, because all lines are' : `${skipped} of ${lines} lines ${skipped === 1 ? 'is' : 'are'}`; // prettier-ignore
+  printError(`${chalk.yellow('paid_already')}: ${what} in your history of the last ${DAYS} days. The word "anyway" pays the whole list again. For a list of each week, put the week into the memos`); // prettier-ignore
+};
+
+export const payList = async (home: Home, args: ParsedArgs): Promise<number> => {
+  const { values, rest } = args;
+  const file = values.get('from') ?? '';
+  if (values.has('refunds')) throw new Fault('usage', '"refunds" goes with a single payment');
+  const stray = rest[0] ?? (values.has('memo') ? 'memo' : undefined);
+  if (stray !== undefined) {
+    const meant =
+      nearest(stray, ANSWER_WORDS) ?? ANSWER_WORDS.find((word) => word === `as-${stray}`);
+    const advice = meant
+      ? `unknown option "${stray}"; did you mean "${meant}"?`
+      : `"${stray}" belongs in the file, as a column`;
+    throw new Fault('usage', `pay from ${file}: ${advice}`);
+  }
+  const read = await readList(file);
+  if (!read.ok) return show(read, args);
+  const list = read.value;
+  const listed = list.payments;
+  const answers = readAnswers(args, list);
+  const node = openNode(home);
+  const check = createCheck(node, list, answers, values.has('anyway') ? undefined : DAYS);
+  const interrupt = new AbortController();
+  const stop = (): void => interrupt.abort();
+  try {
+    const checked = await check();
+    if (!checked.ok) return show(checked, args);
+    const { wrong, doubts, totals } = checked.value;
+    if (doubts.length > 0) return askAbout(file, list, doubts, args);
+    if (wrong.length > 0) return refuseLines(file, listed, wrong, args);
+    const payments = checked.value.payments.map(({ tag: _, ...each }, at) => ({
+      line: listed[at]!.line,
+      ...each,
+    }));
+    warnOfUnread(list.columns);
+    const equal = payments.filter(({ paid }, at) => paid && answers.named.get(at) === 'new');
+    if (equal.length > 0) {
+      printWarning(`"as-new" pays no line that equals an earlier payment: ${someOf(equal.map(({ line }) => `line ${line}`))}. To pay one again, type it as a single payment`); // prettier-ignore
+    }
+    if (!values.has('json')) show(checked, args, (value) => printList(listed, value));
+    const before = payments.filter(({ paid }) => paid !== null).length;
+    const keyWarning = totals.find((each) => each.keyWarning)?.keyWarning;
+    if (values.has('dry')) {
+      const shown = { dry: true, ids: [], skipped: before, payments, totals, keyWarning };
+      return show(accepted(shown), args, () => [
+        'nothing is paid: "dry" only shows',
+        ...keyWarningLines(keyWarning),
+      ]);
+    }
+    const declined = keyWarning && canConfirm(args) && (await confirm(keyWarning));
+    if (declined) return show(declined, args);
+    const stored = await storeAnswers(node, checked.value);
+    if (!stored.ok) return show(stored, args);
+    // A second Ctrl-C ends the process.
+    process.once('SIGINT', stop);
+    const paid = await payAll(node, listed, checked.value, check, interrupt.signal);
+    if (!paid.ok) {
+      const code = show(paid, args);
+      return paid.status === 'stopped' ? EXIT.interrupted : code;
+    }
+    const { ids, elsewhere, peers, isRunning } = paid.value;
+    const skipped = payments.length - ids.length;
+    const code = show(
+      accepted({ dry: false, ids, skipped, payments, totals, keyWarning }),
+      args,
+      () => {
+        const others = `${counted(elsewhere, 'payment was', 'payments were')} made by another command at the same time`;
+        const made = `${counted(ids.length, 'payment is', 'payments are')} signed and stored here`;
+        return [
+          ...(elsewhere > 0 ? [others] : []),
+          ...(ids.length > 0 ? [made, toldTo(peers, isRunning)] : ['nothing is left to pay']),
+          ...(canConfirm(args) ? [] : keyWarningLines(keyWarning)),
+        ];
+      },
+    );
+    if (skipped > 0) warnOfSkipped(skipped, payments.length);
+    return code;
+  } finally {
+    process.off('SIGINT', stop);
+    await node.close();
+  }
+};

@@ -1,0 +1,104 @@
+/** `pay` at a terminal. */
+import { Fault } from '#contracts/faults.ts';
+import { ask } from '#reference/daemon/ask.ts';
+import type { Home } from '#reference/daemon/home/home.ts';
+import { keyWarningLines } from '#reference/operations/credit/advice.ts';
+import type { ParamsOf, ResultOf } from '#reference/operations/methods.ts';
+import type { MethodAnswer } from '#reference/operations/shared/method.ts';
+import { newer } from '#reference/operations/shared/newer.ts';
+import { short, toldTo } from '#reference/operations/shared/phrases.ts';
+import { unitText } from '#reference/operations/shared/units.ts';
+import { show, subcommand, type Older } from '../subcommand.ts';
+import { canConfirm, confirm } from './confirm.ts';
+
+const print = ({
+  amount,
+  to,
+  id,
+  peers,
+  dated,
+  note,
+  isRunning,
+  keyWarning,
+  ...unit
+}: Older<ResultOf<'ledger.pay'>, 'note' | 'isRunning'>): readonly string[] => [
+  `you paid ${to} ${amount} ${unitText(unit)}; entry ${short(id)} is stored here`,
+  ...(note ? [note] : []),
+  ...(dated ? [dated] : []),
+  toldTo(peers, isRunning),
+  ...keyWarningLines(keyWarning),
+];
+
+/** Pays at once if the payee can spend the payment, and otherwise asks first. */
+const payConfirmed = async (
+  home: Home,
+  payment: ParamsOf<'ledger.pay'>,
+): Promise<MethodAnswer<ResultOf<'ledger.pay'>>> => {
+  const first = newer(await ask(home, 'ledger.pay', { ...payment, spendable: true }));
+  if (first.ok) return first;
+  if (first.status === 'key_forked') {
+    const paid = (await confirm(first.reason)) ?? (await ask(home, 'ledger.pay', payment));
+    if (!paid.ok) return paid;
+    // The person has read the warning.
+    const { keyWarning: _, ...value } = paid.value;
+    return { ...paid, value };
+  }
+  // A running node of an earlier version cannot check that.
+  return first.status === 'method_unknown' ? ask(home, 'ledger.pay', payment) : first;
+};
+
+const USAGE = 'TO AMOUNT [CURRENCY]';
+
+export const pay = subcommand({
+  summary: 'pays TO for a service: your balance falls',
+  usage: USAGE,
+  restMax: 3,
+  words: {
+    memo: { value: 'TEXT', summary: 'the purpose of the payment' },
+    refunds: { value: 'ID', summary: 'marks the payment as a refund of this entry' },
+    from: {
+      value: 'FILE',
+      summary: 'pays the list in this CSV file, in place of TO AMOUNT',
+      isNewer: true,
+    },
+    dry: { summary: 'shows the payments of the list, and pays nothing', isNewer: true },
+    'as-new': {
+      value: 'LINES',
+      summary: 'pays these possible duplicates: all, or lines such as 2,5-9',
+      isNewer: true,
+    },
+    'as-paid': {
+      value: 'LINES',
+      summary: 'skips these possible duplicates, because they are paid',
+      isNewer: true,
+    },
+    anyway: {
+      summary:
+        'pays a replaced key, a DID that is very similar to a known DID, or a list a second time',
+      isNewer: true,
+    },
+  },
+  async run(home, args) {
+    const { values, rest } = args;
+    if (values.has('from')) return (await import('./list/commands.ts')).payList(home, args);
+    const [to, amount, currency] = rest;
+    if (to === undefined || amount === undefined) {
+      throw new Fault('usage', `expected: npm run node pay ${USAGE}, or: npm run node pay from FILE`); // prettier-ignore
+    }
+    const ofList = ['dry', 'as-new', 'as-paid'].find((word) => values.has(word));
+    if (ofList) throw new Fault('usage', `"${ofList}" goes with "from FILE"`);
+    const payment = {
+      to,
+      amount,
+      currency,
+      memo: values.get('memo'),
+      refunds: values.get('refunds'),
+      // Only where it was typed: a node that was started before an update may not know it.
+      anyway: values.has('anyway') || undefined,
+    };
+    const answer = await (canConfirm(args)
+      ? payConfirmed(home, payment)
+      : ask(home, 'ledger.pay', payment));
+    return show(answer, args, print);
+  },
+});

@@ -1,0 +1,32 @@
+/** `snapshot` at a terminal: what a node remembers of its coordination with others. */
+import { choice, question } from './subcommand.ts';
+
+interface Extent {
+  readonly topics: number;
+  readonly subscriptions: number;
+  readonly clocks: number;
+}
+
+const extentOf = ({ topics, subscriptions, clocks }: Extent): string =>
+  `${topics} topics, ${subscriptions} subscriptions, ${clocks} clock components`;
+
+export const snapshot = choice({
+  name: 'snapshot',
+  summary: 'saves or checks the snapshot',
+  verbs: {
+    save: question({
+      summary: 'saves topics, subscriptions and clocks now',
+      method: 'snapshot.save',
+      print: (extent) => [`saved: ${extentOf(extent)}`],
+    }),
+    verify: question({
+      summary: 'checks both generations of the snapshot',
+      method: 'snapshot.verify',
+      print: (generations) =>
+        (['current', 'previous'] as const).map((name) => {
+          const found = generations[name];
+          return `${name.padEnd(8)}  ${found.status === 'good' ? `good: ${extentOf(found)}` : found.reason}`;
+        }),
+    }),
+  },
+});

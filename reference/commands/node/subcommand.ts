@@ -1,0 +1,175 @@
+/**
+ * A subcommand of `npm run node` is a value: its words, the one question that it asks a node, and how the answer
+ * looks to people. `question` performs that. What does more, such as writing a file, has a `run` of its own.
+ */
+import chalk from 'chalk';
+import { Fault } from '#contracts/faults.ts';
+import { ask } from '#reference/daemon/ask.ts';
+import type { Home } from '#reference/daemon/home/home.ts';
+import type { MethodName, ParamsOf, ResultOf } from '#reference/operations/methods.ts';
+import { lossField } from '#reference/operations/shared/loss.ts';
+import type { MethodAnswer } from '#reference/operations/shared/method.ts';
+import { newer } from '#reference/operations/shared/newer.ts';
+import { advised } from '#reference/terminal/commands-here.ts';
+import { EXIT, exitOf } from '#reference/terminal/exit.ts';
+import { printError, printLine } from '#reference/terminal/print.ts';
+import { allPrintable, printable } from '#reference/terminal/text.ts';
+import {
+  nearest,
+  withoutIdle,
+  wordsBesides,
+  type ParsedArgs,
+  type OptionSpec,
+} from '#reference/terminal/words.ts';
+
+/** What the help says of a subcommand, and what may follow it. */
+interface Described {
+  /** What stands where: `TO AMOUNT [CURRENCY]`. Nothing unless told. */
+  readonly usage?: string;
+  readonly summary: string;
+  /** How many words may follow that are none of `words`; 0 unless told. */
+  readonly restMin?: number;
+  readonly restMax?: number;
+  readonly words?: OptionSpec;
+}
+
+export interface Subcommand extends Required<Described> {
+  /** Words that take a while to load, for `start` alone: every setting of a node. */
+  readonly moreWords?: () => Promise<OptionSpec>;
+  /** What its second word may be, if that chooses what is done. */
+  readonly verbs?: { readonly [verb: string]: Subcommand };
+  /** What `usage` stands for, if it has several forms. Each begins with a fixed word. */
+  readonly forms?: readonly string[];
+  /** Gives the exit code. */
+  run(home: Home, args: ParsedArgs): Promise<number>;
+}
+
+/** Words that every subcommand knows. */
+export const common: OptionSpec = {
+  data: { value: 'DIR', summary: 'the data directory', byDefault: '.murmuration' },
+  json: { summary: 'prints the answer as JSON' },
+};
+
+export const currencyWord: OptionSpec = {
+  currency: { value: 'NAME', summary: 'the currency', byDefault: 'the first of the network' },
+};
+
+/** A subcommand with a `run` of its own. */
+export const subcommand = (
+  described: Described & Pick<Subcommand, 'run' | 'moreWords' | 'verbs' | 'forms'>,
+): Subcommand => ({
+  usage: '',
+  restMin: 0,
+  restMax: 0,
+  ...described,
+  words: { ...described.words, ...common },
+});
+
+/** An answer for people, line by line. */
+export type Printer<Value> = (value: Value) => readonly string[];
+
+/** An answer of a node that was started before an update: it may lack this field. */
+export type Older<Value, Field extends keyof Value> = Omit<Value, Field> &
+  Partial<Pick<Value, Field>>;
+
+/** The exit code of an answer. It is 0 if and only if the JSON has `"ok":true`. */
+const exitFor = (answer: MethodAnswer<unknown>): number =>
+  answer.ok ? EXIT.ok : exitOf(answer.status);
+
+/**
+ * Prints an answer as JSON, and gives the exit code. `beside` has more fields, which stand next to `ok`: what a result
+ * that is a list has no room for, or the result of a command that did only a part.
+ */
+export const showJson = (answer: MethodAnswer<unknown>, beside: object = {}): number => {
+  const fields = answer.ok
+    ? { ok: true, result: answer.value, ...lossField() }
+    : { ...answer, reason: advised(answer.reason) };
+  console.log(JSON.stringify({ ...fields, ...beside }));
+  return exitFor(answer);
+};
+
+/** Prints an answer, for people or as JSON, and gives the exit code. A refusal needs no printer. */
+export const show = <Value>(
+  answer: MethodAnswer<Value>,
+  args: ParsedArgs,
+  print: Printer<Value> = () => [],
+): number => {
+  if (args.values.has('json')) return showJson(answer);
+  if (answer.ok) for (const line of print(allPrintable(answer.value))) printLine(line);
+  else printError(`${chalk.red(answer.status)}: ${printable(answer.reason)}`);
+  return exitFor(answer);
+};
+
+interface Question<Name extends MethodName> extends Described {
+  readonly method: Name;
+  /** Its parameters, from what was typed; none unless told. */
+  readonly params?: (args: ParsedArgs) => ParamsOf<Name>;
+  readonly print: Printer<ResultOf<Name>>;
+  /** A node that does not run has no answer to it. */
+  readonly onlyRunning?: boolean;
+}
+
+/** A subcommand that asks one method and prints its answer. */
+export const question = <Name extends MethodName>({
+  method,
+  params,
+  print,
+  onlyRunning = false,
+  ...described
+}: Question<Name>): Subcommand =>
+  subcommand({
+    ...described,
+    run: async (home, args) =>
+      show(newer(await ask(home, method, params?.(args), onlyRunning)), args, print),
+  });
+
+interface Choice {
+  /** As it is typed. */
+  readonly name: string;
+  readonly summary: string;
+  /** By the second word; under '' what is done without one. */
+  readonly verbs: { readonly [verb: string]: Subcommand };
+  /** How the help of the whole subcommand explains words whose meaning depends on the verb. */
+  readonly words?: OptionSpec;
+}
+
+/** A subcommand of two words, such as `quarantine list`: the second one chooses. */
+export const choice = ({ name, summary, verbs, words }: Choice): Subcommand => {
+  const { '': alone, ...named } = verbs;
+  const usages = Object.entries(named).map(([verb, { usage }]) => `${verb} ${usage}`.trimEnd());
+  const usage = alone ? `[${usages.join(' | ')}]` : usages.join(' | ');
+  const own = Object.values(named)
+    .flatMap((verb) => Object.entries(verb.words))
+    .filter(([word]) => !Object.hasOwn(common, word));
+  return subcommand({
+    usage,
+    summary,
+    verbs: named,
+    restMin: alone ? 0 : 1,
+    // Where no verb takes anything, the verb itself refuses the word that follows it.
+    restMax: 1 + Math.max(1, ...Object.values(named).map(({ restMax }) => restMax)),
+    words: { ...Object.fromEntries(own), ...words },
+    async run(home, { values, rest: [verb = '', ...rest] }) {
+      const chosen = Object.hasOwn(verbs, verb) ? verbs[verb] : undefined;
+      if (!chosen) throw unknownVerb(name, verb, Object.keys(named), usage);
+      const typed = `${name} ${verb}`.trimEnd();
+      if (rest.length < chosen.restMin || rest.length > chosen.restMax) {
+        throw new Fault('usage', `expected: npm run node ${typed} ${chosen.usage}`.trimEnd());
+      }
+      const args = { values, rest };
+      const idle = wordsBesides(args, Object.keys(chosen.words));
+      return chosen.run(home, withoutIdle(args, idle, `with "${typed}"`));
+    },
+  });
+};
+
+const unknownVerb = (
+  name: string,
+  verb: string,
+  known: readonly string[],
+  usage: string,
+): Fault => {
+  const meant = nearest(verb, known);
+  const hint = meant ? `did you mean "${meant}"?` : `expected: npm run node ${name} ${usage}`;
+  return new Fault('usage', `${name}: unknown command "${verb}"; ${hint}`);
+};

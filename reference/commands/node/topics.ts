@@ -1,0 +1,200 @@
+/** Topics at a terminal: `topics`, `invitations`, `open`, `close`, `publish`, `read`. */
+import { Fault } from '#contracts/faults.ts';
+import { RETENTION_DEFAULT, RETENTION_RECORDS_MAX } from '#contracts/topics.ts';
+import { TRUST_CLASSES } from '#contracts/trust.ts';
+import { openNode } from '#reference/daemon/ask.ts';
+import type { ResultOf } from '#reference/operations/methods.ts';
+import { NOTES_MAX, TOPIC_DAYS_MAX } from '#reference/operations/shared/limits.ts';
+import { short } from '#reference/operations/shared/phrases.ts';
+import { quoted, table, time } from '#reference/terminal/text.ts';
+import { oneOf, wholeNumber } from '#reference/terminal/words.ts';
+import { listedByCommas } from '#reference/terminal/lists.ts';
+import { question, show, showJson, subcommand } from './subcommand.ts';
+
+const DAYS = RETENTION_DEFAULT.ageMsMax / 86_400_000;
+
+/** With so many characters for readers the table of topics fits into 80 columns. */
+const READERS_WIDTH_MAX = 21;
+
+/** `alice, bob and 7 more` */
+const readers = (access: string): string => {
+  if (access.length <= READERS_WIDTH_MAX) return access;
+  const names = access.split(', ');
+  const shorter = names
+    .map((_, more) => `${names.slice(0, -more).join(', ')} and ${more} more`)
+    .slice(1)
+    .find((each) => each.length <= READERS_WIDTH_MAX);
+  return shorter ?? `${names.length} people`;
+};
+
+/** What is 0 in every topic has no column. */
+export const printTopics = (held: ResultOf<'gossip.topics'>): readonly string[] => {
+  const rows = held.map((each) => ({
+    topic: each.opener === undefined ? each.topic : `${each.topic} by ${each.opener}`,
+    for: each.scope === 'local' ? 'this node' : readers(each.access),
+    records: each.records,
+    authors: each.authors,
+    waiting: each.waiting,
+    forked: each.forked.length,
+    fingerprint: short(each.fingerprint),
+  }));
+  const columns = (
+    ['topic', 'for', 'records', 'authors', 'waiting', 'forked', 'fingerprint'] as const
+  ).filter(
+    (column) => !['waiting', 'forked'].includes(column) || rows.some((row) => row[column] !== 0),
+  );
+  return [
+    ...table(
+      columns,
+      rows.map((row) => columns.map((column) => row[column])),
+    ),
+    ...held.flatMap(({ topic, outdated = [] }) =>
+      outdated.map(
+        (name) =>
+          `${name} cannot read ${topic}: the program there is too old, and has to be updated`,
+      ),
+    ),
+  ];
+};
+
+const printInvitations = (invited: ResultOf<'gossip.invitations'>): readonly string[] =>
+  invited.length > 0
+    ? invited.map(
+        ({ topic, opener }) =>
+          `${opener} opened ${topic} for you: npm run node open ${topic} by ${quoted(opener)}`,
+      )
+    : ['no private topic waits for you'];
+
+/** It also shows who invites this node. */
+export const topics = subcommand({
+  summary: 'lists the topics and counts their records',
+  async run(home, args) {
+    const node = openNode(home);
+    try {
+      const held = await node.ask('gossip.topics');
+      const invited = await node.ask('gossip.invitations');
+      const invitations = invited.ok ? invited.value : [];
+      if (held.ok && args.values.has('json')) return showJson(held, { invitations });
+      const code = show(held, args, printTopics);
+      if (held.ok && invitations.length > 0) show(invited, args, printInvitations);
+      return code;
+    } finally {
+      await node.close();
+    }
+  },
+});
+
+export const invitations = question({
+  summary: 'lists private topics that you are invited to',
+  onlyRunning: true,
+  method: 'gossip.invitations',
+  print: printInvitations,
+});
+
+export const open = question({
+  summary: 'opens a topic, such as garden:plans',
+  usage: 'TOPIC',
+  restMin: 1,
+  restMax: 1,
+  words: {
+    for: {
+      value: 'WHO,...',
+      summary: 'makes it private: only you and these people publish and read',
+    },
+    trusted: {
+      value: 'CLASS',
+      summary: `admits only peers of this class or a higher class: ${TRUST_CLASSES.join(', ')}`,
+    },
+    by: { value: 'WHO', summary: 'joins the private topic that WHO opened for you' },
+    public: {
+      summary: 'opens the public topic, even if you are invited to a private topic of this name',
+    },
+    local: { summary: 'sends its records to no peer' },
+    records: {
+      value: 'N',
+      summary: 'keeps at most N records',
+      byDefault: String(RETENTION_DEFAULT.recordsMax),
+    },
+    days: { value: 'N', summary: 'keeps a record for N days', byDefault: String(DAYS) },
+  },
+  onlyRunning: true,
+  method: 'gossip.open',
+  params(args) {
+    const { values, rest } = args;
+    const names = values.get('for');
+    const allowed = names === undefined ? undefined : listedByCommas(names);
+    if (allowed?.includes('')) {
+      throw new Fault('usage', 'for: expected names, separated by commas');
+    }
+    return {
+      topic: rest[0]!,
+      allowed,
+      minTrust: oneOf(args, 'trusted', TRUST_CLASSES),
+      by: values.get('by'),
+      // Only where it was typed: a node that was started before an update may not know it.
+      public: values.has('public') || undefined,
+      scope: values.has('local') ? 'local' : 'network',
+      records: wholeNumber(args, 'records', RETENTION_DEFAULT.recordsMax, [
+        1,
+        RETENTION_RECORDS_MAX,
+      ]),
+      days: wholeNumber(args, 'days', DAYS, [1, TOPIC_DAYS_MAX]),
+    };
+  },
+  print: ({ topic, access, scope, opener }) => [
+    `${topic} is open here, for: ${scope === 'local' ? 'this node only' : access}`,
+    ...(opener === undefined
+      ? []
+      : [`opened by ${opener}; each of them joins with "npm run node open ${topic}"`]),
+  ],
+});
+
+export const close = question({
+  summary: 'closes a topic on this node',
+  usage: 'TOPIC',
+  restMin: 1,
+  restMax: 1,
+  onlyRunning: true,
+  method: 'gossip.close',
+  params: ({ rest: [topic = ''] }) => ({ topic }),
+  print: ({ closed }) => [`${closed} is closed here`],
+});
+
+export const publish = question({
+  summary: 'publishes a text in a topic that you opened',
+  usage: 'TOPIC TEXT',
+  restMin: 2,
+  restMax: 2,
+  onlyRunning: true,
+  method: 'gossip.publish',
+  params: ({ rest: [topic = '', text = ''] }) => ({ topic, text }),
+  print: ({ topic, id }) => [`published in ${topic}: record ${short(id)}`],
+});
+
+export const read = question({
+  summary: 'lists the texts of a topic, in causal order',
+  usage: 'TOPIC',
+  restMin: 1,
+  restMax: 1,
+  words: {
+    limit: { value: 'N', summary: 'lists only the last N texts', byDefault: String(NOTES_MAX) },
+  },
+  onlyRunning: true,
+  method: 'gossip.said',
+  params: (args) => ({
+    topic: args.rest[0]!,
+    limit: wholeNumber(args, 'limit', NOTES_MAX, [1, NOTES_MAX]),
+  }),
+  print: ({ said }) =>
+    said.length > 0
+      ? table(
+          ['time (UTC)', 'author', 'number', 'text'],
+          said.map(({ timestamp, author, sequence, text }) => [
+            time(timestamp),
+            author,
+            sequence,
+            text,
+          ]),
+        )
+      : ['this node has no record of this topic'],
+});

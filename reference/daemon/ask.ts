@@ -1,0 +1,161 @@
+/**
+ * Asking a node: the running one over its control server, or its store opened for the question when none
+ * runs. The store's lock decides which of the two it is.
+ */
+import { existsSync } from 'node:fs';
+import { Fault } from '#contracts/faults.ts';
+import type { Node } from '#contracts/node.ts';
+import { refused } from '#contracts/outcome.ts';
+import { hasStore } from '#reference/host/store-folder.ts';
+import type { MethodName, ParamsOf, ResultOf } from '#reference/operations/methods.ts';
+import { noteLoss } from '#reference/operations/shared/loss.ts';
+import type { MethodAnswer } from '#reference/operations/shared/method.ts';
+import { printError } from '#reference/terminal/print.ts';
+import type { Home } from './home/home.ts';
+import { nobodyRuns, otherMeant } from './home/running-nodes.ts';
+import { callNode, readControl, type Control } from './serving/client.ts';
+import { warningOfSilence } from './serving/silence.ts';
+
+const hasCode = (error: unknown, code: Fault['code']): error is Fault =>
+  error instanceof Fault && error.code === code;
+
+/** Loaded only where no node runs: who asks a running one needs no node of its own. */
+const openStoreOf = async (home: Home, isStoreless: boolean): Promise<Node> => {
+  const meant = await otherMeant(home);
+  if (meant !== undefined) {
+    if (!existsSync(home.networkPath)) throw new Fault('network_missing', meant);
+    printError(`${meant}. This answer is from its store.`);
+  }
+  const { openOffline } = await import('./daemon.ts');
+  const { referenceLayers } = await import('#reference/layers/layers.ts');
+  const { readSettings } = await import('#reference/config.ts');
+  return openOffline(home, referenceLayers, readSettings(), { isStoreless });
+};
+
+/**
+ * What the running node answers; `stopped` where none runs, with the reason why the one that left its
+ * `control.json` cannot be asked.
+ */
+export const runningOr = async <Value>(
+  { controlPath }: Home,
+  running: (control: Control) => Promise<Value>,
+  stopped: (silence: Fault | undefined) => Promise<Value>,
+): Promise<Value> => {
+  let silence: Fault | undefined;
+  try {
+    const control = await readControl(controlPath);
+    if (control) return await warningOfSilence(control, running(control));
+  } catch (error) {
+    // A node that was killed leaves its control file; its store is free then.
+    if (!hasCode(error, 'node_not_running')) throw error;
+    silence = error;
+  }
+  return stopped(silence).catch((error: unknown) => {
+    throw hasCode(error, 'store_locked') ? (silence ?? error) : error;
+  });
+};
+
+/** How a request is waited for. */
+type Wait = <Value>(request: () => Promise<Value>) => Promise<Value>;
+
+/**
+ * The first Ctrl-C waits for the answer: else nobody would know whether a payment was made, and it would be
+ * made again. A second one ends the process.
+ */
+const despiteInterrupt: Wait = async (request) => {
+  const interrupted = (): void =>
+    printError('It may be done already: waiting for the answer. Ctrl-C again ends this now.');
+  process.once('SIGINT', interrupted);
+  try {
+    return await request();
+  } finally {
+    process.off('SIGINT', interrupted);
+  }
+};
+
+/** Asks one method; `onlyRunning` says that a node that does not run has no answer to it. */
+type Ask = <Name extends MethodName>(
+  method: Name,
+  params?: ParamsOf<Name>,
+  onlyRunning?: boolean,
+) => Promise<MethodAnswer<ResultOf<Name>>>;
+
+/** Methods that report or repair a loss. They wait for the check of the records that a quick start skipped. */
+const NEED_ALL_RECORDS: ReadonlySet<MethodName> = new Set([
+  'network.status',
+  'home.status',
+  'home.claim',
+  'ledger.verify',
+  'ledger.export',
+  'ledger.import',
+]);
+
+/** A node that can be asked several things. */
+export interface OpenNode {
+  readonly ask: Ask;
+  close(): Promise<void>;
+}
+
+/** The node of a home: the running one, or its store opened for a question when none runs. */
+export const openNode = (home: Home, wait: Wait = (request) => request()): OpenNode => {
+  let offline: Node | undefined;
+  /** A home without a store gets one only from a method that changes something. */
+  let isStoreless = false;
+  const askStore: Ask = async (method, params) => {
+    const { methods, runMethod } = await import('#reference/operations/methods.ts');
+    const { changes } = methods[method];
+    if (!offline || (isStoreless && changes)) {
+      await offline?.stop();
+      isStoreless = !changes && !(await hasStore(home.storePath));
+      offline = await openStoreOf(home, isStoreless);
+    }
+    if (NEED_ALL_RECORDS.has(method) && !(await offline.check())) {
+      await offline.stop();
+      offline = await openStoreOf(home, isStoreless);
+    }
+    const node = offline;
+    const said = await wait(async () => runMethod(node, method, params)).catch(
+      async (error: unknown) => {
+        // The method has met a damaged record that the start had skipped.
+        if (!hasCode(error, 'store_inconsistent') || (await node.check())) throw error;
+        throw new Fault(error.code, `${error.message}. Type the command again. It then reads all records, and reports what is lost`); // prettier-ignore
+      },
+    );
+    // A method knows its node and not where that lives.
+    return !said.ok && said.status === 'node_not_running'
+      ? refused('node_not_running', (await nobodyRuns(home)).message)
+      : said;
+  };
+  return {
+    async ask(method, params, onlyRunning = false) {
+      const answer = await (offline
+        ? askStore(method, params)
+        : runningOr(
+            home,
+            (control) => wait(() => callNode(control, method, params)),
+            async (silence) => {
+              if (onlyRunning) throw silence ?? (await nobodyRuns(home));
+              return askStore(method, params);
+            },
+          ));
+      if (answer.ok) noteLoss(answer.loss, method === 'network.status');
+      return answer;
+    },
+    close: async () => offline?.stop(),
+  };
+};
+
+/** Asks one thing. */
+export const ask = async <Name extends MethodName>(
+  home: Home,
+  method: Name,
+  params?: ParamsOf<Name>,
+  onlyRunning = false,
+): Promise<MethodAnswer<ResultOf<Name>>> => {
+  const node = openNode(home, despiteInterrupt);
+  try {
+    return await node.ask(method, params, onlyRunning);
+  } finally {
+    await node.close();
+  }
+};
