@@ -8,7 +8,6 @@ import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
 import { hasStore } from '#reference/host/store-folder.ts';
 import type { MethodName, ParamsOf, ResultOf } from '#reference/operations/methods.ts';
-import { noteLoss } from '#reference/operations/shared/loss.ts';
 import type { MethodAnswer } from '#reference/operations/shared/method.ts';
 import { printError } from '#reference/terminal/print.ts';
 import type { Home } from './home/home.ts';
@@ -138,7 +137,7 @@ export const openNode = (home: Home, wait: Wait = (request) => request()): OpenN
               return askStore(method, params);
             },
           ));
-      if (answer.ok) noteLoss(answer.loss, method === 'network.status');
+      if (answer.ok) home.onLoss?.(answer.loss, method === 'network.status');
       return answer;
     },
     close: async () => offline?.stop(),

@@ -1,7 +1,6 @@
 /** What happens on a node, as those see it who watch: as an object for programs, as a line for people. */
 import type { Json } from '#contracts/identifiers.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
-import type { ClockView } from '#contracts/surroundings.ts';
 import { counted } from '#reference/terminal/text.ts';
 import { disputeLine, disputeTold } from './disputes/told.ts';
 import {
@@ -12,15 +11,9 @@ import {
   searchLine,
 } from './network/link-advice.ts';
 import { decisionLine, decisionView } from './quarantine/views.ts';
+import { clockView } from './shared/clock-view.ts';
 import { nameOf } from './shared/people.ts';
 import { brief, clockText } from './shared/phrases.ts';
-
-/** How far our clock is ahead, the names of those who say so, and whether ours is the wrong one. */
-export const clockView = (node: Node, { aheadMs, peers, isSure }: ClockView) => ({
-  aheadMs: aheadMs ?? null,
-  peers: peers.map((peer) => nameOf(peer, node.network.genesis)),
-  sure: isSure,
-});
 
 /** An event as an object: its name, and then the facts. */
 const view = <Name extends string, Facts extends { readonly [name: string]: Json }>(

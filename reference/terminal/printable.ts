@@ -20,6 +20,17 @@ export const printableInLine = (value: string): string => {
 /** A word as it was before it was printed: people copy names and paths from our lines. */
 export const withoutMarks = (word: string): string => word.replaceAll(LEFT_TO_RIGHT_MARK, '');
 
+/** Characters without width that come with copied text. Joiners belong to words and to emoji. */
+export const UNSEEN = /[\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060\u2066-\u2069\uFEFF]/gu;
+
+/** Equal for texts that a person cannot tell apart: by their spaces, line ends, or the encoding of an accent. */
+export const visible = (text: string): string =>
+  text
+    .replace(UNSEEN, '')
+    .normalize('NFC')
+    .replace(/[\s\p{Cc}]+/gu, ' ')
+    .trim();
+
 /**
  * A date and time in UTC, for a column whose heading says so.
  *
@@ -35,6 +46,15 @@ export const time = (milliseconds: number): string => {
 /** `1 record`, `2 records`. */
 export const counted = (count: number, one: string, many = `${one}s`): string =>
   `${count} ${count === 1 ? one : many}`;
+
+/** Names in a message: people who mistyped one do not read thousands. */
+const NAMES_SHOWN_MAX = 20;
+
+/** Names for a message, the first few where there are many. */
+export const someOf = (names: readonly string[]): string => {
+  const more = names.length - NAMES_SHOWN_MAX;
+  return `${names.slice(0, NAMES_SHOWN_MAX).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+};
 
 /** `512 B`, `1.5 KiB`. */
 export const sizeText = (bytes: number): string => {

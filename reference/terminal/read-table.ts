@@ -6,8 +6,8 @@
  */
 import { CsvError, parse } from 'csv-parse/sync';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
-import { someOf } from '#reference/operations/shared/people.ts';
 import { printWarning } from './print.ts';
+import { someOf, UNSEEN, visible } from './printable.ts';
 import { readNamedText } from './read-input.ts';
 
 const BYTES_MAX = 4_194_304;
@@ -61,17 +61,7 @@ export const readTableText = async (file: string): Promise<string> => {
   return readNamedText(file, BYTES_MAX).then(String);
 };
 
-/** Characters without width that come with copied text. Joiners belong to words and to emoji. */
-const UNSEEN = /[\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060\u2066-\u2069\uFEFF]/gu;
 const BLANK = new RegExp(`\\s|${UNSEEN.source}`, 'u');
-
-/** Equal for texts that a person cannot tell apart: by their spaces, line ends, or the encoding of an accent. */
-export const visible = (text: string): string =>
-  text
-    .replace(UNSEEN, '')
-    .normalize('NFC')
-    .replace(/[\s\p{Cc}]+/gu, ' ')
-    .trim();
 
 const trimmed = (cell: string): string => {
   let [start, end] = [0, cell.length];

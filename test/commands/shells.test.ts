@@ -3,9 +3,9 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest
 import type { NetworkId } from '#contracts/identifiers.ts';
 import { labsNamed } from '#labs/harness/class/labs.ts';
 import { readRequest } from '#labs/harness/commands/request.ts';
+import { dialLines, joiningLines } from '#reference/commands/node/network/link-advice.ts';
 import { readCurrencies } from '#reference/daemon/founding/currencies.ts';
 import { homeAt } from '#reference/daemon/home/home.ts';
-import { dialLines, joiningLines } from '#reference/operations/network/link-advice.ts';
 import { parseAmount } from '#reference/operations/shared/amounts.ts';
 import { readNumbers } from '#reference/sim/nemesis/plan.ts';
 import { fittedMessage } from '#reference/terminal/fitted.ts';

@@ -1,7 +1,8 @@
 /** `status` reports a difference that lasts, and no other. */
 import { expect, it } from 'vitest';
+import { lagLines } from '#reference/commands/node/comparison/lags.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
-import { lagLines, lagViews } from '#reference/operations/comparison/lags.ts';
+import { lagViews } from '#reference/operations/comparison/lags.ts';
 import { attentionOf } from '#reference/operations/overview/attention.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import { altering, ANN, BEN, CLEO, street, withoutRecords } from './street.ts';

@@ -4,13 +4,13 @@ import { describe, expect, it } from 'vitest';
 import type { Did, NetworkId } from '#contracts/identifiers.ts';
 import type { NodeEvent } from '#contracts/node.ts';
 import type { Foreigner } from '#contracts/surroundings.ts';
+import { dialLines, joiningLines } from '#reference/commands/node/network/link-advice.ts';
 import {
   warnIfNoPeers,
   NO_PEERS_WARNING_MS,
 } from '#reference/commands/node/network/no-peers-warning.ts';
 import { homeAt } from '#reference/daemon/home/home.ts';
 import { whyHopeless } from '#reference/operations/network/hopeless-address.ts';
-import { dialLines, joiningLines } from '#reference/operations/network/link-advice.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
 import { quoted } from '#reference/terminal/text.ts';
 

@@ -2,8 +2,8 @@
 import { setTimeout } from 'node:timers/promises';
 import { controlsOf, startDemoPage } from '#reference/commands/demo-page.ts';
 import type { Actor } from '#reference/commands/node-process.ts';
+import { dataWords } from '#reference/daemon/home/home.ts';
 import { pageOf } from '#reference/daemon/serving/client.ts';
-import { dataWords } from '#reference/operations/network/link-advice.ts';
 import { openInBrowser } from '#reference/picture/show.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { EXIT } from '#reference/terminal/exit.ts';

@@ -2,9 +2,8 @@
 import { Fault } from '#contracts/faults.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import { runNode } from '#reference/commands/node/daemon/commands.ts';
-import type { Home } from '#reference/daemon/home/home.ts';
+import { dataWords, type Home } from '#reference/daemon/home/home.ts';
 import { acknowledgedCount } from '#reference/daemon/home/lost-key.ts';
-import { dataWords } from '#reference/operations/network/link-advice.ts';
 import { advisingWith } from '#reference/terminal/commands-here.ts';
 import { reportFailure } from '#reference/terminal/exit.ts';
 import { printWarning } from '#reference/terminal/print.ts';

@@ -14,8 +14,7 @@
  * This folder is loaded at every start, so it loads the methods, and any layer, only when it needs them.
  */
 import { Fault } from '#contracts/faults.ts';
-import { dataWords } from '#reference/operations/network/link-advice.ts';
-import { forgetLoss } from '#reference/operations/shared/loss.ts';
+import { dataWords } from '#reference/daemon/home/home.ts';
 import { currentName } from '#reference/operations/shared/old-names.ts';
 import { advisingWith, commandsHere } from '#reference/terminal/commands-here.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
@@ -37,6 +36,7 @@ import { invite, join } from './joining/commands.ts';
 import { refuseMisplaced, unknownName } from './meant.ts';
 import { homeNamed } from './named-home.ts';
 import { dial, fault, peers, status } from './network/commands.ts';
+import { notingLoss } from './noted-loss.ts';
 import { balances } from './payments/balances-command.ts';
 import { history } from './payments/history-command.ts';
 import { pay } from './payments/pay-command.ts';
@@ -151,11 +151,10 @@ const perform = (
   if (args.rest.length < restMin) {
     throw new Fault('usage', `expected: npm run node ${name} ${usage}`);
   }
-  const home = homeNamed(name, args.values.get('data'));
+  const home = notingLoss(homeNamed(name, args.values.get('data')));
   // NAME=VALUE is an argument of a contract, and no path.
   const rest = mayBePath(usage)
     ? args.rest.map((word) => (word.includes('=') ? word : typedPath(word)))
     : args.rest;
-  forgetLoss();
   return advisingWith(dataWords(home), () => run(home, { ...args, rest }), args.values.get('with'));
 };

@@ -7,7 +7,6 @@ import { Fault } from '#contracts/faults.ts';
 import { ask } from '#reference/daemon/ask.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
 import type { MethodName, ParamsOf, ResultOf } from '#reference/operations/methods.ts';
-import { lossField } from '#reference/operations/shared/loss.ts';
 import type { MethodAnswer } from '#reference/operations/shared/method.ts';
 import { newer } from '#reference/operations/shared/newer.ts';
 import { advised } from '#reference/terminal/commands-here.ts';
@@ -21,6 +20,7 @@ import {
   type ParsedArgs,
   type OptionSpec,
 } from '#reference/terminal/words.ts';
+import { notedLoss } from './noted-loss.ts';
 
 /** What the help says of a subcommand, and what may follow it. */
 interface Described {
@@ -82,7 +82,7 @@ const exitFor = (answer: MethodAnswer<unknown>): number =>
  */
 export const showJson = (answer: MethodAnswer<unknown>, beside: object = {}): number => {
   const fields = answer.ok
-    ? { ok: true, result: answer.value, ...lossField() }
+    ? { ok: true, result: answer.value, loss: notedLoss() }
     : { ...answer, reason: advised(answer.reason) };
   console.log(JSON.stringify({ ...fields, ...beside }));
   return exitFor(answer);

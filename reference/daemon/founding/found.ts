@@ -9,7 +9,7 @@ import { withFoundingTrust } from '#reference/node/founding-trust.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { foldedName } from '#reference/layers/shared/names/names.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
-import { someOf } from '#reference/operations/shared/people.ts';
+import { someOf } from '#reference/terminal/printable.ts';
 import { readCurrencies } from './currencies.ts';
 import { readMembers } from './members.ts';
 import { listed } from '#reference/terminal/words.ts';

@@ -19,6 +19,7 @@ import { dirname, join, resolve } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { diskAdvice } from '#reference/host/disk-advice.ts';
 import { writeFileDurably } from '#reference/host/durable-file.ts';
+import type { Loss } from '#reference/operations/shared/loss.ts';
 import { typedPath } from '#reference/terminal/path.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import { whyUnwritable } from '#reference/host/file-reason.ts';
@@ -34,6 +35,8 @@ export interface Home {
   readonly restoringPath: string;
   /** The passphrase of the key, if a program gives it; '' for a plain key. By default, the environment or a person gives it. */
   readonly passphrase?: string;
+  /** Called for each answer of this home's node, with its loss, and whether the answer itself names that loss. */
+  readonly onLoss?: (loss: Loss | undefined, isNamed: boolean) => void;
 }
 
 /** The directory asked for, or that of MURMURATION_DATA, or `.murmuration`: as it was typed. */
@@ -56,6 +59,12 @@ export const homeAt = (asked: string | undefined): Home => {
     restoringPath: join(directory, 'restoring'),
   };
 };
+
+/** The words that choose a home, unless it is the usual one and the environment names no other. */
+export const dataWords = ({ directory }: Home): string =>
+  ['.murmuration', undefined].every((usual) => homeAt(usual).directory === directory)
+    ? ''
+    : ` data ${quoted(directory)}`;
 
 /** That nobody can be asked, and what to type next. */
 export const notRunning = ({ directory }: Home): Fault =>

@@ -6,18 +6,19 @@ import type { MergeDecision } from '#contracts/merge.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
 import { tagOf } from '#contracts/ordering.ts';
 import type { EntryBody, SignedRecord } from '#contracts/records.ts';
-import { requestNews } from '#reference/commands/node/joining/lines.ts';
 import { lookOf } from '#reference/layers/shared/names/names.ts';
 import { gist } from '#reference/operations/council/gist.ts';
 import { effectOfFork } from '#reference/operations/credit/branches.ts';
 import { forkedKeys } from '#reference/operations/credit/forks.ts';
-import { requestsIn } from '#reference/operations/joining/requests.ts';
+import { fingerprintOf } from '#reference/operations/joining/fingerprint.ts';
+import { isRecent, requestsIn, TO_LIST, wishIn } from '#reference/operations/joining/requests.ts';
 import { paidBy } from '#reference/operations/payments/in-words.ts';
 import { decisionLine } from '#reference/operations/quarantine/views.ts';
 import { formatAmount } from '#reference/operations/shared/amounts.ts';
-import { nameOf, someOf } from '#reference/operations/shared/people.ts';
+import { membersOf, nameOf } from '#reference/operations/shared/people.ts';
 import { brief, noteOf } from '#reference/operations/shared/phrases.ts';
 import { unitOf, unitText } from '#reference/operations/shared/units.ts';
+import { someOf } from '#reference/terminal/printable.ts';
 import { allPrintable } from '#reference/terminal/text.ts';
 
 const nameOrYou = (node: Node, did: Did): string =>
@@ -86,6 +87,16 @@ const forkNews = (node: Node, decision: MergeDecision): string | undefined => {
   return effects.length === 0
     ? undefined
     : `${decisionLine(decision)}. In a fork, ${allPrintable(effects.join('. In another fork, '))}. To see all forks: npm run node ledger conflicts`;
+};
+
+/** A request is news only to a steward, and only while it is open. */
+const requestNews = (node: Node, record: SignedRecord): string | undefined => {
+  const { author } = record;
+  if (!node.council.view().isSteward || !isRecent(node, record) || membersOf(node).has(author))
+    return undefined;
+  const name = wishIn(record);
+  const wish = name === null ? '' : ` as "${allPrintable(name)}"`;
+  return `${fingerprintOf(author)} asks to join${wish}. ${TO_LIST}`;
 };
 
 /** A printable line for the owner of the node; undefined if there is no more to say than `eventLine` does. */

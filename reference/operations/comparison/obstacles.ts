@@ -7,8 +7,9 @@ import type { Node } from '#contracts/node.ts';
 import type { Replica, Throttle } from '#contracts/replicas.ts';
 import type { Foreigner } from '#contracts/surroundings.ts';
 import { isLedger } from '#reference/node/topics/policies.ts';
+import { someOf } from '#reference/terminal/printable.ts';
 import { foreignLine, foreignView } from '../network/link-advice.ts';
-import { membersOf, someOf } from '../shared/people.ts';
+import { membersOf } from '../shared/people.ts';
 import { currencyIn, nameIn, typedName, type Finding } from './findings.ts';
 
 /** A limit that held up records longer ago is no cause. The longest back-off takes half of this time. */

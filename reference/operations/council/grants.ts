@@ -10,12 +10,13 @@ import type { Currency, Grant } from '#contracts/genesis.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
+import { someOf } from '#reference/terminal/printable.ts';
 import { defaultTerms, presentTermsIn } from '../credit/defaults.ts';
 import { NO_END, termsOf, type Terms } from '../credit/leases.ts';
 import { limitChanges, limitLines } from '../credit/limit-changes.ts';
 import { parseAmount } from '../shared/amounts.ts';
 import { people, currency, currencyOf } from '../shared/method.ts';
-import { nameOf, someOf } from '../shared/people.ts';
+import { nameOf } from '../shared/people.ts';
 import { keysIn, memberOf } from './member.ts';
 
 const amount = z.string().max(64);

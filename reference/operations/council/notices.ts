@@ -14,12 +14,13 @@ import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { accepted } from '#contracts/outcome.ts';
 import { listed } from '#reference/picture/sentences.ts';
+import { someOf } from '#reference/terminal/printable.ts';
 import { movableOf, unmovedIn } from '../credit/unmoved.ts';
 import { fingerprintOf } from '../joining/fingerprint.ts';
 import { requestsIn } from '../joining/requests.ts';
 import { paymentPhrases } from '../payments/in-words.ts';
 import { formatAmount } from '../shared/amounts.ts';
-import { nameOf, someOf } from '../shared/people.ts';
+import { nameOf } from '../shared/people.ts';
 import { amountsOf, notFollowed } from '../shared/units.ts';
 import { callToVote } from './votes.ts';
 

@@ -2,8 +2,8 @@
 import type { Currency } from '#contracts/genesis.ts';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
+import { someOf } from '#reference/terminal/printable.ts';
 import { formatAmount, limitOf } from '../shared/amounts.ts';
-import { someOf } from '../shared/people.ts';
 import { unitOf, unitText } from '../shared/units.ts';
 import {
   creditLinesIn,

@@ -44,6 +44,8 @@ export const openRequestCount = (node: Node): number => {
   return askers.filter((did) => !members.has(did)).length;
 };
 
+export const TO_LIST = 'To see who waits: npm run node council waiting';
+
 export const requestsText = (count: number): string =>
   `${counted(count, 'newcomer asks', 'newcomers ask')} to join.`;
 

@@ -5,8 +5,9 @@ import type { Node } from '#contracts/node.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { looksOf } from '#reference/layers/shared/names/names.ts';
+import { someOf } from '#reference/terminal/printable.ts';
 import { knownTo } from '../shared/accounts.ts';
-import { membersOf, nameOf, someOf } from '../shared/people.ts';
+import { membersOf, nameOf } from '../shared/people.ts';
 import { fingerprintOf, hasFingerprint, PLACEHOLDER, replaceAdvice } from './fingerprint.ts';
 import { requestsIn } from './requests.ts';
 

@@ -7,7 +7,7 @@ import { refused } from '#contracts/outcome.ts';
 import { lagViews } from '../comparison/lags.ts';
 import { keyWarningOf } from '../credit/forks.ts';
 import { unmovedFor, unmovedViews } from '../credit/unmoved.ts';
-import { clockView } from '../events.ts';
+import { clockView } from '../shared/clock-view.ts';
 import { change, method, none, notRunning, ok, person, who } from '../shared/method.ts';
 import { nameOf } from '../shared/people.ts';
 import { whyHopeless } from './hopeless-address.ts';

@@ -3,11 +3,12 @@ import * as z from 'zod';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
+import { someOf } from '#reference/terminal/printable.ts';
 import { keyNewsOf } from '../credit/unmoved.ts';
 import { commandLines } from '../shared/command-lines.ts';
 import { SYNC_CALL_MS_MAX } from '../shared/limits.ts';
 import { notRunning, ok } from '../shared/method.ts';
-import { nameOf, someOf } from '../shared/people.ts';
+import { nameOf } from '../shared/people.ts';
 import { foreignLines, foreignView, noLinkLine, reasonText } from './link-advice.ts';
 import { unconfirmedOf, unconfirmedText } from './unconfirmed.ts';
 

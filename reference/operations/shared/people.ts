@@ -7,15 +7,6 @@ import { foldedName } from '#reference/layers/shared/names/names.ts';
 /** Characters of a DID that tables show of somebody without a name. */
 export const END_LENGTH = 8;
 
-/** Names in a message: people who mistyped one do not read thousands. */
-const NAMES_SHOWN_MAX = 20;
-
-/** Names for a message, the first few where there are many. */
-export const someOf = (names: readonly string[]): string => {
-  const more = names.length - NAMES_SHOWN_MAX;
-  return `${names.slice(0, NAMES_SHOWN_MAX).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
-};
-
 interface Names {
   /** The first name of each. */
   readonly byDid: ReadonlyMap<Did, string>;

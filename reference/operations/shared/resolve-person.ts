@@ -4,9 +4,10 @@ import type { Did } from '#contracts/identifiers.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { foldedName, lookOf, looksOf, plainName } from '#reference/layers/shared/names/names.ts';
+import { someOf } from '#reference/terminal/printable.ts';
 import { nearest } from '#reference/terminal/words.ts';
 import { COMMON_LENGTH, isPossibleKey, similarTo } from './accounts.ts';
-import { END_LENGTH, nameOf, personNamed, someOf } from './people.ts';
+import { END_LENGTH, nameOf, personNamed } from './people.ts';
 
 /** The name that was probably meant: it looks the same, or a letter or two are wrong. */
 const meantBy = (typed: string, names: readonly string[]): string | undefined => {

@@ -1,7 +1,7 @@
 /** A day or time in a teacher's table: as it was typed, or as a spreadsheet has rewritten it on saving. */
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { DAY_ZERO_MS, daysIn } from '#reference/operations/payments/list/dates.ts';
-import { visible } from '#reference/terminal/read-table.ts';
+import { visible } from '#reference/terminal/printable.ts';
 import { listed } from '../../context/layout.ts';
 import { readDue } from '../handout/due.ts';
 

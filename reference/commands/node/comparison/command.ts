@@ -1,6 +1,6 @@
 /** `compare` at a terminal. */
 import { ask } from '#reference/daemon/ask.ts';
-import { dataWords } from '#reference/operations/network/link-advice.ts';
+import { dataWords } from '#reference/daemon/home/home.ts';
 import { newer } from '#reference/operations/shared/newer.ts';
 import { terminalColumns } from '#reference/terminal/fitted.ts';
 import { show, subcommand } from '../subcommand.ts';

@@ -1,11 +1,11 @@
 /** A comparison for people: the version vectors of each topic, and below them the findings. */
 import chalk from 'chalk';
 import stringWidth from 'string-width';
-import { ageText } from '#reference/operations/comparison/lags.ts';
 import type { ResultOf } from '#reference/operations/methods.ts';
 import { brief } from '#reference/operations/shared/phrases.ts';
 import { listed } from '#reference/picture/sentences.ts';
 import { counted } from '#reference/terminal/text.ts';
+import { ageText } from './lags.ts';
 
 type Comparison = ResultOf<'network.compare'>;
 type TopicVectors = Comparison['topics'][number];

@@ -13,18 +13,15 @@ import type { Daemon, DaemonOptions } from '#reference/daemon/daemon.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
 import { after } from '#reference/host/timer.ts';
 import { eventView } from '#reference/operations/events.ts';
-import {
-  foreignView,
-  joiningLines,
-  searchLine,
-} from '#reference/operations/network/link-advice.ts';
+import { foreignView, searchLine } from '#reference/operations/network/link-advice.ts';
 import { isOffline, ownHosts, reachableAt } from '#reference/operations/network/reachable.ts';
-import { someOf } from '#reference/operations/shared/people.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { printLine, printWarning } from '#reference/terminal/print.ts';
+import { someOf } from '#reference/terminal/printable.ts';
 import { printable, timeNow } from '#reference/terminal/text.ts';
 import { wholeNumber, type ParsedArgs, type OptionSpec } from '#reference/terminal/words.ts';
 import { adviseNewcomer, stewardLines } from '../joining/lines.ts';
+import { joiningLines } from '../network/link-advice.ts';
 import { warnIfNoPeers } from '../network/no-peers-warning.ts';
 import { createPrinter } from '../serving/printing.ts';
 import { show, subcommand, type Subcommand } from '../subcommand.ts';

@@ -7,12 +7,12 @@ import { keyWarningLines, unmovedLines } from '#reference/operations/credit/advi
 import type { ResultOf } from '#reference/operations/methods.ts';
 import { unconfirmedLines } from '#reference/operations/network/unconfirmed.ts';
 import { SYNC_CALL_MS_MAX } from '#reference/operations/shared/limits.ts';
-import { noteLoss } from '#reference/operations/shared/loss.ts';
 import type { MethodAnswer } from '#reference/operations/shared/method.ts';
 import { newer } from '#reference/operations/shared/newer.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { printWarning } from '#reference/terminal/print.ts';
 import { wholeNumber, type ParsedArgs } from '#reference/terminal/words.ts';
+import { noteLoss } from '../noted-loss.ts';
 import { show, subcommand } from '../subcommand.ts';
 import { linkWords, peersOf } from './link-words.ts';
 

@@ -1,20 +1,15 @@
 /** What newcomers and stewards read about an admission. */
 import type { Node } from '#contracts/node.ts';
-import type { SignedRecord } from '#contracts/records.ts';
-import { fingerprintOf, replaceAdvice } from '#reference/operations/joining/fingerprint.ts';
+import { replaceAdvice } from '#reference/operations/joining/fingerprint.ts';
 import {
-  isRecent,
   newcomerView,
   openRequestCount,
   requestsText,
-  wishIn,
+  TO_LIST,
   type Newcomer,
 } from '#reference/operations/joining/requests.ts';
 import type { Flag, WaitingList } from '#reference/operations/joining/waiting.ts';
-import { membersOf } from '#reference/operations/shared/people.ts';
-import { allPrintable, table } from '#reference/terminal/text.ts';
-
-const TO_LIST = 'To see who waits: npm run node council waiting';
+import { table } from '#reference/terminal/text.ts';
 
 /** How long a new node waits for a first peer, and then for that peer's records, before it speaks of admission. */
 const FIRST_PEER_MS = 3_000;
@@ -45,16 +40,6 @@ export const requestLines = (count: number): readonly string[] =>
 /** For a node that has just started. */
 export const stewardLines = (node: Node): readonly string[] =>
   node.council.view().isSteward ? requestLines(openRequestCount(node)) : [];
-
-/** A request is news only to a steward, and only while it is open. */
-export const requestNews = (node: Node, record: SignedRecord): string | undefined => {
-  const { author } = record;
-  if (!node.council.view().isSteward || !isRecent(node, record) || membersOf(node).has(author))
-    return undefined;
-  const name = wishIn(record);
-  const wish = name === null ? '' : ` as "${allPrintable(name)}"`;
-  return `${fingerprintOf(author)} asks to join${wish}. ${TO_LIST}`;
-};
 
 const FLAGS: { readonly [Each in Flag]: string } = {
   same_name: 'same name as another key',

@@ -1,30 +1,27 @@
 /** The network at a terminal: `status`, `peers`, `dial`, `fault`. */
 import { ask } from '#reference/daemon/ask.ts';
-import type { Home } from '#reference/daemon/home/home.ts';
-import { lagLines } from '#reference/operations/comparison/lags.ts';
+import { dataWords, type Home } from '#reference/daemon/home/home.ts';
 import { keyWarningLines, unmovedLines } from '#reference/operations/credit/advice.ts';
 import type { ResultOf } from '#reference/operations/methods.ts';
 import {
-  dataWords,
   dialledAt,
-  dialLines,
   foreignLine,
   foreignLines,
-  joiningLines,
   NO_ANSWER,
   NOBODY_THERE,
   noLinkLine,
   searchLine,
-  SEPARATED,
 } from '#reference/operations/network/link-advice.ts';
 import { isOffline } from '#reference/operations/network/reachable.ts';
 import { unconfirmedLines } from '#reference/operations/network/unconfirmed.ts';
 import { clockText, councilWaitLine, conductText } from '#reference/operations/shared/phrases.ts';
 import { quoted, allPrintable, pairs, printable } from '#reference/terminal/text.ts';
+import { lagLines } from '../comparison/lags.ts';
 import { newcomerLine } from '../joining/lines.ts';
 import { peopleTable } from '../people-table.ts';
 import { choice, question, show, showJson, subcommand, type Older } from '../subcommand.ts';
 import { counterLines } from './counters.ts';
+import { dialLines, joiningLines, SEPARATED } from './link-advice.ts';
 
 /** A node that was started before an update says less. */
 type Status = Older<

@@ -1,8 +1,7 @@
 /** A running node that finds nobody: its owner reads once what may be wrong. */
 import type { Cancel, Host } from '#contracts/host.ts';
 import type { Node } from '#contracts/node.ts';
-import type { Home } from '#reference/daemon/home/home.ts';
-import { dataWords } from '#reference/operations/network/link-advice.ts';
+import { dataWords, type Home } from '#reference/daemon/home/home.ts';
 
 /** Nodes of one network usually find each other within 2 s. */
 export const NO_PEERS_WARNING_MS = 15_000;

@@ -8,6 +8,7 @@ import { replacedLinesOf } from '#reference/terminal/replaced.ts';
 import { counted } from '#reference/terminal/text.ts';
 import { MARK, sheetOf, tableKind, type Cell } from '#reference/terminal/sheet.ts';
 import type { ParsedArgs, OptionSpec } from '#reference/terminal/words.ts';
+import { notedLoss } from '../noted-loss.ts';
 import { show } from '../subcommand.ts';
 
 export const sheetWords: OptionSpec = {
@@ -39,7 +40,10 @@ export const showSheet = (
   headings: readonly string[],
   rows: readonly (readonly Cell[])[],
 ): number => {
-  const text = sheetOf([headings, ...rows, ...lossRows(headings)], args.values.has('semicolon'));
+  const text = sheetOf(
+    [headings, ...rows, ...lossRows(headings, notedLoss())],
+    args.values.has('semicolon'),
+  );
   const file = args.values.get('file');
   if (file === undefined) {
     process.stdout.write(process.stdout.isTTY ? text : MARK + text);

@@ -11,7 +11,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { NodeTags } from '#contracts/node.ts';
-import { visible } from '#reference/terminal/read-table.ts';
+import { visible } from '#reference/terminal/printable.ts';
 import type { Earlier } from '../earlier.ts';
 import { spellingsOf } from './spellings.ts';
 

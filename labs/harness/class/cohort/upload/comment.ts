@@ -1,5 +1,5 @@
 /** The comment beside a grade in Moodle. It has only the kit's own words: no name, no reason, nothing of a program. */
-import { visible } from '#reference/terminal/read-table.ts';
+import { visible } from '#reference/terminal/printable.ts';
 import { listed } from '../../../context/layout.ts';
 import type { Result } from '../../../grading/result.ts';
 import { isPass, isUnbegun } from '../../formats/told.ts';

@@ -9,7 +9,7 @@ import { brief } from '#reference/operations/shared/phrases.ts';
 import { unitText } from '#reference/operations/shared/units.ts';
 import { exitOf } from '#reference/terminal/exit.ts';
 import { printError } from '#reference/terminal/print.ts';
-import { visible } from '#reference/terminal/read-table.ts';
+import { visible } from '#reference/terminal/printable.ts';
 import { allPrintable, counted, printable, timeInText } from '#reference/terminal/text.ts';
 import type { ParsedArgs } from '#reference/terminal/words.ts';
 import { showJson } from '../../subcommand.ts';
