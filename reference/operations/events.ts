@@ -9,7 +9,7 @@ import {
   noLinkLine,
   reasonText,
   searchLine,
-} from './network/link-advice.ts';
+} from './network/link-reports.ts';
 import { decisionLine, decisionView } from './quarantine/views.ts';
 import { clockView } from './shared/clock-view.ts';
 import { nameOf } from './shared/people.ts';

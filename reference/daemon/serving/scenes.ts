@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import type { Node, NodeEvent } from '#contracts/node.ts';
 import { eventLine, eventView } from '#reference/operations/events.ts';
-import { dialledAt } from '#reference/operations/network/link-advice.ts';
+import { dialledAt } from '#reference/operations/network/link-reports.ts';
 import { ownHosts, reachableAt } from '#reference/operations/network/reachable.ts';
 import { createOverview } from '#reference/operations/overview/overview.ts';
 import { bounded } from '#reference/operations/overview/shown.ts';

@@ -8,7 +8,7 @@ import type { Replica, Throttle } from '#contracts/replicas.ts';
 import type { Foreigner } from '#contracts/surroundings.ts';
 import { isLedger } from '#reference/node/topics/policies.ts';
 import { someOf } from '#reference/terminal/printable.ts';
-import { foreignLine, foreignView } from '../network/link-advice.ts';
+import { foreignLine, foreignView } from '../network/link-reports.ts';
 import { membersOf } from '../shared/people.ts';
 import { currencyIn, nameIn, typedName, type Finding } from './findings.ts';
 

@@ -11,7 +11,7 @@ import { clockView } from '../shared/clock-view.ts';
 import { change, method, none, notRunning, ok, person, who } from '../shared/method.ts';
 import { nameOf } from '../shared/people.ts';
 import { whyHopeless } from './hopeless-address.ts';
-import { foreignView, reasonText } from './link-advice.ts';
+import { foreignView, reasonText } from './link-reports.ts';
 import { ownAddressesOf } from './reachable.ts';
 import { sync, syncParams } from './sync.ts';
 import { unconfirmedOf } from './unconfirmed.ts';

@@ -9,7 +9,7 @@ import { commandLines } from '../shared/command-lines.ts';
 import { SYNC_CALL_MS_MAX } from '../shared/limits.ts';
 import { notRunning, ok } from '../shared/method.ts';
 import { nameOf } from '../shared/people.ts';
-import { foreignLines, foreignView, noLinkLine, reasonText } from './link-advice.ts';
+import { foreignLines, foreignView, noLinkLine, reasonText } from './link-reports.ts';
 import { unconfirmedOf, unconfirmedText } from './unconfirmed.ts';
 
 export const syncParams = z.strictObject({ timeoutMs: z.int().min(0).max(SYNC_CALL_MS_MAX) });

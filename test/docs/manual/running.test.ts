@@ -36,7 +36,7 @@ it('names the components in their order', () => {
 });
 
 it('quotes what the node prints about nodes that do not link', () => {
-  const source = textOf('reference/operations/network/link-advice.ts');
+  const source = textOf('reference/operations/network/link-reports.ts');
   const quoted = namesUnder('running', 'Nodes that do not link');
   expect(quoted).toHaveLength(5);
   expect(quoted.filter((words) => !source.includes(words))).toEqual([]);

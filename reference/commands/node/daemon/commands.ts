@@ -13,7 +13,7 @@ import type { Daemon, DaemonOptions } from '#reference/daemon/daemon.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
 import { after } from '#reference/host/timer.ts';
 import { eventView } from '#reference/operations/events.ts';
-import { foreignView, searchLine } from '#reference/operations/network/link-advice.ts';
+import { foreignView, searchLine } from '#reference/operations/network/link-reports.ts';
 import { isOffline, ownHosts, reachableAt } from '#reference/operations/network/reachable.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { printLine, printWarning } from '#reference/terminal/print.ts';

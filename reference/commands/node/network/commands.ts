@@ -11,7 +11,7 @@ import {
   NOBODY_THERE,
   noLinkLine,
   searchLine,
-} from '#reference/operations/network/link-advice.ts';
+} from '#reference/operations/network/link-reports.ts';
 import { isOffline } from '#reference/operations/network/reachable.ts';
 import { unconfirmedLines } from '#reference/operations/network/unconfirmed.ts';
 import { clockText, councilWaitLine, conductText } from '#reference/operations/shared/phrases.ts';

@@ -1,7 +1,7 @@
 /** What the owner of a node can do when it does not link: join another network, or dial by hand. */
 import { existsSync } from 'node:fs';
 import { dataWords, type Home } from '#reference/daemon/home/home.ts';
-import type { ForeignView } from '#reference/operations/network/link-advice.ts';
+import type { ForeignView } from '#reference/operations/network/link-reports.ts';
 import { short } from '#reference/operations/shared/phrases.ts';
 import { quoted } from '#reference/terminal/text.ts';
 
