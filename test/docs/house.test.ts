@@ -84,7 +84,7 @@ describe('the house', () => {
     expect(new Set(map.match(/(?<=^\| `)[^`]+/gm))).toEqual(new Set(folders));
     const paths = map
       .match(/(?<=`)[\w.-]+\/[\w./-]*(?=`)/g)!
-      .filter((path) => !path.startsWith('.'));
+      .filter((path) => !/^(?:\.|test\/)/.test(path));
     expect(paths.filter((path) => !existsSync(`${ROOT}labs/harness/${path}`))).toEqual([]);
   });
 

@@ -38,10 +38,8 @@ const originOf = (place: string, copy: string, names: readonly string[]): string
 
 /** A copy of the files that `npm run grade` takes. Throws Fault `usage` for an archive without them. */
 const copyOf = async (lab: Lab, of: string, { places, note }: CommandContext): Promise<Subject> => {
-  /* oxlint-disable no-restricted-imports -- a replay must see the very files that a class run grades */
   const { takeSubmission } = await import('../class/submissions/submission.ts');
   const { temporaryFolder } = await import('../class/temporary-folder.ts');
-  /* oxlint-enable no-restricted-imports */
   const place = resolve(places.here, of);
   const { submission, folderOf } = await takeSubmission([realpathSync(place)], temporaryFolder(), [
     lab,

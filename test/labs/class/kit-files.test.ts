@@ -1,5 +1,4 @@
 /** A teacher who solves the labs commits that work too. Nobody else gets it. */
-// oxlint-disable-next-line no-restricted-imports -- it starts only git, and is skipped without it
 import { execFileSync } from 'node:child_process';
 import { expect } from 'vitest';
 import { graderFiles, kitFiles } from '#labs/harness/class/handout/kit-files.ts';

@@ -49,6 +49,7 @@ const WITHOUT = [
   'modules/manual/benchmarks.md',
   'modules/manual/development.md',
   'modules/teaching.md',
+  'test/architecture/',
   'test/bench/',
   'test/docs/',
   'test/hostile.test.ts',
