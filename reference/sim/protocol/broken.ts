@@ -1,7 +1,8 @@
 /** Why a run fails: a law is broken, or the code of a node does what no node may do. */
 
-/** A stack frame of the simulator, of a package or of Node.js, and so not of the user. */
-const FOREIGN_FRAME = /reference[\\/](?:sim|library)[\\/]|node_modules|node:|<anonymous>\)?$/;
+/** A stack frame of the simulator, of a package or of Node.js, and so not of the user. A test counts as the user. */
+const FOREIGN_FRAME =
+  /reference[\\/](?:sim|library)[\\/](?!.*\.test\.ts:)|node_modules|node:|<anonymous>\)?$/;
 
 /** The first place in the user's code, as `file:line:column`. */
 const placeIn = (error: unknown): string | undefined =>
