@@ -25,31 +25,33 @@ const EXAMPLES = '**/stub/*.test.ts';
  * or open real networks. All other files share processes, because a new one loads and compiles the same modules again.
  */
 const ALONE = [
-  'test/commands/{node,prompt}.system.test.ts',
-  'test/labs/grading/runner.system.test.ts',
-  'test/library/{node,reconciliation-cost}.system.test.ts',
-  'test/network/**/*.system.test.ts',
+  'test/labs/harness/grading/runner.system.test.ts',
+  'test/reference/commands/{demo,node/node}.system.test.ts',
+  'test/reference/daemon/{*,home/prompt,serving/control-port}.system.test.ts',
+  'test/reference/host/{mdns,transport}/**/*.system.test.ts',
+  'test/reference/layers/discovery/*.system.test.ts',
+  'test/reference/library/{node,reconciliation-cost}.system.test.ts',
 ];
 
 /** The longest files. If one of them started last, it would leave a core idle. */
 const FIRST = [
   'test/labs/every-lab.test.ts',
-  'test/library/types.test.ts',
-  'test/network/demo.test.ts',
-  'test/labs/lab-07/command.test.ts',
-  'test/labs/lab-07/matrix.system.test.ts',
-  'test/commands/install.system.test.ts',
-  'test/commands/installers.system.test.ts',
-  'test/commands/course-words.system.test.ts',
-  'test/labs/own-node/course-folders.system.test.ts',
-  'test/labs/gate.system.test.ts',
-  'test/labs/capstone.system.test.ts',
+  'test/reference/library/types.test.ts',
+  'test/reference/commands/demo.test.ts',
+  'test/labs/lab-07-gossip-sync/command.test.ts',
+  'test/labs/lab-07-gossip-sync/matrix.system.test.ts',
+  'test/package/install.system.test.ts',
+  'test/package/installers.system.test.ts',
+  'test/labs/harness/course/course-words.system.test.ts',
+  'test/labs/harness/own-node/course-folders.system.test.ts',
+  'test/labs/harness/gates/gate.system.test.ts',
+  'test/labs/harness/capstone/capstone.system.test.ts',
   'test/released/solutions.system.test.ts',
-  'test/labs/lab-15/matrix.system.test.ts',
+  'test/labs/lab-15-replicated-log/matrix.system.test.ts',
   'test/labs/small-lab.long.test.ts',
-  'test/reference/kill.long.test.ts',
-  'test/labs/capstone.long.test.ts',
-  'test/labs/every-graft.long.test.ts',
+  'test/reference/host/kill.long.test.ts',
+  'test/labs/harness/capstone/capstone.long.test.ts',
+  'test/labs/harness/graft/every-graft.long.test.ts',
 ];
 
 const project = (name: string, include: string[], exclude: string[] = []) => ({

@@ -1,7 +1,7 @@
 /** Makes the picture of the README, in light and dark: the workbench of `site/` as it opens the warm-up. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { launchBrowser, openBench } from '../../test/docs/workbench/bench-page.ts';
+import { launchBrowser, openBench } from '../../test/labs/workbench/bench-page.ts';
 import { ROOT } from '../playground/worker-script.ts';
 import { say } from '../say.ts';
 

@@ -10,7 +10,7 @@
  * an error of the device (`failNext`, `fail`), after which the store takes nothing more until it is
  * opened again, because nobody knows what a failed sync has left: nothing, or all of it. A commit that
  * is torn by a crash is lost whole: that is the promise of the log of the engine below, which
- * test/reference/stores.test.ts and the kill -9 tests try for real. `load` answers by promises but never
+ * test/reference/host/stores.test.ts and the kill -9 tests try for real. `load` answers by promises but never
  * waits for virtual time.
  */
 import assert from 'node:assert/strict';

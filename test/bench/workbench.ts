@@ -7,7 +7,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { allLabs, findLab, type Lab } from '#labs/catalog.ts';
 import { ROOT } from '#start/built.mjs';
-import { launchBrowser, openBench, solved } from '#test/docs/workbench/bench-page.ts';
+import { launchBrowser, openBench, solved } from '#test/labs/workbench/bench-page.ts';
 import { mistakesOf, PAUSE_MS, REPETITIONS, REPETITIONS_OF_EACH_LAB, watched } from './lab.ts';
 import { median } from './measure.ts';
 import type { Bench, Figure } from './report.ts';

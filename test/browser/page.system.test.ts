@@ -9,7 +9,7 @@ import { asJson } from '#contracts/records.ts';
 import { startControl, type ControlServer } from '#reference/daemon/serving/control.ts';
 import { reportOn } from '#reference/layers/layers.ts';
 import { CURRENCY, TOPIC } from '#reference/sim/cluster.ts';
-import { village } from '#test/commands/overview-village.ts';
+import { village } from '#test/reference/operations/overview/overview-village.ts';
 import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
 import { answerOf, nodeOf, run, runUntil, startCluster } from '#test/support/clusters.ts';
 import { cleanUp, temporary } from '#test/support/command.ts';

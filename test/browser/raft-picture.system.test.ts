@@ -3,8 +3,8 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, afterEach, describe, expect, it } from 'vitest';
-import { editsOf } from '#test/labs/lab-15/unwritten.ts';
-import { folderWith, lab } from '#test/labs/play/raft-folder.ts';
+import { editsOf } from '#test/labs/lab-15-replicated-log/unwritten.ts';
+import { folderWith, lab } from '#test/labs/harness/play/raft-folder.ts';
 import { browserMissing, openPage } from '#test/support/browser.ts';
 import { cleanUp, launch, ROOT, temporary, until, within } from '#test/support/command.ts';
 

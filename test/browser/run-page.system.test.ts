@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { pageFile } from '#reference/picture/document.ts';
-import { sample } from '#test/picture/sample.ts';
+import { sample } from '#test/reference/picture/sample.ts';
 import { browserMissing, openPage } from '#test/support/browser.ts';
 import { cleanUp, temporary, until } from '#test/support/command.ts';
 

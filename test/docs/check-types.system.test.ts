@@ -1,6 +1,6 @@
 /** `.docs/check-types.mjs`, which takes the place of `tsc` for the pages of the site. */
 import { expect, it } from 'vitest';
-import { write } from '#test/labs/class/clone.ts';
+import { write } from '#test/labs/harness/class/clone.ts';
 import { launch, temporary } from '#test/support/command.ts';
 
 it('finds an error in a file that a project only imports', async () => {

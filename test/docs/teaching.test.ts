@@ -51,7 +51,7 @@ it.each([...OF_KIT, ...ELECTIVES])('$name has one title, and tested steps', (lab
   );
   const prose = sections.map((section) => section.replaceAll(/```.*?```/gs, ''));
   expect(prose.filter((section) => section.split(/\s+/).length >= 450)).toEqual([]);
-  expect(existsSync(`test/labs/lab-${number}/steps.system.test.ts`)).toBe(true);
+  expect(existsSync(`test/labs/${name}/steps.system.test.ts`)).toBe(true);
 });
 
 it.each(['README.md', 'modules/README.md'])(

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Result } from '#labs/harness/grading/result.ts';
 import { cleanUp, launch, ROOT, temporary, type Ran } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
-import { cloneOf, write } from './class/clone.ts';
+import { cloneOf, write } from './harness/class/clone.ts';
 
 const ELECTIVE = 'lab-15-replicated-log';
 const home = temporary();

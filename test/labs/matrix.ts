@@ -21,8 +21,8 @@ import { drawFor } from '#labs/harness/grading/target.ts';
 import { expectRecorded } from '#test/support/recorded.ts';
 import { textOf } from '#test/support/text.ts';
 import { runsVariants, VARIANT, variantUnless } from '#test/support/variants.ts';
-import { context, results } from './commands/results.ts';
-import { onScreen, squeezed } from './commands/screen.ts';
+import { context, results } from './harness/commands/results.ts';
+import { onScreen, squeezed } from './harness/commands/screen.ts';
 import { describePictures } from './pictures/every-lab.ts';
 
 /** The check with all of its fixed inputs, and every fifth random one. `npm run matrix` tries all, every night. */

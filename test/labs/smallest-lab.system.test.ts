@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { typeErrors } from '#test/released/type-errors.ts';
 import { cleanUp, launch, ROOT, temporary, type Ran } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
-import { cloneOf, write } from './class/clone.ts';
+import { cloneOf, write } from './harness/class/clone.ts';
 
 const PAGE = textOf('labs/README.md');
 const sectionOf = (heading) => PAGE.split(/^## /m).find((text) => text.startsWith(heading))!;
