@@ -3,7 +3,7 @@
  *
  *   NAME.test.ts          `npm test`
  *   NAME.system.test.ts   `npm run test:system`, in CI for each commit
- *   NAME.site.test.ts     `npm run test:site`, in CI for each commit, with the packages of `.docs`
+ *   NAME.site.test.ts     `npm run test:site`, in CI for each commit, with the packages of `.docs` and the workbench
  *   NAME.long.test.ts     `npm run test:long`, every night
  *
  * package.json sets the number of workers: one for each core, and more for the system tests, which often wait.

@@ -1,11 +1,9 @@
 /**
- * Writes the site into `site/`: the book of `labs/harness/book/`, with the workbench, the playground and the API.
+ * Writes the site into `site/`: the book of `labs/harness/book/`, with `labs/workbench/`, the playground and the API.
  *
  *   diagrams.ts   the diagrams, drawn by mermaid-cli
  *   api.ts        the pages of the API, written by typedoc;  headers.ts and module-list.ts   their list
  *   playground/   the pages in which the kit's code runs
- *   workbench/    the page on which a learner does the labs
- *   grader/       the grader's host for a browser
  *   site.ts       puts them together, and checks the links
  *
  * The heavy packages are installed in this folder, so that `npm ci` at the root does not install them. The build fails
@@ -16,10 +14,10 @@ import { writeFiles } from '../labs/harness/book/book.ts';
 import { readContents } from '../labs/harness/book/contents.ts';
 import { readApi } from './api.ts';
 import { blocksOf, draw } from './diagrams.ts';
-import { ROOT } from './playground/worker-script.ts';
 import { say } from './say.ts';
 import { makeSite } from './site.ts';
-import { makeWorkbench } from './workbench/workbench.ts';
+import { makeWorkbench } from '../labs/workbench/workbench.ts';
+import { ROOT } from '../reference/start/bundle.mjs';
 
 process.chdir(ROOT);
 

@@ -5,10 +5,10 @@ import { pathToFileURL } from 'node:url';
 import { writeFiles } from '../labs/harness/book/book.ts';
 import { openInBrowser } from '../reference/picture/show.ts';
 import { reportFailure } from '../reference/terminal/exit.ts';
-import { ROOT } from './playground/worker-script.ts';
 import { say } from './say.ts';
 import { makeSite } from './site.ts';
-import { makeWorkbench } from './workbench/workbench.ts';
+import { makeWorkbench } from '../labs/workbench/workbench.ts';
+import { ROOT } from '../reference/start/bundle.mjs';
 
 const SITE = join(ROOT, 'site');
 

@@ -1,24 +1,10 @@
 /** Puts the parts of the site together. It needs only the packages of the root, so tests can import it. */
 import { posix } from 'node:path';
 import { makeBook, type ApiPage, type Book, type Files } from '../labs/harness/book/book.ts';
-import { readContents, type Page } from '../labs/harness/book/contents.ts';
-import type { Place, Sheet } from '../labs/harness/book/layout.ts';
+import { readContents } from '../labs/harness/book/contents.ts';
+import type { Workbench } from '../labs/workbench/workbench.ts';
+import { ROOT } from '../reference/start/bundle.mjs';
 import { makePlayground } from './playground/build.ts';
-import { ROOT } from './playground/worker-script.ts';
-
-/** What `workbench/` adds to the site. */
-export interface Workbench {
-  readonly sheet: Sheet;
-  /** The link on the first page. */
-  readonly entrance: Place;
-  /** Where each lab opens, by its name. */
-  readonly labUrls: ReadonlyMap<string, string>;
-  /** Adds a link to the page of a lab, and to its chapter. Any other page stays as it is. */
-  withLink(page: Page): Page;
-  readonly files: Files;
-  /** A sentence for each lab that has no workbench. */
-  readonly leftOut: readonly string[];
-}
 
 /** Each link to a file or a heading that the site lacks, as `PAGE: TARGET`. */
 export const lostTargets = (files: Files): string[] => {

@@ -1,8 +1,8 @@
 /** Makes the picture of the README, in light and dark: the workbench of `site/` as it opens the warm-up. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { ROOT } from '../../reference/start/bundle.mjs';
 import { launchBrowser, openBench } from '../../test/labs/workbench/bench-page.ts';
-import { ROOT } from '../playground/worker-script.ts';
 import { say } from '../say.ts';
 
 const browser = await launchBrowser();

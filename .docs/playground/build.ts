@@ -1,7 +1,6 @@
 /**
  * Makes the playground: the parts of the site in which the kit's own code runs. They work as files, without a network.
  *
- *   worker-script.ts, stand-ins/   code for Node.js, bundled for a browser
  *   ask-worker.ts, answer-page.ts  how a page and its simulation talk
  *   ledgers/                       the first page: gossip, a quorum and Raft side by side
  *   village/                       five simulated nodes in a worker, drawn by the live page
@@ -13,12 +12,13 @@
 import { join } from 'node:path';
 import type { Files } from '../../labs/harness/book/book.ts';
 import { hrefFrom, type Page } from '../../labs/harness/book/contents.ts';
+import { embed } from '../../labs/harness/book/embed.ts';
 import type { Sheet } from '../../labs/harness/book/layout.ts';
-import { bundlePage, escaped, type PageBundle } from '../../reference/picture/document.ts';
+import { workerScript } from '../../labs/workbench/build/worker-script.ts';
+import { bundlePage } from '../../reference/picture/document.ts';
 import { INTRODUCTION } from './ledgers/introduction.ts';
 import { predictionOf, programFiles } from './predictions/files.ts';
 import { sectionsIn, type Section } from './predictions/section.ts';
-import { workerScript } from './worker-script.ts';
 
 export interface Playground {
   /** HTML for the first page of the site. */
@@ -33,25 +33,6 @@ const PREDICTIONS = 'playground/predictions.html';
 
 /** Teachers have links to `playground/`. */
 const VILLAGE = 'playground/index.html';
-
-/**
- * HTML with a script that draws into the element `page`, and finds JSON in the element `data`.
- * @param whileLoading Text that stands in for the page until the script has drawn something.
- */
-export const embed = (
-  { script, style }: PageBundle,
-  data: unknown,
-  whileLoading = 'Loading …',
-): string => {
-  // No text of the data may end its element.
-  const json = JSON.stringify(data).replaceAll('<', '\\u003c');
-  return `<style>${style}</style>
-<noscript><p>This page needs scripts. The chapters work without them.</p></noscript>
-<div id="page"></div>
-<p class="while-loading">${escaped(whileLoading)}</p>
-<script type="application/json" id="data">${json}</script>
-<script>${script}</script>`;
-};
 
 const embedded = async (entry: string, data: unknown, whileLoading: string): Promise<string> =>
   embed(await bundlePage(join(import.meta.dirname, entry)), data, whileLoading);

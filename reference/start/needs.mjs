@@ -107,9 +107,9 @@ export const areOtherVersions = () => {
   }
 };
 
-/** The sources of the programs, without what a learner writes. */
+/** The sources of the programs, without what a learner writes and what only the site has. */
 const SOURCES = ['labs', 'reference'];
-const MINE = 'labs/mine';
+const OTHERS = ['labs/mine', 'labs/workbench'];
 
 /**
  * Whether a source of the kit has changed since a file was built.
@@ -122,7 +122,7 @@ export const isOlderThanSources = (built) => {
   const hasNewer = (folder) =>
     readdirSync(join(ROOT, folder), { withFileTypes: true }).some((entry) => {
       const place = `${folder}/${entry.name}`;
-      if (entry.isDirectory()) return place !== MINE && hasNewer(place);
+      if (entry.isDirectory()) return !OTHERS.includes(place) && hasNewer(place);
       return entry.isFile() && changedAt(place) > builtAt;
     });
   return SOURCES.some(hasNewer);

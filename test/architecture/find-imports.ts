@@ -3,7 +3,7 @@ import { createRequire, isBuiltin } from 'node:module';
 import { join, posix, relative } from 'node:path';
 import ts from 'typescript';
 import { ROOT } from '#start/built.mjs';
-import { CLONE_FILES } from '../docs/files.ts';
+import { CLONE_FILES } from '#test/support/clone-files.ts';
 
 export interface Import {
   readonly file: string;

@@ -1,7 +1,7 @@
 /** Every import of the repository agrees with the table of `README.md` in this folder, and so do the maps. */
 import { describe, expect, it } from 'vitest';
+import { CLONE_FILES } from '#test/support/clone-files.ts';
 import { textOf } from '#test/support/text.ts';
-import { CLONE_FILES } from '../docs/files.ts';
 import { importsIn } from './find-imports.ts';
 import { allowedBy, complaintAbout, lists, rowOf, ROWS } from './table.ts';
 

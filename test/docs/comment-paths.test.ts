@@ -1,9 +1,10 @@
 /** A comment that sends its reader to a file names one that exists. */
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { expect, it } from 'vitest';
 import { allLabs } from '#labs/catalog.ts';
 import { ROOT } from '#start/bundle.mjs';
+import { CLONE_FILES } from '#test/support/clone-files.ts';
 import { textOf } from '#test/support/text.ts';
 
 const COMMENT = /^\s*(?:\/\*|\*|\/\/).*$/gm;
@@ -29,9 +30,9 @@ it('notices a file that is not there, or is somewhere else', () => {
 });
 
 it.each(['reference', 'labs'])('finds every path in the comments of %s/', (top) => {
-  const files = readdirSync(join(ROOT, top), { recursive: true, encoding: 'utf8' })
-    .map((name) => `${top}/${name.replaceAll('\\', '/')}`)
-    .filter((file) => /\.(?:tsx?|mjs)$/.test(file) && !file.startsWith('labs/mine/'));
+  const files = CLONE_FILES.filter(
+    (file) => file.startsWith(`${top}/`) && /\.(?:tsx?|mjs)$/.test(file),
+  );
   expect(files.length).toBeGreaterThan(100);
   const lost = files.flatMap((file) =>
     lostIn(file, textOf(file)).map((path) => `${file}: ${path}`),

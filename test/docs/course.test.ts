@@ -50,7 +50,8 @@ const pages = [
 const FOLDERS = ['labs', 'modules', 'reference', 'solutions', 'test'];
 const filesIn = async (folder: string): Promise<string[]> => {
   const paths = await readdir(new URL(folder, ROOT), { recursive: true });
-  return [folder, ...paths.map((path) => `${folder}/${path.replaceAll('\\', '/')}`)];
+  const own = paths.filter((path) => !path.includes('node_modules'));
+  return [folder, ...own.map((path) => `${folder}/${path.replaceAll('\\', '/')}`)];
 };
 const everyFile = [...(await readdir(ROOT)), ...(await Promise.all(FOLDERS.map(filesIn))).flat()];
 

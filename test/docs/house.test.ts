@@ -6,9 +6,9 @@ import type { DurableStore, Host } from '#contracts/host.ts';
 import { ledgerTopic } from '#contracts/identifiers.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
+import { CLONE_FILES } from '#test/support/clone-files.ts';
 import { nodeOf, run, startCluster } from '#test/support/clusters.ts';
 import { textOf } from '#test/support/text.ts';
-import { CLONE_FILES } from './files.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
@@ -52,13 +52,9 @@ const notingLayers = (noted: Set<string>): NodeLayers => {
 
 describe('the house', () => {
   it('has no module next to a folder of its name', () => {
-    const sources = ['reference', 'labs', 'solutions']
-      .flatMap((folder) =>
-        readdirSync(`${ROOT}${folder}`, { recursive: true, encoding: 'utf8' }).map(
-          (name) => `${folder}/${name.replaceAll('\\', '/')}`,
-        ),
-      )
-      .filter((name) => name.endsWith('.ts') && !name.startsWith('labs/mine/'));
+    const sources = CLONE_FILES.filter((name) =>
+      /^(?:reference|labs|solutions)\/.+\.ts$/.test(name),
+    );
     const isFolder = (module: string): boolean =>
       sources.some((name) => name.startsWith(`${module}/`));
     expect(sources.filter((name) => isFolder(name.slice(0, -3)))).toEqual([]);
@@ -84,7 +80,7 @@ describe('the house', () => {
     expect(new Set(map.match(/(?<=^\| `)[^`]+/gm))).toEqual(new Set(folders));
     const paths = map
       .match(/(?<=`)[\w.-]+\/[\w./-]*(?=`)/g)!
-      .filter((path) => !/^(?:\.|test\/)/.test(path));
+      .filter((path) => !/^(?:labs|test)\//.test(path));
     expect(paths.filter((path) => !existsSync(`${ROOT}labs/harness/${path}`))).toEqual([]);
   });
 

@@ -7,8 +7,8 @@ import { classOf } from '#labs/harness/class/handout/class-of.ts';
 import { isForStudents } from '#labs/harness/class/handout/kit-files.ts';
 import { studentPages } from '#labs/harness/class/handout/write.ts';
 import { ROOT } from '#start/built.mjs';
+import { CLONE_FILES, PACKAGE_FILES } from '#test/support/clone-files.ts';
 import { textOf } from '#test/support/text.ts';
-import { CLONE_FILES, PACKAGE_FILES } from './files.ts';
 
 /** Most pages are the same for all readers, and are parsed once. */
 const parsed = new Map<string, { targets: string[]; ids: string[] }>();

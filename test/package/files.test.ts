@@ -1,8 +1,8 @@
 /** The lists that decide what the package has. `test/package/install.system.test.ts` packs and installs it. */
 import { expect, it } from 'vitest';
+import { CLONE_FILES, PACKAGE_FILES } from '#test/support/clone-files.ts';
 import { textOf } from '#test/support/text.ts';
 import { PROGRAMS } from '../../.package/programs.ts';
-import { CLONE_FILES, PACKAGE_FILES } from '../docs/files.ts';
 
 const ALLOWED = [
   /^(?:LICENSE|README\.md|manual\.md|package\.json|tsconfig\.json)$/,
@@ -13,7 +13,7 @@ const ALLOWED = [
   /^solutions\/lab-(?:05|10)-[\w-]+\/wheats\/[\w-]+\/[\w-]+\.ts$/,
 ];
 const UNWANTED =
-  /^labs\/(?:harness\/(?:class|commands|context|grading|matrix)|mine)\/|(?:^|\/)(?:\.|key\.json)|(?<!\/stub\/example)\.test\.ts$|\.backup/;
+  /^labs\/(?:harness\/(?:class|commands|context|grading|matrix)|mine|workbench)\/|(?:^|\/)(?:\.|key\.json)|(?<!\/stub\/example)\.test\.ts$|\.backup/;
 
 it('the package has only allowed files', () => {
   expect(PACKAGE_FILES).toContain('reference/main.ts');

@@ -11,7 +11,7 @@ import {
 import { dirname, join, relative, resolve } from 'node:path';
 import ts from 'typescript';
 import { afterAll, beforeAll, describe, expect, inject, it, onTestFinished } from 'vitest';
-import { PACKAGE_FILES } from '#test/docs/files.ts';
+import { PACKAGE_FILES } from '#test/support/clone-files.ts';
 import { browserMissing, openPage } from '#test/support/browser.ts';
 import { showing } from '#test/support/live-page.ts';
 import { cleanUp, launch, ROOT, temporary, within, type Ran } from '#test/support/command.ts';

@@ -1,10 +1,11 @@
 /** Files that have moved keep their old import paths: package.json lists them, for clones and for course folders. */
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ROOT } from '#start/bundle.mjs';
 import { movedTo } from '#start/old-paths.mjs';
+import { CLONE_FILES } from '#test/support/clone-files.ts';
 import { textOf } from '#test/support/text.ts';
 
 const { imports, exports } = JSON.parse(textOf('package.json'));
@@ -46,15 +47,10 @@ it('says where a file has moved, and nothing of other files', () => {
 it('uses no old path itself', () => {
   const isOld = (name: string): boolean =>
     OLD.some(([old]) => (old.endsWith('*') ? name.startsWith(old.slice(0, -1)) : name === old));
-  const uses = ['labs', 'modules', 'reference', 'solutions', 'test'].flatMap((top) =>
-    readdirSync(join(ROOT, top), { recursive: true, encoding: 'utf8' })
-      .map((name) => `${top}/${name.replaceAll('\\', '/')}`)
-      .filter((file) => /\.tsx?$/.test(file) && !file.startsWith('labs/mine/'))
-      .flatMap((file) =>
-        [...textOf(file).matchAll(/(?:from |import\()'#([^']+)'/g)]
-          .filter(([, name]) => isOld(name!))
-          .map(([, name]) => `${file}: ${name}`),
-      ),
+  const uses = CLONE_FILES.filter((file) => /\.tsx?$/.test(file)).flatMap((file) =>
+    [...textOf(file).matchAll(/(?:from |import\()'#([^']+)'/g)]
+      .filter(([, name]) => isOld(name!))
+      .map(([, name]) => `${file}: ${name}`),
   );
   expect(uses).toEqual([]);
 });

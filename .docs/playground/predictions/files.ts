@@ -9,7 +9,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withoutLab } from '../../../labs/harness/book/contents.ts';
 import { htmlOf, idOf } from '../../../labs/harness/book/markdown.ts';
-import { ROOT } from '../worker-script.ts';
+import { ROOT } from '../../../reference/start/bundle.mjs';
 import { programFile, type Prediction } from './prediction.ts';
 import { needsOf, scriptOf } from './script.ts';
 import type { Experiment, Section } from './section.ts';

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { messageOf } from '../../../reference/contracts/faults.ts';
 import { readPlan, optionSpec } from '../../../reference/commands/swarm/plan.ts';
 import { readWords } from '../../../reference/terminal/words.ts';
-import { ROOT, workerScript } from '../worker-script.ts';
+import { workerScript } from '../../../labs/workbench/build/worker-script.ts';
+import { ROOT } from '../../../reference/start/bundle.mjs';
 import type { Experiment, Section } from './section.ts';
 
 /** The programs that no browser can run, and what each one needs. The page shows the output that the chapter quotes. */
@@ -41,11 +42,12 @@ const programOf = (experiment: Experiment): { program: string; given?: object } 
 export const scriptOf = async ({ chapter, experiment }: Section): Promise<string> => {
   try {
     const { program, given } = programOf(experiment);
-    const script = await workerScript(inWorker('main.ts'), { program });
+    // `.docs` can have a second `chalk`. An alias is resolved from the root, so the script gets only that of the kit.
+    const script = await workerScript(inWorker('main.ts'), { program, chalk: 'chalk' });
     return given ? `const given = ${JSON.stringify(given)};\n${script}` : script;
   } catch (cause) {
     throw new Error(
-      `${chapter.path}: the prediction cannot run in a browser. Add a stand-in to .docs/playground/stand-ins, ` +
+      `${chapter.path}: the prediction cannot run in a browser. Add a stand-in to labs/workbench/stand-ins, ` +
         `or add the program to NEEDS in .docs/playground/predictions/script.ts.\n${messageOf(cause)}`,
       { cause },
     );

@@ -4,7 +4,7 @@
  *
  *   contents.ts   the pages, in order
  *   markdown.ts   their text as HTML;  links.ts   where its links lead;  glossary.ts   its terms
- *   layout.ts     what stands around the text;  front.ts   the first page
+ *   layout.ts     what stands around the text;  front.ts   the first page;  embed.ts   a page with a program
  *   page/         what runs in the browser: search, definitions, diagrams, printing and the style
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -10,7 +10,7 @@ import { textOf } from '#test/support/text.ts';
 /** What the commands of the labs are made of. */
 const FOLDERS = ['labs', 'modules', 'reference', 'solutions'];
 const FILES = ['package.json', 'package-lock.json', 'tsconfig.json'];
-const WITHOUT = [join(ROOT, 'labs/mine')];
+const WITHOUT = [join(ROOT, 'labs/mine'), join(ROOT, 'labs/workbench/node_modules')];
 
 const ROW = `  {
     number: '90',

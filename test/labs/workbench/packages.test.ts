@@ -1,4 +1,4 @@
-/** `npm run workbench` omits the development dependencies of `.docs`, so it must not import them. */
+/** `npm run workbench` does not install the packages of `.docs`, so it must not import them. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
@@ -25,6 +25,6 @@ it('builds the workbench without the tools for diagrams and the API', async () =
   );
   expect(imported).toContain('esbuild');
   expect(imported.filter((path) => omitted.includes(path))).toEqual([]);
-  const { packages } = read('.docs/package-lock.json');
-  expect(Object.values(packages).filter(({ dev }) => !dev).length).toBeLessThan(40);
+  const { packages } = read('labs/workbench/package-lock.json');
+  expect(Object.keys(packages).length).toBeLessThan(40);
 });

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { allLabs } from '#labs/catalog.ts';
 import { textOf } from '#test/support/text.ts';
-import { followLine } from '../../../.docs/workbench/editor/follow-line.ts';
-import { inPageWords, lessonInPageWords } from '../../../.docs/workbench/page-words.ts';
+import { followLine } from '#labs/workbench/editor/follow-line.ts';
+import { inPageWords, lessonInPageWords } from '#labs/workbench/page-words.ts';
 
 it.each([
   ['No code. `npm run lab 07 questions` shows them.', 'No code. The Questions tab shows them.'],

@@ -8,7 +8,7 @@ import { writeFiles } from '#labs/harness/book/book.ts';
 import { browserMissing } from '#test/support/browser.ts';
 import { temporary } from '#test/support/command.ts';
 import { makeSite } from '../../../.docs/site.ts';
-import { makeWorkbench } from '../../../.docs/workbench/workbench.ts';
+import { makeWorkbench } from '#labs/workbench/workbench.ts';
 import { expectAccessible } from './accessible.ts';
 import { launchBrowser, openBench } from './bench-page.ts';
 

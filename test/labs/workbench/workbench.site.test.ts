@@ -11,7 +11,7 @@ import { ROOT } from '#start/built.mjs';
 import { browserMissing } from '#test/support/browser.ts';
 import { launch, temporary } from '#test/support/command.ts';
 import { makeSite } from '../../../.docs/site.ts';
-import { makeWorkbench } from '../../../.docs/workbench/workbench.ts';
+import { makeWorkbench } from '#labs/workbench/workbench.ts';
 import { expectAccessible } from './accessible.ts';
 import { launchBrowser, openBench, solved } from './bench-page.ts';
 

@@ -1,8 +1,9 @@
 /** Commands write files through one guard, which `outputs.system.test.ts` tests. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ROOT } from '#start/bundle.mjs';
+import { CLONE_FILES } from '#test/support/clone-files.ts';
 
 it('no other source file writes files, except where the kit chooses folder and name', () => {
   const writers = [
@@ -19,13 +20,7 @@ it('no other source file writes files, except where the kit chooses folder and n
     /^labs\/harness\/(class\/cohort\/kept-files|class\/handout\/(gradescope|write)|course\/new|context\/(earlier|folder|seed)|play\/open-world)\.ts$/,
   ];
   const writes = /\b(writeFile(Sync|Durably)?|createWriteStream|(copyFile|cp)(Sync)?)\(/;
-  const unguarded = ['reference', 'labs']
-    .flatMap((top) =>
-      readdirSync(join(ROOT, top), { recursive: true, encoding: 'utf8' }).map(
-        (name) => `${top}/${name.replaceAll('\\', '/')}`,
-      ),
-    )
-    .filter((file) => file.endsWith('.ts') && !file.startsWith('labs/mine/'))
+  const unguarded = CLONE_FILES.filter((file) => /^(?:reference|labs)\/.+\.ts$/.test(file))
     .filter((file) => !writers.some((each) => each.test(file)))
     .filter((file) => writes.test(readFileSync(join(ROOT, file), 'utf8')));
   expect(unguarded, 'use writeOutput of reference/host/output-file.ts').toEqual([]);

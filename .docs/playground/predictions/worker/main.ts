@@ -2,7 +2,7 @@
  * Runs a program in a worker, and reports what it prints, and the `recording` that it exports. The program has ended
  * when its top level has ended.
  */
-import { unsupported } from '../../stand-ins/unsupported.ts';
+import { unsupported } from '../../../../labs/workbench/stand-ins/unsupported.ts';
 import { report } from './report.ts';
 
 const textOf = (value: unknown): string =>

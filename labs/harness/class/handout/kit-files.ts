@@ -146,11 +146,15 @@ export const programsAmong = (files: readonly string[]): readonly string[] => [
 /** What a program needs to grade submissions. */
 const GRADER = ['labs', 'reference', 'package-lock.json', 'package.json', 'tsconfig.json'];
 
-/** The files of an autograder: no solutions, tests, pages or marks. Throws Fault `usage` like `kitFiles`. */
+/** The files of an autograder: no solutions, tests, pages, workbench or marks. Throws Fault `usage` like `kitFiles`. */
 export const graderFiles = (root: string): readonly string[] => {
   const known = knownFiles(root, GRADER);
   const withheld = [...privateAmong(known), ...examsAmong(root, known)];
   return known.filter(
-    (path) => !path.endsWith('.md') && !path.startsWith(MINE) && !withheld.includes(path),
+    (path) =>
+      !path.endsWith('.md') &&
+      !path.startsWith(MINE) &&
+      !path.startsWith('labs/workbench/') &&
+      !withheld.includes(path),
   );
 };

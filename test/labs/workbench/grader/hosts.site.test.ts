@@ -14,7 +14,7 @@ import { browserMissing } from '#test/support/browser.ts';
 import { temporary } from '#test/support/cleanups.ts';
 import { textOf } from '#test/support/text.ts';
 import { variantUnless } from '#test/support/variants.ts';
-import type { Texts } from '../../../../.docs/grader/protocol.ts';
+import type { Texts } from '#labs/workbench/grader/protocol.ts';
 import { openGradingPage } from './page.ts';
 
 const OPTIONS = { seed: '42', ownSeed: 'a1b2c3d4e5f6', withProgress: true };
@@ -41,7 +41,9 @@ const withoutMemory = (verdict: Verdict) => {
 
 it('has the same esbuild on both hosts', () => {
   const versionOf = (folder: string) => JSON.parse(textOf(`${folder}/package.json`)).version;
-  expect(versionOf('.docs/node_modules/esbuild-wasm')).toBe(versionOf('node_modules/esbuild'));
+  expect(versionOf('labs/workbench/node_modules/esbuild-wasm')).toBe(
+    versionOf('node_modules/esbuild'),
+  );
 });
 
 describe.skipIf(browserMissing)('in Chromium', () => {

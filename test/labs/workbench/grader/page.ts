@@ -7,13 +7,13 @@ import type { Lab } from '#labs/catalog.ts';
 import type { Verdict } from '#labs/harness/verdict/verdict.ts';
 import { openPage } from '#test/support/browser.ts';
 import { ROOT, temporary, until } from '#test/support/command.ts';
-import { buildAssets, ESBUILD_WASM, POLICY } from '../../../../.docs/grader/build.ts';
-import type { GradeJob } from '../../../../.docs/grader/protocol.ts';
+import { buildAssets, ESBUILD_WASM, POLICY } from '#labs/workbench/grader/build.ts';
+import type { GradeJob } from '#labs/workbench/grader/protocol.ts';
 
 export const openGradingPage = async (policy = POLICY) => {
   const folder = temporary();
   buildSync({
-    entryPoints: [join(ROOT, '.docs/grader/client.ts')],
+    entryPoints: [join(ROOT, 'labs/workbench/grader/client.ts')],
     bundle: true,
     globalName: 'client',
     outfile: join(folder, 'client.js'),

@@ -1,7 +1,7 @@
 /** The rules of the browser's host that need no browser. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { keepStubFrames, toV8Stack } from '../../../../.docs/grader/child/stack.ts';
-import { startScaledTimer } from '../../../../.docs/grader/worker/scaled-timer.ts';
+import { keepStubFrames, toV8Stack } from '#labs/workbench/grader/child/stack.ts';
+import { startScaledTimer } from '#labs/workbench/grader/worker/scaled-timer.ts';
 
 describe('a limit of 2 s', () => {
   /** The last of the measurements repeats. */

@@ -15,6 +15,12 @@ itWithGit('neither a handout nor an autograder takes in labs/mine', () => {
   write(root, 'labs/mine/lab-02/frames.ts', '');
   expect(kitFiles(root)).toEqual({ files, unknown: [], exams: [], withheld: [] });
   expect(graderFiles(root)).toEqual(files);
+
+  // Students can build the workbench, and an autograder has no use for it.
+  write(root, 'labs/workbench/workbench.ts', '');
+  execFileSync('git', ['add', 'labs/workbench'], { cwd: root });
+  expect(kitFiles(root).files).toContain('labs/workbench/workbench.ts');
+  expect(graderFiles(root)).toEqual(files);
 });
 
 itWithGit('neither takes in decisions, or what a folder of marks remembers', () => {

@@ -1,0 +1,38 @@
+/** Builds the worker of `types/`. It runs the same language service on the disk, and ships every file that this reads. */
+import { join, relative } from 'node:path';
+import ts from 'typescript';
+import { readOptions } from '../../harness/commands/verdict/compiler-options.ts';
+import { ROOT } from '../../../reference/start/bundle.mjs';
+import { importableFiles } from '../grader/kit-files.ts';
+import { workerScript } from './worker-script.ts';
+import { KIT, type TypesAssets, type TypesSetup } from '../types/protocol.ts';
+import { createService } from '../types/service.ts';
+
+const inKit = (path: string): string => KIT + relative(ROOT, path).replaceAll('\\', '/');
+
+export const readTypesSetup = (): TypesSetup => {
+  const { paths = {}, ...terminal } = readOptions();
+  const options = {
+    ...terminal,
+    // A browser runs built-ins that Node.js 20 lacks, so only the editor can warn of them.
+    lib: ['lib.es2023.d.ts'],
+    typeRoots: [`${KIT}node_modules/@types`],
+    paths: Object.fromEntries(Object.entries(paths).map(([name, to]) => [name, to.map(inKit)])),
+  };
+  const texts: Record<string, string> = {};
+  const read = (path: string): string | undefined => {
+    const text = path.startsWith(KIT)
+      ? ts.sys.readFile(join(ROOT, path.slice(KIT.length)))
+      : undefined;
+    return text === undefined ? undefined : (texts[path] = text.replaceAll('\r\n', '\n'));
+  };
+  createService(options, () => importableFiles().map((file) => KIT + file), read).getProgram();
+  // The declarations of a package go with its licence.
+  for (const path of Object.keys(texts)) read(path.replace(/package\.json$/, 'LICENSE'));
+  return { options, texts };
+};
+
+export const buildTypes = async (): Promise<TypesAssets> => {
+  const script = workerScript(join(import.meta.dirname, '../types/main.ts'));
+  return { setup: readTypesSetup(), script: await script };
+};

@@ -1,0 +1,81 @@
+/** What the build gives to the workbench's page. All of it is JSON. */
+import type { Check, HintsByDiagnosis } from '../checkpoint.ts';
+import type { Penalty, ScheduledLab } from '../harness/context/schedule-text.ts';
+import type { Seeds } from '../harness/grading/target.ts';
+import type { Verdict } from '../harness/verdict/verdict.ts';
+import type { PageContent } from '../../reference/picture/drawing.ts';
+import type { Texts } from './grader/protocol.ts';
+
+/** The names of the scripts that carry some bytes, in order. `build/assets.ts` writes them. */
+export type Asset = readonly string[];
+
+/** This stands in the page itself. */
+export interface Course {
+  readonly labs: readonly LabEntry[];
+  /** The class of a handout, and the labs that count in it. */
+  readonly class?: {
+    readonly name: string;
+    readonly seed: string;
+    readonly schedule: readonly ScheduledLab[];
+    readonly penalty?: Penalty | undefined;
+  };
+  readonly esbuildWasm: Asset;
+  /** It holds `TypesAssets`. */
+  readonly types: Asset;
+  /** It holds the HTML of a picture without data. */
+  readonly picture: Asset;
+}
+
+export interface LabEntry {
+  readonly number: string;
+  readonly name: string;
+  readonly title: string;
+  /** The starter files, in the order of the tasks. */
+  readonly stub: Texts;
+  /** It holds the `Lesson`. */
+  readonly lesson: Asset;
+  /** It holds the grader's `LabAssets`. */
+  readonly grader: Asset;
+}
+
+/** A heading of the lab's page, and the HTML below it. */
+export interface Section {
+  readonly id: string;
+  readonly title: string;
+  readonly html: string;
+}
+
+export interface CheckEntry extends Pick<Check, 'id' | 'law' | 'hints'> {
+  readonly asks: boolean;
+  readonly isDrawn: boolean;
+}
+
+/** What the grader says about the stub. */
+export interface Opening {
+  readonly seeds: Seeds;
+  readonly verdict: Verdict;
+  /** The picture of each failure, by the id of its check. */
+  readonly pictures: { readonly [check: string]: PageContent };
+}
+
+export interface Lesson {
+  /** The warm-up counts for no mark, asks no questions, and waits after each step. */
+  readonly isWarmUp: boolean;
+  /** Only the warm-up has it. */
+  readonly opening?: Opening;
+  /** The introduction, each step at the index of its number, and what comes after the steps. */
+  readonly sections: readonly Section[];
+  /** The ids of the checks of each step. */
+  readonly steps: readonly (readonly string[])[];
+  readonly lookups: readonly Section[];
+  /** Hidden HTML with the definitions of the terms in these sections. */
+  readonly definitions: string;
+  /** The files of the kit that the stub imports, by their import specifiers. */
+  readonly given: { readonly [specifier: string]: string };
+  readonly checks: readonly CheckEntry[];
+  /** The file for the learner's own schedules, and the check that runs them. */
+  readonly own?: { readonly file: string; readonly check: CheckEntry };
+  readonly hintsByDiagnosis: HintsByDiagnosis;
+  /** A hash of the checks. A best figure counts only with the same checks. */
+  readonly edition: string;
+}

@@ -1,0 +1,55 @@
+/** The host of a child in a browser. It takes all globals that it needs before the realm is closed. */
+import type { BuiltIn } from '../../../harness/grading/child/built-ins.ts';
+import type { ChildHost } from '../../../harness/grading/host.ts';
+import { scriptUrl } from '../script-url.ts';
+import { keepStubFrames, toV8Stack } from './stack.ts';
+
+type BundleFunction = (require: undefined, standIns?: readonly unknown[]) => unknown;
+
+/** A script has no result, so it passes its value to this global. The closed realm keeps names that begin with `__`. */
+const DELIVER = '__deliverBundle';
+
+/** Uses a channel, because nested timers wait 4 ms each. */
+const createNextTurn = (): ChildHost['nextTurn'] => {
+  const channel = new MessageChannel();
+  const waiting: (() => void)[] = [];
+  channel.port1.addEventListener('message', () => waiting.shift()!());
+  channel.port1.start();
+  const enqueue = (act: () => void): void => {
+    waiting.push(act);
+    channel.port2.postMessage(undefined, []);
+  };
+  // A browser reports an unhandled rejection one turn later than Node.js.
+  return (act) => enqueue(() => enqueue(act));
+};
+
+export const createChildHost = (port: MessagePort, traps: readonly BuiltIn[]): ChildHost => {
+  const runScript = importScripts.bind(globalThis);
+  const filenames = new Map<string, string>();
+  let delivered: BundleFunction;
+  Reflect.set(globalThis, DELIVER, (value: BundleFunction) => (delivered = value));
+
+  const evaluate = (script: string, filename: string): BundleFunction => {
+    const url = scriptUrl(`${DELIVER}(${keepStubFrames(script)}\n)`);
+    filenames.set(url, filename);
+    try {
+      runScript(url);
+      return delivered;
+    } finally {
+      URL.revokeObjectURL(url);
+    }
+  };
+
+  return {
+    send: (json) => port.postMessage(json, []),
+    compile({ script, filename }) {
+      let run: BundleFunction | undefined;
+      return (standIns) => (run ??= evaluate(script, filename))(undefined, standIns);
+    },
+    nextTurn: createNextTurn(),
+    usedMs: performance.now.bind(performance),
+    toV8Stack: (stack) => toV8Stack(stack, filenames),
+    memoryMeter: undefined,
+    traps,
+  };
+};

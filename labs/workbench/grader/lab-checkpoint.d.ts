@@ -1,0 +1,10 @@
+/** `build.ts` resolves these names to modules of the lab that it builds. */
+declare module 'lab-checkpoint' {
+  // oxlint-disable-next-line typescript/consistent-type-imports -- a declared module has no relative import statement
+  export const checkpoint: import('../../checkpoint.ts').Checkpoint;
+}
+
+declare module 'lab-pictures' {
+  // oxlint-disable-next-line typescript/consistent-type-imports -- as above
+  export const pictures: import('../../pictures.ts').Pictures | undefined;
+}

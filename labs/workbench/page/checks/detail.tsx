@@ -1,0 +1,102 @@
+/** One check in full: its finding, its line, its hints, what the code printed, its picture and its trace. */
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { allowanceText } from '../../../harness/grading/allowance.ts';
+import type { ExplainedCheck } from '../../../harness/verdict/check.ts';
+import type { BenchProps } from '../bench-context.ts';
+import { Awaiting, useAnswer } from '../parts.tsx';
+import { Facts, Where } from './facts.tsx';
+import { Hints } from './hints.tsx';
+import { Picture } from './picture.tsx';
+import { Trace } from './trace.tsx';
+
+interface DetailProps extends BenchProps {
+  readonly check: ExplainedCheck;
+}
+
+export const Printed = ({
+  check: { id, printed, printedByNodes = printed, finding },
+}: Pick<DetailProps, 'check'>): JSX.Element | null =>
+  printedByNodes ? (
+    <>
+      <h3>Your console.log in {id}</h3>
+      <pre tabIndex={0}>{printedByNodes.trimEnd()}</pre>
+      {finding?.call !== undefined && <p class="soft">The call that failed: {finding.call}</p>}
+    </>
+  ) : null;
+
+const Events = ({
+  bench: { grading },
+  check: { token, finding, events = 0 },
+}: DetailProps): JSX.Element | null => {
+  const { job } = grading.run!;
+  const [isWhole, setWhole] = useState(false);
+  const replay = useAnswer(
+    () =>
+      isWhole
+        ? grading.grader().then((grader) => grader.call('replay', { ...job, token: token! }))
+        : undefined,
+    [isWhole, job, token],
+  );
+  const trace = finding?.trace ?? [];
+  const hasMore =
+    token !== undefined && events > Math.max(1, trace.filter(({ printed }) => !printed).length);
+  if (trace.length === 0 && !hasMore) return null;
+  return (
+    <>
+      <div class="row">
+        <h3>Trace</h3>
+        {hasMore && (
+          <button onClick={() => setWhole(!isWhole)}>
+            {isWhole ? 'Short trace' : 'Whole trace'}
+          </button>
+        )}
+      </div>
+      {isWhole && <Awaiting answer={replay}>Replaying …</Awaiting>}
+      <Trace events={replay.value?.events ?? trace} />
+    </>
+  );
+};
+
+export const Detail = ({ bench, check }: DetailProps): JSX.Element => {
+  const { lesson, grading } = bench;
+  const { id, verdict, label, headline, facts, progress, goal, where, finding, token, toDo } =
+    check;
+  const { isDrawn, asks } = lesson.checks.find((each) => each.id === id) ?? lesson.own!.check;
+  const isPrintTraced = finding?.trace?.some(({ printed }) => printed);
+  const hasInput = verdict === 'pass' || (finding && token !== undefined);
+  const picture = isDrawn && hasInput && grading.run!.verdict && (
+    <Picture bench={bench} job={{ ...grading.run!.job, check: id, token }} />
+  );
+  return (
+    <div class="detail">
+      <h2>
+        <span data-verdict={verdict}>{`${id} ${label}`}</span> {headline}
+      </h2>
+      {lesson.isWarmUp && picture}
+      <Facts
+        of={{
+          ...Object.fromEntries(facts.map(({ name, text }) => [name, text])),
+          note:
+            verdict === 'pass' ? undefined : check.standIns && `this ran ${allowanceText(check)}`,
+          progress: progress && [progress.summary, ...progress.holding].join('\n✓ '),
+          broken: progress?.broken.map((rule) => `✗ ${rule}`).join('\n'),
+          'not tested yet': progress?.untested.join('\n'),
+          tested: check.proved,
+          goal: goal && `${goal.isMet ? 'met' : 'optional, not met yet'}: ${goal.text}`,
+          'do this': toDo?.replace('then save', 'then check'),
+        }}
+      />
+      <Hints bench={bench} check={check}>
+        {where && <Where bench={bench} where={where} />}
+        {asks && <button onClick={() => bench.read('Questions')}>Show the question</button>}
+        {verdict === 'environment' && (
+          <button onClick={bench.showTerminal}>Go on in the terminal</button>
+        )}
+      </Hints>
+      {!isPrintTraced && <Printed check={check} />}
+      {!lesson.isWarmUp && picture}
+      <Events bench={bench} check={check} />
+    </div>
+  );
+};

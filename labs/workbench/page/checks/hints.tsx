@@ -1,0 +1,53 @@
+/** The hints of a check, one more at each press: first those about this failure, then the general ones. */
+import type { ComponentChildren, JSX } from 'preact';
+import type { ExplainedCheck } from '../../../harness/verdict/check.ts';
+import { hintsForFailure } from '../../../harness/verdict/failure-hints.ts';
+import { inPageWords } from '../../page-words.ts';
+import type { BenchProps } from '../bench-context.ts';
+
+interface HintsProps extends BenchProps {
+  readonly check: ExplainedCheck;
+  /** These buttons stand beside the one for hints. */
+  readonly children: ComponentChildren;
+}
+
+export const Hints = ({
+  bench: {
+    site: { learner },
+    lab,
+    lesson,
+  },
+  check,
+  children,
+}: HintsProps): JSX.Element => {
+  const { id, finding, help } = check;
+  const specific = hintsForFailure(lesson, id, { ...check, ...finding });
+  const general = lesson.checks.find((each) => each.id === id)?.hints ?? [];
+  const hints = help.some(({ kind }) => kind === 'hint')
+    ? [...(specific?.hints ?? []), ...general]
+    : [];
+  const key = specific ? `${id} ${specific.key}` : id;
+  const counts = learner.progressOf(lab).hints ?? {};
+  const count = Math.min(counts[key] ?? 0, hints.length);
+  const isLast = count === hints.length;
+  return (
+    <>
+      <p class="row">
+        {children}
+        {hints.length > 0 && (
+          <button
+            aria-disabled={isLast || undefined}
+            onClick={() => learner.note(lab, { hints: { ...counts, [key]: count + 1 } })}
+          >
+            {isLast ? 'No more hints' : `Hint ${count + 1} of ${hints.length}`}
+          </button>
+        )}
+      </p>
+      <ol class="hints" aria-live="polite">
+        {hints.slice(0, count).map((hint) => (
+          <li key={hint}>{inPageWords(hint)}</li>
+        ))}
+      </ol>
+    </>
+  );
+};

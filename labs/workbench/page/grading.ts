@@ -1,0 +1,191 @@
+/** The grader of the open lab, and the state of its last run. Only `check` runs the learner's code. */
+import { seedFor } from '../../harness/context/seed-rules.ts';
+import type { ExplainedCheck } from '../../harness/verdict/check.ts';
+import { newBestOf } from '../../harness/verdict/figure.ts';
+import type { Verdict } from '../../harness/verdict/verdict.ts';
+import { messageOf } from '../../../reference/contracts/faults.ts';
+import { openGrader, type PageGrader } from '../grader/client.ts';
+import type { Job, LabAssets } from '../grader/protocol.ts';
+import type { LabEntry, Lesson, Opening } from '../data.ts';
+import { isBegun } from '../work/work.ts';
+import type { Site } from './site.ts';
+
+export interface LabContext {
+  readonly site: Site;
+  readonly lab: LabEntry;
+  readonly lesson: Lesson;
+}
+
+export interface Run {
+  readonly job: Job;
+  /** The check that is graded before all others. */
+  readonly first: string;
+  /** The results so far, by the id of their check. */
+  readonly checks: Map<string, ExplainedCheck>;
+  /** Until the grader has loaded, a run only waits. */
+  hasBegun?: boolean;
+  verdict?: Verdict;
+  /** The checks that pass in this verdict, and did not pass in the one before. */
+  newlyPassed?: readonly string[];
+  /** The pictures that the build has drawn. The grader draws all others. */
+  readonly pictures?: Opening['pictures'];
+  /** Why the run has ended without a verdict. */
+  error?: string;
+}
+
+export interface Grading {
+  readonly run: Run | undefined;
+  readonly isRunning: boolean;
+  /** In the warm-up, a check that has turned green stays in view until `release`. */
+  readonly held: string | undefined;
+  release(): void;
+  /** Goes back to the run that the build has made, if there is one and the code is the stub. */
+  reopen(): void;
+  /** Loads and starts the grader, unless it runs already. */
+  grader(): Promise<PageGrader>;
+  /** Grades the files as they are now. It cancels a run that has not ended. */
+  check(): Promise<Verdict | undefined>;
+  /** Ends the run at once. */
+  stop(): void;
+  close(): void;
+}
+
+export const jobOf = ({ site: { learner }, lab }: LabContext): Job => {
+  const ownSeed = learner.seedOf(lab);
+  return { files: learner.workOf(lab).files, ownSeed, seed: seedFor(ownSeed, lab) };
+};
+
+const passedIn = ({ checks }: Verdict): string[] =>
+  checks.filter(({ verdict }) => verdict === 'pass').map(({ id }) => id);
+
+export const scoreOf = (verdict: Verdict, { isWarmUp, checks }: Lesson): string =>
+  isWarmUp
+    ? `${passedIn(verdict).length} of ${checks.length} checks`
+    : `${verdict.points} of ${verdict.pointsMax} points`;
+
+/** Returns the run that the build has made, if the learner's code is still the stub. */
+const openingRunOf = ({ site, lab, lesson: { opening } }: LabContext): Run | undefined => {
+  if (!opening || isBegun(site.learner.workOf(lab), lab.stub)) return undefined;
+  const { seeds, verdict, pictures } = opening;
+  const checks = new Map(verdict.checks.map((check) => [check.id, check]));
+  const first = verdict.checks[0]!.id;
+  return { job: { ...seeds, files: lab.stub }, first, checks, verdict, pictures };
+};
+
+/** Returns the check to show in full. After an endless loop the first one comes late, so any failure takes its place. */
+export const shownIn = ({ verdict, first, checks }: Run): string | undefined => {
+  if (verdict) return verdict.shown?.id;
+  return checks.has(first)
+    ? first
+    : [...checks.values()].find((check) => check.verdict === 'fail')?.id;
+};
+
+const startGrader = async (context: LabContext): Promise<PageGrader> => {
+  const { site, lab } = context;
+  const [assets, esbuild] = await Promise.all([
+    site.loader.json<LabAssets>(lab.grader),
+    site.esbuild(),
+  ]);
+  const grader = openGrader(assets, esbuild);
+  // The first bundling is slow, so the stub takes it while the learner reads.
+  await grader.call('grade', { ...jobOf(context), files: lab.stub, checks: [] });
+  await grader.call('prepare', undefined);
+  return grader;
+};
+
+const remember = ({ site: { learner }, lab, lesson }: LabContext, verdict: Verdict): void => {
+  const { edition } = lesson;
+  const { red, best: before } = learner.progressOf(lab);
+  const best =
+    verdict.state === 'passed' &&
+    newBestOf(verdict, before?.edition === edition ? before : undefined, edition);
+  learner.note(lab, {
+    red: verdict.problem ? (red ?? lesson.checks[0]!.id) : verdict.shown?.id,
+    score: scoreOf(verdict, lesson),
+    ...(!verdict.problem && { passed: passedIn(verdict) }),
+    ...(best && { best }),
+  });
+};
+
+export const createGrading = (context: LabContext, onChange: () => void): Grading => {
+  const { site, lab, lesson } = context;
+  let started: Promise<PageGrader> | undefined;
+  let latest = openingRunOf(context);
+  let held: string | undefined;
+
+  const close = (): void => {
+    started?.then((each) => each.close()).catch(() => {});
+    started = undefined;
+  };
+  const grader = (): Promise<PageGrader> =>
+    (started ??= startGrader(context).catch((error: unknown) => {
+      close();
+      throw error;
+    }));
+
+  return {
+    get run() {
+      return latest;
+    },
+    get isRunning() {
+      return latest !== undefined && !latest.verdict && latest.error === undefined;
+    },
+    get held() {
+      return held;
+    },
+    release() {
+      held = undefined;
+      latest!.newlyPassed = [];
+      onChange();
+    },
+    reopen() {
+      const opening = openingRunOf(context);
+      if (!opening) return;
+      [latest, held] = [opening, undefined];
+      site.learner.note(lab, { red: undefined, score: undefined, passed: undefined });
+    },
+    grader,
+    async check() {
+      const first = held ?? site.learner.progressOf(lab).red ?? lesson.checks[0]!.id;
+      const { earlier } = site.learner.workOf(lab);
+      const run: Run = (latest = { job: jobOf(context), first, checks: new Map() });
+      const onCheck = (check: ExplainedCheck): void => {
+        run.checks.set(check.id, check);
+        onChange();
+      };
+      onChange();
+      try {
+        const worker = await grader();
+        if (run !== latest || run.error !== undefined) return undefined;
+        run.hasBegun = true;
+        const verdict = await worker.call(
+          'grade',
+          { ...run.job, first, withProgress: true },
+          onCheck,
+        );
+        if (run !== latest) return undefined;
+        run.verdict = verdict;
+        const { passed = [] } = site.learner.progressOf(lab);
+        run.newlyPassed = passedIn(verdict).filter((id) => !passed.includes(id));
+        if (lesson.isWarmUp && !verdict.problem)
+          held = run.newlyPassed.at(-1) ?? passedIn(verdict).find((id) => id === held);
+        for (const check of verdict.checks) run.checks.set(check.id, check);
+        // After a reset or an import, these points are no longer those of the learner's files.
+        if (site.learner.workOf(lab).earlier === earlier) remember(context, verdict);
+        worker.call('prepare', undefined).catch(() => {});
+      } catch (error) {
+        if (run === latest && run.error === undefined) close();
+        run.error ??= `The checks did not run: ${messageOf(error)}`;
+      }
+      onChange();
+      return run.verdict;
+    },
+    stop() {
+      const advice = latest!.hasBegun ? ' If they were slow, look for an endless loop.' : '';
+      latest!.error = `You stopped the checks.${advice}`;
+      if (latest!.hasBegun) close();
+      onChange();
+    },
+    close,
+  };
+};

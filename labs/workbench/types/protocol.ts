@@ -1,0 +1,54 @@
+/** What the editor asks TypeScript's worker. Positions count UTF-16 code units from the start of a file. */
+import type { CompilerOptions } from 'typescript';
+import type { Texts } from '../grader/protocol.ts';
+
+/** The path of each file of the kit begins with this. A learner's file has a relative path. */
+export const KIT = '/kit/';
+
+export interface TypesSetup {
+  readonly options: CompilerOptions;
+  /** The files of the kit that a lab may import, and the declarations of the language and of Node.js. */
+  readonly texts: Texts;
+}
+
+export interface TypesAssets {
+  readonly script: string;
+  readonly setup: TypesSetup;
+}
+
+export interface Cursor {
+  /** The learner's folder. */
+  readonly files: Texts;
+  readonly file: string;
+  readonly position: number;
+}
+
+export interface Line {
+  readonly file: string;
+  /** Lines count from 1. */
+  readonly line: number;
+}
+
+export interface TypeProblem extends Line {
+  readonly from: number;
+  readonly to: number;
+  readonly message: string;
+  /** Whether the kit has its own words for this problem. */
+  readonly isExplained: boolean;
+}
+
+export interface Description {
+  readonly signature: string;
+  readonly comment: string;
+}
+
+export interface TypesApi {
+  /** Lists the problems of all files but tests. The explained ones come first. */
+  problems(files: Texts): readonly TypeProblem[];
+  describe(cursor: Cursor): Description | undefined;
+  complete(cursor: Cursor): readonly { readonly name: string; readonly rank: number }[];
+  describeCompletion(cursor: Cursor & { readonly name: string }): Description | undefined;
+  findDefinition(cursor: Cursor): Line | undefined;
+  /** Returns the text of a file of the kit. */
+  read(file: string): string | undefined;
+}
