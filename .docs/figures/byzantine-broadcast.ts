@@ -16,7 +16,14 @@ import { spaceTime } from './parts/space-time.ts';
 const NAMES = ['ann', 'ben', 'cleo', 'dora'];
 const [ANN, BEN, CLEO, DORA] = [0, 1, 2, 3] as const;
 /** One contact in each round. */
-const CONTACTS = [[DORA, ANN], [DORA, CLEO], [ANN, BEN], [BEN, ANN], [BEN, CLEO], [ANN, CLEO]] as const; // prettier-ignore
+const CONTACTS = [
+  [DORA, ANN],
+  [DORA, CLEO],
+  [ANN, BEN],
+  [BEN, ANN],
+  [BEN, CLEO],
+  [ANN, CLEO],
+] as const;
 
 /** A message with votes. */
 interface Push {

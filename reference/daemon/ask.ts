@@ -117,7 +117,10 @@ export const openNode = (home: Home, wait: Wait = (request) => request()): OpenN
       async (error: unknown) => {
         // The method has met a damaged record that the start had skipped.
         if (!hasCode(error, 'store_inconsistent') || (await node.check())) throw error;
-        throw new Fault(error.code, `${error.message}. Type the command again. It then reads all records, and reports what is lost`); // prettier-ignore
+        throw new Fault(
+          error.code,
+          `${error.message}. Type the command again. It then reads all records, and reports what is lost`,
+        );
       },
     );
     // A method knows its node and not where that lives.

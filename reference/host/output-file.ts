@@ -82,7 +82,10 @@ export const checkOutput = (file: string, kind: OutputKind): string | undefined 
     // Reading a pipe would take the bytes that its reader waits for.
     if (found && !found.isFile()) return undefined;
     if (found && found.size > 0 && !kind.matches(readBegin(file))) {
-      throw new Fault('usage', `${file} exists and is not ${kind.name}: choose another name, or move that file away`); // prettier-ignore
+      throw new Fault(
+        'usage',
+        `${file} exists and is not ${kind.name}: choose another name, or move that file away`,
+      );
     }
     const path = followLinks(file);
     if (!found && !fs.statSync(dirname(path)).isDirectory()) {

@@ -20,5 +20,8 @@ export const typedPath = (typed: string, platform = process.platform): string =>
   const hint = /^[A-Za-z]:/.test(typed)
     ? 'use a path such as ./data or /home/me/data'
     : `type ${meant}`;
-  throw new Fault('usage', `${typed} is a path of Windows, and this system has "/" between folders: ${hint}`); // prettier-ignore
+  throw new Fault(
+    'usage',
+    `${typed} is a path of Windows, and this system has "/" between folders: ${hint}`,
+  );
 };

@@ -105,7 +105,10 @@ const withWholeHeading = (lines: readonly string[], kind: TableKind): readonly s
   for (const [first, line] of lines.slice(0, found).entries()) {
     if (!isOpen(line)) continue;
     const next = lines.slice(first + 1, first + TITLE_LINES_MAX);
-    const more = next.slice(0, next.findIndex((_, at) => !isOpen([line, ...next.slice(0, at + 1)].join(''))) + 1); // prettier-ignore
+    const more = next.slice(
+      0,
+      next.findIndex((_, at) => !isOpen([line, ...next.slice(0, at + 1)].join(''))) + 1,
+    );
     const whole = [line, ...more].join('\n');
     const heading = findHeading([whole], kind);
     const isRow = (text: string): boolean =>
@@ -149,7 +152,10 @@ const parseRows = (lines: readonly string[], heading: Heading): readonly Parsed[
   } catch (error) {
     if (!(error instanceof CsvError)) throw error;
     const line = lines.findIndex((text, index) => index >= end && text.includes('"')) + 1;
-    throw new Error(`line ${line}: a quotation mark is out of place. Put the whole cell between two, and double those inside: "5"" nails"`, { cause: error }); // prettier-ignore
+    throw new Error(
+      `line ${line}: a quotation mark is out of place. Put the whole cell between two, and double those inside: "5"" nails"`,
+      { cause: error },
+    );
   }
   return rows;
 };
@@ -163,7 +169,9 @@ const repeats = (heading: Heading, { line, text }: Parsed, kind: TableKind): boo
   const named = ({ columns, separator }: Heading): string =>
     columns.slice(0, columns.findLastIndex((column) => column !== '') + 1).join(separator);
   if (named(other) === named(heading)) return true;
-  throw new Error(`line ${line} is a second heading, with other columns or separators than line ${heading.line}. Give each table a file of its own, or the same columns`); // prettier-ignore
+  throw new Error(
+    `line ${line} is a second heading, with other columns or separators than line ${heading.line}. Give each table a file of its own, or the same columns`,
+  );
 };
 
 /** What stands above the heading, without the separators and quotation marks that a spreadsheet adds. */
@@ -199,18 +207,24 @@ export const readTable = (text: string, kind: TableKind): Table | undefined => {
   const above = lines.slice(0, heading.line - 1);
   const sorted = above.map(split).findIndex(isRow);
   if (sorted !== -1) {
-    throw new Error(`line ${sorted + 1} stands above the heading, which is in line ${heading.line}: move it below, or delete it`); // prettier-ignore
+    throw new Error(
+      `line ${sorted + 1} stands above the heading, which is in line ${heading.line}: move it below, or delete it`,
+    );
   }
   const rows = parseRows(lines, heading)
     .filter((row) => !repeats(heading, row, kind))
     .map((row) => ({ ...row, inner: innerOf(row) }));
   for (const { line, cells, inner } of rows) {
     if (inner.length > 0 && !kind.keepsInner) {
-      throw new Error(`line ${line}: a quotation mark is not closed, so one cell holds the next lines`); // prettier-ignore
+      throw new Error(
+        `line ${line}: a quotation mark is not closed, so one cell holds the next lines`,
+      );
     }
     const stray = cells.slice(columns.length).find((cell) => cell !== '');
     if (stray !== undefined) {
-      throw new Error(`line ${line}: ${asTyped(stray)} is behind the last column. If a cell has ${asTyped(separator)} in it, put the cell between quotation marks`); // prettier-ignore
+      throw new Error(
+        `line ${line}: ${asTyped(stray)} is behind the last column. If a cell has ${asTyped(separator)} in it, put the cell between quotation marks`,
+      );
     }
   }
   return { ...heading, title: titleOf(above), rows };

@@ -181,7 +181,9 @@ const unknownWord = (word: string, optionSpec: OptionSpec, text: string | undefi
   const known = Object.keys(optionSpec);
   const meant = nearest(word, known);
   if (meant === undefined && text !== undefined) {
-    return usage(`unexpected argument "${word}"; if it belongs to the text before it, put the whole text in quotes: "${text} ${word}"`); // prettier-ignore
+    return usage(
+      `unexpected argument "${word}"; if it belongs to the text before it, put the whole text in quotes: "${text} ${word}"`,
+    );
   }
   const owner = known.find((each) => optionSpec[each]!.value?.split('|').includes(word));
   if (meant === undefined && owner)

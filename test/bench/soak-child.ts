@@ -27,7 +27,12 @@ const load = async (node: Node, perSecond: number, seconds: number): Promise<voi
   let due = 0;
   const payOne = async (): Promise<void> => {
     underWay += 1;
-    const paid = await node.pay({ currency: CURRENCY, to, amount: 1n, memo: 'a minute in the garden' }); // prettier-ignore
+    const paid = await node.pay({
+      currency: CURRENCY,
+      to,
+      amount: 1n,
+      memo: 'a minute in the garden',
+    });
     underWay -= 1;
     if (!paid.ok) throw new Error(`${paid.status}: ${paid.reason}`);
   };

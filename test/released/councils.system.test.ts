@@ -11,7 +11,12 @@ import { describeSampled, isFirstOrLast } from '#test/support/variants.ts';
 /** Ann and Ben have certified one grant. */
 const council = async (version: Version, stewards: number, away: readonly number[] = []) => {
   const isOld = (index: number) => index === ben;
-  const mixed = await startMixed('councils', 4, { stewards, names: names.slice(0, 4), isOld, version }); // prettier-ignore
+  const mixed = await startMixed('councils', 4, {
+    stewards,
+    names: names.slice(0, 4),
+    isOld,
+    version,
+  });
   const { cluster } = mixed;
   const asked = over(cluster);
   for (const steward of away) cluster.crash(steward);
@@ -30,7 +35,11 @@ describeSampled(VERSIONS, isFirstOrLast)('with a steward of %s', (version) => {
   const knowsWithdrawals = VERSIONS.indexOf(version) >= VERSIONS.indexOf('80a13833');
 
   test.each([2, 3])('two of %i settle entries and admit a member', async (stewards) => {
-    const { cluster, at, propose, benVotes, accepted, brokenLaws, evidence } = await council(version, stewards, [cleo]); // prettier-ignore
+    const { cluster, at, propose, benVotes, accepted, brokenLaws, evidence } = await council(
+      version,
+      stewards,
+      [cleo],
+    );
     cluster.pay(ann, ben, 1n);
     await run(cluster, 2_000);
     await propose(ann, { kind: 'checkpoint' });
@@ -57,7 +66,8 @@ describeSampled(VERSIONS, isFirstOrLast)('with a steward of %s', (version) => {
 
   test('his vote certifies no withdrawn proposal, and the council goes on', async () => {
     // Ann needs Ben's node if it can order. If not, his one vote is used up, and she needs Cleo.
-    const { cluster, grant, withdraw, vote, benVotes, accepted, status, brokenLaws } = await council(version, 3, canOrder ? [cleo] : []); // prettier-ignore
+    const { cluster, grant, withdraw, vote, benVotes, accepted, status, brokenLaws } =
+      await council(version, 3, canOrder ? [cleo] : []);
     const typo = await grant(ann, 900);
     const { notes } = await withdraw(ann, typo);
     expect(notes.join().includes('not to vote for it: ben')).toBe(!knowsWithdrawals);
@@ -75,7 +85,9 @@ describeSampled(VERSIONS, isFirstOrLast)('with a steward of %s', (version) => {
 });
 
 test('if a direct vote for a withdrawn checkpoint leaves no quorum, the advice of status works', async () => {
-  const { cluster, propose, grant, withdraw, ask, lines, accepted } = await council('ca7307d', 3, [cleo]); // prettier-ignore
+  const { cluster, propose, grant, withdraw, ask, lines, accepted } = await council('ca7307d', 3, [
+    cleo,
+  ]);
   cluster.pay(ann, ben, 1n);
   await run(cluster, 2_000);
   const id = (await propose(ann, { kind: 'checkpoint' })).slice(0, 16);

@@ -101,7 +101,10 @@ export const expectUpgradable = async (version: Version, member: string): Promis
     expect({ question, answer: now }).toMatchObject({ question, answer: then });
   }
   // Since the first release, an export has the council's records too, before those of the ledger.
-  const [then, now] = [await inProcessOf(released)('export', 'data', untouched), await inProcess('export', 'data', home)]; // prettier-ignore
+  const [then, now] = [
+    await inProcessOf(released)('export', 'data', untouched),
+    await inProcess('export', 'data', home),
+  ];
   expect(then.out).not.toBe('');
   expect(now.out.endsWith(then.out)).toBe(true);
   await theirs.stop();

@@ -79,7 +79,13 @@ describeSampled(VERSIONS, isFirstOrLast)('two nodes of %s and two new nodes', (v
   beforeAll(async () => {
     binding = await installBinding(version);
     theirs = await programOf(version);
-    ({ anna, ben, cara, dan, eva } = await createMembers({ anna: ours, ben: theirs, cara: ours, dan: theirs, eva: ours })); // prettier-ignore
+    ({ anna, ben, cara, dan, eva } = await createMembers({
+      anna: ours,
+      ben: theirs,
+      cara: ours,
+      dan: theirs,
+      eva: ours,
+    }));
     members = [anna, ben, cara, dan];
     // The old program founds it. Dan comes later, and may owe nothing at first.
     await found([ben, anna, cara], 'anna,ben');
@@ -127,7 +133,6 @@ describeSampled(VERSIONS, isFirstOrLast)('two nodes of %s and two new nodes', (v
       [ben!, ours],
       [anna!, ours],
     ] as const) {
-      // prettier-ignore
       await change(member, program);
       expect(await blameOnceAgreed(1)).toEqual([]);
     }

@@ -37,7 +37,17 @@ describe.each(VERSIONS)('a file that %s wrote', (version) => {
     const file = join(folder, 'output');
     const data = typed.startsWith('node') ? ['data', join(folder, 'home')] : [];
     if (data.length > 0) {
-      await released('node', 'init', 'network', 'corner', 'name', 'alice', 'members', `bob=${BOB}`, ...data); // prettier-ignore
+      await released(
+        'node',
+        'init',
+        'network',
+        'corner',
+        'name',
+        'alice',
+        'members',
+        `bob=${BOB}`,
+        ...data,
+      );
       await released('node', 'pay', 'bob', '1', ...data);
     }
     const words = [...typed.split(' '), file, ...data];

@@ -171,7 +171,6 @@ describe('a node with a resume point', () => {
       }),
     ],
   ])('reads all records if %s, and writes a new point', async (_what, damage) => {
-    // prettier-ignore
     const { directory, before } = await withPoint();
     await change(directory, (store) => [damage(store)]);
     const { node, events } = await open(directory);

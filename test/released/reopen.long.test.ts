@@ -28,7 +28,15 @@ const DIRECT = VERSIONS.filter((version) => !ORDERING_RELEASES.includes(version)
 
 it.each(DIRECT)('four stewards of %s find the way out of split votes', async (version) => {
   const old = await programOf(version);
-  const { anna, ben, cara, dan, member, eva, finn } = await createMembers({ anna: old, ben: old, cara: old, dan: old, member: old, eva: old, finn: old }); // prettier-ignore
+  const { anna, ben, cara, dan, member, eva, finn } = await createMembers({
+    anna: old,
+    ben: old,
+    cara: old,
+    dan: old,
+    member: old,
+    eva: old,
+    finn: old,
+  });
   const stewards = [anna, ben, cara, dan];
   const all = [...stewards, member];
   await found(all, 'anna,ben,cara,dan');

@@ -142,6 +142,8 @@ export const startDirect = async (seed: string, nodes: number, given: MixedOptio
   if (!proposed.ok) throw new Error(proposed.reason);
   await run(cluster, 1_000);
   for (const { council } of [first!, ...others]) void council.vote(proposed.value);
-  await runUntil(cluster, () => cluster.places.every((each) => nodeOf(each).council.view().accepted === 1)); // prettier-ignore
+  await runUntil(cluster, () =>
+    cluster.places.every((each) => nodeOf(each).council.view().accepted === 1),
+  );
   return mixed;
 };

@@ -111,7 +111,10 @@ export const fingerprintOf = async (member: Member, topic: string): Promise<stri
 export const blameBy = async (members: readonly Member[]): Promise<readonly string[]> => {
   const blame = members.map(async (member) => {
     const { counters } = await ask<{ counters: object }>(member, 'status');
-    const peers = await ask<readonly { name: string; conduct: { value: number } }[]>(member, 'peers'); // prettier-ignore
+    const peers = await ask<readonly { name: string; conduct: { value: number } }[]>(
+      member,
+      'peers',
+    );
     return [
       ...Object.keys(counters).filter((event) => REFUSALS.has(event)),
       ...peers.filter(({ conduct }) => conduct.value < 1).map(({ name }) => `conduct of ${name}`),
@@ -150,14 +153,18 @@ export const councilsAgree = (
 export const proposeGrant = (steward: Member, { did }: Member): Promise<string> =>
   until(`${steward.name} to hear from a peer`, async () => {
     const ran = await type(steward, 'consensus propose grant', did, 'json');
-    return `${ran.out}${ran.err}`.includes('council_unheard') ? undefined : resultOf<{ id: string }>(ran).id; // prettier-ignore
+    return `${ran.out}${ran.err}`.includes('council_unheard')
+      ? undefined
+      : resultOf<{ id: string }>(ran).id;
   });
 
 /** Votes for a proposal as soon as it has arrived. */
 export const vote = (steward: Member, id: string): Promise<unknown> =>
   until(`the proposal to reach ${steward.name}`, async () => {
     const ran = await type(steward, 'consensus vote', id, 'json');
-    return /council_unheard|proposal_unknown/.test(`${ran.out}${ran.err}`) ? undefined : resultOf(ran); // prettier-ignore
+    return /council_unheard|proposal_unknown/.test(`${ran.out}${ran.err}`)
+      ? undefined
+      : resultOf(ran);
   });
 
 /** The accounts of the certified grants, in the order of the certificates. */
@@ -170,9 +177,7 @@ export const grantedAt = async (member: Member): Promise<readonly string[]> => {
       proposal: {
         body: { decision },
       },
-    }) =>
-      // prettier-ignore
-      decision.kind === 'grant' ? decision.grants.map(({ account }) => account) : [],
+    }) => (decision.kind === 'grant' ? decision.grants.map(({ account }) => account) : []),
   );
 };
 

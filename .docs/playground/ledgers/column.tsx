@@ -8,7 +8,13 @@ import { sentenceOf } from './sentence.ts';
 const PAYMENTS_SHOWN = 5;
 const TITLES = { gossip: 'Gossip', quorum: 'Quorum', raft: 'Raft' };
 /** Three nodes above the line of the partition, and two below it. */
-const POINTS = [[22, 56], [66, 24], [110, 56], [95, 116], [37, 116]] as const; // prettier-ignore
+const POINTS = [
+  [22, 56],
+  [66, 24],
+  [110, 56],
+  [95, 116],
+  [37, 116],
+] as const;
 const CUT_Y = 86;
 /** The cheat stands on the line of the partition, because she reaches both sides. */
 const CHEAT_POINT = [68, CUT_Y] as const;

@@ -82,7 +82,10 @@ export const newCourse = (words: readonly string[]): number => {
     throw new Fault('usage', `new: type a name for your course folder: npx ${KIT} new my-course`);
   }
   if (more.length > 0) {
-    throw new Fault('usage', `new: expected one name. A name with spaces stands in quotes: npx ${KIT} new ${quoted(words.join(' '))}`); // prettier-ignore
+    throw new Fault(
+      'usage',
+      `new: expected one name. A name with spaces stands in quotes: npx ${KIT} new ${quoted(words.join(' '))}`,
+    );
   }
   if (typed.startsWith('-')) {
     throw new Fault('usage', `new: a name cannot begin with a dash: npx ${KIT} new my-course`);
@@ -93,7 +96,9 @@ export const newCourse = (words: readonly string[]): number => {
   const { text, isGuess } = write(folder, typed);
   printLine(`${path.basename(folder)} is your course folder.`);
   if (isGuess) {
-    printLine(`npm will look for ${KIT} ${text} in its registry. If you have the kit as a file, type "npm install FILE" in place of "npm install".`); // prettier-ignore
+    printLine(
+      `npm will look for ${KIT} ${text} in its registry. If you have the kit as a file, type "npm install FILE" in place of "npm install".`,
+    );
   }
   print('Next, type:');
   print(...commandsFor(folder, name).map((command) => `    ${command}`));

@@ -50,7 +50,9 @@ const wayToGiveBack = (filed: Filed): readonly string[] => {
   const { entry, filer, gave, shown, currency = '', isOwn } = filed;
   const who = isOwn ? 'type' : `${filer} types`;
   return stateText(filed) === 'open' && !isNothing(gave)
-    ? [`entry ${short(entry)} gave ${filer} ${gave} ${shown ?? currency}. To give it back, ${who}: npm run node refund ${short(entry)}`] // prettier-ignore
+    ? [
+        `entry ${short(entry)} gave ${filer} ${gave} ${shown ?? currency}. To give it back, ${who}: npm run node refund ${short(entry)}`,
+      ]
     : [];
 };
 

@@ -67,7 +67,9 @@ const printFounded = (
   return [
     ...pairs(made),
     ...(spelled.length > 0
-      ? [`network.json has only letters from A to Z. Your node tells the others how to write ${someOf(spelled)}`] // prettier-ignore
+      ? [
+          `network.json has only letters from A to Z. Your node tells the others how to write ${someOf(spelled)}`,
+        ]
       : []),
     ...(unnamed.length > 0
       ? [

@@ -44,7 +44,10 @@ export const checkNamedFiles = ({ values }: ParsedArgs): void => {
     if (file === undefined) continue;
     const other = wordOf.get(resolve(file));
     if (other !== undefined) {
-      throw new Fault('usage', `"${other}" and "${word}" both name ${file}; give each its own file`); // prettier-ignore
+      throw new Fault(
+        'usage',
+        `"${other}" and "${word}" both name ${file}; give each its own file`,
+      );
     }
     wordOf.set(resolve(file), word);
     checkOutput(file, kind);

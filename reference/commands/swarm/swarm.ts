@@ -79,7 +79,8 @@ const wordsFor = (form: SwarmForm, typed: ParsedArgs): ParsedArgs => {
   let args = typed;
   for (const stray of [...typed.values.keys()].filter((word) => !accepts(form, word))) {
     const needed = FORMS.filter((other) => accepts(other, stray)).map(({ word }) => `"${word}"`);
-    const where = form.word === undefined ? `without ${needed.join(' or ')}` : `with "${form.word}"`; // prettier-ignore
+    const where =
+      form.word === undefined ? `without ${needed.join(' or ')}` : `with "${form.word}"`;
     if (optionSpec[stray]!.value === 'FILE' || FORMS.some(({ word }) => word === stray)) {
       throw new Fault('usage', `"${stray}" cannot be used ${where}`);
     }

@@ -103,7 +103,10 @@ const doubtAbout = async (home: Home, isSealed: boolean): Promise<string | undef
     if (!status.ok) return undefined;
     const { loss, checking } = status.value.home;
     if (loss !== null) return 'may have records that are missing here: choose another name';
-    return checking && 'is not replaced while the node checks its older records: try again in a minute, or choose another name'; // prettier-ignore
+    return (
+      checking &&
+      'is not replaced while the node checks its older records: try again in a minute, or choose another name'
+    );
   } catch {
     return undefined;
   } finally {
@@ -199,7 +202,10 @@ export const backup = async (
     };
     const { path, older } = target;
     if (older?.owner && header.owner && older.owner !== header.owner) {
-      throw new Fault('usage', `${file} is the backup of another key, ${older.owner}: choose another name`); // prettier-ignore
+      throw new Fault(
+        'usage',
+        `${file} is the backup of another key, ${older.owner}: choose another name`,
+      );
     }
     const bytes = packBackup(header, [...files], source.lines, startFile?.toString());
     const beforeNamed = async (newer: string): Promise<void> => {

@@ -124,7 +124,10 @@ const readHeader = (path: string, line: Buffer): Header => {
   const { kind, ...header } = found;
   const version = Number(kind.slice(KIND.length));
   if (version > VERSION) {
-    throw new Fault('backup_newer', `${path} has version ${version}, this program knows ${VERSION}: update the program`); // prettier-ignore
+    throw new Fault(
+      'backup_newer',
+      `${path} has version ${version}, this program knows ${VERSION}: update the program`,
+    );
   }
   return header;
 };
@@ -235,7 +238,10 @@ export const readBackup = async (
     // Of the file system, and not of what is in the file.
     const isUnreadable = error instanceof Error && 'syscall' in error;
     if (!isUnreadable) throw damaged(path, messageOf(error), error);
-    throw new Fault('usage', `${path}: ${whyUnreadable(error)}. Expected a file that "npm run node backup FILE" wrote`); // prettier-ignore
+    throw new Fault(
+      'usage',
+      `${path}: ${whyUnreadable(error)}. Expected a file that "npm run node backup FILE" wrote`,
+    );
   }
   if (!header || !isClosed) throw damaged(path, 'it is cut off');
   return header;

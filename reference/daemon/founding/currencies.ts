@@ -25,7 +25,10 @@ const readNames = (text: string): readonly Omit<Currency, 'decimals'>[] => {
     const currency = currencyOfText(typed);
     if (!currency) {
       const advice = typed === text && mayBeOneName(text) ? `. ${quotesAdvice(text)}` : '';
-      throw new Fault('usage', `currency: expected letters from A to Z, digits, _ or -, or a sign such as €, got ${asTyped(typed)}${advice}`); // prettier-ignore
+      throw new Fault(
+        'usage',
+        `currency: expected letters from A to Z, digits, _ or -, or a sign such as €, got ${asTyped(typed)}${advice}`,
+      );
     }
     if (currencyNamed(names, currency.name)) {
       throw new Fault('usage', `currency: ${asTyped(typed)} is named twice`);
@@ -42,11 +45,17 @@ export const readCurrencies = (words: ReadonlyMap<string, string>): readonly Fou
     const text = words.get(word) ?? byDefault;
     const values = names.length === 1 ? listedByCommas(text) : listed(text);
     if (values.length > 1 && mayBeOneAmount(text)) {
-      throw new Fault('usage', `${word}: if ${asTyped(text)} is one number, type it without spaces. ${quotesAdvice(text)}`); // prettier-ignore
+      throw new Fault(
+        'usage',
+        `${word}: if ${asTyped(text)} is one number, type it without spaces. ${quotesAdvice(text)}`,
+      );
     }
     if (values.length === 1) return () => values[0]!;
     if (values.length === names.length) return (index) => values[index]!;
-    throw new Fault('usage', `${word}: expected one value, or one for each currency (${names.map(({ name }) => name).join(', ')}), got ${asTyped(text)}. A fraction begins with a point: 10.5`); // prettier-ignore
+    throw new Fault(
+      'usage',
+      `${word}: expected one value, or one for each currency (${names.map(({ name }) => name).join(', ')}), got ${asTyped(text)}. A fraction begins with a point: 10.5`,
+    );
   };
   const digits = valuesOf('decimals', '2');
   const baselines = valuesOf('baseline', String(BASELINE_DEFAULT));

@@ -25,7 +25,10 @@ const readOffice = (
   const stewards = listed(words.get('stewards') ?? own, isName).map((name) => {
     const did = byName.get(foldedName(name));
     if (did === undefined) {
-      throw new Fault('usage', `stewards: ${asTyped(name)} is none of ${someOf([...members.keys()])}`); // prettier-ignore
+      throw new Fault(
+        'usage',
+        `stewards: ${asTyped(name)} is none of ${someOf([...members.keys()])}`,
+      );
     }
     return did;
   });
@@ -53,7 +56,10 @@ export const foundNetwork = (
   publicKey: Records['publicKey'],
 ): Genesis => {
   if (name === '' || name.length > 64) {
-    throw new Fault('usage', `network: expected a name of 1 to 64 characters, got ${asTyped(name)}`); // prettier-ignore
+    throw new Fault(
+      'usage',
+      `network: expected a name of 1 to 64 characters, got ${asTyped(name)}`,
+    );
   }
   const currencies = readCurrencies(words);
   const members = readMembers(words.get('members') ?? '', [words.get('name'), founder], publicKey);

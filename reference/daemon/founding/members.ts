@@ -40,7 +40,10 @@ export const readMembersFile = async (file: string): Promise<string> => {
     throw new Fault('usage', `members: the file ${file} cannot be read: ${messageOf(error)}`);
   });
   if (rowsOf(text).length === 0) {
-    throw new Fault('usage', `members: the file ${file} lists nobody. Expected a name and a DID in each line`); // prettier-ignore
+    throw new Fault(
+      'usage',
+      `members: the file ${file} lists nobody. Expected a name and a DID in each line`,
+    );
   }
   const { columns = [], rows = [] } = readTable(text, MEMBERS) ?? {};
   const isUnread = (column: string, at: number): boolean =>
@@ -88,7 +91,10 @@ const pairsIn = (text: string): Row[] => {
       .map((pair): Row => {
         const [name = '', did = '', ...more] = pair.split('=').map((part) => part.trim());
         if (name !== '' && did !== '' && more.length === 0) return { name, did, where };
-        throw new Fault('usage', `${where}expected name=did:key:...,name=did:key:..., or a file with a member a line, got ${pair.slice(0, SHOWN_LENGTH_MAX)}. A table with a title or more columns needs the heading name,did`); // prettier-ignore
+        throw new Fault(
+          'usage',
+          `${where}expected name=did:key:...,name=did:key:..., or a file with a member a line, got ${pair.slice(0, SHOWN_LENGTH_MAX)}. A table with a title or more columns needs the heading name,did`,
+        );
       });
   });
 };
@@ -145,7 +151,10 @@ export const readMembers = (
     const did = row.did as Did;
     if (dids.has(did)) throw new Fault('usage', `${where}${name}: ${did} is named twice`);
     if (similarTo(did, [founder]) !== undefined) {
-      throw new Fault('usage', `${where}${name}: ${did} differs from your own DID, ${founder}, in a character or two`); // prettier-ignore
+      throw new Fault(
+        'usage',
+        `${where}${name}: ${did} differs from your own DID, ${founder}, in a character or two`,
+      );
     }
     dids.add(did);
   }

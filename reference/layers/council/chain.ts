@@ -206,7 +206,9 @@ export const createChain = ({ first, votesMin }: CouncilOptions): Chain => {
     officeOf: (epoch) => offices[epoch],
     isSteward: (did) => stewards.has(did),
     voteOf: (steward, epoch, number) =>
-      [...(signed.get(`icn/vote/1 ${steward} ${keyOf(epoch, number)}`)?.records.keys() ?? [])].sort()[0], // prettier-ignore
+      [
+        ...(signed.get(`icn/vote/1 ${steward} ${keyOf(epoch, number)}`)?.records.keys() ?? []),
+      ].sort()[0],
     proposals: (epoch, number) =>
       [...proposalsAt(epoch, number)].sort((a, b) => (a.id < b.id ? -1 : 1)).map(viewOf),
     proposal(id) {

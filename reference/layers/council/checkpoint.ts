@@ -44,7 +44,10 @@ export const examine = (
   const own = checkpointOf(merkle, checkpoint.heads, cut.value);
   for (const name of ['count', 'entriesRoot', 'balancesRoot'] as const) {
     if (own[name] === checkpoint[name]) continue;
-    return { finding: 'wrong', reason: `${name} is ${own[name]} on this node, but ${checkpoint[name]} in the proposal` }; // prettier-ignore
+    return {
+      finding: 'wrong',
+      reason: `${name} is ${own[name]} on this node, but ${checkpoint[name]} in the proposal`,
+    };
   }
   return { finding: 'right' };
 };

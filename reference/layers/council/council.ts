@@ -148,7 +148,10 @@ export const create: CreateCouncilLayer = (options) => {
       return refused('not_a_steward', `stewards now: ${office.stewards.join(', ')}`);
     }
     if (broken) {
-      return refused('council_stopped', `certificate ${broken.number} exists twice, so the stewards can decide nothing more. "council status" shows how to go on`); // prettier-ignore
+      return refused(
+        'council_stopped',
+        `certificate ${broken.number} exists twice, so the stewards can decide nothing more. "council status" shows how to go on`,
+      );
     }
     if (!hindrance) return undefined;
     const { number, missing, reason } = hindrance;

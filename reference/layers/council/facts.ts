@@ -107,7 +107,11 @@ export const createFacts = (options: FactsOptions): Facts => {
     if (against) {
       return `certificate ${against.number} replaced ${against.replaces} by ${against.account}`;
     }
-    const members = [...genesis.grants.map((grant) => grant.account), ...genesis.stewards, ...Object.values(now().genesis.names)]; // prettier-ignore
+    const members = [
+      ...genesis.grants.map((grant) => grant.account),
+      ...genesis.stewards,
+      ...Object.values(now().genesis.names),
+    ];
     const isAgain = now().replacements.get(replaces)?.account === account;
     return members.includes(account) && !isAgain
       ? `${account} belongs to another member`
@@ -173,11 +177,19 @@ export const createFacts = (options: FactsOptions): Facts => {
       const body = { ...fact } as unknown as NoticeBody;
       if (!factIn(body)) {
         const isKey = 'replaces' in fact;
-        return refused('decision_invalid', isKey ? 'expected two different keys' : 'no notice has this form'); // prettier-ignore
+        return refused(
+          'decision_invalid',
+          isKey ? 'expected two different keys' : 'no notice has this form',
+        );
       }
       const fault =
         faultOf(fact) ?? (isKnown(fact) ? 'the stewards have already decided this' : undefined);
-      const about = 'replaces' in fact ? fact.replaces : 'names' in fact ? fact.names.map(({ account }) => account) : self; // prettier-ignore
+      const about =
+        'replaces' in fact
+          ? fact.replaces
+          : 'names' in fact
+            ? fact.names.map(({ account }) => account)
+            : self;
       return fault === undefined
         ? accepted(noticeOf(content, ledgerTopic(genesis.currencies[0]!.name), about, body))
         : refused('decision_invalid', fault);

@@ -46,11 +46,17 @@ export const createEligibility = ({
     replacedIn(decision) {
       if (decision.kind !== 'stewards') return undefined;
       const found = succession.views().find(({ replaces }) => decision.stewards.includes(replaces));
-      return found && `the list has an old key of ${found.account}, which certificate ${found.number} has replaced`; // prettier-ignore
+      return (
+        found &&
+        `the list has an old key of ${found.account}, which certificate ${found.number} has replaced`
+      );
     },
     objectionTo(decision) {
       const found = openFor(decision).find(({ isOverruled }) => !isOverruled);
-      return found && `the list has the old key of ${found.replaces}, which proposal ${found.id.slice(0, 16)} replaces. Propose the list when that is certified or withdrawn`; // prettier-ignore
+      return (
+        found &&
+        `the list has the old key of ${found.replaces}, which proposal ${found.id.slice(0, 16)} replaces. Propose the list when that is certified or withdrawn`
+      );
     },
     isOnHold: (decision) =>
       openFor(decision).some(

@@ -189,30 +189,45 @@ export const createSigning = (options: SigningOptions): Signing => {
         const item = ordering.agenda().find(({ record }) => record.id === id);
         if (!item) return notOpen(id);
         if (item.record.author !== self) {
-          return refused('not_the_proposer', `only ${item.record.author} can withdraw this proposal`); // prettier-ignore
+          return refused(
+            'not_the_proposer',
+            `only ${item.record.author} can withdraw this proposal`,
+          );
         }
         // Nobody else could propose something for this number.
         if (chain.office.stewards.length === 1) {
-          return refused('proposal_not_open', 'a single steward has one proposal for each number, and cannot withdraw it'); // prettier-ignore
+          return refused(
+            'proposal_not_open',
+            'a single steward has one proposal for each number, and cannot withdraw it',
+          );
         }
         const withdrawal = ordering.withdrawal(item, checks.isValid);
         if (withdrawal) return accepted(withdrawal);
         const votes = chain.proposal(id)!.voters.includes(self)
           ? 'your binding vote, which nobody can take back'
           : 'so many votes that the nodes finish it by themselves';
-        return refused('proposal_not_open', `it is too late to withdraw the proposal: it has ${votes}`); // prettier-ignore
+        return refused(
+          'proposal_not_open',
+          `it is too late to withdraw the proposal: it has ${votes}`,
+        );
       }),
     reopen: (stewardsNeeded) =>
       sign<ReopenStatus>(() => {
         const { number } = chain.next;
         const { isBlocked, reopenedBy } = ordering.view(checks.isValid, checks.objectionTo);
         if (!isBlocked && reopenedBy.length === 0) {
-          return refused('council_not_blocked', `no vote keeps number ${number} from being decided: see "${commandLines.showCouncil}"`); // prettier-ignore
+          return refused(
+            'council_not_blocked',
+            `no vote keeps number ${number} from being decided: see "${commandLines.showCouncil}"`,
+          );
         }
         const reopening = ordering.reopening(stewardsNeeded);
         return reopening
           ? accepted(reopening)
-          : refused('already_reopened', `this steward has already agreed to reopen number ${number}: see "${commandLines.showCouncil}"`); // prettier-ignore
+          : refused(
+              'already_reopened',
+              `this steward has already agreed to reopen number ${number}: see "${commandLines.showCouncil}"`,
+            );
       }),
   };
 };

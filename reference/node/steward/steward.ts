@@ -77,7 +77,10 @@ export const createSteward = (options: StewardOptions): Steward => {
     const open = equal.record.body.decision;
     if (checks.misfit(open) ?? checks.veto(open)) return undefined;
     return equal.byHand.includes(self)
-      ? refused('already_proposed', `that is proposal ${equal.record.id}, and this steward has voted for it: see "${commandLines.showCouncil}"`) // prettier-ignore
+      ? refused(
+          'already_proposed',
+          `that is proposal ${equal.record.id}, and this steward has voted for it: see "${commandLines.showCouncil}"`,
+        )
       : accepted(equal.record.id);
   };
 

@@ -33,5 +33,8 @@ export const voteWanted = (node: Node): Refused<'vote_wanted'> | undefined => {
   const [first] = waitingHere(node);
   if (!first || node.council.view().ordering.mode !== 'direct') return undefined;
   const otherwise = splitBy(node) ? '' : '. To make your own proposal, add "anyway"';
-  return refused('vote_wanted', `${proposes(node, first)}. A proposal of your own uses up your vote. To vote for this one: "${wayToVote(first)}"${otherwise}`); // prettier-ignore
+  return refused(
+    'vote_wanted',
+    `${proposes(node, first)}. A proposal of your own uses up your vote. To vote for this one: "${wayToVote(first)}"${otherwise}`,
+  );
 };

@@ -25,7 +25,10 @@ export const addCurrency = async (node: Node, asked: z.infer<typeof currencyWish
   const typed = [asked.name, ...(asked.shown === undefined ? [] : [asked.shown])];
   const [named, written] = typed.map(currencyOfText);
   if (!named || (asked.shown !== undefined && !written)) {
-    return refused('currency_malformed', `expected a currency such as hours, eur or €, got ${typed.map(asTyped).join(' and ')}`); // prettier-ignore
+    return refused(
+      'currency_malformed',
+      `expected a currency such as hours, eur or €, got ${typed.map(asTyped).join(' and ')}`,
+    );
   }
   const known = currencyNamed(node.currencies(), asked.name);
   const shown = written ? (written.shown ?? written.name) : named.shown;

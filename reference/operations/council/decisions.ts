@@ -32,7 +32,13 @@ export const wish = z.discriminatedUnion('kind', [
     from: person,
     to: person,
     amount: z.string().max(64),
-    reason: z.string().min(1).refine((text) => Buffer.byteLength(text) <= MEMO_BYTES_MAX, `at most ${MEMO_BYTES_MAX} bytes`), // prettier-ignore
+    reason: z
+      .string()
+      .min(1)
+      .refine(
+        (text) => Buffer.byteLength(text) <= MEMO_BYTES_MAX,
+        `at most ${MEMO_BYTES_MAX} bytes`,
+      ),
     anyway: z.boolean().optional(),
   }),
   z.strictObject({
@@ -109,7 +115,10 @@ const rulingOf = (node: Node, asked: Extract<Wish, { readonly kind: 'ruling' }>)
   if (!amount.ok) return amount;
   const disputed = disputedUnits(node, view);
   if (disputed > 0n && amount.value > disputed && !asked.anyway) {
-    return refused('ruling_above_entry', `the entry was ${formatAmount(disputed, decimals)} ${name}, and this ruling moves ${formatAmount(amount.value, decimals)}. If that is meant, add "anyway"`); // prettier-ignore
+    return refused(
+      'ruling_above_entry',
+      `the entry was ${formatAmount(disputed, decimals)} ${name}, and this ruling moves ${formatAmount(amount.value, decimals)}. If that is meant, add "anyway"`,
+    );
   }
   return node.decisions.ruling({
     kind: 'ruling',

@@ -65,7 +65,10 @@ export const creditOf = (
   const cap = most.value ?? Math.max(Number(present.cap), first.value ?? 0);
   const baseline = first.value ?? Math.min(Number(present.baseline), cap);
   if (baseline > cap) {
-    return refused('decision_invalid', `a baseline of ${typed.baseline} ${name} is above the cap of ${typed.cap}: raise it with "cap AMOUNT"`); // prettier-ignore
+    return refused(
+      'decision_invalid',
+      `a baseline of ${typed.baseline} ${name} is above the cap of ${typed.cap}: raise it with "cap AMOUNT"`,
+    );
   }
   if (cap === 0) {
     const way = typed.cap === undefined ? ': add "baseline AMOUNT"' : '';

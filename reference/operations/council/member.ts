@@ -32,6 +32,9 @@ export const keysIn = (node: Node, typed: readonly string[], max: number): reado
 export const memberOf = (node: Node, typed: string): Outcome<Did, PersonStatus> => {
   const found = keyOf(node, typed);
   return !found.ok && found.status === 'person_similar'
-    ? refused(found.status, `${found.reason}. If the known DID is the wrong one: npm run node council propose replace NAME by ${typed.trim()}`) // prettier-ignore
+    ? refused(
+        found.status,
+        `${found.reason}. If the known DID is the wrong one: npm run node council propose replace NAME by ${typed.trim()}`,
+      )
     : found;
 };

@@ -141,14 +141,18 @@ export const nameMembers = async (
     notes: [
       ...answer.notes,
       ...(isWanted && !isLent
-        ? ['no limit changes, because credit was granted before: "npm run node council propose grant WHO baseline AMOUNT" changes it'] // prettier-ignore
+        ? [
+            'no limit changes, because credit was granted before: "npm run node council propose grant WHO baseline AMOUNT" changes it',
+          ]
         : []),
       ...without.map(
         (name) =>
           `that gives no credit in ${name}. To give some, when the stewards have decided this: "npm run node council propose grant ${whom} ${name}"`,
       ),
       ...(left.length > 0
-        ? [`${counted(left.length, 'member has', 'members have')} to wait: type the same again when the stewards have decided this`] // prettier-ignore
+        ? [
+            `${counted(left.length, 'member has', 'members have')} to wait: type the same again when the stewards have decided this`,
+          ]
         : []),
       ...(others > 0 && left.length === 0
         ? [`${counted(others, 'other member has a name', 'other members have names')} now, too`]

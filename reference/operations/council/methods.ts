@@ -73,16 +73,26 @@ const propose = async (node: Node, asked: z.infer<typeof wish>) => {
 /** The last steward to vote is often late: enough others have. */
 const decidedAlready = (node: Node, prefix: string) => {
   const decided = certificateOf(node, prefix);
-  return decided && refused('proposal_not_open', `${prefix} has enough votes already: it is certificate ${decided.proposal.body.number}`); // prettier-ignore
+  return (
+    decided &&
+    refused(
+      'proposal_not_open',
+      `${prefix} has enough votes already: it is certificate ${decided.proposal.body.number}`,
+    )
+  );
 };
 
 const notOpen = (node: Node, prefix: string) => {
   const { dropped, withdrawn, suspended } = node.council.view();
   const isMeant = ({ record }: ProposalView): boolean => record.id.startsWith(prefix);
   const passedOver = [...withdrawn, ...dropped].find(isMeant);
-  if (passedOver) return refused('proposal_not_open', `${prefix} was passed over: ${passedOver.reason}`); // prettier-ignore
+  if (passedOver)
+    return refused('proposal_not_open', `${prefix} was passed over: ${passedOver.reason}`);
   return suspended.some(isMeant)
-    ? refused('proposal_not_open', `${prefix} is hidden from a steward of an earlier version: propose it again`) // prettier-ignore
+    ? refused(
+        'proposal_not_open',
+        `${prefix} is hidden from a steward of an earlier version: propose it again`,
+      )
     : undefined;
 };
 

@@ -24,7 +24,10 @@ export const reopen = async (node: Node, asked: z.infer<typeof reopenWish>) => {
   const { stewards, quorum } = office;
   const needed = asked.quorum ?? stewards.length;
   if (isSteward && (needed < quorum || needed > stewards.length)) {
-    return refused('usage', `quorum: expected ${quorum} to ${stewards.length} stewards, got ${needed}`); // prettier-ignore
+    return refused(
+      'usage',
+      `quorum: expected ${quorum} to ${stewards.length} stewards, got ${needed}`,
+    );
   }
   const risks = risksOf(next.number, needed === stewards.length);
   // In all other states the node refuses, and says why.
@@ -40,7 +43,10 @@ export const reopen = async (node: Node, asked: z.infer<typeof reopenWish>) => {
     const safer = ordering.needsReopening
       ? 'when'
       : 'this number can still be decided without a risk: "npm run node council status" shows by whom. Reopen it only if they cannot or will not. When';
-    return refused('reopen_unconfirmed', `${safer} ${needed} stewards agree, their nodes vote on number ${next.number} a second time. ${sentences.join(' ')} To agree, add "anyway"${fewer}`); // prettier-ignore
+    return refused(
+      'reopen_unconfirmed',
+      `${safer} ${needed} stewards agree, their nodes vote on number ${next.number} a second time. ${sentences.join(' ')} To agree, add "anyway"${fewer}`,
+    );
   }
   const signed = await node.council.reopen(needed);
   if (!signed.ok) return signed;

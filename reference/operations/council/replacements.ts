@@ -75,7 +75,9 @@ export const replace = async (node: Node, asked: z.infer<typeof replaceWish>) =>
         ? []
         : [`nobody can close the old key: a person who finds it can spend ${amount} once more`]),
       ...(stewards.includes(old)
-        ? [`the old key is still a steward. ${isDone ? 'To' : 'Wait until the replacement is certified. Then, to'} name the new one: npm run node council propose stewards WHO,... quorum N`] // prettier-ignore
+        ? [
+            `the old key is still a steward. ${isDone ? 'To' : 'Wait until the replacement is certified. Then, to'} name the new one: npm run node council propose stewards WHO,... quorum N`,
+          ]
         : []),
     ],
   });
@@ -126,7 +128,10 @@ export const unconfirmedList = (
 ): Refused<'decision_invalid'> | undefined => {
   const open = node.council.openReplacements(decision);
   return open.length > 0 && open.every(({ isOverruled }) => isOverruled)
-    ? refused('decision_invalid', `${oldKeyIn(node, decision)}, and the list has that key. Ask its owner. If the key is neither lost nor stolen, add "anyway"`) // prettier-ignore
+    ? refused(
+        'decision_invalid',
+        `${oldKeyIn(node, decision)}, and the list has that key. Ask its owner. If the key is neither lost nor stolen, add "anyway"`,
+      )
     : undefined;
 };
 
@@ -135,5 +140,8 @@ export const replacedAlready = (node: Node, did: Did): Refused<'person_replaced'
   const found = node.council.replacements().find(({ replaces }) => replaces === did);
   if (!found) return undefined;
   const { genesis } = node.network;
-  return refused('person_replaced', `the stewards replaced this key: ${nameOf(found.account, genesis)} goes on as ${found.account}`); // prettier-ignore
+  return refused(
+    'person_replaced',
+    `the stewards replaced this key: ${nameOf(found.account, genesis)} goes on as ${found.account}`,
+  );
 };

@@ -121,13 +121,18 @@ const notChosen = (node: Node, { passedOver, open }: CouncilView): readonly stri
     .map(({ record }) => record.body.decision)
     .filter((decision) => subjectOf(node, decision) !== 'checkpoint');
   if (own.length === 0) return [];
-  const others = [...node.council.certificates().map(({ proposal }) => proposal), ...open.map(({ record }) => record)]; // prettier-ignore
+  const others = [
+    ...node.council.certificates().map(({ proposal }) => proposal),
+    ...open.map(({ record }) => record),
+  ];
   const decided = new Set(
     others
       .filter(({ body }) => subjectOf(node, body.decision) !== 'checkpoint')
       .map(({ body }) => gist(node, body.decision)),
   );
-  return [...new Set(own.map((decision) => gist(node, decision)))].filter((each) => !decided.has(each)); // prettier-ignore
+  return [...new Set(own.map((decision) => gist(node, decision)))].filter(
+    (each) => !decided.has(each),
+  );
 };
 
 export const status = (node: Node) => {
@@ -148,7 +153,11 @@ export const status = (node: Node) => {
     certified: view.certified,
     accepted: view.accepted,
     hindrance: view.hindrance
-      ? { number: view.hindrance.number, missing: view.hindrance.missing.length, reason: view.hindrance.reason } // prettier-ignore
+      ? {
+          number: view.hindrance.number,
+          missing: view.hindrance.missing.length,
+          reason: view.hindrance.reason,
+        }
       : null,
     last: last ? certificateView(node, last) : null,
     next: view.next.number,

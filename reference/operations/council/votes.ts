@@ -68,7 +68,9 @@ export const outcomeOf = (node: Node, proposal: RecordId): readonly string[] => 
   if (waiting) {
     if (waiting.voters.length < office.quorum) return [];
     return undecidable
-      ? [`it has enough votes, but earlier votes for number ${next.number} are split. "npm run node council status" shows the way out`] // prettier-ignore
+      ? [
+          `it has enough votes, but earlier votes for number ${next.number} are split. "npm run node council status" shows the way out`,
+        ]
       : ['it has enough votes. "npm run node council status" shows what it waits for'];
   }
   const certified = certificateOf(node, proposal);
@@ -89,9 +91,18 @@ export const callToVote = (node: Node, proposal: RecordId): readonly string[] =>
   const outcome = outcomeOf(node, proposal);
   const decision = open.find(({ record }) => record.id === proposal)?.record.body.decision;
   const unaware = decision ? node.council.hiddenFrom(decision) : [];
-  const hidden = unaware.length > 0 ? [`earlier versions do not show it, and these stewards may run one: ${listOf(node, unaware)}`] : []; // prettier-ignore
+  const hidden =
+    unaware.length > 0
+      ? [
+          `earlier versions do not show it, and these stewards may run one: ${listOf(node, unaware)}`,
+        ]
+      : [];
   return quorum > 1 && outcome.length === 0 && !certificateOf(node, proposal)
-    ? [`it takes ${quorum} votes: the other stewards type "npm run node council vote ${short(proposal)}"`, ...hidden, ...ownEqualTo(node, proposal)] // prettier-ignore
+    ? [
+        `it takes ${quorum} votes: the other stewards type "npm run node council vote ${short(proposal)}"`,
+        ...hidden,
+        ...ownEqualTo(node, proposal),
+      ]
     : outcome;
 };
 
@@ -101,15 +112,21 @@ export const afterWithdrawal = (node: Node, decision: Decision): readonly string
   const { stewards, quorum } = office;
   const [equal] = equalAmong(open, decision);
   return [
-    ...(equal ? [`${listOf(node, [equal.author])} has proposed the same, and ${short(equal.id)} stays open`] : []), // prettier-ignore
+    ...(equal
+      ? [`${listOf(node, [equal.author])} has proposed the same, and ${short(equal.id)} stays open`]
+      : []),
     ...(quorum < stewards.length
-      ? [`it can still be certified if the nodes of ${quorum} other stewards begin to order it before they get the withdrawal`] // prettier-ignore
+      ? [
+          `it can still be certified if the nodes of ${quorum} other stewards begin to order it before they get the withdrawal`,
+        ]
       : []),
     ...((node.decisions.carriedBy(decision) ?? decision).kind === 'checkpoint'
       ? ['a checkpoint also goes on if other nodes have approved it automatically by then']
       : []),
     ...(ordering.withoutWithdrawals.length > 0
-      ? [`earlier versions ignore a withdrawal. Ask these stewards not to vote for it: ${listOf(node, ordering.withoutWithdrawals)}`] // prettier-ignore
+      ? [
+          `earlier versions ignore a withdrawal. Ask these stewards not to vote for it: ${listOf(node, ordering.withoutWithdrawals)}`,
+        ]
       : []),
   ];
 };
@@ -129,6 +146,9 @@ export const splitBy = (node: Node, id?: RecordId): Refused<'votes_split'> | und
   const canDecide = Math.max(0, ...votes) + left >= office.quorum;
   const canStill = Math.max(id === undefined ? 1 : 0, ...after) + left - 1 >= office.quorum;
   return canDecide && !canStill
-    ? refused('votes_split', `the votes for number ${next.number} would stay split, because no vote is taken back. Then the stewards could decide nothing until they reopen it. Vote for a proposal that can still get ${office.quorum} votes: "npm run node council status" shows them`) // prettier-ignore
+    ? refused(
+        'votes_split',
+        `the votes for number ${next.number} would stay split, because no vote is taken back. Then the stewards could decide nothing until they reopen it. Vote for a proposal that can still get ${office.quorum} votes: "npm run node council status" shows them`,
+      )
     : undefined;
 };

@@ -82,7 +82,9 @@ const readRefund = (node: Node, { record, change }: HistoryRow, asked: z.infer<t
     return refused(replaced.status, `${replaced.reason}. ${advice}`);
   }
   if (before.length > 0) {
-    const [part, whole, rest] = [given, change, change - given].map((each) => formatAmount(each, decimals)); // prettier-ignore
+    const [part, whole, rest] = [given, change, change - given].map((each) =>
+      formatAmount(each, decimals),
+    );
     const to = quoted(nameOf(record.author, node.network.genesis));
     return refused(
       'refunded_in_part',

@@ -175,7 +175,10 @@ const disputes: Check = (node, { council }) => {
 
 const splitVotes: Check = (_node, { council }) =>
   council.undecidable && council.isSteward
-    ? notice('The votes of the stewards are split. They decide nothing until they reopen the number.', 'council status') // prettier-ignore
+    ? notice(
+        'The votes of the stewards are split. They decide nothing until they reopen the number.',
+        'council status',
+      )
     : undefined;
 
 const newcomers: Check = (node, { council }) => {

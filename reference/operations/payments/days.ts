@@ -12,7 +12,10 @@ const DAY_MS = 86_400_000;
 /** The first moment of a day, in milliseconds since 1970. Throws Fault `usage`. */
 const dayAfter = (word: string, text: string): number => {
   if (!/^\d{4}-\d\d-\d\d$/.test(text)) {
-    throw new Fault('usage', `${word}: expected a day such as 2026-12-31 (year-month-day), got "${text}"`); // prettier-ignore
+    throw new Fault(
+      'usage',
+      `${word}: expected a day such as 2026-12-31 (year-month-day), got "${text}"`,
+    );
   }
   const start = Date.parse(`${text}T00:00:00Z`);
   if (Number.isNaN(start) || !new Date(start).toISOString().startsWith(text)) {
@@ -30,7 +33,10 @@ export const periodOf = ({
     return text === undefined ? undefined : dayAfter(word, text);
   });
   if (from !== undefined && to !== undefined && to < from) {
-    throw new Fault('usage', `"to" is a day before "from": ${values.get('to')} is earlier than ${values.get('from')}`); // prettier-ignore
+    throw new Fault(
+      'usage',
+      `"to" is a day before "from": ${values.get('to')} is earlier than ${values.get('from')}`,
+    );
   }
   return {
     ...(from === undefined ? {} : { from }),

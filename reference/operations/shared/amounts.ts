@@ -32,7 +32,10 @@ export const parseAmount = (
   if (!match || fraction.length > decimals) {
     const example = decimals > 0 ? `10 or 10.${'5'.padEnd(decimals, '0')}` : '10';
     const digits = match ? `, with at most ${decimals} digits after the point` : '';
-    return refused('amount_malformed', `expected an amount such as ${example}${digits}, got ${asTyped(text)}${adviceFor(text, decimals)}`); // prettier-ignore
+    return refused(
+      'amount_malformed',
+      `expected an amount such as ${example}${digits}, got ${asTyped(text)}${adviceFor(text, decimals)}`,
+    );
   }
   const units = BigInt(match[1] + fraction.padEnd(decimals, '0'));
   if (units === 0n) return refused('amount_malformed', 'expected more than 0');

@@ -34,7 +34,10 @@ export const onlyOne = <Thing, Unknown extends string, Ambiguous extends string>
   if (others.length === 0) {
     const { signedBy } = sought;
     return signedBy !== undefined && signedBy.length < SIGNED_DIGITS_MIN
-      ? refused(sought.ambiguous, `${signedBy} is too short to mean one record: type at least the first ${SIGNED_DIGITS_MIN} digits of its id`) // prettier-ignore
+      ? refused(
+          sought.ambiguous,
+          `${signedBy} is too short to mean one record: type at least the first ${SIGNED_DIGITS_MIN} digits of its id`,
+        )
       : accepted(first);
   }
   const named = found.slice(0, CANDIDATES_SHOWN).map(nameOf);
@@ -74,6 +77,9 @@ export const entryOf = (node: Node, prefix: string): Found =>
 export const refundableOf = (node: Node, prefix: string): Found => {
   const found = entryIn(node, prefix, [node.did]);
   return !found.ok && found.status === 'entry_unknown' && entryOf(node, prefix).ok
-    ? refused('entry_unknown', `entry ${prefix} names a key that yours replaces, and only that key could refund it. Give it back with "npm run node pay TO AMOUNT", without "refunds"`) // prettier-ignore
+    ? refused(
+        'entry_unknown',
+        `entry ${prefix} names a key that yours replaces, and only that key could refund it. Give it back with "npm run node pay TO AMOUNT", without "refunds"`,
+      )
     : found;
 };

@@ -78,10 +78,18 @@ export const currencyOf = (node: Node, typed: string | undefined, find = currenc
   const found = currencies.find(({ name }) => name === meant?.name);
   if (found) return { ok: true, value: { ...found, topic: ledgerTopic(found.name) } } as const;
   if (meant) {
-    return refused('currency_unknown', `this node does not follow ${meant.name}: type "npm run node currencies follow ${meant.name}"`); // prettier-ignore
+    return refused(
+      'currency_unknown',
+      `this node does not follow ${meant.name}: type "npm run node currencies follow ${meant.name}"`,
+    );
   }
-  const names = currencies.map(({ name, shown }) => (shown === undefined ? name : `${name} (${shown})`)); // prettier-ignore
-  return refused('currency_unknown', `expected one of ${names.join(', ')}, got ${asTyped(typed ?? '')}`); // prettier-ignore
+  const names = currencies.map(({ name, shown }) =>
+    shown === undefined ? name : `${name} (${shown})`,
+  );
+  return refused(
+    'currency_unknown',
+    `expected one of ${names.join(', ')}, got ${asTyped(typed ?? '')}`,
+  );
 };
 
 /**

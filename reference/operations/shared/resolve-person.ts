@@ -68,11 +68,17 @@ const readDid = (did: Did, register: Register): Outcome<Did, PersonStatus> => {
   const meant = similar && `${nameOf(similar, genesis)}, ${similar}`;
   if (!isPossibleKey(did)) {
     const advice = meant === undefined ? 'Copy the whole DID again' : `Did you mean ${meant}?`;
-    return refused('person_malformed', `nobody can have the DID ${did}: a character is wrong. ${advice}`); // prettier-ignore
+    return refused(
+      'person_malformed',
+      `nobody can have the DID ${did}: a character is wrong. ${advice}`,
+    );
   }
   return meant === undefined || isMeant
     ? accepted(did)
-    : refused('person_similar', `${did} is new here, and only a character or two differ from ${meant}: copy the DID again`); // prettier-ignore
+    : refused(
+        'person_similar',
+        `${did} is new here, and only a character or two differ from ${meant}: copy the DID again`,
+      );
 };
 
 /** Finds who is meant. A text that fits two people is refused with both. */
@@ -90,7 +96,10 @@ export const resolvePerson = (text: string, register: Register): Outcome<Did, Pe
   const [match] = matches;
   if (match !== undefined) {
     return match.startsWith(typed) && typed.length < BEGINNING_LENGTH_MIN
-      ? refused('person_ambiguous', `${asTyped(text)} is too short to mean one person: type a name, or at least the first ${BEGINNING_LENGTH_MIN} characters of the DID`) // prettier-ignore
+      ? refused(
+          'person_ambiguous',
+          `${asTyped(text)} is too short to mean one person: type a name, or at least the first ${BEGINNING_LENGTH_MIN} characters of the DID`,
+        )
       : accepted(match);
   }
   const names = Object.entries(genesis.names)

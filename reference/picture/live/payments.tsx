@@ -26,7 +26,8 @@ const paymentsOf = (nodes: readonly Overview[]): readonly ShownPayment[] => {
 const lacking = (nodes: readonly Overview[], { entry }: ShownPayment): readonly string[] => {
   if (entry === undefined || nodes.length === 1) return [];
   const { author, number } = partsOf(entry);
-  const countOn = ({ clock }: Overview): number => (Object.hasOwn(clock, author) ? clock[author]! : 0); // prettier-ignore
+  const countOn = ({ clock }: Overview): number =>
+    Object.hasOwn(clock, author) ? clock[author]! : 0;
   return namesOf(nodes.filter((node) => countOn(node) < number));
 };
 

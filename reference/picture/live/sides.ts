@@ -32,7 +32,8 @@ export const sidesOf = (nodes: readonly Overview[]): readonly Side[] => {
   if (!first) return [];
   const reached = new Set([first]);
   for (const node of reached) {
-    for (const other of nodes) if (isOpenTo(node, other) && isOpenTo(other, node)) reached.add(other); // prettier-ignore
+    for (const other of nodes)
+      if (isOpenTo(node, other) && isOpenTo(other, node)) reached.add(other);
   }
   const rest = nodes.filter((node) => !reached.has(node));
   return [nodes.filter((node) => reached.has(node)), ...sidesOf(rest)];

@@ -106,7 +106,9 @@ export const chooseStrategy = (demand: Demand, prices: Prices = PRICES_DEFAULT):
   const { fit, ...cost } =
     consensus.find((each) => each.fit === 'fits') ??
     estimates.find((each) => each.fit === 'fits') ??
-    consensus.filter((each) => each.fit === 'too-slow').sort((a, b) => a.latencyMs - b.latencyMs)[0]!; // prettier-ignore
+    consensus
+      .filter((each) => each.fit === 'too-slow')
+      .sort((a, b) => a.latencyMs - b.latencyMs)[0]!;
   const candidates = estimates.filter(({ committee }) => committee === cost.committee);
   return { ...cost, isInTime: fit === 'fits', candidates, estimates };
 };

@@ -20,7 +20,9 @@ const blocks = pageOf('cooperative')
 const attempt = (who: string, line: string) => {
   const whole = line.includes(' data ') ? line : `${line} data ./old`;
   const words = whole.replace('npm run node ', '').split(' ');
-  return inProcess(...words.map((word) => (/^\.|\.(?:csv|json)$/.test(word) ? join(root, who, word) : word))); // prettier-ignore
+  return inProcess(
+    ...words.map((word) => (/^\.|\.(?:csv|json)$/.test(word) ? join(root, who, word) : word)),
+  );
 };
 const type = async (who: string, ...lines: readonly string[]): Promise<void> => {
   for (const line of lines) expect(await attempt(who, line)).toMatchObject({ code: 0 });
@@ -32,7 +34,8 @@ const didOf = async (who: string, line: string): Promise<string> =>
 const exchange = async (...homes: readonly string[]): Promise<void> => {
   for (const from of homes) {
     await type('.', `export ./${from}.jsonl data ./${from}`);
-    for (const to of homes) if (to !== from) await attempt('.', `import ./${from}.jsonl data ./${to}`); // prettier-ignore
+    for (const to of homes)
+      if (to !== from) await attempt('.', `import ./${from}.jsonl data ./${to}`);
   }
 };
 const OLD = MEMBERS.map((who) => `${who}/old`);
@@ -40,7 +43,9 @@ const NEW = [...MEMBERS.map((who) => `${who}/new`), 'alice/opening'];
 
 type Row = Record<string, string | undefined>;
 const rowsOf = (who: string, file: string): Row[] => {
-  const lines = readFileSync(join(root, who, file), 'utf8').trim().split(/\r?\n/); // prettier-ignore
+  const lines = readFileSync(join(root, who, file), 'utf8')
+    .trim()
+    .split(/\r?\n/);
   const [heading, ...rows] = lines.map((line) => line.split(','));
   return rows.map((row) => Object.fromEntries(heading!.map((name, at) => [name, row[at]])));
 };

@@ -181,7 +181,13 @@ const fingerprintOf = (tips: readonly SignedRecord[]): string =>
 const TOPIC = 'ledger:hours';
 const UNTIDY = '{ "b": 1.50, "a": [1e3, -0, "\\u00f6"] }';
 
-const grant = { account: bob.did, currency: 'hours', baseline: 10_000, cap: 100_000, untilSequence: 1_000 }; // prettier-ignore
+const grant = {
+  account: bob.did,
+  currency: 'hours',
+  baseline: 10_000,
+  cap: 100_000,
+  untilSequence: 1_000,
+};
 const genesis: Genesis = {
   kind: 'icn/genesis/1',
   name: 'corner-coop',
@@ -247,7 +253,12 @@ const hello = {
 };
 const proof = alice.sign(canonical(hello));
 
-const summary = { topic: TOPIC, clock: { [bob.did]: 1 }, count: 1, fingerprint: fingerprintOf([entry]) }; // prettier-ignore
+const summary = {
+  topic: TOPIC,
+  clock: { [bob.did]: 1 },
+  count: 1,
+  fingerprint: fingerprintOf([entry]),
+};
 
 const credit = { baseline: 10_000, cap: 100_000 };
 const notices = {
@@ -317,7 +328,8 @@ const ofPulls = {
     const places = placesOf(entry.id, filter.bits, filter.hashes).join(' ');
     return labelled({ id: entry.id, first, second, places, filter: canonical(filter) });
   },
-  ranges: () => labelled({ 'branch of ""': branchOf([entry.id]), 'leaf of ""': leafOf([entry.id]) }), // prettier-ignore
+  ranges: () =>
+    labelled({ 'branch of ""': branchOf([entry.id]), 'leaf of ""': leafOf([entry.id]) }),
 };
 
 describe.each([
@@ -475,7 +487,10 @@ describe('notices', () => {
   it('have their special reasons of disputes', () => {
     const [about, ...others] = namesUnder('records', 'The verdict of a dispute');
     const disputeOf = (reason: string) => ({ entry: network as string as RecordId, reason });
-    expect(meaningOf(disputeOf(about!.replace('ID', entry.id)))).toEqual({ entry: entry.id, reason: 'TEXT' }); // prettier-ignore
+    expect(meaningOf(disputeOf(about!.replace('ID', entry.id)))).toEqual({
+      entry: entry.id,
+      reason: 'TEXT',
+    });
     expect(others.map((reason) => isObjection(disputeOf(reason)))).toEqual([false, false]);
   });
 });

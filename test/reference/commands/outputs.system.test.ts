@@ -185,7 +185,17 @@ it('several replaced files take one line', async () => {
 
 describe.skipIf(process.platform === 'win32')('a replaced file', () => {
   const withUmask = (umask: string, ...words: readonly string[]): Promise<Ran> =>
-    launch('sh', ['-c', 'umask "$0"; exec "$@"', umask, process.execPath, ...MAIN, 'node', ...words, 'data', home]).ended; // prettier-ignore
+    launch('sh', [
+      '-c',
+      'umask "$0"; exec "$@"',
+      umask,
+      process.execPath,
+      ...MAIN,
+      'node',
+      ...words,
+      'data',
+      home,
+    ]).ended;
 
   it.each([
     ['022', '666'],
@@ -205,7 +215,11 @@ describe.skipIf(process.platform === 'win32')('a replaced file', () => {
     fs.writeFileSync(file, '');
     fs.chownSync(file, 1234, 5678);
     await write('node export', file);
-    expect(fs.statSync(file)).toMatchObject({ uid: 1234, gid: 5678, size: fs.statSync(outputOf(0)).size }); // prettier-ignore
+    expect(fs.statSync(file)).toMatchObject({
+      uid: 1234,
+      gid: 5678,
+      size: fs.statSync(outputOf(0)).size,
+    });
   });
 
   it('is readable only by its owner if it is a backup', async () => {

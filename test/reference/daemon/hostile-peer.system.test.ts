@@ -53,7 +53,10 @@ let network = '';
 let [victim, friend] = [] as unknown as [Running, Running];
 
 const daemon = async (directory: string, ...words: readonly string[]): Promise<Running> => {
-  const started = start(['node', 'start', 'alone', 'host', '127.0.0.1', 'data', directory, ...words], { env }); // prettier-ignore
+  const started = start(
+    ['node', 'start', 'alone', 'host', '127.0.0.1', 'data', directory, ...words],
+    { env },
+  );
   closers.push(async () => {
     started.child.kill('SIGTERM');
     const { code, err } = await started.ended;
@@ -96,7 +99,9 @@ afterAll(async () => {
 const isLinked = async (): Promise<boolean> =>
   JSON.stringify(await victim.ask('network.peers')).includes(friend.did);
 const memoryMiB = (): number =>
-  Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${victim.started.child.pid}/status`, 'utf8'))?.[1]) / 1_024; // prettier-ignore
+  Number(
+    /VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${victim.started.child.pid}/status`, 'utf8'))?.[1],
+  ) / 1_024;
 
 const someone = () => {
   const seed = randomBytes(32);
@@ -156,7 +161,8 @@ const framed = (body: string): Buffer => {
   return Buffer.concat([head, Buffer.from(body)]);
 };
 const say = (message: object): Uint8Array => frames.encode(message as Message);
-const hashes = (count: number) => Array.from({ length: count }, () => randomBytes(32).toString('hex')); // prettier-ignore
+const hashes = (count: number) =>
+  Array.from({ length: count }, () => randomBytes(32).toString('hex'));
 
 /** A batch of records whose ids are right and whose signatures are not. */
 const forged = (): (() => Uint8Array) => {
@@ -240,7 +246,9 @@ describe.skipIf(process.platform !== 'linux')('a node and an honest peer under a
 
   it('strangers who take every place they may, and an honest peer comes back', async () => {
     const growth = await under(async () => {
-      const crowd = await Promise.all(Array.from({ length: 140 }, () => enter({ hello: true }).catch(() => undefined))); // prettier-ignore
+      const crowd = await Promise.all(
+        Array.from({ length: 140 }, () => enter({ hello: true }).catch(() => undefined)),
+      );
       expect(crowd.some((guest) => guest !== undefined)).toBe(true);
       await friend.ask('network.fault', { cut: [victim.did] });
       await until('the cut', async () => !(await isLinked()) || undefined);

@@ -74,7 +74,9 @@ it('a passphrase is found in a file with a blank line more, and in the encoding 
   for (const text of [Buffer.from('Zoë \n\n'), Buffer.from('Zoë\r\n', 'latin1')]) {
     writeFileSync(at('passphrase'), text);
     vi.stubEnv('MURMURATION_PASSPHRASE_FILE', at('passphrase'));
-    expect(resultOf(await inProcess('init', 'data', at('zoe'), 'json'))).toMatchObject({ created: false }); // prettier-ignore
+    expect(resultOf(await inProcess('init', 'data', at('zoe'), 'json'))).toMatchObject({
+      created: false,
+    });
   }
 });
 
@@ -112,7 +114,10 @@ describe('a key', () => {
     writeFileSync(join(home, 'key.json'), text);
     const before = readdirSync(home);
     const answer = await inProcess('init', 'data', home, 'json');
-    expect([readdirSync(home), readFileSync(join(home, 'key.json'), 'utf8')]).toEqual([before, text]); // prettier-ignore
+    expect([readdirSync(home), readFileSync(join(home, 'key.json'), 'utf8')]).toEqual([
+      before,
+      text,
+    ]);
     return answer;
   };
 

@@ -18,7 +18,17 @@ const write = (amount: number, previous?: SignedRecord): SignedRecord =>
   records.write(ann, { topic, kind, body: toBen(amount), previous, timestamp: 0 });
 
 describe('replicas', () => {
-  const PLACES = ['options', 'body', 'published', 'imported', 'report', 'delivered', 'sent', 'received', 'records'] as const; // prettier-ignore
+  const PLACES = [
+    'options',
+    'body',
+    'published',
+    'imported',
+    'report',
+    'delivered',
+    'sent',
+    'received',
+    'records',
+  ] as const;
 
   /** Ann imports one record and publishes three. Ben pulls three of them, and the last one is pushed. */
   const recordsAfter = (place?: (typeof PLACES)[number]): (readonly SignedRecord[])[] => {

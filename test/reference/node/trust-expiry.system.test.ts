@@ -31,7 +31,10 @@ describe('access', () => {
     await run(cluster, 120_000);
     expect(nodeOf(ann).trust(ben.did)).toMatchObject({ score: 0, grounds: { direct: undefined } });
     await say('too late for ben');
-    const textsOf = (place: NodePlace) => nodeOf(place).said(MAIL).map(({ body }) => (body as NoteBody).text); // prettier-ignore
+    const textsOf = (place: NodePlace) =>
+      nodeOf(place)
+        .said(MAIL)
+        .map(({ body }) => (body as NoteBody).text);
     expect(textsOf(ann)).toEqual(['too late for ben']);
     expect(textsOf(ben)).toEqual(['in time']);
   });

@@ -36,7 +36,10 @@ const say = async (cluster: Cluster, from: NodePlace, text: string): Promise<Rec
 };
 
 /** Ids of what a node remembers of the topic. */
-const said = (place: NodePlace): RecordId[] => nodeOf(place).said(MAIL).map(({ id }) => id); // prettier-ignore
+const said = (place: NodePlace): RecordId[] =>
+  nodeOf(place)
+    .said(MAIL)
+    .map(({ id }) => id);
 
 /** A few nodes that all have the topic, each under its own rule. */
 const begin = async (seed: string, nodes: number) => {

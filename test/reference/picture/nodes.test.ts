@@ -6,7 +6,13 @@ import type { Entry, Event, Happening } from '#reference/picture/recording.ts';
 /** Messages to ben, each with these entries and the number that wait at ben afterwards. */
 const arriving = (...messages: readonly (readonly [waiting: number, ...entries: Entry[]])[]) => {
   const events = messages.flatMap(([waiting, ...entries], turn): readonly Happening[] => [
-    { on: 'say', node: 'ann', to: 'ben', said: { type: 'announce', entries, ids: [] }, fate: 'arrives' }, // prettier-ignore
+    {
+      on: 'say',
+      node: 'ann',
+      to: 'ben',
+      said: { type: 'announce', entries, ids: [] },
+      fate: 'arrives',
+    },
     { on: 'hear', node: 'ben', of: 3 * turn },
     { on: 'state', node: 'ben', state: { clock: {}, count: 0, waiting } },
   ]);

@@ -138,7 +138,14 @@ describe('a member who leaves', () => {
     };
     // The first payment is lost on the way. The second arrives, but no request for the first reaches its author.
     const deaf: FaultAction = { do: 'part', forMs: 1_000, cuts: [{ from: [0, 1], to: [2] }] };
-    const plan = planWithSteps([0, muted(500)], [100, pay(2)], [400, deaf], [600, pay(2)], [700, LEAVE], [800, pay(0)]); // prettier-ignore
+    const plan = planWithSteps(
+      [0, muted(500)],
+      [100, pay(2)],
+      [400, deaf],
+      [600, pay(2)],
+      [700, LEAVE],
+      [800, pay(0)],
+    );
     const report = await run(plan, { layersOf: () => ({ ...referenceLayers, gossip }) });
     expect(gossips.filter((each) => each.waiting().records === 1)).toHaveLength(2);
     expect(report).toMatchObject({ verdict: 'held', records: 1, acknowledged: 3 });
@@ -165,7 +172,11 @@ describe('a member who leaves', () => {
 });
 
 describe('the law "kept"', () => {
-  const steps: readonly Step[] = [[0, pay(2)], [1_000, LEAVE], [6_000, JOIN]]; // prettier-ignore
+  const steps: readonly Step[] = [
+    [0, pay(2)],
+    [1_000, LEAVE],
+    [6_000, JOIN],
+  ];
 
   it('asks for a record of a member who left, if a remaining node has stored it', async () => {
     expect((await run(planWithSteps(...steps))).verdict).toBe('held');

@@ -29,7 +29,10 @@ export const removeKept = (folder: string, graded: readonly Pick<Grade, 'submiss
       .map((entry) => path.join(entry.parentPath, entry.name))
       .find((file) => !isKnown(hashOf(readFileSync(file))));
     if (changed !== undefined) {
-      throw new Fault('usage', `${changed} is not as it was graded, and would be replaced: move it away, or delete it`); // prettier-ignore
+      throw new Fault(
+        'usage',
+        `${changed} is not as it was graded, and would be replaced: move it away, or delete it`,
+      );
     }
     rmSync(copy, { recursive: true });
   }

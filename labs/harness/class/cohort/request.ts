@@ -124,7 +124,9 @@ export const readRequest = async (
   const platform = platformIn(rest.slice(2));
   const [from, to] = rest.map((word) => typedPath(word));
   if (from === undefined || to === undefined) {
-    throw usage('name the zip file or folder of the submissions, and a new folder: npm run grade cohort SUBMISSIONS OUT'); // prettier-ignore
+    throw usage(
+      'name the zip file or folder of the submissions, and a new folder: npm run grade cohort SUBMISSIONS OUT',
+    );
   }
   const submissions = submissionsAt(path.resolve(here, from), from);
   const out = outAt(path.resolve(here, to), to, submissions);

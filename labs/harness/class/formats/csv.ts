@@ -4,7 +4,17 @@ import type { Grade } from '../document.ts';
 import { plain } from './plain.ts';
 import { isPass, messageOf, nameOf, verdictsOf } from './told.ts';
 
-export const HEADINGS = ['student', 'lab', 'check', 'verdict', 'points', 'points_max', 'reason', 'file', 'line']; // prettier-ignore
+export const HEADINGS = [
+  'student',
+  'lab',
+  'check',
+  'verdict',
+  'points',
+  'points_max',
+  'reason',
+  'file',
+  'line',
+];
 
 const amount = (value: number): Cell => ({ amount: String(value) });
 

@@ -11,7 +11,8 @@ import { plain } from './plain.ts';
 import { adviceFor, checksOf, isPass, isUntried, messageOf, nameOf, verdictsOf } from './told.ts';
 
 /** The reporter accepts no hyphen and no dot: `lab0704`. */
-const runnerOf = ({ id }: ExplainedCheck): string => `lab${id.replace(/\d+$/, (number) => number.padStart(2, '0')).replace('.', '')}`; // prettier-ignore
+const runnerOf = ({ id }: ExplainedCheck): string =>
+  `lab${id.replace(/\d+$/, (number) => number.padStart(2, '0')).replace('.', '')}`;
 
 /** The reporter prints `test_code`, and a message only of errors. */
 const reportOf = (check: ExplainedCheck, lab: string): object => {

@@ -18,8 +18,26 @@ import type { SameText } from './same-text.ts';
 type Row = readonly Cell[];
 
 const MARKS = ['student', 'also', 'points', 'points max', 'handed in', 'minutes late'];
-const CHECKS = ['student', 'lab', 'check', 'verdict', 'points', 'points max', 'diagnosis', 'message', 'place']; // prettier-ignore
-const MISCONCEPTIONS = ['check', 'diagnosis', 'students', 'names', 'what they may believe', 'example', 'mutants']; // prettier-ignore
+const CHECKS = [
+  'student',
+  'lab',
+  'check',
+  'verdict',
+  'points',
+  'points max',
+  'diagnosis',
+  'message',
+  'place',
+];
+const MISCONCEPTIONS = [
+  'check',
+  'diagnosis',
+  'students',
+  'names',
+  'what they may believe',
+  'example',
+  'mutants',
+];
 const SAME_TEXT = ['lab', 'students', 'program of the kit', 'percent or more'];
 
 /** The last columns of marks.csv, as far as the class list has them: what a platform knows a student by. */

@@ -58,7 +58,6 @@ const beside = (mine: readonly string[], theirs: readonly string[]): DiffRow[] =
       two === theirs.length ||
       (one < mine.length && common[one + 1]![two]! >= common[one]![two + 1]!)
     ) {
-      // prettier-ignore
       rows.push({ sign: '-', text: mine[one]! });
       one += 1;
     } else {

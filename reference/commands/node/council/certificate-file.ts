@@ -59,7 +59,10 @@ export const verifyCertificates = (
     return refused('file_malformed', `${issue?.path.join('.') ?? ''}: ${issue?.message ?? ''}`);
   }
   if (file.data.network !== network.id) {
-    return refused('network_other', `the file is of network ${file.data.network.slice(0, 64)}, this is ${network.id}`); // prettier-ignore
+    return refused(
+      'network_other',
+      `the file is of network ${file.data.network.slice(0, 64)}, this is ${network.id}`,
+    );
   }
   const { genesis, id } = network;
   const content = layers.content();
@@ -78,13 +81,20 @@ export const verifyCertificates = (
     for (const claim of [proposal, ...votes]) {
       const opened = records.open(claim as Json);
       if (!opened.ok) {
-        return refused('record_refused', `certificate ${index + 1}: ${opened.status}: ${opened.reason}`); // prettier-ignore
+        return refused(
+          'record_refused',
+          `certificate ${index + 1}: ${opened.status}: ${opened.reason}`,
+        );
       }
       council.add(opened.value);
     }
     if (chain.certificates(index)[0]?.proposal.id !== (proposal as { readonly id?: unknown }).id) {
       const { stewards: inOffice, quorum: needed } = chain.office;
-      return refused('certificate_unproven', chain.obstacle ?? `certificate ${index + 1} does not follow the one before it, or lacks the votes of ${needed} of ${inOffice.length} stewards`); // prettier-ignore
+      return refused(
+        'certificate_unproven',
+        chain.obstacle ??
+          `certificate ${index + 1} does not follow the one before it, or lacks the votes of ${needed} of ${inOffice.length} stewards`,
+      );
     }
   }
   const { office } = chain;

@@ -99,7 +99,10 @@ const printProven = ({ certificates, stewards, quorum }: Proven): readonly strin
 const verifyFile = async (home: Home, args: ParsedArgs): Promise<number> => {
   const file = args.rest[0]!;
   const bytes = await readNamedText(file, FILE_BYTES_MAX).catch((error: unknown) => {
-    throw new Fault('usage', `${file}: ${messageOf(error)}. Expected a file that "council export" wrote`); // prettier-ignore
+    throw new Fault(
+      'usage',
+      `${file}: ${messageOf(error)}. Expected a file that "council export" wrote`,
+    );
   });
   const { readHomeNetwork } = await import('#reference/daemon/home/key-and-genesis.ts');
   const { referenceLayers } = await import('#reference/layers/layers.ts');

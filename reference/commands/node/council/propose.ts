@@ -220,7 +220,10 @@ const checkTerms = (kind: Kind, args: ParsedArgs): void => {
   const idle = wordsBesides(args, [...TERMS[kind], 'anyway', 'data', 'json']);
   const term = idle.find((word) => (kind === 'checkpoint' ? word === 'until' : word !== 'reason'));
   if (term !== undefined) {
-    throw new Fault('usage', `"propose ${kind}" has no "${term}", so nothing is signed. Its words are: ${TERMS[kind].join(', ')}`); // prettier-ignore
+    throw new Fault(
+      'usage',
+      `"propose ${kind}" has no "${term}", so nothing is signed. Its words are: ${TERMS[kind].join(', ')}`,
+    );
   }
   withoutIdle(args, idle, `with "propose ${kind}"`);
 };

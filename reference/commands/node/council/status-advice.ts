@@ -52,7 +52,10 @@ export const awaitedLines = (council: Shown): readonly string[] => {
   const { awaited } = ordering;
   if (!awaited || undecidable) return lines;
   const whom = someAmong(awaited.stewards, awaited.needed);
-  return [...lines, `number ${next} has enough votes, and waits for the ${awaited.needed > 1 ? 'nodes' : 'node'} of ${whom} to run and be linked`]; // prettier-ignore
+  return [
+    ...lines,
+    `number ${next} has enough votes, and waits for the ${awaited.needed > 1 ? 'nodes' : 'node'} of ${whom} to run and be linked`,
+  ];
 };
 
 const naming = (names: readonly string[], line: (whom: string) => string): readonly string[] =>
@@ -73,8 +76,14 @@ const hiddenLines = (
   const must = stewards.some((name) => silent.includes(name)) ? 'may have to' : 'must';
   const repeatable = ordering?.proposesDirectly && ordering.earlier.length > 0 ? hidden : suspended;
   return [
-    ...naming(stewards, (whom) => `${ids} ${is} hidden from earlier versions, so ${whom} ${must} upgrade to see ${it}`), // prettier-ignore
-    ...repeatable.map(({ id, gist }) => `to decide ${short(id)} without an upgrade, propose it again: ${gist}`), // prettier-ignore
+    ...naming(
+      stewards,
+      (whom) =>
+        `${ids} ${is} hidden from earlier versions, so ${whom} ${must} upgrade to see ${it}`,
+    ),
+    ...repeatable.map(
+      ({ id, gist }) => `to decide ${short(id)} without an upgrade, propose it again: ${gist}`,
+    ),
   ];
 };
 
@@ -94,12 +103,23 @@ export const versionLines = (council: Shown): readonly string[] => {
   return [
     ...hiddenLines(council, silent),
     ...(withdrawn.some(({ isRecent }) => isRecent)
-      ? naming(withoutWithdrawals, (whom) => `earlier versions show a withdrawn proposal as open, so ${whom} may have to upgrade`) // prettier-ignore
+      ? naming(
+          withoutWithdrawals,
+          (whom) =>
+            `earlier versions show a withdrawn proposal as open, so ${whom} may have to upgrade`,
+        )
       : []),
     ...(mode === 'direct'
-      ? naming(unannounced, (whom) => `may run an earlier version: ${whom}. So each steward has only one vote for a number, and two proposals can split the votes. That ends when ${quorum} stewards have upgraded`) // prettier-ignore
+      ? naming(
+          unannounced,
+          (whom) =>
+            `may run an earlier version: ${whom}. So each steward has only one vote for a number, and two proposals can split the votes. That ends when ${quorum} stewards have upgraded`,
+        )
       : [
-          ...naming(earlier, (whom) => `on an earlier version, with only one vote for a number: ${whom}`), // prettier-ignore
+          ...naming(
+            earlier,
+            (whom) => `on an earlier version, with only one vote for a number: ${whom}`,
+          ),
           ...naming(silent, (whom) => `not heard from: ${whom}`),
         ]),
   ];
@@ -121,7 +141,9 @@ const waysOut = ({ next, stewards, undecidable, ordering }: Shown): readonly str
   }
   // A steward who demanded more agreements than there are is still bound by the first vote.
   if (isReopened) {
-    return [`earlier votes still block number ${next}. Every steward types: ${REOPEN} quorum ${reopenedBy.length}`]; // prettier-ignore
+    return [
+      `earlier votes still block number ${next}. Every steward types: ${REOPEN} quorum ${reopenedBy.length}`,
+    ];
   }
   if (reopenedBy.length > 0) {
     const others = stewards.filter((name) => !reopenedBy.includes(name));
@@ -136,7 +158,11 @@ const wastedVotes = ({ next, withdrawn = [], ordering }: Shown): readonly string
   withdrawn.flatMap(({ id }) => {
     const tied = ordering?.awaited ? [] : (ordering?.tied ?? []);
     const voters = tied.filter(({ proposal }) => proposal === id).map(({ steward }) => steward);
-    return naming(voters, (whom) => `${whom} voted for the withdrawn ${short(id)}, and can vote for nothing else in number ${next}. If the others are too few, they can accept it after all: npm run node council vote ${short(id)} anyway`); // prettier-ignore
+    return naming(
+      voters,
+      (whom) =>
+        `${whom} voted for the withdrawn ${short(id)}, and can vote for nothing else in number ${next}. If the others are too few, they can accept it after all: npm run node council vote ${short(id)} anyway`,
+    );
   });
 
 /** Split votes, and the way out. */
@@ -145,7 +171,10 @@ export const splitLines = (council: Shown): readonly string[] => {
   const { isReopened, reopenedBy = [] } = ordering ?? {};
   return [
     ...(undecidable ? [`number ${next} is undecidable: its votes are split`] : []),
-    ...naming(reopenedBy, (whom) => `agreed to reopen number ${next}: ${whom}${isReopened ? '. That is enough' : ''}`), // prettier-ignore
+    ...naming(
+      reopenedBy,
+      (whom) => `agreed to reopen number ${next}: ${whom}${isReopened ? '. That is enough' : ''}`,
+    ),
     ...(isSteward ? [...wastedVotes(council), ...waysOut(council)] : []),
   ];
 };

@@ -84,7 +84,10 @@ const agendaLines = (council: Shown): readonly string[] => {
     ...replacements.map(replacedLine),
     ...replacements
       .filter(({ name }) => isSteward && stewards.includes(name))
-      .map(({ name }) => `${name} is still a steward. To name the new key: npm run node council propose stewards WHO,... quorum N`), // prettier-ignore
+      .map(
+        ({ name }) =>
+          `${name} is still a steward. To name the new key: npm run node council propose stewards WHO,... quorum N`,
+      ),
     ...promised.map((credit) => `next: ${credit}`),
     ...(isSteward && unnamed.length > 0
       ? [

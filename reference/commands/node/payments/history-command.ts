@@ -151,7 +151,10 @@ const run = async (home: Home, args: ParsedArgs): Promise<number> => {
   const { values, rest } = args;
   const isSheet = wantsSheet(args, STATEMENT_HEADINGS);
   if (values.has('all') && rest[0] !== undefined) {
-    throw new Fault('usage', `history: "all" is everybody, and "${rest[0]}" is one account: type one of them`); // prettier-ignore
+    throw new Fault(
+      'usage',
+      `history: "all" is everybody, and "${rest[0]}" is one account: type one of them`,
+    );
   }
   const asked = { account: rest[0], after: values.get('after') };
   const typed = values.get('currency');

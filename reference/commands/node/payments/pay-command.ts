@@ -83,7 +83,10 @@ export const pay = subcommand({
     if (values.has('from')) return (await import('./list/commands.ts')).payList(home, args);
     const [to, amount, currency] = rest;
     if (to === undefined || amount === undefined) {
-      throw new Fault('usage', `expected: npm run node pay ${USAGE}, or: npm run node pay from FILE`); // prettier-ignore
+      throw new Fault(
+        'usage',
+        `expected: npm run node pay ${USAGE}, or: npm run node pay from FILE`,
+      );
     }
     const ofList = ['dry', 'as-new', 'as-paid'].find((word) => values.has(word));
     if (ofList) throw new Fault('usage', `"${ofList}" goes with "from FILE"`);

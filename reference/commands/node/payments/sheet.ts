@@ -48,7 +48,9 @@ export const showSheet = (
   if (file === undefined) {
     process.stdout.write(process.stdout.isTTY ? text : MARK + text);
     if (isBehindNpm()) {
-      process.stderr.write('The output begins with lines of npm, which belong to no table: type "npm run -s node" instead, or add "file table.csv"\n'); // prettier-ignore
+      process.stderr.write(
+        'The output begins with lines of npm, which belong to no table: type "npm run -s node" instead, or add "file table.csv"\n',
+      );
     }
     return EXIT.ok;
   }

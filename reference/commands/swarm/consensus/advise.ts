@@ -73,11 +73,18 @@ const sectionOf = (estimates: readonly Candidate[], { faults }: Demand): Section
   const { committee, faultyMax } = estimates[0]!;
   const voters = committee === null ? 'no committee' : `a committee of ${committee}`;
   const figures = (label: string, field: 'latencyMs' | 'messages' | 'peakLoad' | 'peakChecks') =>
-    rowOf(label, estimates.map((each) => (isUsable(each) ? each[field] : NO_FIGURE)), cellText); // prettier-ignore
+    rowOf(
+      label,
+      estimates.map((each) => (isUsable(each) ? each[field] : NO_FIGURE)),
+      cellText,
+    );
   return {
     heading: `${voters}; ${grouped(faultyMax)} may ${VERBS[faults]}`,
     rows: [
-      rowOf('verdict', estimates.map(({ fit }) => ({ text: VERDICTS[fit] }))), // prettier-ignore
+      rowOf(
+        'verdict',
+        estimates.map(({ fit }) => ({ text: VERDICTS[fit] })),
+      ),
       figures('time in ms', 'latencyMs'),
       figures('messages', 'messages'),
       figures('peak load', 'peakLoad'),
@@ -108,8 +115,10 @@ const MERITS: Readonly<Record<Exclude<AlgorithmName, 'gossip'>, string>> = {
 
 const choiceOf = ({ algorithm, committee, isInTime, latencyMs }: Strategy): string => {
   const name = CATALOG[algorithm].title + (committee === null ? '' : ' in a committee');
-  if (!isInTime) return `No algorithm fits. The fastest consensus is ${name}, with ${ms(latencyMs)}.`; // prettier-ignore
-  if (algorithm === 'gossip') return `Choose ${name} only if its leader cannot fail: no consensus algorithm fits.`; // prettier-ignore
+  if (!isInTime)
+    return `No algorithm fits. The fastest consensus is ${name}, with ${ms(latencyMs)}.`;
+  if (algorithm === 'gossip')
+    return `Choose ${name} only if its leader cannot fail: no consensus algorithm fits.`;
   return `Choose ${name}: ${committee === null ? MERITS[algorithm] : 'no consensus among all agents fits'}.`;
 };
 
@@ -159,7 +168,10 @@ const voteStep = (algorithm: AlgorithmName, voters: number): Step => {
       : [`algorithm ${algorithm}`, `${delays} rounds and ${grouped(messages)} messages`];
   const command = `npm run swarm ${agents} ${words}`;
   if (voters > agentsMax) {
-    return { command, expected: `The largest run that can be simulated has ${grouped(agentsMax)} agents:` }; // prettier-ignore
+    return {
+      command,
+      expected: `The largest run that can be simulated has ${grouped(agentsMax)} agents:`,
+    };
   }
   // The formulas count a quorum of at least 3.
   return { command, expected: agents < 4 ? 'To run it:' : `Expect ${figures} for the vote:` };

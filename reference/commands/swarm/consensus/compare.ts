@@ -60,12 +60,14 @@ const legendOf = (typed: Setup, columns: readonly Column[]): string[] => [
   `The time-out is ${typed.timeoutRounds} rounds. A slow leader sends ${SLOW_ROUNDS} rounds late. A lying leader proposes two requests.`,
   'If agreement is broken, agents decided differently. If progress is broken, some never decided.',
   'In the last part, the leader is one of the liars, so gossip promises only agreement.',
-  ...(typed.loss > 0 ? ['Raft and gossip repeat a lost message. PBFT and HotStuff wait for the next view.'] : []), // prettier-ignore
+  ...(typed.loss > 0
+    ? ['Raft and gossip repeat a lost message. PBFT and HotStuff wait for the next view.']
+    : []),
   ...(typed.liars > 0 || typed.calmRound > 0
     ? ['The last three parts ran without your faults.']
     : []),
   ...(columns.some(({ trials }) => trials.liarsBeyond.run.violation?.law !== 'agreement')
-    ? ['At this size, one liar too many did not break every algorithm. Try 4, 7 or 10 agents.'] // prettier-ignore
+    ? ['At this size, one liar too many did not break every algorithm. Try 4, 7 or 10 agents.']
     : []),
 ];
 

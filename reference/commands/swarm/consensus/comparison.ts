@@ -115,7 +115,10 @@ const decisionRows = (
   runs: readonly (ConsensusRun | undefined)[],
   labels: readonly CostLabel[] = ['rounds to last', 'messages'],
 ): ComparisonRow[] => [
-  rowOf('broken law', runs.map((run) => (run ? lawOf(run) : NO_FIGURE))), // prettier-ignore
+  rowOf(
+    'broken law',
+    runs.map((run) => (run ? lawOf(run) : NO_FIGURE)),
+  ),
   ...labels.map((label) => {
     const [figureOf, format] = COSTS[label];
     const figures = runs.map((run) => (run && !run.violation ? figureOf(run) : NO_FIGURE));
@@ -128,7 +131,10 @@ export const sectionsOf = (columns: readonly Column[]): readonly Section[] => {
     columns.map(({ trials }) => trials[trial].run);
 
   const boundRows = (at: ComparisonTrial, beyond: ComparisonTrial): ComparisonRow[] => [
-    rowOf('the limit', columns.map(({ trials }) => trials[at].setup.liars)), // prettier-ignore
+    rowOf(
+      'the limit',
+      columns.map(({ trials }) => trials[at].setup.liars),
+    ),
     rowOf('at the limit', runsOf(at).map(lawOf)),
     rowOf('with one more', runsOf(beyond).map(lawOf)),
   ];

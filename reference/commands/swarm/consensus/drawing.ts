@@ -58,7 +58,10 @@ export const tableLines = (
     return label === '' ? [line] : [chalk.dim(label), line];
   };
   return [
-    ...linesOf('', titles.map((text) => ({ text }))).map((line) => chalk.bold(line)), // prettier-ignore
+    ...linesOf(
+      '',
+      titles.map((text) => ({ text })),
+    ).map((line) => chalk.bold(line)),
     ...sections.flatMap(({ heading, rows }) => [
       chalk.bold(heading),
       ...rows.flatMap(({ label, cells }) => linesOf(`  ${label}`, cells)),
@@ -82,7 +85,9 @@ export const tableSvg = (
   const shapes: string[] = [];
   let y = 0;
   const text = (x: number, content: string, kind?: string): void => {
-    shapes.push(`<text x="${x}" y="${y}"${kind ? ` class="${kind}"` : ''}>${escapeXml(content)}</text>`); // prettier-ignore
+    shapes.push(
+      `<text x="${x}" y="${y}"${kind ? ` class="${kind}"` : ''}>${escapeXml(content)}</text>`,
+    );
   };
   const xOf = (column: number): number => MARGIN + LABEL + column * COLUMN;
 
@@ -103,7 +108,9 @@ export const tableSvg = (
         text(xOf(column), content, isBroken ? 'broken' : undefined);
         if (!share) continue;
         const length = Math.max(1, share * BAR).toFixed(1);
-        shapes.push(`<rect class="dot" x="${xOf(column)}" y="${y + 4}" width="${length}" height="5"/>`); // prettier-ignore
+        shapes.push(
+          `<rect class="dot" x="${xOf(column)}" y="${y + 4}" width="${length}" height="5"/>`,
+        );
       }
     }
   }

@@ -73,7 +73,9 @@ export const agentsIn = (args: ParsedArgs, max: number, what: string): number =>
   const [text = String(AGENTS_DEFAULT)] = args.rest;
   const agents = /^[\d_]{1,15}$/.test(text) ? Number(text.replaceAll('_', '')) : 0;
   if (agents < 2) {
-    throw refuse(`expected the number of agents, from 2 to ${max}, got ${text}; "help" lists the words`); // prettier-ignore
+    throw refuse(
+      `expected the number of agents, from 2 to ${max}, got ${text}; "help" lists the words`,
+    );
   }
   if (agents <= max) return agents;
   const hint = what === 'advise' ? '' : `; for an estimate, type "npm run swarm ${agents} advise"`;

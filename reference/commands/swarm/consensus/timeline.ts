@@ -38,7 +38,9 @@ const notesOf = (happenings: readonly ConsensusHappening[], view: string): strin
   for (const happening of happenings) {
     if (happening.kind === 'calm') ofNetwork.push('the network is calm');
     else if (happening.kind === 'partition') {
-      ofNetwork.push(`a partition separates ${agentsText(happening.apart)} until round ${happening.until}`); // prettier-ignore
+      ofNetwork.push(
+        `a partition separates ${agentsText(happening.apart)} until round ${happening.until}`,
+      );
     } else {
       const action = actionOf(happening, view);
       agentsByAction.set(action, [...(agentsByAction.get(action) ?? []), happening.agent]);

@@ -156,7 +156,10 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
       .concat(inherited);
     const byHand = distinct(approversOf(votes, 'by_person'));
     const approvers = distinct([...byHand, ...approversOf(votes, 'by_node'), ...voters]);
-    const lastNumber = [...equal, ...votes].reduce((last, { body }) => Math.max(last, body.number), 0); // prettier-ignore
+    const lastNumber = [...equal, ...votes].reduce(
+      (last, { body }) => Math.max(last, body.number),
+      0,
+    );
     const hasCopies = approvers.length >= chain.office.quorum && equal.some(isOriginal);
     return (hasCopies ? equal.filter(isOriginal) : equal).map((record) => {
       const hasApproval = approvalsOf(record).length > 0;

@@ -56,7 +56,10 @@ const createReadLine = (node: Node, columns: readonly string[]) => {
     const asked = parsed.data;
     const swallowed = asked.inner?.find((payee) => findMember(payee) !== undefined);
     if (swallowed !== undefined) {
-      return refused('list_wrong', `a quotation mark is not closed, so one cell holds a payment to ${asTyped(swallowed)}. If that is only text, write it in one line`); // prettier-ignore
+      return refused(
+        'list_wrong',
+        `a quotation mark is not closed, so one cell holds a payment to ${asTyped(swallowed)}. If that is only text, write it in one line`,
+      );
     }
     const found = currencyOf(node, asked.currency);
     if (!found.ok) return found;

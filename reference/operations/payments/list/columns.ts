@@ -13,9 +13,15 @@ import { datesIn } from './dates.ts';
 const headingWith = (words: string): RegExp =>
   new RegExp(`(?<!\\p{L})(?:${words.replaceAll(' ', '|')})s?(?!\\p{L})`, 'u');
 
-const REMARK = headingWith('remark note comment description message approved checked entered bemerkung notiz remarque'); // prettier-ignore
-const PAYER = headingWith('from payer payor sender debtor buyer paid.?by von zahler absender payeur pagador'); // prettier-ignore
-const UNIT = headingWith('unit currency currencies ccy uom einheit währung unité devise unidad moneda valuta'); // prettier-ignore
+const REMARK = headingWith(
+  'remark note comment description message approved checked entered bemerkung notiz remarque',
+);
+const PAYER = headingWith(
+  'from payer payor sender debtor buyer paid.?by von zahler absender payeur pagador',
+);
+const UNIT = headingWith(
+  'unit currency currencies ccy uom einheit währung unité devise unidad moneda valuta',
+);
 /** A member may be called May. */
 const DATE = headingWith('date day week month');
 /** Beside such a column, `from` is the start of a period. */
@@ -65,7 +71,9 @@ export const createObjections = (
     const isPayer = payer && !remark && !(hasEnd && START.test(column));
     const isUnit = unit && !remark;
     const isHarmless = !payer && !unit && (remark || DATE.test(column));
-    const headed = (remark ? [] : column.split(/[\s()[\]]+/)).flatMap((word) => currencyNamed(currencies, word)?.name ?? []); // prettier-ignore
+    const headed = (remark ? [] : column.split(/[\s()[\]]+/)).flatMap(
+      (word) => currencyNamed(currencies, word)?.name ?? [],
+    );
 
     const isOtherPayer = (cell: string, { payee }: Planned): boolean => {
       const member = isHarmless ? undefined : findMember(cell);

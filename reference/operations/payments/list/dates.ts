@@ -23,7 +23,9 @@ const readNames = (): ReadonlyMap<string, number> => {
       const { format } = new Intl.DateTimeFormat(language, { ...options, timeZone: 'UTC' });
       return dates.flatMap((date, index) => {
         const name = format(date).toLowerCase().replace('.', '');
-        return [name, name.slice(0, 3)].map((each) => [each, options.month ? index + 1 : 0] as const); // prettier-ignore
+        return [name, name.slice(0, 3)].map(
+          (each) => [each, options.month ? index + 1 : 0] as const,
+        );
       });
     });
   const months = Array.from({ length: 12 }, (_, month) => Date.UTC(2000, month));
@@ -77,7 +79,8 @@ export const daysIn = (text: string): readonly Day[] => {
 };
 
 /** `14:30`, `2:30:15.5 pm`, `2 pm`, and the same behind a date. */
-const TIME = /(?:^|[ t])(\d{1,4})(?=:| ?[ap]\.?m)(?::(\d\d?)?)?(?::(\d\d?))?(?:[.,]\d+)? ?(?:([ap])\.?m\.?|z)?$/; // prettier-ignore
+const TIME =
+  /(?:^|[ t])(\d{1,4})(?=:| ?[ap]\.?m)(?::(\d\d?)?)?(?::(\d\d?))?(?:[.,]\d+)? ?(?:([ap])\.?m\.?|z)?$/;
 
 const momentOf = ({ y, m = 1, d = 1 }: Day, seconds: number): Moment =>
   y === undefined

@@ -32,7 +32,10 @@ const folded = (memo: string): string =>
     .trim();
 
 /** With a decimal point, and with a decimal comma. The groups are the whole part, the fraction and the exponent. */
-const NUMBER_FORMS = [/^(\d*(?:,\d{3})*)(?:\.(\d*))?(e[+-]?\d+)?$/, /^(\d*(?:\.\d{3})*)(?:,(\d*))?(e[+-]?\d+)?$/]; // prettier-ignore
+const NUMBER_FORMS = [
+  /^(\d*(?:,\d{3})*)(?:\.(\d*))?(e[+-]?\d+)?$/,
+  /^(\d*(?:\.\d{3})*)(?:,(\d*))?(e[+-]?\d+)?$/,
+];
 /** `-7`, `7-` and `(7)`. */
 const NEGATIVE = /^-(.*)$|^(.*)-$|^\((.*)\)$/;
 
@@ -54,7 +57,10 @@ const valueKey = (value: number | string): string =>
 const ofNumber = (text: string, digits: string): Spellings => {
   const value = Number(digits);
   if (/^\d+$/.test(digits) && digits.length > DIGITS_MAX) {
-    const [cut, rounded] = [digits.slice(0, DIGITS_MAX).padEnd(digits.length, '0'), value.toPrecision(DIGITS_MAX)]; // prettier-ignore
+    const [cut, rounded] = [
+      digits.slice(0, DIGITS_MAX).padEnd(digits.length, '0'),
+      value.toPrecision(DIGITS_MAX),
+    ];
     return { whole: [`number ${digits}`], lossy: [`number ${cut}`, valueKey(Number(rounded))] };
   }
   const scale = text.endsWith('%') ? 100 : 1;

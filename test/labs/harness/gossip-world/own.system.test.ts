@@ -77,10 +77,26 @@ describe('the file', () => {
 
 describe('steps as numbers', () => {
   const steps = [
-    'hold', 'release', 'wait 0.5', 'wait 3600', 'write dora', 'stop ann', 'start cleo', 'cut ann ben',
-    'mend ben ann', 'part cleo dora', 'meet dora ann', 'lose ann ben', 'lose ann ben 2', 'twice ben ann 9',
-    'late cleo ann', 'pass dora cleo 12', 'fork ann ben', 'pay ann ben 1', 'pay dora cleo 999999',
-  ] as const; // prettier-ignore
+    'hold',
+    'release',
+    'wait 0.5',
+    'wait 3600',
+    'write dora',
+    'stop ann',
+    'start cleo',
+    'cut ann ben',
+    'mend ben ann',
+    'part cleo dora',
+    'meet dora ann',
+    'lose ann ben',
+    'lose ann ben 2',
+    'twice ben ann 9',
+    'late cleo ann',
+    'pass dora cleo 12',
+    'fork ann ben',
+    'pay ann ben 1',
+    'pay dora cleo 999999',
+  ] as const;
 
   it.each(steps)('%s comes back', (step) => {
     expect(readStep(step, NAMES)).toBeDefined();

@@ -132,7 +132,9 @@ describe('npm run node ledger', () => {
     expect(proof).toMatchObject({ author: 'bob', previous: tooMuch.id });
     const ids = proof!.records.map(({ id }) => id);
     expect(ids.toSorted()).toEqual(twins.map(({ id }) => id).sort());
-    expect((await say('ledger', 'conflicts')).out).toMatch(/^bob .*; undecided\n {2}for now, .*\n(?: {2}if \w+ is chosen, .*\n {2}\w+ has the memo: (?:one|other)\n){2}.* propose checkpoint deciding ID data \S+\n/); // prettier-ignore
+    expect((await say('ledger', 'conflicts')).out).toMatch(
+      /^bob .*; undecided\n {2}for now, .*\n(?: {2}if \w+ is chosen, .*\n {2}\w+ has the memo: (?:one|other)\n){2}.* propose checkpoint deciding ID data \S+\n/,
+    );
     const [one, other] = proof!.records;
     const cases: readonly (readonly [readonly unknown[], string])[] = [
       [proof!.records, 'proof'],

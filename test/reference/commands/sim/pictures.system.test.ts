@@ -53,7 +53,7 @@ it.each([
 ])('refuses %s', async (words, reason) => {
   const ran = await typed(words);
   if (words.includes('json'))
-    expect(ran).toMatchObject({ code: 64, out: expect.stringMatching(reason) }); // prettier-ignore
+    expect(ran).toMatchObject({ code: 64, out: expect.stringMatching(reason) });
   else expect(ran).toEqual(refusal(64, 'usage', reason));
 });
 

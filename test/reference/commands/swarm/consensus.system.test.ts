@@ -166,7 +166,11 @@ describe('advise', () => {
         const ran = await jsonOf(`${command} seed 1`);
         expect(ran.ok).toBe(true);
         if (about) expect(Math.abs(ran.rounds.length - Number(rounds))).toBeLessThanOrEqual(1);
-        else expect([ran.rounds, ran.messages]).toEqual([Number(rounds), Number(messages!.replaceAll(' ', ''))]); // prettier-ignore
+        else
+          expect([ran.rounds, ran.messages]).toEqual([
+            Number(rounds),
+            Number(messages!.replaceAll(' ', '')),
+          ]);
       }
     },
   );

@@ -159,17 +159,36 @@ describe('members of a file', () => {
 
 describe('real names and several currencies', () => {
   const home = join(temporary(), 'home');
-  const words = ['network', 'Coop', 'name', 'Jörg', 'members', `Zoe\u0308=${didOf(1)},李=${didOf(2)}`, 'currency', 'hours,€', 'decimals', '2,0', 'baseline', '10.5,20', 'data', home]; // prettier-ignore
+  const words = [
+    'network',
+    'Coop',
+    'name',
+    'Jörg',
+    'members',
+    `Zoe\u0308=${didOf(1)},李=${didOf(2)}`,
+    'currency',
+    'hours,€',
+    'decimals',
+    '2,0',
+    'baseline',
+    '10.5,20',
+    'data',
+    home,
+  ];
 
   it('are in the network from the first day, and network.json is read by released versions', async () => {
-    const { did, network } = resultOf<{ did: Did; network: string }>(await inProcess('init', ...words, 'json')); // prettier-ignore
+    const { did, network } = resultOf<{ did: Did; network: string }>(
+      await inProcess('init', ...words, 'json'),
+    );
     const genesis = JSON.parse(readFileSync(join(home, 'network.json'), 'utf8')) as Genesis;
     expect(genesis.names).toEqual({ Jorg: did, Zoe: didOf(1) });
     expect(genesis.currencies).toEqual([
       { name: 'hours', decimals: 2 },
       { name: 'eur', decimals: 0 },
     ]);
-    const limits = genesis.grants.map(({ currency, baseline, cap }) => `${currency} ${baseline} ${cap}`); // prettier-ignore
+    const limits = genesis.grants.map(
+      ({ currency, baseline, cap }) => `${currency} ${baseline} ${cap}`,
+    );
     expect(new Set(limits)).toEqual(new Set(['hours 1050 100000', 'eur 20 1000']));
 
     for (const who of ['ZOË', 'Zoe', '李']) {
@@ -192,10 +211,21 @@ describe('real names and several currencies', () => {
   it('say how a member gets a name that network.json cannot have, if several stewards vote on it', async () => {
     const data = join(temporary(), 'several');
     const members = ['members', `Zoë=${didOf(1)},李=${didOf(2)}`, 'stewards', 'Jörg,Zoë'];
-    const { out } = await inProcess('init', 'network', 'c', 'name', 'Jörg', ...members, 'data', data); // prettier-ignore
+    const { out } = await inProcess(
+      'init',
+      'network',
+      'c',
+      'name',
+      'Jörg',
+      ...members,
+      'data',
+      data,
+    );
     expect(out).toMatch(/how to write Jörg, Zoë$/m);
     expect(out).toMatch(/no name for 李\.[^]*propose member did:key:\w+ name "李" data/);
-    expect((await inProcess('council', 'status', 'data', data)).out).toContain(`1 member has no name. To give one: npm run node council propose member ${didOf(2)} name NAME`); // prettier-ignore
+    expect((await inProcess('council', 'status', 'data', data)).out).toContain(
+      `1 member has no name. To give one: npm run node council propose member ${didOf(2)} name NAME`,
+    );
   });
 
   it('tell a newcomer how to become a member', async () => {

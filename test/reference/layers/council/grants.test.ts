@@ -11,7 +11,16 @@ import type { SignedRecord } from '#contracts/records.ts';
 import { create as createReference } from '#reference/layers/ledger/ledger.ts';
 import { create as createPlain } from '#reference/layers/ledger/plain/ledger.ts';
 import { councilOver, councilRecord } from '#test/support/council-records.ts';
-import { alice, build, dora, emil, genesis, movesOf, observe, type Move } from '#test/support/histories.ts'; // prettier-ignore
+import {
+  alice,
+  build,
+  dora,
+  emil,
+  genesis,
+  movesOf,
+  observe,
+  type Move,
+} from '#test/support/histories.ts';
 
 const LENGTH = 20;
 const stewards = ['anna', 'ben', 'cleo', 'dan'].map((name) => `did:key:z6Mk-${name}` as Did);
@@ -95,30 +104,36 @@ describe('entries and the records of the council', () => {
   test('in any order, some twice, with a steward who lies, are one state', () => {
     const seen = { settled: 0, bought: 0, vain: 0 };
     fc.assert(
-      fc.property(movesOf(LENGTH), numbers(20), numbers(60), numbers(60), (moves, names, left, right) => { // prettier-ignore
-        const records = naming(moves, names);
-        const known = [...byHonest, ...byLiar, ...records];
-        // A third certificate settles what an honest steward would name who holds all of it.
-        const checkpoint = hear(known).council.checkpoint([]);
-        const three = checkpoint.ok ? propose(cleo, two, checkpoint.value) : undefined;
-        const items = [...known, ...(three ? [three, ...votes(three, anna, ben, cleo)] : [])];
-        const again = [...items, ...items.slice(0, 9)];
-        const expected = likeness(hear(items), records);
-        expect(likeness(hear(shuffled(again, left)), records)).toEqual(expected);
-        expect(likeness(hear(shuffled(again, right), createPlain), records)).toEqual(expected);
-        expect(expected.chain.slice(0, 2)).toEqual([one.id, two.id]);
-        expect(expected.accepted).toBe(three ? 3 : 2);
-        for (const record of records) {
-          const status = expected.records[record.id]?.split(' ')[0];
-          const { certificate } = record;
-          if ([rival.id, invented].includes(certificate!)) {
-            expect(['accepted', 'over_limit']).not.toContain(status);
-            seen.vain += 1;
+      fc.property(
+        movesOf(LENGTH),
+        numbers(20),
+        numbers(60),
+        numbers(60),
+        (moves, names, left, right) => {
+          const records = naming(moves, names);
+          const known = [...byHonest, ...byLiar, ...records];
+          // A third certificate settles what an honest steward would name who holds all of it.
+          const checkpoint = hear(known).council.checkpoint([]);
+          const three = checkpoint.ok ? propose(cleo, two, checkpoint.value) : undefined;
+          const items = [...known, ...(three ? [three, ...votes(three, anna, ben, cleo)] : [])];
+          const again = [...items, ...items.slice(0, 9)];
+          const expected = likeness(hear(items), records);
+          expect(likeness(hear(shuffled(again, left)), records)).toEqual(expected);
+          expect(likeness(hear(shuffled(again, right), createPlain), records)).toEqual(expected);
+          expect(expected.chain.slice(0, 2)).toEqual([one.id, two.id]);
+          expect(expected.accepted).toBe(three ? 3 : 2);
+          for (const record of records) {
+            const status = expected.records[record.id]?.split(' ')[0];
+            const { certificate } = record;
+            if ([rival.id, invented].includes(certificate!)) {
+              expect(['accepted', 'over_limit']).not.toContain(status);
+              seen.vain += 1;
+            }
+            if (certificate && status === 'accepted') seen.bought += 1;
           }
-          if (certificate && status === 'accepted') seen.bought += 1;
-        }
-        seen.settled += expected.settled.filter(Boolean).length;
-      }), // prettier-ignore
+          seen.settled += expected.settled.filter(Boolean).length;
+        },
+      ),
       { numRuns: 200 },
     );
     expect(Math.min(seen.settled, seen.bought, seen.vain)).toBeGreaterThan(0);

@@ -15,7 +15,9 @@ import { genesis } from '#test/support/histories.ts';
 const didOf = (name: string): Did => `did:key:z6Mk-${name}` as Did;
 const stewards = ['anna', 'ben', 'cleo', 'dan'].map(didOf);
 const [anna, ben, cleo] = stewards as [Did, Did, Did];
-const [jorg, alice, eve, tom, stranger] = ['jorg', 'alice', 'eve', 'tom', 'stranger'].map(didOf) as [Did, Did, Did, Did, Did]; // prettier-ignore
+const [jorg, alice, eve, tom, stranger] = ['jorg', 'alice', 'eve', 'tom', 'stranger'].map(
+  didOf,
+) as [Did, Did, Did, Did, Did];
 const cooperative = { ...genesis, stewards, quorum: 3, names: { Jorg: jorg, Alice: alice } };
 
 /** Anna's node, and every record that it heard. */
@@ -83,7 +85,12 @@ describe('names', () => {
 
   test('that were certified all the same count for nothing, and the others in the notice do', () => {
     const node = createNode();
-    const notice = node.succession.notice({ names: [{ account: tom, name: 'Tom' }, { account: eve, name: 'Eve' }] }); // prettier-ignore
+    const notice = node.succession.notice({
+      names: [
+        { account: tom, name: 'Tom' },
+        { account: eve, name: 'Eve' },
+      ],
+    });
     if (!notice.ok || notice.value.kind !== 'ruling') throw new Error('no notice');
     node.call(stranger, 'Éve');
     expect(node.succession.noticeIn(notice.value)?.fault).toMatch(/with Éve, who is somebody else/);
@@ -91,7 +98,13 @@ describe('names', () => {
     expect(namesOf(node, eve)).toEqual([]);
     expect(namesOf(node, tom)).toEqual(['Tom']);
     // A look that does not fit its name gives nobody the name of another.
-    node.decide({ ...notice.value, reason: notice.value.reason.replace('"look":"eve","name":"Eve"', '"look":"zed","name":"Alice"') }); // prettier-ignore
+    node.decide({
+      ...notice.value,
+      reason: notice.value.reason.replace(
+        '"look":"eve","name":"Eve"',
+        '"look":"zed","name":"Alice"',
+      ),
+    });
     expect(namesOf(node, eve)).toEqual([]);
     expect(node.succession.genesis().names['Alice']).toBe(alice);
   });
@@ -109,7 +122,13 @@ describe('names', () => {
   test('are one table, with certificates and votes in any order', () => {
     const node = createNode();
     const credit = { currency: 'hours', baseline: 100, cap: 1_000 };
-    node.say({ names: [{ account: eve, name: 'Eve' }, { account: tom, name: 'Tom' }], credit }); // prettier-ignore
+    node.say({
+      names: [
+        { account: eve, name: 'Eve' },
+        { account: tom, name: 'Tom' },
+      ],
+      credit,
+    });
     expect(node.goOn()).toEqual([`${eve} 100 hours`, `${tom} 100 hours`]);
     node.call(jorg, 'Jörg');
     node.say({ replaces: tom, account: stranger });
@@ -153,14 +172,15 @@ describe('a certified notice', () => {
     const notice = node.succession.notice({ names: [{ account: jorg, name: 'Jörg' }] });
     if (!notice.ok) throw new Error(notice.reason);
     const altered = { ...notice.value, reason: notice.value.reason.replace('"jorg"', '"maria"') };
-    expect(node.succession.noticeIn(altered)?.fault).toBe('"Jörg" has the look "jorg", and the notice says "maria"'); // prettier-ignore
+    expect(node.succession.noticeIn(altered)?.fault).toBe(
+      '"Jörg" has the look "jorg", and the notice says "maria"',
+    );
     const { chain } = node.council;
     const place = { epoch: 0, ...chain.next };
     for (const [decision, isVotedFor] of [
       [altered, false],
       [notice.value, true],
     ] as const) {
-      // prettier-ignore
       const record = councilRecord('icn/proposal/1', ben, { ...place, decision });
       node.hear(record);
       expect(node.succession.isExpected(chain.proposal(record.id)!)).toBe(isVotedFor);
@@ -173,7 +193,11 @@ test('a node votes by itself for another spelling only if `init` writes the same
   const isRespelling = (account: Did, name: string): boolean =>
     succession.isRespelling({ names: [{ account, name, look: '' }] });
   expect(['Jörg', 'Jorg'].map((name) => isRespelling(jorg, name))).toEqual([true, true]);
-  expect(['J0rg', 'J o r g', 'Јоrg'].map((name) => isRespelling(jorg, name))).toEqual([false, false, false]); // prettier-ignore
+  expect(['J0rg', 'J o r g', 'Јоrg'].map((name) => isRespelling(jorg, name))).toEqual([
+    false,
+    false,
+    false,
+  ]);
   expect(isRespelling(alice, 'АӀісе')).toBe(false);
 });
 
@@ -182,7 +206,14 @@ describe('credit that a notice promises', () => {
     const node = createNode();
     const credit = { currency: 'hours', baseline: 50, cap: 60 };
     const [member] = genesis.grants;
-    node.say({ names: [{ account: tom, name: 'Tom' }, { account: member!.account, name: 'Mia' }, { account: eve, name: 'Eve' }], credit }); // prettier-ignore
+    node.say({
+      names: [
+        { account: tom, name: 'Tom' },
+        { account: member!.account, name: 'Mia' },
+        { account: eve, name: 'Eve' },
+      ],
+      credit,
+    });
     expect(node.succession.promised()).toHaveLength(1);
     expect(node.goOn()).toEqual([`${eve} 50 hours`, `${tom} 50 hours`]);
     expect(node.succession.promised()).toEqual([]);
@@ -220,7 +251,11 @@ describe('credit that a notice promises', () => {
     );
     const members = [...new Set(genesis.grants.map(({ account }) => account))].toSorted();
     expect(node.goOn()).toEqual(members.map((did) => `${did} 5 eur`));
-    expect(node.succession.genesis().currencies.at(-1)).toEqual({ name: 'eur', decimals: 2, shown: '€' }); // prettier-ignore
+    expect(node.succession.genesis().currencies.at(-1)).toEqual({
+      name: 'eur',
+      decimals: 2,
+      shown: '€',
+    });
     for (const currency of [
       { name: 'eur', decimals: 3 },
       { name: 'EUR', decimals: 2 },

@@ -18,12 +18,26 @@ import {
 import { create as createReference } from '#reference/layers/ledger/ledger.ts';
 import { create as createPlain } from '#reference/layers/ledger/plain/ledger.ts';
 import { councilOver, councilRecord } from '#test/support/council-records.ts';
-import { alice, bob, build, DIDS, emil, genesis, HOURS, movesOf, pay } from '#test/support/histories.ts'; // prettier-ignore
+import {
+  alice,
+  bob,
+  build,
+  DIDS,
+  emil,
+  genesis,
+  HOURS,
+  movesOf,
+  pay,
+} from '#test/support/histories.ts';
 
 const content = createContent();
 const isDid = (text: string): boolean => text.startsWith('did:key:');
 const kind = replacementKind(isDid);
-const [one, two, three] = ['one', 'two', 'three'].map((key) => `did:key:z6Mk-${key}` as Did) as [Did, Did, Did]; // prettier-ignore
+const [one, two, three] = ['one', 'two', 'three'].map((key) => `did:key:z6Mk-${key}` as Did) as [
+  Did,
+  Did,
+  Did,
+];
 
 const replaced = (replaces: Did, account: Did): Decision =>
   noticeOf(content, HOURS, replaces, { replaces, account });
@@ -85,9 +99,13 @@ const decided = (
   after: Proposal | undefined,
   decision: Decision,
 ): readonly [Proposal, ...SignedRecord[]] => {
-  // prettier-ignore
   const number = (after?.body.number ?? 0) + 1;
-  const proposal = councilRecord('icn/proposal/1', anna, { epoch: 0, number, certificate: after?.id ?? null, decision }); // prettier-ignore
+  const proposal = councilRecord('icn/proposal/1', anna, {
+    epoch: 0,
+    number,
+    certificate: after?.id ?? null,
+    decision,
+  });
   const vote = { epoch: 0, number, proposal: proposal.id };
   return [proposal, ...[anna, ben, cleo].map((voter) => councilRecord('icn/vote/1', voter, vote))];
 };
@@ -169,7 +187,6 @@ describe('a replaced key', () => {
           [left, createReference],
           [right, createPlain],
         ] as const) {
-          // prettier-ignore
           const other = createHearer(create);
           for (const item of shuffled([...items, ...items.slice(0, 9)], weights)) other.hear(item);
           expect(likeness(other)).toEqual(expected);

@@ -135,7 +135,14 @@ it('in any order of records and certificates all members hold the same in the en
         const previous = who > 0 || after === null ? own.at(-1) : own[after % (own.length + 1)];
         const seen = sees.flatMap((place) => others[place % Math.max(1, others.length)] ?? []);
         const named = names < 4 ? (certificates[names] ?? inventedId('never')) : undefined;
-        written.push(write(author, { after: previous, seeing: [...new Set(seen)], memo: `${index}`, certificate: named })); // prettier-ignore
+        written.push(
+          write(author, {
+            after: previous,
+            seeing: [...new Set(seen)],
+            memo: `${index}`,
+            certificate: named,
+          }),
+        );
       }
       const random = createRandom(`${seed}`);
       const village = createVillage({ names: ['ann', 'ben', 'cem'], seed: `${seed}` });
@@ -166,7 +173,9 @@ it('in any order of records and certificates all members hold the same in the en
       const [first, ...others] = village.members as [Member, ...Member[]];
       for (const other of others) expect(orderOf(other)).toEqual(orderOf(first));
       // What never becomes certified is held by nobody, nor is what rests on it.
-      const never = new Set<RecordId>(written.filter((record) => record.certificate === inventedId('never')).map(idOf)); // prettier-ignore
+      const never = new Set<RecordId>(
+        written.filter((record) => record.certificate === inventedId('never')).map(idOf),
+      );
       for (const { id, previous, parents } of written) {
         if ([previous, ...parents].some((link) => never.has(link as RecordId))) never.add(id);
       }

@@ -139,9 +139,21 @@ describe('a link out of the window', () => {
     };
     const runs = () => log.gaps().map(({ from, to }) => [from, to]);
     take(3, 6);
-    expect([runs(), log.gapsOpened]).toEqual([[[1, 2], [4, 5]], 2]); // prettier-ignore
+    expect([runs(), log.gapsOpened]).toEqual([
+      [
+        [1, 2],
+        [4, 5],
+      ],
+      2,
+    ]);
     take(1, 4);
-    expect([runs(), log.gapsOpened]).toEqual([[[2, 2], [5, 5]], 2]); // prettier-ignore
+    expect([runs(), log.gapsOpened]).toEqual([
+      [
+        [2, 2],
+        [5, 5],
+      ],
+      2,
+    ]);
     log.evict(1);
     expect(runs()).toEqual([[5, 5]]);
     take(5);

@@ -115,7 +115,15 @@ describe('a ledger with certificates', () => {
           for (const item of shuffled(items, weights)) {
             const [left, right] = [feed(reference!, item), feed(plain!, item)];
             expect(left.displaced).toEqual(right.displaced);
-            expect([...left.balances].map((each) => `${each.topic} ${each.account} ${each.balance}`).sort()).toEqual([...right.balances].map((each) => `${each.topic} ${each.account} ${each.balance}`).sort()); // prettier-ignore
+            expect(
+              [...left.balances]
+                .map((each) => `${each.topic} ${each.account} ${each.balance}`)
+                .sort(),
+            ).toEqual(
+              [...right.balances]
+                .map((each) => `${each.topic} ${each.account} ${each.balance}`)
+                .sort(),
+            );
           }
           expect(view(reference!, records)).toEqual(view(plain!, records));
           expect(view(reference!, records)).toEqual(view(inOrder!, records));
@@ -157,10 +165,20 @@ describe('a ledger with certificates', () => {
     'a fork freezes its author until stewards decide it: %s',
     (_, ledger) => {
       for (const record of forked) ledger.add(record);
-      expect(forked.map(({ id }) => ledger.standing(id))).toEqual(['stands', 'stands', 'fork', 'fork']); // prettier-ignore
+      expect(forked.map(({ id }) => ledger.standing(id))).toEqual([
+        'stands',
+        'stands',
+        'fork',
+        'fork',
+      ]);
       const change = ledger.certify(checkpoint(1, [large.id]));
       expect(change.displaced).toEqual([small.id, large.id, onLarge.id].sort());
-      expect(forked.map(({ id }) => ledger.standing(id))).toEqual(['stands', 'fork', 'stands', 'stands']); // prettier-ignore
+      expect(forked.map(({ id }) => ledger.standing(id))).toEqual([
+        'stands',
+        'fork',
+        'stands',
+        'stands',
+      ]);
       expect(forked.map(({ id }) => ledger.isSettled(id))).toEqual([true, false, true, false]);
       expect(ledger.balance(HOURS, alice)).toBe(-121n);
       // A child beside a settled record proves a fork, and changes nothing.

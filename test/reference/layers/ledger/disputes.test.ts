@@ -142,10 +142,18 @@ describe.each(ledgers)('a dispute (%s)', (_name, create) => {
   });
 
   it('can mean an entry beyond a decided fork, which stands in nobody’s past', () => {
-    const children = ['1', '2'].map((digit) => pay(alice, bob, 7, { after: entry, id: digit.repeat(64) })); // prettier-ignore
+    const children = ['1', '2'].map((digit) =>
+      pay(alice, bob, 7, { after: entry, id: digit.repeat(64) }),
+    );
     const later = pay(alice, bob, 30, { after: children[1] });
     const seen = [entry, ...children, later];
-    const checkpoint = { kind: 'checkpoint', heads: [children[1]!.id], count: 0, entriesRoot: '', balancesRoot: '' } as const; // prettier-ignore
+    const checkpoint = {
+      kind: 'checkpoint',
+      heads: [children[1]!.id],
+      count: 0,
+      entriesRoot: '',
+      balancesRoot: '',
+    } as const;
     const ledger = ledgerOf(...seen);
     ledger.certify({ id: 'c'.repeat(64) as RecordId, number: 1, decision: checkpoint });
     expect(ledger.standing(later.id)).toBe('stands');

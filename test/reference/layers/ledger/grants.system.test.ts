@@ -38,7 +38,13 @@ const certificate = (number: number, decision: Decision): Certified => ({
   number,
   decision,
 });
-const empty: Decision = { kind: 'checkpoint', heads: [], count: 0, entriesRoot: '', balancesRoot: '' }; // prettier-ignore
+const empty: Decision = {
+  kind: 'checkpoint',
+  heads: [],
+  count: 0,
+  entriesRoot: '',
+  balancesRoot: '',
+};
 const grantOf = (account: Did, baseline: number, untilSequence = 1_000): Decision => ({
   kind: 'grant',
   grants: [{ account, currency: 'hours', baseline, cap: baseline * 2, untilSequence }],
@@ -61,7 +67,11 @@ const naming = (moves: readonly Move[], names: readonly number[]): readonly Sign
     moves.map((move, index) => {
       const choice = names[index % names.length]!;
       if (choice % 3 > 0) return move;
-      return { ...move, certificate: choice % 10 === 9 ? ('f'.repeat(64) as RecordId) : idOf(1 + (choice % CERTIFICATES)) }; // prettier-ignore
+      return {
+        ...move,
+        certificate:
+          choice % 10 === 9 ? ('f'.repeat(64) as RecordId) : idOf(1 + (choice % CERTIFICATES)),
+      };
     }),
   );
 
@@ -214,7 +224,9 @@ describe('grants by certificate', () => {
         for (const each of [onEarly, vain, early]) ledger.add(each);
         const all = [early, onEarly, vain];
         expect(statusesOf(ledger, all)).toEqual(['pending', 'pending', 'pending']);
-        expect(ledger.verdict(early.id)?.reason ?? '').toContain(create === createReference ? two.id : ''); // prettier-ignore
+        expect(ledger.verdict(early.id)?.reason ?? '').toContain(
+          create === createReference ? two.id : '',
+        );
         expect(ledger.learn(one).verdicts).toEqual([]);
         const freed = ledger.learn(two);
         expect(freed.verdicts.map(({ id }) => id)).toEqual([early.id, onEarly.id]);

@@ -12,7 +12,10 @@ const HIGH = AMOUNT_MAX + 1n;
 const entry = pay(bob, alice, 1);
 const blank = contextOf(createState(createLimits(genesis)), entry);
 const later = { id: entry.id, timestamp: entry.timestamp + 1 } as StoredEntry;
-const owing = new Map([[bob, -1n], [alice, 1n]]); // prettier-ignore
+const owing = new Map([
+  [bob, -1n],
+  [alice, 1n],
+]);
 
 /** Everything is wrong with it. */
 const hopeless: ValidationContext = {
@@ -31,7 +34,15 @@ const repairs: readonly Partial<ValidationContext>[] = [
   { form: { ...hopeless.form, amounts: [0n, HIGH] } },
   { form: { ...hopeless.form, amounts: [1n, HIGH] } },
   { form: { ...hopeless.form, amounts: [1n, 1n] } },
-  { form: { amounts: [1n, 1n], nets: new Map([[charlie, -1n], [bob, 1n]]) } }, // prettier-ignore
+  {
+    form: {
+      amounts: [1n, 1n],
+      nets: new Map([
+        [charlie, -1n],
+        [bob, 1n],
+      ]),
+    },
+  },
   { form: { amounts: [1n, 1n], nets: owing } },
   { missing: undefined },
   { record: entry },

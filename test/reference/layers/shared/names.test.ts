@@ -20,10 +20,20 @@ const areConfused = (one: string, other: string): boolean =>
 
 /** Names of one writing system, with marks and signs between the letters. */
 const names = fc
-  .constantFrom('aeinostuzäöüéèçñßøłığşIMARLO', 'абвгдежзийклмнёїґАНЯ', 'αβγδεηικλμνοπρςάίόΑΝΣ', '李王小明田さくらアイー')
-  .chain((letters) => fc.array(fc.constantFrom(...Array.from(letters), ' ', "'", '-', '1'), { minLength: 1, maxLength: 12 }))
+  .constantFrom(
+    'aeinostuzäöüéèçñßøłığşIMARLO',
+    'абвгдежзийклмнёїґАНЯ',
+    'αβγδεηικλμνοπρςάίόΑΝΣ',
+    '李王小明田さくらアイー',
+  )
+  .chain((letters) =>
+    fc.array(fc.constantFrom(...Array.from(letters), ' ', "'", '-', '1'), {
+      minLength: 1,
+      maxLength: 12,
+    }),
+  )
   .map((letters) => letters.join(''))
-  .filter((text) => nameFault(text) === undefined); // prettier-ignore
+  .filter((text) => nameFault(text) === undefined);
 
 describe('a name', () => {
   it('is the same in every spelling of its letters', () => {
@@ -58,12 +68,29 @@ describe('a name', () => {
         expect(plainName(name) ?? 'none').toMatch(/^[A-Za-z][A-Za-z0-9_-]{0,31}$/);
       }),
     );
-    expect(['Jörg', "O'Brien", 'Weiß', '李'].map(plainName)).toEqual(['Jorg', 'OBrien', 'Weiss', undefined]); // prettier-ignore
+    expect(['Jörg', "O'Brien", 'Weiß', '李'].map(plainName)).toEqual([
+      'Jorg',
+      'OBrien',
+      'Weiss',
+      undefined,
+    ]);
   });
 
-  it.each(['Jörg', 'Zoë', "O'Brien", '李', '田中 さくら', '김민준', 'Νίκος', 'Ања', 'אורי', 'अनिता', "'t Hooft", 'Ana-Maria', 'bob_2'])(
-    'may be %s', (name) => expect(nameFault(name)).toBeUndefined(),
-  ); // prettier-ignore
+  it.each([
+    'Jörg',
+    'Zoë',
+    "O'Brien",
+    '李',
+    '田中 さくら',
+    '김민준',
+    'Νίκος',
+    'Ања',
+    'אורי',
+    'अनिता',
+    "'t Hooft",
+    'Ana-Maria',
+    'bob_2',
+  ])('may be %s', (name) => expect(nameFault(name)).toBeUndefined());
 
   it.each([
     ['', /with a letter, got ""/],
@@ -102,8 +129,13 @@ describe('two names', () => {
   it('have the looks that notices carry', () => {
     // These texts are in the certificates of networks. A change here gives a second member the name of the first.
     expect(['Jörg Weiß', "O'Brien 10", 'Наталія', 'Νίκος', '李', 'Łukasz'].map(lookOf)).toEqual([
-      'jorgweiss', 'obrienlo', 'hataлiя', 'vikoσ', '李', 'lukasz',
-    ]); // prettier-ignore
+      'jorgweiss',
+      'obrienlo',
+      'hataлiя',
+      'vikoσ',
+      '李',
+      'lukasz',
+    ]);
   });
 });
 
@@ -134,9 +166,15 @@ describe('a currency', () => {
 
   it('is found by its code and by its sign, in any case', () => {
     const all = [{ name: 'hours' }, { name: 'eur', shown: '€' }, { name: 'stuck', shown: 'Stück' }];
-    const found = ['HOURS', '€', 'Eur', 'STÜCK', 'stuck', 'gold', '£'].map((text) => currencyNamed(all, text)?.name); // prettier-ignore
+    const found = ['HOURS', '€', 'Eur', 'STÜCK', 'stuck', 'gold', '£'].map(
+      (text) => currencyNamed(all, text)?.name,
+    );
     expect(found).toEqual(['hours', 'eur', 'eur', 'stuck', 'stuck', undefined, undefined]);
     const both = [{ name: 'hours' }, { name: 'Hours' }];
-    expect(['Hours', 'hours', 'HOURS'].map((text) => currencyNamed(both, text)?.name)).toEqual(['Hours', 'hours', undefined]); // prettier-ignore
+    expect(['Hours', 'hours', 'HOURS'].map((text) => currencyNamed(both, text)?.name)).toEqual([
+      'Hours',
+      'hours',
+      undefined,
+    ]);
   });
 });

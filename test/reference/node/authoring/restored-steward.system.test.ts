@@ -71,7 +71,9 @@ const cooperative = async (nodes: number, options: MixedOptions, own = 0) => {
 };
 
 test('she pays, but signs nothing in the council, after a steward who has missed her votes', async () => {
-  const { cluster, place, at, meet, decide, backup, propose, awaited } = await cooperative(4, { stewards: 3 }); // prettier-ignore
+  const { cluster, place, at, meet, decide, backup, propose, awaited } = await cooperative(4, {
+    stewards: 3,
+  });
   const restore = backup();
   await meet(0, 1);
   await decide([0, 1]);
@@ -122,7 +124,9 @@ test('if she claims too early and the council breaks, status shows the way on, a
   const { lines } = over(cluster);
   /** The entry names the certificate. */
   const lendAndPay = async (other: number) => {
-    const grants = cluster.cooperative.genesis.grants.filter(({ account }) => account === at(other).did); // prettier-ignore
+    const grants = cluster.cooperative.genesis.grants.filter(
+      ({ account }) => account === at(other).did,
+    );
     await decide([0, other], { kind: 'grant', grants });
     await answerOf(cluster, at(other).pay({ currency: CURRENCY, to: at(0).did, amount: 1n }));
   };
@@ -178,7 +182,11 @@ test.each([
   ['the sole steward', 0, 1],
   ['no steward', 1, 0],
 ])('she was %s in the backup, and is one of three now', async (_, own, other) => {
-  const { cluster, at, meet, elect, backup, propose, awaited } = await cooperative(4, { stewards: 1 }, own); // prettier-ignore
+  const { cluster, at, meet, elect, backup, propose, awaited } = await cooperative(
+    4,
+    { stewards: 1 },
+    own,
+  );
   const restore = backup();
   await meet(0, 2);
   await elect([0], [0, 1, 2], 2);

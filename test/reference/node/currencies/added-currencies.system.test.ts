@@ -34,13 +34,17 @@ describe('an added currency', () => {
     await run(cluster, 2_000);
     await addEur(cluster);
     const isAlike = () => fingerprintOf(anna) === fingerprintOf(cleo);
-    expect(await answerOf(cluster, nodeOf(without).follow('eur', false))).toMatchObject({ ok: true }); // prettier-ignore
+    expect(await answerOf(cluster, nodeOf(without).follow('eur', false))).toMatchObject({
+      ok: true,
+    });
 
     const payBoth = async (amount: bigint): Promise<void> => {
       for (const { index } of cluster.places) cluster.pay(index, (index + 1) % 6, amount);
       expect(await payEur(cluster, anna, cleo, 3n * amount)).toMatchObject({ ok: true });
       expect(await payEur(cluster, cleo, anna, amount)).toMatchObject({ ok: true });
-      expect(await payEur(cluster, without, anna, amount)).toMatchObject({ status: 'currency_unknown' }); // prettier-ignore
+      expect(await payEur(cluster, without, anna, amount)).toMatchObject({
+        status: 'currency_unknown',
+      });
       expect(await runUntil(cluster, isAlike)).toBeDefined();
     };
     await payBoth(100n);
@@ -112,7 +116,10 @@ describe('an added currency', () => {
     const kept = [...ben.disk.copy()].filter(([key]) => !key.startsWith('added/record/'));
     ben.disk.restore(new Map(kept));
     await cluster.start(1);
-    expect(nodeOf(ben).home()).toMatchObject({ loss: { records: 1 }, objection: { status: 'records_missing' } }); // prettier-ignore
+    expect(nodeOf(ben).home()).toMatchObject({
+      loss: { records: 1 },
+      objection: { status: 'records_missing' },
+    });
     await run(cluster, 2_000);
     expect(await payEur(cluster, ben, anna, 20n)).toMatchObject({ ok: true });
 
@@ -143,7 +150,10 @@ describe('stewards decide about entries of an added currency', () => {
     ];
     await run(cluster, 2_000);
     await addEur(cluster);
-    const paid = await answerOf(cluster, nodeOf(cleo).pay({ currency: 'eur', to: eli.did, amount: 500n })); // prettier-ignore
+    const paid = await answerOf(
+      cluster,
+      nodeOf(cleo).pay({ currency: 'eur', to: eli.did, amount: 500n }),
+    );
     if (!paid.ok) throw new Error(paid.reason);
     const following = [anna, cleo, eli];
     const isAlike = () => new Set(following.map(fingerprintOf)).size === 1;
@@ -165,7 +175,8 @@ describe('stewards decide about entries of an added currency', () => {
     cluster.crash(eli.index);
     await decide(cluster, notice.value);
     await cluster.start(eli.index);
-    const isDecided = () => following.every((place) => nodeOf(place).conflicts(EUR)[0]?.decided === chosen); // prettier-ignore
+    const isDecided = () =>
+      following.every((place) => nodeOf(place).conflicts(EUR)[0]?.decided === chosen);
     expect(await runUntil(cluster, isDecided)).toBeDefined();
 
     cluster.crash(cleo.index);
@@ -173,7 +184,9 @@ describe('stewards decide about entries of an added currency', () => {
     await run(cluster, 2_000);
     expect(isDecided()).toBe(true);
     expect(await payEur(cluster, cleo, eli, 10n)).toMatchObject({ ok: true });
-    await runUntil(cluster, () => following.every((place) => place.balances(EUR).get(cleo.did) === -510n)); // prettier-ignore
+    await runUntil(cluster, () =>
+      following.every((place) => place.balances(EUR).get(cleo.did) === -510n),
+    );
     for (const place of following) {
       expect(place.balances(EUR)).toEqual(anna.balances(EUR));
       expect(problemsOf(place)).toEqual([]);
@@ -182,7 +195,8 @@ describe('stewards decide about entries of an added currency', () => {
   });
 
   test('a dispute: the ruling moves balances in that currency only', async () => {
-    const { cluster, brokenLaws, anna, cleo, eli, following, isAlike, paid } = await village('eur ruling'); // prettier-ignore
+    const { cluster, brokenLaws, anna, cleo, eli, following, isAlike, paid } =
+      await village('eur ruling');
     const filed = await answerOf(cluster, nodeOf(cleo).dispute(EUR, paid, 'it was 3.00'));
     if (!filed.ok) throw new Error(filed.reason);
     await runUntil(cluster, isAlike);

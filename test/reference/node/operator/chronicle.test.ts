@@ -29,11 +29,21 @@ const read = (rows: readonly Row[], now?: number) => {
 
 describe('the chronicle of a topic', () => {
   it('goes by date where records do not know of each other', () => {
-    expect(read([['ann1', 3], ['ben1', 1], ['cem1', 2]])).toEqual(['ben1 cem1 ann1', {}]); // prettier-ignore
+    expect(
+      read([
+        ['ann1', 3],
+        ['ben1', 1],
+        ['cem1', 2],
+      ]),
+    ).toEqual(['ben1 cem1 ann1', {}]);
   });
 
   it('has causes first, whatever their dates are', () => {
-    const rows: Row[] = [['ann1', 5], ['cem1', 4], ['ben1', 3, 'ann1']]; // prettier-ignore
+    const rows: Row[] = [
+      ['ann1', 5],
+      ['cem1', 4],
+      ['ben1', 3, 'ann1'],
+    ];
     expect(read(rows)).toEqual(['cem1 ann1 ben1', {}]);
   });
 
@@ -53,15 +63,24 @@ describe('the chronicle of a topic', () => {
   });
 
   it('sees from the records of two others that a date was behind', () => {
-    const rows: Row[] = [['ann1', 100], ['ben1', 101, 'ann1'], ['pi1', 0, 'ben1'], ['ann2', 102, 'pi1']]; // prettier-ignore
+    const rows: Row[] = [
+      ['ann1', 100],
+      ['ben1', 101, 'ann1'],
+      ['pi1', 0, 'ben1'],
+      ['ann2', 102, 'pi1'],
+    ];
     expect(read(rows)).toEqual(['ann1 ben1 pi1 ann2', { pi1: 101 }]);
     const [, ...others] = rows;
     expect(read([['ben0', 100], ...others])).toEqual(['ben0 ben1 pi1 ann2', {}]);
   });
 
   it('gives an entry with a date in the future a time that stands still', () => {
-    const rows: Row[] = [['ben1', 990], ['ann1', 2_000, 'ben1']]; // prettier-ignore
-    for (const now of [NOW, NOW + DAY_MS]) expect(read(rows, now)).toEqual(['ben1 ann1', { ann1: 990 }]); // prettier-ignore
+    const rows: Row[] = [
+      ['ben1', 990],
+      ['ann1', 2_000, 'ben1'],
+    ];
+    for (const now of [NOW, NOW + DAY_MS])
+      expect(read(rows, now)).toEqual(['ben1 ann1', { ann1: 990 }]);
     const cited: Row[] = [...rows, ['ben2', 1_002, 'ann1']];
     expect(read(cited, 1_002 * DAY_MS)).toEqual(['ben1 ann1 ben2', { ann1: 990 }]);
   });
@@ -77,13 +96,22 @@ describe('the chronicle of a topic', () => {
   });
 
   it('takes the word of one other author, or the time now, for a date in the future', () => {
-    const rows: Row[] = [['ann1', 2_000], ['ben1', 990, 'ann1'], ['ann2', 2_000, 'ann1', 'ben1']]; // prettier-ignore
+    const rows: Row[] = [
+      ['ann1', 2_000],
+      ['ben1', 990, 'ann1'],
+      ['ann2', 2_000, 'ann1', 'ben1'],
+    ];
     expect(read(rows)).toEqual(['ann1 ben1 ann2', { ann1: 990, ann2: 990 }]);
   });
 
   it('leaves dates alone that are ahead by a few minutes', () => {
     const few = 4 / 1_440;
-    const rows: Row[] = [['ann1', 10 + few], ['ben1', 10, 'ann1'], ['cem1', 10, 'ben1'], ['ann2', 1_000 + few, 'ann1']]; // prettier-ignore
+    const rows: Row[] = [
+      ['ann1', 10 + few],
+      ['ben1', 10, 'ann1'],
+      ['cem1', 10, 'ben1'],
+      ['ann2', 1_000 + few, 'ann1'],
+    ];
     expect(read(rows)).toEqual(['ann1 ben1 cem1 ann2', {}]);
   });
 });

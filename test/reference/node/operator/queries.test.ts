@@ -88,7 +88,8 @@ describe('verify', () => {
   it('finds nothing wrong in a payment that is made while it runs', async () => {
     const cluster = await startCluster('verify and pay', 2);
     const node = nodeOf(cluster.places[0]);
-    const pay = () => answerOf(cluster, node.pay({ currency: 'hours', to: cluster.places[1]!.did, amount: 1n })); // prettier-ignore
+    const pay = () =>
+      answerOf(cluster, node.pay({ currency: 'hours', to: cluster.places[1]!.did, amount: 1n }));
     await pay();
     const run = node.verify();
     let step = run.next();

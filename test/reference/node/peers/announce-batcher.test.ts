@@ -167,7 +167,12 @@ describe('the announce batcher', () => {
     const { batcher, sent } = batcherOf();
     const records = BATCH_MAX * 3 + 1;
     for (let record = 0; record < records; record++) batcher.send([ann], announce(record));
-    expect(sentTo(sent, ann).map(({ length }) => length)).toEqual([1, BATCH_MAX, BATCH_MAX, BATCH_MAX]); // prettier-ignore
+    expect(sentTo(sent, ann).map(({ length }) => length)).toEqual([
+      1,
+      BATCH_MAX,
+      BATCH_MAX,
+      BATCH_MAX,
+    ]);
   });
 
   it('forgets what waits for who is gone, for a topic that is closed, and when it stops', () => {

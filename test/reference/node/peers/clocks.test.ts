@@ -98,8 +98,12 @@ describe('the clocks of peers', () => {
       ping(...clocks);
     }
     const news = told().map((view) => view && [view.aheadMs, view.isSure]);
-    // prettier-ignore
-    expect(news).toEqual([[-DAY_MS, false], [-DAY_MS, true], [3 * HOUR_MS, false], [3 * HOUR_MS, true]]);
+    expect(news).toEqual([
+      [-DAY_MS, false],
+      [-DAY_MS, true],
+      [3 * HOUR_MS, false],
+      [3 * HOUR_MS, true],
+    ]);
   });
 
   it('stop to count as soon as somebody sets them', () => {

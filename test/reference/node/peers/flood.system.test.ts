@@ -14,7 +14,8 @@ const FLOODER = 2;
 const EACH_TIME = 100;
 const SECONDS = 2;
 
-const counted = (place: NodePlace, event: NodeCount): number => nodeOf(place).counters().get(event) ?? 0; // prettier-ignore
+const counted = (place: NodePlace, event: NodeCount): number =>
+  nodeOf(place).counters().get(event) ?? 0;
 
 /** Two honest nodes, and a third whose key is in other hands, which the first trusts so far. */
 const begin = async (seed: string, score: number) => {

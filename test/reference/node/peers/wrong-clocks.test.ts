@@ -73,7 +73,6 @@ describe('a clock that is a year ahead', () => {
       [ann, cem],
       [ben, cem],
     ] as const) {
-      // prettier-ignore
       await pay(cluster, from, to);
     }
     const { ids, estimates } = nodeOf(cem).chronicle(TOPIC);

@@ -11,7 +11,11 @@ const saying = (status: string, text: string) => ({
 
 describe('a withdrawal', () => {
   test('ends a proposal and its approvals, and the same can be proposed again', async () => {
-    const { cluster, grant, vote, withdraw, ask, lines, status, accepted } = await start('typo', 4, 4); // prettier-ignore
+    const { cluster, grant, vote, withdraw, ask, lines, status, accepted } = await start(
+      'typo',
+      4,
+      4,
+    );
     const id = await grant(ann, 900);
     await run(cluster, 1_000);
     expect(await lines(ben)).toContain(
@@ -34,7 +38,11 @@ describe('a withdrawal', () => {
   });
 
   test('wins against a vote that crosses it, however often, and the next decision is certified', async () => {
-    const { cluster, grant, vote, withdraw, cut, status, accepted, evidence } = await start('cross', 2, 2); // prettier-ignore
+    const { cluster, grant, vote, withdraw, cut, status, accepted, evidence } = await start(
+      'cross',
+      2,
+      2,
+    );
     for (const [turn, proposer] of [ann, ben, ann, ben].entries()) {
       const id = await grant(proposer, 900 + turn);
       await run(cluster, 1_000);
@@ -69,7 +77,9 @@ describe('a withdrawal', () => {
     for (const steward of [ann, ben]) cluster.crash(steward);
     const id = await session(ann, () => grant(ann, 900));
     await session(ben, () => vote(ben, id));
-    expect(await session(ann, () => ask(ann, 'withdraw', { id }))).toMatchObject(saying('proposal_not_open', 'too late')); // prettier-ignore
+    expect(await session(ann, () => ask(ann, 'withdraw', { id }))).toMatchObject(
+      saying('proposal_not_open', 'too late'),
+    );
   });
 
   test('that is repeated takes no proposal of another steward with it', async () => {

@@ -82,7 +82,12 @@ describe('a checkpoint', () => {
     const children = Array.from({ length: 4 }, (_, index) =>
       liar.sign({ after: first, to: cluster.places[index]!, amount: 10 + index }),
     ).sort((left, right) => (left.id < right.id ? -1 : 1));
-    const [one, two, three, four] = children as [SignedRecord, SignedRecord, SignedRecord, SignedRecord]; // prettier-ignore
+    const [one, two, three, four] = children as [
+      SignedRecord,
+      SignedRecord,
+      SignedRecord,
+      SignedRecord,
+    ];
     const say = (...records: readonly SignedRecord[]) => {
       const claims = records as unknown as Json[];
       for (const place of cluster.places.slice(0, 4)) {
@@ -116,7 +121,10 @@ describe('a checkpoint', () => {
     await run(cluster, 60_000);
     for (const place of stewards) {
       const rows = nodeOf(place).history(TOPIC, forger.did);
-      expect(rows.find(({ record }) => record.id === four.id)).toMatchObject({ standing: 'stands', settled: true }); // prettier-ignore
+      expect(rows.find(({ record }) => record.id === four.id)).toMatchObject({
+        standing: 'stands',
+        settled: true,
+      });
       expect(place.balances(TOPIC)).toEqual(stewards[0]!.balances(TOPIC));
       expect(problemsOf(place)).toEqual([]);
     }
@@ -157,7 +165,9 @@ describe('a checkpoint', () => {
     };
     const proposed = await answerOf(cluster, steward.council.propose(decision));
     if (!proposed.ok) throw new Error(proposed.reason);
-    await runUntil(cluster, () => stewards.every((place) => nodeOf(place).council.view().open.length > 0)); // prettier-ignore
+    await runUntil(cluster, () =>
+      stewards.every((place) => nodeOf(place).council.view().open.length > 0),
+    );
     for (const place of stewards) void nodeOf(place).council.vote(proposed.value);
     await runUntil(cluster, () => cluster.places.every((place) => acceptedAt(place) === 3));
     for (const place of cluster.places) {
@@ -236,7 +246,9 @@ describe('a steward whose home was restored from a backup', () => {
     const voted = said(cluster, nodeOf(place).council.vote(other));
     expect((await voted).ok).toBe(false);
     await runUntil(cluster, () => knows(place, other));
-    expect(await said(cluster, nodeOf(place).council.vote(other))).toMatchObject({ status: 'already_voted' }); // prettier-ignore
+    expect(await said(cluster, nodeOf(place).council.vote(other))).toMatchObject({
+      status: 'already_voted',
+    });
     await run(cluster, 30_000);
     expect(convicted(cluster)).toBe(0);
   });
@@ -244,13 +256,18 @@ describe('a steward whose home was restored from a backup', () => {
   test('says nothing while nobody is there who could tell it', async () => {
     const { cluster, place, other } = await forgetful('backup, alone');
     const [first, ...rest] = cluster.places.filter((each) => each !== place);
-    const heal = cluster.network.partition([place.address], [first!, ...rest].map(({ address }) => address)); // prettier-ignore
+    const heal = cluster.network.partition(
+      [place.address],
+      [first!, ...rest].map(({ address }) => address),
+    );
     await cluster.start(place.index);
     const checkpoint = nodeOf(place).council.propose({ ...noVote, stewards: [place.did] });
     expect(await said(cluster, checkpoint)).toMatchObject({ status: 'council_unheard' });
     heal();
     await runUntil(cluster, () => knows(place, other));
-    expect(await said(cluster, nodeOf(place).council.vote(other))).toMatchObject({ status: 'already_voted' }); // prettier-ignore
+    expect(await said(cluster, nodeOf(place).council.vote(other))).toMatchObject({
+      status: 'already_voted',
+    });
     await run(cluster, 30_000);
     expect(convicted(cluster)).toBe(0);
   });
@@ -293,12 +310,21 @@ describe('what an operator asks', () => {
     const { grants } = cluster.cooperative.genesis;
     for (const place of cluster.places.toSpliced(1, 1)) {
       const { council } = nodeOf(place);
-      const own = await answerOf(cluster, council.propose({ kind: 'grant', grants: grants.slice(place.index) })); // prettier-ignore
+      const own = await answerOf(
+        cluster,
+        council.propose({ kind: 'grant', grants: grants.slice(place.index) }),
+      );
       if (own.ok) void council.vote(own.value);
       await run(cluster, 3_000);
     }
     const grant = () =>
-      asked(cluster, 1, 'consensus.propose', { kind: 'grant', accounts: [cluster.places[0]!.did], baseline: '2', cap: '9', anyway: true }); // prettier-ignore
+      asked(cluster, 1, 'consensus.propose', {
+        kind: 'grant',
+        accounts: [cluster.places[0]!.did],
+        baseline: '2',
+        cap: '9',
+        anyway: true,
+      });
     expect(await grant()).toMatchObject({ ok: false, status: 'votes_split' });
     const { open, undecidable } = nodeOf(cluster.places[1]).council.view();
     expect([open.length, undecidable]).toEqual([stewards - 1, false]);
@@ -314,7 +340,11 @@ describe('what an operator asks', () => {
     const refusals = [
       await asked(cluster, 4, 'consensus.propose', { kind: 'checkpoint' }),
       await asked(cluster, 0, 'consensus.propose', { kind: 'checkpoint' }),
-      await asked(cluster, 0, 'consensus.propose', { kind: 'stewards', stewards: [cluster.places[0]!.did], quorum: 2 }), // prettier-ignore
+      await asked(cluster, 0, 'consensus.propose', {
+        kind: 'stewards',
+        stewards: [cluster.places[0]!.did],
+        quorum: 2,
+      }),
       await asked(cluster, 0, 'consensus.vote', { id: 'ab' }),
     ];
     expect(refusals.map((each) => !each.ok && each.status)).toEqual([
@@ -328,19 +358,37 @@ describe('what an operator asks', () => {
     expect(await asked(cluster, 4, 'consensus.propose', { kind: 'checkpoint' })).toMatchObject({
       status: 'not_a_steward',
     });
-    const grant = { account: cluster.places[0]!.did, currency: 'stones', baseline: 1, cap: 1, untilSequence: 1 }; // prettier-ignore
-    expect(await nodeOf(cluster.places[0]).council.propose({ kind: 'grant', grants: [grant] })).toMatchObject({ status: 'decision_invalid' }); // prettier-ignore
+    const grant = {
+      account: cluster.places[0]!.did,
+      currency: 'stones',
+      baseline: 1,
+      cap: 1,
+      untilSequence: 1,
+    };
+    expect(
+      await nodeOf(cluster.places[0]).council.propose({ kind: 'grant', grants: [grant] }),
+    ).toMatchObject({ status: 'decision_invalid' });
     expect((await asked(cluster, 1, 'consensus.propose', { kind: 'checkpoint' })).ok).toBe(true);
     await runUntil(cluster, settled(cluster, 1));
     const dispute = nodeOf(cluster.places[4]).history(TOPIC, cluster.places[4]!.did)[0]!.record.id;
     void nodeOf(cluster.places[4]).dispute(TOPIC, dispute, 'too little');
-    await runUntil(cluster, () => cluster.places.every((place) => nodeOf(place).disputes(TOPIC).length === 1)); // prettier-ignore
+    await runUntil(cluster, () =>
+      cluster.places.every((place) => nodeOf(place).disputes(TOPIC).length === 1),
+    );
     const filed = nodeOf(cluster.places[0]).disputes(TOPIC)[0]!.dispute.id;
-    const ruled = await asked(cluster, 0, 'consensus.propose', { kind: 'ruling', dispute: filed, from: cluster.places[0]!.did, to: cluster.places[4]!.did, amount: '0.05', reason: 'so be it' }); // prettier-ignore
+    const ruled = await asked(cluster, 0, 'consensus.propose', {
+      kind: 'ruling',
+      dispute: filed,
+      from: cluster.places[0]!.did,
+      to: cluster.places[4]!.did,
+      amount: '0.05',
+      reason: 'so be it',
+    });
     expect(ruled).toMatchObject({ ok: true, value: { voted: true } });
     await run(cluster, 3_000);
     const { id } = ruled.ok ? (ruled.value as { readonly id: string }) : { id: '' };
-    for (const index of [1, 2]) expect((await asked(cluster, index, 'consensus.vote', { id })).ok).toBe(true); // prettier-ignore
+    for (const index of [1, 2])
+      expect((await asked(cluster, index, 'consensus.vote', { id })).ok).toBe(true);
     await runUntil(cluster, settled(cluster, 2));
     expect(cluster.places[3]!.balances(TOPIC).get(cluster.places[0]!.did)).toBe(-15n);
     expect(nodeOf(cluster.places[3]).disputes(TOPIC)[0]?.dispute.state).toBe('ruled');

@@ -80,7 +80,14 @@ const expectAlike = (cluster: Cluster): void => {
 describe('a grant', () => {
   test('admits a newcomer on one side of a partition, and on the other when it heals', async () => {
     const cluster = await startCluster('admit', 6, { stewards: STEWARDS, newcomers: 1 });
-    const [anna, , , dan, emma, dana] = cluster.places as [NodePlace, NodePlace, NodePlace, NodePlace, NodePlace, NodePlace]; // prettier-ignore
+    const [anna, , , dan, emma, dana] = cluster.places as [
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+    ];
     await run(cluster, 1_000);
     expect(await payBy(cluster, dana, anna, 1n)).toBe('over_limit');
     const heal = cluster.network.partition(
@@ -99,12 +106,18 @@ describe('a grant', () => {
     expect(anna.balances(TOPIC).get(anna.did)).toBe(500n);
     expect(emma.balances(TOPIC).get(anna.did)).toBeUndefined();
     heal();
-    await runUntil(cluster, () => cluster.places.every((each) => certifiedAt(each) === 1) && allAgree(cluster)); // prettier-ignore
+    await runUntil(
+      cluster,
+      () => cluster.places.every((each) => certifiedAt(each) === 1) && allAgree(cluster),
+    );
     expect(emma.balances(TOPIC).get(dana.did)).toBe(-500n);
     expectAlike(cluster);
     // One entry names the certificate: what follows it has it in its past.
     const named = recordsOf(emma).map(({ author, certificate }) => [author, certificate]);
-    expect(named.filter(([author]) => author === dana.did).map(([, each]) => each)).toEqual([id, undefined]); // prettier-ignore
+    expect(named.filter(([author]) => author === dana.did).map(([, each]) => each)).toEqual([
+      id,
+      undefined,
+    ]);
     expect(named.filter(([author]) => author === emma.did)).toEqual([[emma.did, undefined]]);
     // What was granted is remembered, and a checkpoint settles what rests on it.
     for (const place of [dana, emma]) {
@@ -115,7 +128,9 @@ describe('a grant', () => {
     const { council } = nodeOf(anna);
     const checkpoint = council.checkpoint([]);
     if (checkpoint.ok) void council.propose(checkpoint.value);
-    await runUntil(cluster, () => cluster.places.every((each) => nodeOf(each).council.view().accepted === 2)); // prettier-ignore
+    await runUntil(cluster, () =>
+      cluster.places.every((each) => nodeOf(each).council.view().accepted === 2),
+    );
     expect(
       nodeOf(emma)
         .history(TOPIC, dana.did)
@@ -146,10 +161,15 @@ describe('a grant', () => {
     cluster.crash(dana.index);
     cluster.network.heal();
     const rest = cluster.places.filter((each) => each !== late && each !== dana);
-    cluster.network.partition([late.address, dana.address], rest.map(({ address }) => address)); // prettier-ignore
+    cluster.network.partition(
+      [late.address, dana.address],
+      rest.map(({ address }) => address),
+    );
     const messenger = createLiar(cluster, dana);
     const tell = async (...records: readonly SignedRecord[]): Promise<void> => {
-      messenger.tell(late, [{ type: 'announce', topic: TOPIC, records: records as never, ids: [] }]); // prettier-ignore
+      messenger.tell(late, [
+        { type: 'announce', topic: TOPIC, records: records as never, ids: [] },
+      ]);
       await run(cluster, 5_000);
     };
     await tell(...payments.toReversed());
@@ -240,7 +260,9 @@ describe('a grant', () => {
     await runUntil(cluster, () => allAgree(cluster));
     expect(await payBy(cluster, emma, dana, 50n)).toBe('accepted');
     await runUntil(cluster, () => allAgree(cluster));
-    expect(recordsOf(anna).filter(({ author }) => author === emma.did)[0]?.certificate).toBeUndefined(); // prettier-ignore
+    expect(
+      recordsOf(anna).filter(({ author }) => author === emma.did)[0]?.certificate,
+    ).toBeUndefined();
     expect(nodeOf(dana).credit(TOPIC, dana.did)).toEqual({ balance: -30n, limit: 80n });
     expectAlike(cluster);
   });

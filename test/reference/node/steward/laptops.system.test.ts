@@ -51,7 +51,10 @@ itSampled([
     for (let day = 0; day < days; day++) {
       for (let steward = 0; steward < quorum; steward++) {
         cluster.pay(stewards, ann, 1n);
-        await session(steward, async () => steward < proposers && ask(steward, 'propose', { kind: 'checkpoint' })); // prettier-ignore
+        await session(
+          steward,
+          async () => steward < proposers && ask(steward, 'propose', { kind: 'checkpoint' }),
+        );
       }
       totals.push({ ...relay.council.view(), records: [...relay.exported(COUNCIL_TOPIC)].length });
     }

@@ -74,7 +74,7 @@ const oneChain = (places: readonly NodePlace[]): boolean => {
         .council.certificates()
         .map(({ proposal }) => proposal.id)
         .slice(0, nodeOf(place).council.view().accepted),
-    ) // prettier-ignore
+    )
     .sort((left, right) => right.length - left.length);
   return chains.every((chain) => chain.every((id, index) => id === chains[0]![index]));
 };
@@ -158,7 +158,10 @@ describe('a steward whose turn it is', () => {
 });
 
 describe('whatever the schedule', () => {
-  const seeds = Array.from({ length: Number(process.env['COUNCIL_SEEDS'] ?? 2) }, (_, index) => index); // prettier-ignore
+  const seeds = Array.from(
+    { length: Number(process.env['COUNCIL_SEEDS'] ?? 2) },
+    (_, index) => index,
+  );
 
   test.each(seeds)('no two correct nodes accept different checkpoints (seed %i)', async (seed) => {
     const [cluster, place, correct] = await began(`schedule ${seed}`);
@@ -170,7 +173,9 @@ describe('whatever the schedule', () => {
     const forge = forger(cluster, place);
     const liar = createLiar(cluster, place);
     const right = checkpointAt(correct[0]!);
-    const faces = [right, { ...right, heads: right.heads.slice(1) }, { ...right, count: 1 }].map((each) => forge.propose(each)); // prettier-ignore
+    const faces = [right, { ...right, heads: right.heads.slice(1) }, { ...right, count: 1 }].map(
+      (each) => forge.propose(each),
+    );
     // The liar tells each something else, and votes for everything it ever heard of.
     correct.forEach((each, index) => {
       const face = faces[(index + seed) % faces.length]!;

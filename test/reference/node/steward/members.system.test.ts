@@ -10,7 +10,15 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { createCluster, TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
-import { allAgree, answerOf, nodeOf, problemsOf, run, runUntil, startCluster } from '#test/support/clusters.ts'; // prettier-ignore
+import {
+  allAgree,
+  answerOf,
+  nodeOf,
+  problemsOf,
+  run,
+  runUntil,
+  startCluster,
+} from '#test/support/clusters.ts';
 import { startDirect, startMixed } from '#test/support/mixed.ts';
 
 const STEWARDS = 4;
@@ -47,7 +55,8 @@ describe('a member who joins later', () => {
     ];
     await run(cluster, 1_000);
     await decide(cluster, { names: [{ account: eve.did, name: 'Eve' }], credit });
-    const isIn = () => cluster.places.every((place) => nodeOf(place).credit(TOPIC, eve.did).limit === 5_000n); // prettier-ignore
+    const isIn = () =>
+      cluster.places.every((place) => nodeOf(place).credit(TOPIC, eve.did).limit === 5_000n);
     // One of the three leaves. The fourth steward did not vote for Eve, and its node goes on in spite of that.
     cluster.crash(1);
     expect(await runUntil(cluster, () => nodeOf(eve).council.view().accepted === 2)).toBeDefined();
@@ -60,7 +69,9 @@ describe('a member who joins later', () => {
       expect(place.balances(TOPIC).get(eve.did)).toBe(-5_000n);
       expect(problemsOf(place)).toEqual([]);
     }
-    const kinds = nodeOf(anna).council.certificates().map(({ proposal }) => proposal.body.decision.kind); // prettier-ignore
+    const kinds = nodeOf(anna)
+      .council.certificates()
+      .map(({ proposal }) => proposal.body.decision.kind);
     expect(kinds).toEqual(['ruling', 'grant']);
   });
 
@@ -81,7 +92,8 @@ describe('a member who joins later', () => {
     const cluster = await startCluster('a grant of 0', 3, { stewards: 1, newcomers: 1 });
     const [anna, , eve] = cluster.places as [NodePlace, NodePlace, NodePlace];
     await run(cluster, 1_000);
-    const ask = (asked: Json) => answerOf(cluster, runMethod(nodeOf(anna), 'council.propose', asked)); // prettier-ignore
+    const ask = (asked: Json) =>
+      answerOf(cluster, runMethod(nodeOf(anna), 'council.propose', asked));
     const grant = { kind: 'grant', accounts: [eve.did], baseline: '0', cap: '10' };
     expect(await ask(grant)).toMatchObject({ ok: true });
     expect(await ask({ kind: 'member', account: eve.did, name: 'Eve' })).toMatchObject({
@@ -107,11 +119,16 @@ describe('a member who joins later', () => {
     const without = { ...council, view: () => ({ ...council.view(), open: [] }) };
     const asked = { kind: 'member', account: eve.did, name: 'Eve' };
     const answer = runMethod({ ...node, council: without }, 'council.propose', asked);
-    expect(await answerOf(cluster, answer)).toMatchObject({ value: { gist: expect.stringMatching(/^Eve joins/) } }); // prettier-ignore
+    expect(await answerOf(cluster, answer)).toMatchObject({
+      value: { gist: expect.stringMatching(/^Eve joins/) },
+    });
   });
 
   test('is proposed again if direct votes chose another proposal, and the first steward reads that', async () => {
-    const { cluster } = await startDirect('another is chosen', 5, { stewards: STEWARDS, newcomers: 1 }); // prettier-ignore
+    const { cluster } = await startDirect('another is chosen', 5, {
+      stewards: STEWARDS,
+      newcomers: 1,
+    });
     const [released, anna, ben, cleo, eve] = cluster.places as [
       NodePlace,
       NodePlace,
@@ -151,9 +168,14 @@ describe('a member who joins later', () => {
       name: `Zoë ${at}`,
     }));
     const propose = () =>
-      answerOf(cluster, runMethod(nodeOf(cluster.places[0]), 'council.propose', { kind: 'members', members })); // prettier-ignore
+      answerOf(
+        cluster,
+        runMethod(nodeOf(cluster.places[0]), 'council.propose', { kind: 'members', members }),
+      );
     expect(await propose()).toMatchObject({
-      value: { notes: [expect.stringMatching(/3 votes/), expect.stringMatching(/^5 members have to wait/)] }, // prettier-ignore
+      value: {
+        notes: [expect.stringMatching(/3 votes/), expect.stringMatching(/^5 members have to wait/)],
+      },
     });
   });
 
@@ -162,12 +184,21 @@ describe('a member who joins later', () => {
       stewards: STEWARDS,
       newcomers: 1,
     });
-    const [anna, ben, cleo, , emil, eve] = cluster.places as [NodePlace, NodePlace, NodePlace, NodePlace, NodePlace, NodePlace]; // prettier-ignore
+    const [anna, ben, cleo, , emil, eve] = cluster.places as [
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+      NodePlace,
+    ];
     await run(cluster, 1_000);
     await decide(cluster, { names: [{ account: eve.did, name: 'Eve' }], credit });
     const { council } = nodeOf(ben);
     const isIn = (): boolean => {
-      const asked = council.view().open.find(({ abstention }) => abstention?.why === 'needs_a_person'); // prettier-ignore
+      const asked = council
+        .view()
+        .open.find(({ abstention }) => abstention?.why === 'needs_a_person');
       if (asked) void council.vote(asked.record.id);
       return cluster.places.every((place) => nodeOf(place).credit(TOPIC, eve.did).limit === 5_000n);
     };
@@ -203,7 +234,9 @@ describe('founding names', () => {
     expect(await answerOf(cluster, spelled)).toMatchObject({ ok: true });
     cluster.crash(0);
     for (const { index } of cluster.places) await cluster.start(index);
-    expect(await runUntil(cluster, () => cluster.places.every((place) => nameOf(place, zoe) === 'Zoë'))).toBeDefined(); // prettier-ignore
+    expect(
+      await runUntil(cluster, () => cluster.places.every((place) => nameOf(place, zoe) === 'Zoë')),
+    ).toBeDefined();
     expect(nameOf(zoe, jorg)).toBe('Jörg');
     expect(nodeOf(zoe).network.genesis.names['Jorg']).toBe(jorg.did);
 
@@ -213,7 +246,9 @@ describe('founding names', () => {
     const status = runMethod(nodeOf(jorg), 'council.status', {});
     expect(await answerOf(cluster, status)).toMatchObject({ value: { unnamed: [li.did] } });
     await decide(cluster, { names: [{ account: li.did, name: '李' }] });
-    expect(await runUntil(cluster, () => cluster.places.every((place) => nameOf(place, li) === '李'))).toBeDefined(); // prettier-ignore
+    expect(
+      await runUntil(cluster, () => cluster.places.every((place) => nameOf(place, li) === '李')),
+    ).toBeDefined();
     await run(cluster, 30_000);
     expect(nodeOf(jorg).council.certificates()).toHaveLength(2);
     expect(

@@ -12,14 +12,18 @@ describe('an approval', () => {
     cluster.crash(ben);
     const id = await grant(ann, 200);
     await run(cluster, 500);
-    expect(await lines(cleo)).toContain(`${id.slice(0, 16)} waits for the vote of 2 of ben, cleo, dan`); // prettier-ignore
+    expect(await lines(cleo)).toContain(
+      `${id.slice(0, 16)} waits for the vote of 2 of ben, cleo, dan`,
+    );
     expect((await vote(cleo, id)).notes).toEqual([]);
     await run(cluster, 500);
     const beganMs = cluster.scheduler.now();
     expect((await vote(dan, id)).notes).toEqual(['it is certificate 1']);
     expect(cluster.scheduler.now() - beganMs).toBeLessThan(2_000);
     expect(await status(dan)).toMatchObject({ accepted: 1, last: { id }, open: [] });
-    expect(await ask(dan, 'vote', { id })).toMatchObject({ reason: expect.stringContaining('certificate 1') }); // prettier-ignore
+    expect(await ask(dan, 'vote', { id })).toMatchObject({
+      reason: expect.stringContaining('certificate 1'),
+    });
   });
 
   test('counts for equal proposals together, and once', async () => {
@@ -42,21 +46,37 @@ describe('an approval', () => {
       3,
       3,
     );
-    const paid = await answerOf(cluster, at(ann).pay({ currency: 'hours', to: at(ben).did, amount: 500n })); // prettier-ignore
+    const paid = await answerOf(
+      cluster,
+      at(ann).pay({ currency: 'hours', to: at(ben).did, amount: 500n }),
+    );
     const filed = paid.ok
       ? await answerOf(cluster, at(ann).dispute(TOPIC, paid.value, 'no'))
       : paid;
     if (!filed.ok) throw new Error(filed.reason);
     await run(cluster, 1_000);
-    const ruling = (amount: string) => ({ kind: 'ruling', dispute: filed.value, from: 'ben', to: 'ann', amount, reason: 'so' }); // prettier-ignore
-    const [more, five, three] = [await grant(ann, 200), await propose(ann, ruling('5')), await propose(ben, ruling('3'))]; // prettier-ignore
+    const ruling = (amount: string) => ({
+      kind: 'ruling',
+      dispute: filed.value,
+      from: 'ben',
+      to: 'ann',
+      amount,
+      reason: 'so',
+    });
+    const [more, five, three] = [
+      await grant(ann, 200),
+      await propose(ann, ruling('5')),
+      await propose(ben, ruling('3')),
+    ];
     await run(cluster, 1_000);
     await vote(cleo, three);
     expect(await ask(cleo, 'vote', { id: five })).toMatchObject({ status: 'proposal_not_open' });
     await vote(cleo, more);
     expect(await accepted()).toEqual([2]);
     expect(at(cleo).balances(TOPIC).get(at(ben).did)).toBe(200n);
-    expect(await lines(ann)).toMatch(new RegExp(`${five.slice(0, 16)} was passed over.*has a ruling`)); // prettier-ignore
+    expect(await lines(ann)).toMatch(
+      new RegExp(`${five.slice(0, 16)} was passed over.*has a ruling`),
+    );
   });
 
   test('ends when the stewards change', async () => {
@@ -73,7 +93,11 @@ describe('an approval', () => {
 describe('stewards who are never online together', () => {
   test.each(['new', 'released'])('decide in five sessions, next to a %s relay', async (relay) => {
     const isOld = (index: number) => index === dan && relay === 'released';
-    const { cluster } = await startMixed('laptops', 4, { stewards: 3, names: names.slice(0, 4), isOld }); // prettier-ignore
+    const { cluster } = await startMixed('laptops', 4, {
+      stewards: 3,
+      names: names.slice(0, 4),
+      isOld,
+    });
     const { at, grant, vote, lines, session } = over(cluster);
     for (const steward of [ann, ben, cleo]) cluster.crash(steward);
     const id = await session(ann, () => grant(ann, 200));
@@ -103,7 +127,10 @@ describe('a steward who has signed nothing', () => {
     const [one, other] = [await grant(ann, 200), await grant(ben, 300)];
     heal();
     expect(await accepted()).toEqual([0]);
-    expect((await status(ann)).ordering).toMatchObject({ mode: 'undetermined', unannounced: ['cleo'] }); // prettier-ignore
+    expect((await status(ann)).ordering).toMatchObject({
+      mode: 'undetermined',
+      unannounced: ['cleo'],
+    });
     await vote(ann, other);
     await vote(ben, one);
     expect([await accepted(), evidence()]).toEqual([[2], []]);
@@ -123,7 +150,10 @@ describe('a steward who has signed nothing', () => {
   });
 
   test('can vote with a released node, and the others are told what it cannot see', async () => {
-    const { cluster, at, grant, accepted, lines } = await withoutCleo('old', (index) => index === cleo); // prettier-ignore
+    const { cluster, at, grant, accepted, lines } = await withoutCleo(
+      'old',
+      (index) => index === cleo,
+    );
     await grant(ann, 200);
     const hidden = await grant(ann, 300);
     await cluster.start(cleo);
@@ -172,7 +202,10 @@ describe('votes that released nodes have split', () => {
     const ids = [];
     for (const [at, side] of [[ann, ben], others].entries()) {
       const grants = cluster.cooperative.genesis.grants.slice(at, at + 1);
-      const id = await answerOf(cluster, council.at(side[0]!).council.propose({ kind: 'grant', grants })); // prettier-ignore
+      const id = await answerOf(
+        cluster,
+        council.at(side[0]!).council.propose({ kind: 'grant', grants }),
+      );
       if (!id.ok) throw new Error(id.reason);
       await run(cluster, 1_000);
       for (const steward of side)
@@ -188,7 +221,12 @@ describe('votes that released nodes have split', () => {
   };
 
   test('are reopened when every steward has agreed, and only released nodes report that', async () => {
-    const { ids, at, ask, vote, lines, accepted, brokenLaws } = await split('2:2', [ann, ben, cleo, dan]); // prettier-ignore
+    const { ids, at, ask, vote, lines, accepted, brokenLaws } = await split('2:2', [
+      ann,
+      ben,
+      cleo,
+      dan,
+    ]);
     expect(await lines(ann)).toMatch(/undecidable.*council reopen/s);
     const warning = expect.stringMatching(/hidden certificate.*equivocation/);
     expect(await ask(ann, 'reopen')).toMatchObject({
@@ -207,23 +245,33 @@ describe('votes that released nodes have split', () => {
     expect(await lines(cleo)).toContain('yours was not chosen');
     expect(at(eve).council.view().evidence.length).toBeGreaterThan(0);
     expect(await brokenLaws()).toEqual([]);
-    expect(await ask(ann, 'reopen', { anyway: true })).toMatchObject({ status: 'council_not_blocked' }); // prettier-ignore
+    expect(await ask(ann, 'reopen', { anyway: true })).toMatchObject({
+      status: 'council_not_blocked',
+    });
   });
 
   test('are not reopened on advice while the last steward can decide', async () => {
     const { ids, ask, vote, lines, accepted } = await split('2:1', [ann, ben, cleo, dan], [cleo]);
-    expect(await lines(ann)).toContain(`dan can decide it with: npm run node council vote ${ids[0]!.slice(0, 16)}`); // prettier-ignore
+    expect(await lines(ann)).toContain(
+      `dan can decide it with: npm run node council vote ${ids[0]!.slice(0, 16)}`,
+    );
     // The other proposal gets a quorum of approvals, but dan's node keeps its ballot for the one that can win.
     for (const steward of [ann, ben]) await vote(steward, ids[1]!);
     expect(await accepted()).toEqual([0]);
     expect(await lines(ann)).not.toMatch(/reopen|waits for the node/);
-    expect(await ask(ann, 'reopen')).toMatchObject({ reason: expect.stringContaining('without a risk') }); // prettier-ignore
+    expect(await ask(ann, 'reopen')).toMatchObject({
+      reason: expect.stringContaining('without a risk'),
+    });
     await vote(dan, ids[0]!);
     expect(await accepted()).toEqual([1]);
   });
 
   test('are no ballots for a steward who has agreed to reopen, and is then cut off', async () => {
-    const { cluster, ids, ask, cut, vote, status, accepted } = await split('cut', [ann, ben, cleo, dan], [cleo]); // prettier-ignore
+    const { cluster, ids, ask, cut, vote, status, accepted } = await split(
+      'cut',
+      [ann, ben, cleo, dan],
+      [cleo],
+    );
     await ask(dan, 'reopen', { anyway: true });
     await run(cluster, 1_000);
     const heal = cut([dan], [ann, ben, cleo, eve]);

@@ -106,13 +106,20 @@ describe('a replaced key', () => {
     const [oldName, newName] = [old, by].map(({ did }) => `...${did.slice(-8)}`);
     const { accounts } = (await ask('ledger.balance', {})) as { accounts: { did: string }[] };
     const rowOf = ({ did }: NodePlace) => accounts.find((row) => row.did === did);
-    expect(rowOf(by)).toMatchObject({ name: newName, balance: '+50.00', limit: '102.50' }); // prettier-ignore
+    expect(rowOf(by)).toMatchObject({ name: newName, balance: '+50.00', limit: '102.50' });
     expect(rowOf(old)).toMatchObject({ name: `${oldName} (replaced)`, balance: '0.00' });
-    expect(await ask('ledger.history', { account: by.did })).toMatchObject({ entries: [{ change: '+50.00' }] }); // prettier-ignore
+    expect(await ask('ledger.history', { account: by.did })).toMatchObject({
+      entries: [{ change: '+50.00' }],
+    });
     // A list is not paid again because of the new key, and all its lines need the accounts once.
     const balances = vi.spyOn(nodeOf(anna), 'balances');
-    const payments = [{ to: by.did, amount: '50' }, ...Array.from({ length: 50 }, () => ({ to: places[1].did, amount: '0.01' }))]; // prettier-ignore
-    const list = (await ask('ledger.pay.check', { payments, days: 20 })) as { payments: { paid: string | null }[] }; // prettier-ignore
+    const payments = [
+      { to: by.did, amount: '50' },
+      ...Array.from({ length: 50 }, () => ({ to: places[1].did, amount: '0.01' })),
+    ];
+    const list = (await ask('ledger.pay.check', { payments, days: 20 })) as {
+      payments: { paid: string | null }[];
+    };
     expect(list.payments.filter(({ paid }) => paid !== null)).toEqual([list.payments[0]]);
     expect(balances.mock.calls.length).toBeLessThan(5);
     balances.mockRestore();
@@ -121,7 +128,9 @@ describe('a replaced key', () => {
       reason: expect.stringContaining(`${newName} goes on as ${by.did}`),
     });
 
-    expect(await payBy(cluster, by, anna, balance + limit + 1n)).toMatchObject({ status: 'over_limit' }); // prettier-ignore
+    expect(await payBy(cluster, by, anna, balance + limit + 1n)).toMatchObject({
+      status: 'over_limit',
+    });
     expect(await payBy(cluster, by, anna, balance + limit)).toMatchObject({ ok: true });
     await runUntil(cluster, () => allAgree(cluster));
     expect(anna.balances(TOPIC).get(by.did)).toBe(-limit);
@@ -147,7 +156,11 @@ describe('a replaced key', () => {
     await runUntil(cluster, () => allAgree(cluster) && isDone(anna));
     expect(anna.balances(TOPIC).get(by.did)).toBe(5_000n);
     // A checkpoint, a ruling and a grant after the notice, each once.
-    expect(nodeOf(anna).council.certificates().map(({ proposal }) => proposal.body.decision.kind)).toEqual(['ruling', 'checkpoint', 'ruling', 'grant']); // prettier-ignore
+    expect(
+      nodeOf(anna)
+        .council.certificates()
+        .map(({ proposal }) => proposal.body.decision.kind),
+    ).toEqual(['ruling', 'checkpoint', 'ruling', 'grant']);
     expectAlike(cluster);
   });
 
@@ -202,7 +215,9 @@ describe('a replaced key', () => {
     const following = places.filter((place) => place !== dan);
     let abstention: string | undefined;
     const isMoved = (): boolean => {
-      abstention ??= nodeOf(dan).council.view().open.find((each) => each.abstention?.why === 'not_followed')?.abstention?.reason; // prettier-ignore
+      abstention ??= nodeOf(dan)
+        .council.view()
+        .open.find((each) => each.abstention?.why === 'not_followed')?.abstention?.reason;
       return following.every((place) => isDone(place) && limitOf(place, by) > 0n);
     };
     expect(await runUntil(cluster, isMoved, 600_000)).toBeDefined();
@@ -249,7 +264,9 @@ describe('a replaced key', () => {
     // Ben's node is a released one: it asks its person each time.
     const { council } = nodeOf(ben);
     const voteByHand = (): void => {
-      const asked = council.view().open.find(({ abstention }) => abstention?.why === 'needs_a_person'); // prettier-ignore
+      const asked = council
+        .view()
+        .open.find(({ abstention }) => abstention?.why === 'needs_a_person');
       if (asked) void council.vote(asked.record.id);
     };
     const isOver = (): boolean => {

@@ -27,10 +27,23 @@ const withLiar = async (seed: string) => {
   const { sign } = referenceLayers.records({ content, network: cluster.cooperative.id });
   const say = (draft: CouncilDraft): RecordId => {
     const { network, topic, author, timestamp, sequence, id: previous } = last;
-    last = sign({ ...draft, network, topic, author, timestamp, sequence: sequence + 1, previous, parents: [] }, place.signer); // prettier-ignore
+    last = sign(
+      {
+        ...draft,
+        network,
+        topic,
+        author,
+        timestamp,
+        sequence: sequence + 1,
+        previous,
+        parents: [],
+      },
+      place.signer,
+    );
     cluster.signed(last.id);
     const records = [last as unknown as Json];
-    for (const to of cluster.places.slice(0, dan)) liar.tell(to, [{ type: 'announce', topic, records, ids: [] }]); // prettier-ignore
+    for (const to of cluster.places.slice(0, dan))
+      liar.tell(to, [{ type: 'announce', topic, records, ids: [] }]);
     return last.id;
   };
   const next = () => at(ann).council.view().next;
@@ -41,7 +54,10 @@ const withLiar = async (seed: string) => {
     forgeProposal: (epoch: number, decision: Decision) =>
       say({ kind: 'icn/proposal/1', body: { epoch, ...next(), decision } }),
     forgeVote: (step: Step, index: number, proposal: RecordId) =>
-      say({ kind: 'icn/vote/1', body: { epoch: epochOf({ step, index }), number: next().number, proposal } }), // prettier-ignore
+      say({
+        kind: 'icn/vote/1',
+        body: { epoch: epochOf({ step, index }), number: next().number, proposal },
+      }),
     /** Returns in the moment in which all honest stewards have the certificate. */
     async decide(wish: Json) {
       const { number } = next();
@@ -49,7 +65,8 @@ const withLiar = async (seed: string) => {
       await run(cluster, 500);
       await vote(ben, id);
       void at(cleo).council.vote(id as RecordId);
-      const isCertified = () => [ann, ben, cleo].every((each) => at(each).council.view().accepted >= number); // prettier-ignore
+      const isCertified = () =>
+        [ann, ben, cleo].every((each) => at(each).council.view().accepted >= number);
       for (let step = 0; step < 2_000 && !isCertified(); step++) await run(cluster, 2, 2);
     },
   };
@@ -83,16 +100,24 @@ test('by proposing the next step itself, in a form that nobody can approve', asy
   await run(cluster, 1_000);
   await propose(ann, { kind: 'checkpoint', currency: 'eur' });
   await run(cluster, 3_000);
-  const accounts = [{ account: newKey, debit: '500' }, { account: old, credit: '500' }]; // prettier-ignore
+  const accounts = [
+    { account: newKey, debit: '500' },
+    { account: old, credit: '500' },
+  ];
   const reason = `certificate ${next().number} replaces ${old} by ${newKey}: its balance moves`;
   const decision = { kind: 'ruling', topic: 'ledger:eur', dispute: NO_DISPUTE, accounts, reason };
   const notice = noticeOf(content, TOPIC, old, { currency: 'eur', decision });
-  const decoy = forgeProposal(epochOf({ step: 'by_person', index: 0 }), { ...notice, dispute: 'f'.repeat(64) as RecordId }); // prettier-ignore
+  const decoy = forgeProposal(epochOf({ step: 'by_person', index: 0 }), {
+    ...notice,
+    dispute: 'f'.repeat(64) as RecordId,
+  });
   await decide({ kind: 'replace', replaces: 'eve', account: newKey });
   await run(cluster, 10_000, 200);
   expect((await status(ann)).replacements).toMatchObject([{ step: 'done' }]);
   const { council } = at(ann);
-  expect(council.certificates().flatMap(({ proposal }) => council.motionsOf(proposal.id))).toContain(decoy); // prettier-ignore
+  expect(
+    council.certificates().flatMap(({ proposal }) => council.motionsOf(proposal.id)),
+  ).toContain(decoy);
 });
 
 test('by approving the motions of nodes, so that they stay on the agenda', async () => {
@@ -111,8 +136,12 @@ test('by approving the motions of nodes, so that they stay on the agenda', async
   const { replacements, passedOver } = await status(ann);
   expect([replacements[0]?.step, passedOver.length]).toEqual(['done', 2]);
   // A node goes on proposing, although its own motion has lost.
-  const records = [...cluster.places[ann]!.exported(COUNCIL_TOPIC)].map((line) => JSON.parse(line) as SignedRecord<'icn/proposal/1'>); // prettier-ignore
-  const later = records.filter(({ kind, body }) => kind === 'icn/proposal/1' && body.number > 2 && body.epoch > 0); // prettier-ignore
+  const records = [...cluster.places[ann]!.exported(COUNCIL_TOPIC)].map(
+    (line) => JSON.parse(line) as SignedRecord<'icn/proposal/1'>,
+  );
+  const later = records.filter(
+    ({ kind, body }) => kind === 'icn/proposal/1' && body.number > 2 && body.epoch > 0,
+  );
   const losers = at(ann)
     .council.view()
     .dropped.map(({ record }) => record.author);
@@ -122,7 +151,8 @@ test('by approving the motions of nodes, so that they stay on the agenda', async
 test.each(['alone', 'with all'])(
   'by withdrawing a value that is locked on its direct vote, and reopening %s',
   async (how) => {
-    const { cluster, at, cut, say, forgeProposal, forgeVote, session, vote, ask, grant, accepted } = await withLiar('lock'); // prettier-ignore
+    const { cluster, at, cut, say, forgeProposal, forgeVote, session, vote, ask, grant, accepted } =
+      await withLiar('lock');
     const agree = async (steward: number) =>
       how === 'with all' && ask(steward, 'reopen', { anyway: true });
     const grants = cluster.cooperative.genesis.grants.slice(0, 1);

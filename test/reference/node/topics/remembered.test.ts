@@ -168,7 +168,10 @@ describe('what was said', () => {
     await runUntil(cluster, () => textsOf(ann).length === 2);
     await say(cluster, ann, '4');
     await runUntil(cluster, () => textsOf(ben).length === 4);
-    expect([textsOf(ann), textsOf(ben)]).toEqual([['3', '4'], ['1', '2', '3', '4']]); // prettier-ignore
+    expect([textsOf(ann), textsOf(ben)]).toEqual([
+      ['3', '4'],
+      ['1', '2', '3', '4'],
+    ]);
   });
 
   it('is there when the topic is opened again after its snapshot was lost', async () => {
@@ -236,7 +239,10 @@ describe('damage to what was said', () => {
       ]);
       await cluster.start(1, kept[1]);
       await runUntil(cluster, () => textsOf(ann).length === 3);
-      expect([textsOf(ann), textsOf(ben)]).toEqual([['1', '2', '3'], ['1', '2', '3']]); // prettier-ignore
+      expect([textsOf(ann), textsOf(ben)]).toEqual([
+        ['1', '2', '3'],
+        ['1', '2', '3'],
+      ]);
     },
   );
 });

@@ -37,8 +37,15 @@ test('a ruling in an added currency is in its journal, and in no other', async (
     ['entry', '5.00'],
     ['ruling', '2.00'],
   ]);
-  const last = new Map(entries.flatMap(({ lines }) => lines.map((each) => [each.did, each.balance]))); // prettier-ignore
-  expect(last).toEqual(new Map([[ben.did, '-3.00'], [cleo.did, '+3.00']])); // prettier-ignore
+  const last = new Map(
+    entries.flatMap(({ lines }) => lines.map((each) => [each.did, each.balance])),
+  );
+  expect(last).toEqual(
+    new Map([
+      [ben.did, '-3.00'],
+      [cleo.did, '+3.00'],
+    ]),
+  );
   expect((await journalOf('hours')).entries).toEqual([]);
 
   // Dan's node has all certificates and no entry: the checkpoint waits, and the ruling waits behind it.

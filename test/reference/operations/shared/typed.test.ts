@@ -90,7 +90,13 @@ test('before the first link, a real name finds the one that network.json spells,
   const genesis = { ...foundNetwork(anna, 'corner', new Map(), publicKeyOf), names };
   const find = (text: string, isUnlinked = true) => {
     const known = () => new Set(Object.values(names));
-    const found = resolvePerson(text, { genesis, isDid: () => false, known, isMeant: false, isUnlinked }); // prettier-ignore
+    const found = resolvePerson(text, {
+      genesis,
+      isDid: () => false,
+      known,
+      isMeant: false,
+      isUnlinked,
+    });
     return found.ok ? found.value : found.reason;
   };
   expect(['jörg', 'Jorg', "Zoë O'Brien"].map((text) => find(text))).toEqual([anna, anna, eve]);
@@ -105,9 +111,20 @@ describe('a payment', () => {
   const home = join(temporary(), 'anna');
   const pay = (...words: readonly string[]) => inProcess('pay', ...words, 'data', home);
   beforeAll(async () => {
-    const words = ['members', `ben=${zoe}`, 'currency', 'hours,eur', 'decimals', '2,0', 'cap', '1000,500'];
-    resultOf(await inProcess('init', 'network', 'corner', 'name', 'anna', ...words, 'data', home, 'json')); // prettier-ignore
-  }); // prettier-ignore
+    const words = [
+      'members',
+      `ben=${zoe}`,
+      'currency',
+      'hours,eur',
+      'decimals',
+      '2,0',
+      'cap',
+      '1000,500',
+    ];
+    resultOf(
+      await inProcess('init', 'network', 'corner', 'name', 'anna', ...words, 'data', home, 'json'),
+    );
+  });
 
   it('to a new account says that it is new, once', async () => {
     expect((await pay(dana, '1')).out).toContain(`...${dana.slice(-8)} is new here`);

@@ -53,7 +53,9 @@ describe('a recorded run', async () => {
 
   it('has every entry on every node in the end', () => {
     const { moments } = momentsOf(recording);
-    const rows = moments.at(-1)!.nodes.map((node) => Object.fromEntries(node.rows.map(({ author, upTo }) => [author, upTo]))); // prettier-ignore
+    const rows = moments
+      .at(-1)!
+      .nodes.map((node) => Object.fromEntries(node.rows.map(({ author, upTo }) => [author, upTo])));
     expect(rows).toHaveLength(names.length);
     for (const row of rows) expect(row).toEqual(rows[0]);
     expect(Object.keys(recording.written)).toHaveLength(
@@ -105,7 +107,14 @@ describe('a recorded run', async () => {
     expect(part.events.length).toBeLessThanOrEqual(600);
     expect(part.title).toMatch(/^A run, the last \d+\.\d s of \d+\.\d s$/);
     expectWhole(part);
-    const endOf = (given: Recording) => momentsOf(given).moments.at(-1)!.nodes.map(({ rows, cutFrom, runs }) => ({ rows: rows.toSorted((left, right) => (left.author < right.author ? -1 : 1)), cutFrom, runs })); // prettier-ignore
+    const endOf = (given: Recording) =>
+      momentsOf(given)
+        .moments.at(-1)!
+        .nodes.map(({ rows, cutFrom, runs }) => ({
+          rows: rows.toSorted((left, right) => (left.author < right.author ? -1 : 1)),
+          cutFrom,
+          runs,
+        }));
     expect(endOf(part)).toEqual(endOf(recording));
   });
 

@@ -2,7 +2,15 @@
 import { normalName } from '#labs/harness/context/class-file.ts';
 
 /** Letters that are no Latin letter with an accent. */
-const IN_ASCII: { readonly [letter: string]: string } = { ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ı: 'i' }; // prettier-ignore
+const IN_ASCII: { readonly [letter: string]: string } = {
+  ß: 'ss',
+  æ: 'ae',
+  œ: 'oe',
+  ø: 'o',
+  ł: 'l',
+  đ: 'd',
+  ı: 'i',
+};
 
 const withoutAccents = (name: string): string =>
   name

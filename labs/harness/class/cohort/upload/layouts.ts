@@ -62,7 +62,10 @@ const moodleWorksheet = ({ entrants }: Entrants): Layout | undefined => {
   if (!sheet) return undefined;
   const gradeMax = sheet.gradeMax === '' ? undefined : Number(sheet.gradeMax.replace(',', '.'));
   if (gradeMax !== undefined && !(gradeMax > 0)) {
-    throw new Fault('usage', 'moodle: the assignment is not graded in points. Change its type of grade in Moodle, and download the grading worksheet again'); // prettier-ignore
+    throw new Fault(
+      'usage',
+      'moodle: the assignment is not graded in points. Change its type of grade in Moodle, and download the grading worksheet again',
+    );
   }
   const [identifier, grade, modified, commentHeading] = sheet.headings;
   return {

@@ -184,8 +184,13 @@ const payAll = async (
 
 /** On standard error, so that a script which pays the same list each week does not go on in silence. */
 const warnOfSkipped = (skipped: number, lines: number): void => {
-  const what = skipped === lines ? 'nothing is paid, because all lines are' : `${skipped} of ${lines} lines ${skipped === 1 ? 'is' : 'are'}`; // prettier-ignore
-  printError(`${chalk.yellow('paid_already')}: ${what} in your history of the last ${DAYS} days. The word "anyway" pays the whole list again. For a list of each week, put the week into the memos`); // prettier-ignore
+  const what =
+    skipped === lines
+      ? 'nothing is paid, because all lines are'
+      : `${skipped} of ${lines} lines ${skipped === 1 ? 'is' : 'are'}`;
+  printError(
+    `${chalk.yellow('paid_already')}: ${what} in your history of the last ${DAYS} days. The word "anyway" pays the whole list again. For a list of each week, put the week into the memos`,
+  );
 };
 
 export const payList = async (home: Home, args: ParsedArgs): Promise<number> => {
@@ -223,7 +228,9 @@ export const payList = async (home: Home, args: ParsedArgs): Promise<number> => 
     warnOfUnread(list.columns);
     const equal = payments.filter(({ paid }, at) => paid && answers.named.get(at) === 'new');
     if (equal.length > 0) {
-      printWarning(`"as-new" pays no line that equals an earlier payment: ${someOf(equal.map(({ line }) => `line ${line}`))}. To pay one again, type it as a single payment`); // prettier-ignore
+      printWarning(
+        `"as-new" pays no line that equals an earlier payment: ${someOf(equal.map(({ line }) => `line ${line}`))}. To pay one again, type it as a single payment`,
+      );
     }
     if (!values.has('json')) show(checked, args, (value) => printList(listed, value));
     const before = payments.filter(({ paid }) => paid !== null).length;

@@ -29,7 +29,10 @@ const indexesIn = (word: string, text: string, { payments }: PaymentList): reado
   [...new Set(text.trim().split(/[\s,]+/))].flatMap((range) => {
     const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
     if (first === undefined) {
-      throw new Fault('usage', `${word}: expected "all", or lines such as 2,5-9, got ${asTyped(text)}`); // prettier-ignore
+      throw new Fault(
+        'usage',
+        `${word}: expected "all", or lines such as 2,5-9, got ${asTyped(text)}`,
+      );
     }
     const [from, to] = [Number(first), Number(last)];
     const indexes: number[] = [];
@@ -42,7 +45,8 @@ const indexesIn = (word: string, text: string, { payments }: PaymentList): reado
 export const readAnswers = ({ values }: ParsedArgs, list: PaymentList): Answers => {
   const named = new Map<number, Settled>();
   let others: Settled | undefined;
-  const both = (what: string): Fault => new Fault('usage', `"as-new" and "as-paid" both name ${what}`); // prettier-ignore
+  const both = (what: string): Fault =>
+    new Fault('usage', `"as-new" and "as-paid" both name ${what}`);
   for (const answer of ['new', 'paid'] as const) {
     const word = `as-${answer}`;
     const text = values.get(word);
@@ -113,7 +117,9 @@ export const askAbout = (
     `  as-paid ${first}: skip line ${first}`,
     '  as-new all: pay each such line',
     '  as-paid all: skip each such line',
-    ...(doubts.length > 1 ? ['  as-paid 2,5-9 as-new all: skip these lines, and pay the others'] : []), // prettier-ignore
+    ...(doubts.length > 1
+      ? ['  as-paid 2,5-9 as-new all: skip these lines, and pay the others']
+      : []),
   ];
   for (const line of lines) printError(line);
   return exitOf('list_doubtful');

@@ -48,12 +48,20 @@ const checkColumns = ({ line, columns, rows }: Table): void => {
       if (columns.indexOf(column) < at) throw new Error(`line ${line} names "${column}" twice`);
     } else if (column === '') {
       const row = rows.find(({ cells }) => (cells[at] ?? '') !== '');
-      if (row) throw new Error(`line ${row.line}: ${asTyped(row.cells[at]!)} is in a column without a name. Give that column a heading`); // prettier-ignore
+      if (row)
+        throw new Error(
+          `line ${row.line}: ${asTyped(row.cells[at]!)} is in a column without a name. Give that column a heading`,
+        );
     } else if (column === 'refunds') {
-      throw new Error(`line ${line}: a list cannot have refunds. Type "npm run node refund ID" for each`); // prettier-ignore
+      throw new Error(
+        `line ${line}: a list cannot have refunds. Type "npm run node refund ID" for each`,
+      );
     } else {
       const meant = nearest(column.slice(0, 32), absent);
-      if (meant) throw new Error(`line ${line}: there is no column ${asTyped(column)}; did you mean "${meant}"? If not, give it another heading`); // prettier-ignore
+      if (meant)
+        throw new Error(
+          `line ${line}: there is no column ${asTyped(column)}; did you mean "${meant}"? If not, give it another heading`,
+        );
     }
   }
 };
@@ -83,7 +91,9 @@ const amountOf = (cell: string, line: number, decimalSign: string | undefined): 
   if (whole === undefined) return cell;
   if (!TWO_WAYS.test(cell) || sign === decimalSign)
     return `${whole.replace(/\D/g, '')}.${fraction}`;
-  throw new Error(`line ${line}: ${cell} can be read in two ways. Write ${whole}${fraction} for thousands, or 0${cell} for a fraction`); // prettier-ignore
+  throw new Error(
+    `line ${line}: ${cell} can be read in two ways. Write ${whole}${fraction} for thousands, or 0${cell} for a fraction`,
+  );
 };
 
 /** In a file with commas, `bob,2,50` may be 2.50, or 2.00 and a next cell. */
@@ -100,7 +110,9 @@ const checkCommas = (table: Table): void => {
   );
   if (!row) return;
   const [whole, next] = row.cells.slice(at);
-  throw new Error(`line ${row.line}: ${whole},${next} can be one amount or two cells. For one amount, type a point before the fraction and no comma. For two cells, put the second between quotation marks, or save the list with semicolons`); // prettier-ignore
+  throw new Error(
+    `line ${row.line}: ${whole},${next} can be one amount or two cells. For one amount, type a point before the fraction and no comma. For two cells, put the second between quotation marks, or save the list with semicolons`,
+  );
 };
 
 /** `1.23457E+11`: a spreadsheet has taken a long number for a quantity, and its last digits are lost. */
@@ -110,7 +122,9 @@ const paymentsIn = (table: Table): readonly Listed[] => {
   const decimalSign = decimalSignOf(table);
   const valueOf = (column: string, cell: string, line: number): string | true => {
     if (column === 'memo' && ROUNDED.test(cell)) {
-      throw new Error(`line ${line}: a spreadsheet has rounded the memo to ${cell}. Format that column as text, and enter it again`); // prettier-ignore
+      throw new Error(
+        `line ${line}: a spreadsheet has rounded the memo to ${cell}. Format that column as text, and enter it again`,
+      );
     }
     if (column === 'anyway' && /^(?:anyway|yes)$/i.test(cell)) return true;
     return column === 'amount' ? amountOf(cell, line, decimalSign) : cell;
@@ -134,7 +148,9 @@ export const readList = async (file: string): Promise<Outcome<PaymentList, 'list
   try {
     const table = readTable(await readTableText(file), PAYMENTS);
     if (!table) {
-      throw new Error('a heading has to name the columns in English, for example: to;amount;currency;memo ("to" and "amount" are needed)'); // prettier-ignore
+      throw new Error(
+        'a heading has to name the columns in English, for example: to;amount;currency;memo ("to" and "amount" are needed)',
+      );
     }
     if (table.rows.length === 0) throw new Error('it has no payment below its heading');
     checkCommas(table);

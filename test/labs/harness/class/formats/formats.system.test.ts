@@ -26,7 +26,9 @@ const NASTY = [
   '\uFFFE',
   '---',
 ];
-const text = fc.array(fc.oneof(fc.constantFrom(...NASTY), fc.string({ unit: 'binary' })), { maxLength: 4 }).map((parts) => parts.join('')); // prettier-ignore
+const text = fc
+  .array(fc.oneof(fc.constantFrom(...NASTY), fc.string({ unit: 'binary' })), { maxLength: 4 })
+  .map((parts) => parts.join(''));
 
 const VERDICTS: readonly CheckVerdict[] = [
   'pass',
@@ -186,7 +188,11 @@ describe('a result', () => {
 
   it('sends a student whose code does not load to the lab, and not to a hint', () => {
     const lab = result('07').map((each) => {
-      const checks = each.checks.map(({ where: _, ...check }) => ({ ...check, tried: 0, verdict: 'fail' as const })); // prettier-ignore
+      const checks = each.checks.map(({ where: _, ...check }) => ({
+        ...check,
+        tried: 0,
+        verdict: 'fail' as const,
+      }));
       return { ...each, checks };
     });
     fc.assert(
@@ -217,7 +223,9 @@ describe('a result', () => {
       const table = FORMATS.csv.write(grade);
       const rows = parseCsv<{ [column: string]: string }>(table, { bom: true, columns: true });
       expect(sum(rows.map((row) => Number(row['points'])))).toBe(grade.points);
-      expect(rows.flatMap((row) => Object.values(row)).filter((cell) => /^[=+\-@]/.test(cell))).toEqual([]); // prettier-ignore
+      expect(
+        rows.flatMap((row) => Object.values(row)).filter((cell) => /^[=+\-@]/.test(cell)),
+      ).toEqual([]);
     });
   });
 

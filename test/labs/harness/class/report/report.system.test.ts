@@ -27,7 +27,10 @@ const handedIn = (name: string, change = (text: string) => text): string => {
   mkdirSync(folder);
   cpSync(path.join(solutionOf(lab), 'answers.ts'), path.join(folder, 'answers.ts'));
   const text = readFileSync(path.join(solutionOf(lab), 'content.ts'), 'utf8');
-  const wrong = mutant.edits.reduce((edited, { find, replace }) => edited.replace(find, () => replace), text); // prettier-ignore
+  const wrong = mutant.edits.reduce(
+    (edited, { find, replace }) => edited.replace(find, () => replace),
+    text,
+  );
   writeFileSync(path.join(folder, 'content.ts'), change(wrong));
   return folder;
 };

@@ -268,7 +268,9 @@ describe('a restore', () => {
     writeFileSync(at('unpacked'), text());
     await ask('unpacked-home', 'restore', at('unpacked'));
     expect((await selfOf('unpacked-home')).did).toBe(wanted.did);
-    expect(await say('x', 'restore', at('nowhere'))).toEqual(refusal(64, 'usage', /nowhere: there is no such file.*"npm run node backup FILE" wrote/)); // prettier-ignore
+    expect(await say('x', 'restore', at('nowhere'))).toEqual(
+      refusal(64, 'usage', /nowhere: there is no such file.*"npm run node backup FILE" wrote/),
+    );
   });
 
   it('goes into a new directory only', async () => {

@@ -142,14 +142,18 @@ describe('an export of a grant, an entry by it and a decided fork', () => {
   ])('without %s names what is missing, and is no success', async (_, isKept) => {
     const { code, out } = await importOf(lines.filter(isKept).join('\n'));
     expect(code).toBe(1);
-    expect(out).toMatch(/; [1-9] wait for earlier entries that are missing\nmissing here and in the file: [0-9a-f]{16}/); // prettier-ignore
+    expect(out).toMatch(
+      /; [1-9] wait for earlier entries that are missing\nmissing here and in the file: [0-9a-f]{16}/,
+    );
   });
 
   it('without the heads of a checkpoint says that it is not in force', async () => {
     const council = lines.filter((line) => line.includes('"stewards:certificates"'));
     const { code, out } = await importOf(council.join('\n'));
     expect(code).toBe(1);
-    expect(out).toMatch(/^4 of 4 .* 0 wait for earlier entries that are missing\nnot in force yet: certificate 2: waits for /); // prettier-ignore
+    expect(out).toMatch(
+      /^4 of 4 .* 0 wait for earlier entries that are missing\nnot in force yet: certificate 2: waits for /,
+    );
   });
 
   it.each([

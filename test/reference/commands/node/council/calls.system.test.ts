@@ -8,7 +8,16 @@ const ask = (who: string, ...words: readonly string[]) =>
   inProcess(...words, 'data', join(root, who));
 
 const startNode = async (who: string, ...words: readonly string[]) => {
-  const node = start(['node', 'start', 'data', join(root, who), 'host', '127.0.0.1', 'alone', ...words]); // prettier-ignore
+  const node = start([
+    'node',
+    'start',
+    'data',
+    join(root, who),
+    'host',
+    '127.0.0.1',
+    'alone',
+    ...words,
+  ]);
   const [, address] = await node.said(/listening at (\S+)/);
   return { ...node, address: address! };
 };
@@ -21,12 +30,28 @@ it('a steward is asked for a vote, with the command', async () => {
       async (who) => resultOf<{ did: string }>(await ask(who, 'init', 'json')).did,
     ),
   );
-  resultOf(await ask('anna', 'init', 'network', 'garden', 'name', 'anna', 'members', `ben=${ben}`, 'stewards', 'anna,ben', 'json')); // prettier-ignore
+  resultOf(
+    await ask(
+      'anna',
+      'init',
+      'network',
+      'garden',
+      'name',
+      'anna',
+      'members',
+      `ben=${ben}`,
+      'stewards',
+      'anna,ben',
+      'json',
+    ),
+  );
   resultOf(await ask('ben', 'join', join(root, 'anna', 'network.json'), 'json'));
   const anna = await startNode('anna');
   const bens = await startNode('ben', 'peers', anna.address);
   await bens.said(/linked with anna/);
-  const { id } = resultOf<{ id: string }>(await ask('anna', 'council', 'propose', 'member', eve!, 'name', 'Eve', 'json')); // prettier-ignore
+  const { id } = resultOf<{ id: string }>(
+    await ask('anna', 'council', 'propose', 'member', eve!, 'name', 'Eve', 'json'),
+  );
   const toVote = `npm run node council vote ${id.slice(0, 16)} data ${join(root, 'ben')}`;
   const [, said] = await bens.said(/anna proposes: Eve joins, .* To vote: (.*)/);
   expect(said).toBe(toVote);

@@ -88,9 +88,25 @@ describe('node council', () => {
   });
 
   it('rules on a dispute by the id that "disputes" shows, and says who gains what', async () => {
-    const { id } = resultOf<{ id: string }>(await inProcess('pay', 'bob', '8', 'data', directory, 'json')); // prettier-ignore
-    const wish = (dispute: string) => ['propose', 'ruling', dispute, 'from', 'bob', 'to', 'anna', 'amount', '3', 'reason', 'half done']; // prettier-ignore
-    expect(await ask(...wish(id))).toEqual(refusal(1, 'dispute_unknown', /"npm run node disputes data [^"]+" shows/)); // prettier-ignore
+    const { id } = resultOf<{ id: string }>(
+      await inProcess('pay', 'bob', '8', 'data', directory, 'json'),
+    );
+    const wish = (dispute: string) => [
+      'propose',
+      'ruling',
+      dispute,
+      'from',
+      'bob',
+      'to',
+      'anna',
+      'amount',
+      '3',
+      'reason',
+      'half done',
+    ];
+    expect(await ask(...wish(id))).toEqual(
+      refusal(1, 'dispute_unknown', /"npm run node disputes data [^"]+" shows/),
+    );
     resultOf(await inProcess('dispute', id, 'reason', 'half done', 'data', directory, 'json'));
     const { out } = await inProcess('disputes', 'data', directory);
     const shown = new RegExp(`([0-9a-f]{16}) +open +anna +${id.slice(0, 16)}`).exec(out)?.[1];
@@ -98,7 +114,9 @@ describe('node council', () => {
       `anna \\+3\\.00, bob -3\\.00 hours, dispute ${shown} \\(the entry was 8\\.00\\): half done`,
     );
     const more = wish(shown!).with(8, '8.01');
-    expect(await ask(...more)).toEqual(refusal(1, 'ruling_above_entry', /entry was 8\.00 hours.* moves 8\.01.*"anyway"/)); // prettier-ignore
+    expect(await ask(...more)).toEqual(
+      refusal(1, 'ruling_above_entry', /entry was 8\.00 hours.* moves 8\.01.*"anyway"/),
+    );
     expect((await ask(...wish(shown!))).out).toMatch(gist);
     expect((await ask('status')).out).toMatch(gist);
   });

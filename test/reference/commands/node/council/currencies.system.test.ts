@@ -15,7 +15,20 @@ const village = async () => {
   const folder = temporary();
   const [anna, ben] = ['anna', 'ben'].map((name) => join(folder, name)) as [string, string];
   const { did } = resultOf<{ readonly did: string }>(await inProcess('init', 'json', 'data', ben));
-  resultOf(await inProcess('init', 'network', 'village', 'name', 'Anna', 'members', `Ben=${did}`, 'json', 'data', anna)); // prettier-ignore
+  resultOf(
+    await inProcess(
+      'init',
+      'network',
+      'village',
+      'name',
+      'Anna',
+      'members',
+      `Ben=${did}`,
+      'json',
+      'data',
+      anna,
+    ),
+  );
   resultOf(await inProcess('join', join(anna, 'network.json'), 'json', 'data', ben));
   const { node, stop } = await runIn(today, anna);
   for (const decision of eurFor([node.did, did as typeof node.did])) {
@@ -51,7 +64,9 @@ test('pay, balances, history, export, import, verify and a backup', async () => 
   await ask(ben, 'import', file);
   await stop();
   const entry = id.slice(0, 8);
-  expect(lines).toContain(`Anna disputes ${entry} (12.50 €): it was less; to give it back: npm run node refund ${entry}`); // prettier-ignore
+  expect(lines).toContain(
+    `Anna disputes ${entry} (12.50 €): it was less; to give it back: npm run node refund ${entry}`,
+  );
   expect((await inProcess('history', 'currency', '€', 'data', ben)).out).toMatch(/ disputed\n/);
   expect(await ask(ben, 'balances', 'eur')).toMatchObject({ currency: 'eur' });
   expect((await inProcess('balances', 'eur', 'data', ben)).out).toContain('+12.50');
@@ -68,7 +83,9 @@ test('pay, balances, history, export, import, verify and a backup', async () => 
 
   expect(await say('currencies', 'leave', '€')).toContain('does not follow eur (€)');
   expect((await inProcess('balances', 'eur', 'data', anna)).err).toContain('currencies follow eur');
-  expect((await inProcess('currencies', 'leave', 'hours', 'data', anna)).err).toContain('only currency'); // prettier-ignore
+  expect((await inProcess('currencies', 'leave', 'hours', 'data', anna)).err).toContain(
+    'only currency',
+  );
   expect(await ask(anna, 'currencies', 'follow', 'EUR')).toMatchObject({ name: 'eur', since: 1 });
   expect(await say('balances', 'eur')).toContain('-12.50');
 });
@@ -86,7 +103,6 @@ test('a home with entries in eur opens in the first release, and again here', as
   const then = inProcessOf(released);
   const old = await runIn(released, anna);
   for (const words of [['currencies'], ['council', 'propose', 'member', 'Ben', 'name', 'Benno']]) {
-    // prettier-ignore
     const { err } = await inProcess(...words, 'data', anna);
     expect(err).toContain('the running node is of an earlier version');
   }
@@ -105,7 +121,12 @@ test('a steward decides a fork in eur by the same command as in hours', async ()
   const ask = async <Result>(...words: readonly string[]): Promise<Result> =>
     resultOf(await inProcess(...words, 'json', 'data', anna));
   await ask('freeze', 'account');
-  const [fork] = await ask<readonly { readonly records: readonly { readonly id: string }[] }[]>('ledger', 'conflicts', 'currency', 'eur'); // prettier-ignore
+  const [fork] = await ask<readonly { readonly records: readonly { readonly id: string }[] }[]>(
+    'ledger',
+    'conflicts',
+    'currency',
+    'eur',
+  );
   await ask('council', 'propose', 'checkpoint', 'deciding', fork!.records[1]!.id);
   expect((await inProcess('council', 'status', 'data', anna)).out).toContain(
     'only in eur: make payments final',

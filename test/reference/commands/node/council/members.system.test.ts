@@ -17,7 +17,9 @@ let [jorgsDid, evesDid, tomsDid] = ['', '', ''];
 
 beforeAll(async () => {
   [jorgsDid, evesDid, tomsDid] = [await didOf(jorg), await didOf(eve), await didOf(tom)];
-  resultOf(await ask('init', 'network', 'coop', 'name', 'anna', 'members', `Jorg=${jorgsDid}`, 'json')); // prettier-ignore
+  resultOf(
+    await ask('init', 'network', 'coop', 'name', 'anna', 'members', `Jorg=${jorgsDid}`, 'json'),
+  );
 });
 
 afterAll(cleanUp);
@@ -29,7 +31,12 @@ describe('council propose member', () => {
   it('gives a newcomer a name and credit', async () => {
     const { out } = await propose('member', evesDid, 'name', 'Eve', 'baseline', '20', 'cap', '30');
     expect(out).toMatch(/Eve joins, may owe 20\.00 hours, at most 30\.00/);
-    expect(await rowsIn()).toContainEqual({ name: 'Eve', did: evesDid, balance: '0.00', limit: '20.00' }); // prettier-ignore
+    expect(await rowsIn()).toContainEqual({
+      name: 'Eve',
+      did: evesDid,
+      balance: '0.00',
+      limit: '20.00',
+    });
     expect((await ask('pay', 'eve', '1')).code).toBe(0);
   });
 
@@ -42,11 +49,27 @@ describe('council propose member', () => {
 
   it('refuses a name that people would take for another, and what is none', async () => {
     const wrong = (...words: readonly string[]) => propose('member', ...words);
-    expect(await wrong(tomsDid, 'name', 'jorg')).toEqual(refusal(1, 'decision_invalid', /would confuse "jorg" with Jörg.* lost the old key: npm run node council propose replace jorg by did:\S+ data/)); // prettier-ignore
-    expect(await wrong(tomsDid, 'name', 'Jörg')).toEqual(refusal(1, 'decision_invalid', new RegExp(`Jörg is the name of ...${jorgsDid.slice(-8)} already`))); // prettier-ignore
-    expect(await wrong(tomsDid, 'name', 'To:m')).toEqual(refusal(1, 'name_malformed', /got ":" in "To:m"/)); // prettier-ignore
+    expect(await wrong(tomsDid, 'name', 'jorg')).toEqual(
+      refusal(
+        1,
+        'decision_invalid',
+        /would confuse "jorg" with Jörg.* lost the old key: npm run node council propose replace jorg by did:\S+ data/,
+      ),
+    );
+    expect(await wrong(tomsDid, 'name', 'Jörg')).toEqual(
+      refusal(
+        1,
+        'decision_invalid',
+        new RegExp(`Jörg is the name of ...${jorgsDid.slice(-8)} already`),
+      ),
+    );
+    expect(await wrong(tomsDid, 'name', 'To:m')).toEqual(
+      refusal(1, 'name_malformed', /got ":" in "To:m"/),
+    );
     expect(await wrong(tomsDid)).toEqual(refusal(64, 'usage', /propose member WHO name NAME/));
-    expect(await wrong('eve', 'name', 'Eve')).toEqual(refusal(1, 'decision_invalid', /already decided this/)); // prettier-ignore
+    expect(await wrong('eve', 'name', 'Eve')).toEqual(
+      refusal(1, 'decision_invalid', /already decided this/),
+    );
   });
 });
 
@@ -73,8 +96,12 @@ describe('council propose members', () => {
     const [one, other] = [1, 2].map((at) => createSigner(new Uint8Array(32).fill(100 + at)).did);
     const file = join(temporary(), 'members');
     await writeFile(file, `Ida,${one}\nlda,${other}`);
-    expect(await propose('members', file)).toEqual(refusal(1, 'person_twice', /"Ida" and "lda" look alike/)); // prettier-ignore
-    expect(await propose('members', `${file}.csv`)).toEqual(refusal(64, 'usage', /there is no such file/)); // prettier-ignore
+    expect(await propose('members', file)).toEqual(
+      refusal(1, 'person_twice', /"Ida" and "lda" look alike/),
+    );
+    expect(await propose('members', `${file}.csv`)).toEqual(
+      refusal(64, 'usage', /there is no such file/),
+    );
   });
 });
 
@@ -83,7 +110,11 @@ describe('council propose currency', () => {
     expect((await propose('currency', '€', 'baseline', '5', 'cap', '6')).out).toMatch(
       /a new currency, eur, written €: each member may owe 5\.00 eur, at most 6\.00/,
     );
-    const { accepted, promised, last } = resultOf<{ accepted: number; promised: string[]; last: object }>(await ask('council', 'status', 'json')); // prettier-ignore
+    const { accepted, promised, last } = resultOf<{
+      accepted: number;
+      promised: string[];
+      last: object;
+    }>(await ask('council', 'status', 'json'));
     expect(accepted).toBeGreaterThan(5);
     expect(promised).toEqual([]);
     expect(last).toMatchObject({ kind: 'grant', gist: expect.stringMatching(/may owe 5\.00 eur/) });
@@ -107,14 +138,20 @@ describe('council propose currency', () => {
   it('is named to the steward who admits somebody later in another currency', async () => {
     const { did } = createSigner(new Uint8Array(32).fill(99));
     const { out } = await propose('member', did, 'name', 'Ида');
-    expect(out).toContain(`no credit in eur. To give some, when the stewards have decided this: "npm run node council propose grant ${did} eur data ${anna}"`); // prettier-ignore
+    expect(out).toContain(
+      `no credit in eur. To give some, when the stewards have decided this: "npm run node council propose grant ${did} eur data ${anna}"`,
+    );
     expect((await propose('grant', did, 'eur')).out).toMatch(/Ида may owe 5\.00 eur/);
   });
 
   it('refuses another form of one that exists, and what is none', async () => {
-    expect(await propose('currency', 'HOURS', 'decimals', '3')).toEqual(refusal(1, 'decision_invalid', /there is hours already, with 2 decimals/)); // prettier-ignore
+    expect(await propose('currency', 'HOURS', 'decimals', '3')).toEqual(
+      refusal(1, 'decision_invalid', /there is hours already, with 2 decimals/),
+    );
     expect(await propose('currency', '!!')).toEqual(refusal(1, 'currency_malformed', /got "!!"/));
-    expect(await propose('currency', 'usd', 'decimals', '9')).toEqual(refusal(64, 'usage', /propose currency NAME/)); // prettier-ignore
+    expect(await propose('currency', 'usd', 'decimals', '9')).toEqual(
+      refusal(64, 'usage', /propose currency NAME/),
+    );
   });
 });
 
@@ -122,9 +159,14 @@ describe('a new network', () => {
   it('has the names that its founding document cannot spell', async () => {
     const home = join(temporary(), 'home');
     const say = (...words: readonly string[]) => inProcess(...words, 'data', home);
-    const { did } = resultOf<{ did: string }>(await say('init', 'network', 'garden', 'name', 'Zoe', 'json')); // prettier-ignore
+    const { did } = resultOf<{ did: string }>(
+      await say('init', 'network', 'garden', 'name', 'Zoe', 'json'),
+    );
     const names = [{ account: did as never, name: 'Zoë' }];
-    await spellFounding(homeAt(home), { names, currencies: [{ name: 'hours', decimals: 2, shown: 'Stunden' }] }); // prettier-ignore
+    await spellFounding(homeAt(home), {
+      names,
+      currencies: [{ name: 'hours', decimals: 2, shown: 'Stunden' }],
+    });
     expect((await say('council', 'status')).out).toMatch(/^stewards +Zoë;/m);
     const { out } = await say('council', 'status');
     // An interrupted "init" is typed again.

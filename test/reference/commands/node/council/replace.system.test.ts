@@ -29,8 +29,12 @@ describe('council propose replace', () => {
     expect(await wrong('ben', 'by', 'nobody')).toEqual(
       refusal(1, 'person_unknown', /got "nobody"/),
     );
-    expect(await wrong('ben', 'by', 'anna')).toEqual(refusal(1, 'decision_invalid', /belongs to another member/)); // prettier-ignore
-    expect(await wrong('ben', 'by', 'ben')).toEqual(refusal(1, 'decision_invalid', /two different keys/)); // prettier-ignore
+    expect(await wrong('ben', 'by', 'anna')).toEqual(
+      refusal(1, 'decision_invalid', /belongs to another member/),
+    );
+    expect(await wrong('ben', 'by', 'ben')).toEqual(
+      refusal(1, 'decision_invalid', /two different keys/),
+    );
   });
 
   it('moves name, balance and credit, and says what cannot be had', async () => {
@@ -38,17 +42,26 @@ describe('council propose replace', () => {
     expect(code).toBe(0);
     expect(out).toMatch(/ben goes on under the key did:key:/);
     expect(out).toMatch(/name, balance and credit belong to the new key now/);
-    expect(out).toMatch(/nobody can close the old key: a person who finds it can spend 152\.50 hours once more/); // prettier-ignore
+    expect(out).toMatch(
+      /nobody can close the old key: a person who finds it can spend 152\.50 hours once more/,
+    );
     const { accounts } = resultOf<{ accounts: object[] }>(await ask('balances', 'json'));
     expect(accounts).toContainEqual({ name: 'ben', did: by, balance: '+50.00', limit: '102.50' });
-    expect(accounts).toContainEqual({ name: 'ben (replaced)', did: old, balance: '0.00', limit: '152.50' }); // prettier-ignore
+    expect(accounts).toContainEqual({
+      name: 'ben (replaced)',
+      did: old,
+      balance: '0.00',
+      limit: '152.50',
+    });
     expect((await ask('history', 'ben')).out).toMatch(/\+50\.00 {2}from anna/);
     expect((await ask('council', 'status')).out).toMatch(/ben \(replaced\) by did:key:.*: done/);
     expect((await ask('council', 'verify')).code).toBe(0);
   });
 
   it('leads payments to the new key; what is paid to the old one all the same can follow', async () => {
-    expect(await ask('pay', old, '5')).toEqual(refusal(1, 'person_replaced', /ben goes on as did:key:.*"anyway"/)); // prettier-ignore
+    expect(await ask('pay', old, '5')).toEqual(
+      refusal(1, 'person_replaced', /ben goes on as did:key:.*"anyway"/),
+    );
     expect((await ask('pay', old, '5', 'anyway')).code).toBe(0);
     expect((await ask('council', 'status')).out).toMatch(/the old key has 5\.00 hours/);
     expect((await wrong('ben', 'by', by)).code).toBe(0);
@@ -61,8 +74,12 @@ it('a founding DID with a wrong character is replaced by the right one', async (
   const home = temporary();
   const say = (...words: readonly string[]) => inProcess(...words, 'data', home);
   const similar = similarTo(other);
-  resultOf(await say('init', 'network', 'coop', 'name', 'anna', 'members', `ben=${similar}`, 'json')); // prettier-ignore
-  const advice = new RegExp(`only a character or two differ from ben.* propose replace NAME by ${other}`); // prettier-ignore
+  resultOf(
+    await say('init', 'network', 'coop', 'name', 'anna', 'members', `ben=${similar}`, 'json'),
+  );
+  const advice = new RegExp(
+    `only a character or two differ from ben.* propose replace NAME by ${other}`,
+  );
   const refusedAsSimilar = refusal(1, 'person_similar', advice);
   expect(await say('council', 'propose', 'member', other, 'name', 'Ben')).toEqual(refusedAsSimilar);
   expect(await say('council', 'propose', 'grant', other)).toEqual(refusedAsSimilar);
@@ -88,8 +105,12 @@ describe('the new key', () => {
     await carry(anna, fresh);
     const { entries } = resultOf<{ entries: { id: string }[] }>(await say('history', 'json'));
     const { id } = entries[0]!;
-    expect(await say('refund', id)).toEqual(refusal(1, 'entry_unknown', /a key that yours replaces.*npm run node pay/)); // prettier-ignore
-    const filed = resultOf<{ id: string }>(await say('dispute', id.slice(0, 12), 'reason', 'too little', 'json')); // prettier-ignore
+    expect(await say('refund', id)).toEqual(
+      refusal(1, 'entry_unknown', /a key that yours replaces.*npm run node pay/),
+    );
+    const filed = resultOf<{ id: string }>(
+      await say('dispute', id.slice(0, 12), 'reason', 'too little', 'json'),
+    );
     await carry(fresh, anna);
     expect((await ask('disputes')).out).toMatch(new RegExp(`open +ben .*entry ${id}: too little`));
     const ruling = ['from', 'anna', 'to', 'ben', 'amount', '5', 'reason', 'it was more'];
@@ -101,7 +122,9 @@ describe('the new key', () => {
   it('disputes nothing that names neither of its keys', async () => {
     const paid = resultOf<{ id: string }>(await ask('pay', other, '1', 'json'));
     await carry(anna, fresh);
-    expect(await say('dispute', paid.id, 'reason', 'x')).toEqual(refusal(1, 'unauthorised', /is no party of entry/)); // prettier-ignore
+    expect(await say('dispute', paid.id, 'reason', 'x')).toEqual(
+      refusal(1, 'unauthorised', /is no party of entry/),
+    );
   });
 });
 
@@ -159,13 +182,17 @@ describe('freeze', () => {
     expect((await ask('freeze', 'account')).out).toMatch(
       /^the account is stopped.*\n.*a thief can still make one payment count/,
     );
-    expect(await ask('pay', 'ben', '1')).toEqual(refusal(1, 'sequence_conflict', /this account is frozen/)); // prettier-ignore
+    expect(await ask('pay', 'ben', '1')).toEqual(
+      refusal(1, 'sequence_conflict', /this account is frozen/),
+    );
   });
 });
 
 it('a key that has an account already is joined with the old one, and voters are told', async () => {
   const { out } = await ask('council', 'propose', 'replace', 'anna', 'by', other);
-  expect(out).toMatch(/anna goes on under the key did:key:\w+, which has an account already: both become one for good/); // prettier-ignore
+  expect(out).toMatch(
+    /anna goes on under the key did:key:\w+, which has an account already: both become one for good/,
+  );
   const { accounts } = resultOf<{ accounts: object[] }>(await ask('balances', 'json'));
   expect(accounts).toContainEqual(expect.objectContaining({ name: 'anna', did: other }));
 });

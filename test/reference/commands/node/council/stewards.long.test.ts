@@ -29,7 +29,13 @@ const votesAt = async (member: Member) => {
 };
 
 it('three stewards decide although only one of them is online at a time', async () => {
-  const { anna, ben, cara, relay, eva } = await createMembers({ anna: ours, ben: ours, cara: ours, relay: ours, eva: ours }); // prettier-ignore
+  const { anna, ben, cara, relay, eva } = await createMembers({
+    anna: ours,
+    ben: ours,
+    cara: ours,
+    relay: ours,
+    eva: ours,
+  });
   await found([anna, ben, cara, relay], 'anna,ben,cara');
   await start(relay, []);
 
@@ -39,7 +45,10 @@ it('three stewards decide although only one of them is online at a time', async 
     await start(steward, [relay]);
     await linked([steward, relay]);
     await act?.();
-    await councilsAgree([steward, relay], ({ ordering }) => !ordering.awaited?.stewards.includes(steward.name)); // prettier-ignore
+    await councilsAgree(
+      [steward, relay],
+      ({ ordering }) => !ordering.awaited?.stewards.includes(steward.name),
+    );
     const { out } = await type(steward, 'council status');
     await stop(steward);
     return out;
@@ -68,7 +77,15 @@ it('three stewards decide although only one of them is online at a time', async 
 });
 
 it('four stewards certify both proposals of a vote of two to two, each once', async () => {
-  const { anna, ben, cara, dan, eva, finn, gus } = await createMembers({ anna: ours, ben: ours, cara: ours, dan: ours, eva: ours, finn: ours, gus: ours }); // prettier-ignore
+  const { anna, ben, cara, dan, eva, finn, gus } = await createMembers({
+    anna: ours,
+    ben: ours,
+    cara: ours,
+    dan: ours,
+    eva: ours,
+    finn: ours,
+    gus: ours,
+  });
   const stewards = [anna, ben, cara, dan];
   await found(stewards, 'anna,ben,cara,dan');
   for (const steward of stewards) await start(steward, stewards);

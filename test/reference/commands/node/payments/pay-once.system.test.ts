@@ -31,7 +31,20 @@ const found = async () => {
     members.push(`${name}=${did}`);
   }
   const ask = (...words: string[]) => inProcess(...words, 'data', home);
-  resultOf(await ask('init', 'network', 'corner', 'name', 'alice', 'members', members.join(), 'currency', 'hours,€', 'json')); // prettier-ignore
+  resultOf(
+    await ask(
+      'init',
+      'network',
+      'corner',
+      'name',
+      'alice',
+      'members',
+      members.join(),
+      'currency',
+      'hours,€',
+      'json',
+    ),
+  );
   const save = (text: string) => {
     writeFileSync(join(root, 'list.csv'), text);
     return join(root, 'list.csv');
@@ -54,10 +67,22 @@ describe('a doubtful line', () => {
     const before = await ask('balances');
     const asked = await pay(week(21, '2026-12-22,cleo,4,cleaning'));
     expect(asked).toMatchObject({ code: 1, out: '' });
-    expect(asked.err).toMatch(/^list_doubtful: nothing is paid: 1 line .*\nline 2: 3.00 hours to bob\n +now: +"shop", date: 2026-12-21\n +earlier: "shop", paid 2\d{3}-.*entry [0-9a-f]{8}\n[^]*as-new 2.*\n.*as-paid 2.*\n.*as-new all.*\n.*as-paid all/); // prettier-ignore
-    const earlier = [{ id: expect.any(String), timestamp: expect.any(Number), memo: 'shop', isGivenBack: false }]; // prettier-ignore
+    expect(asked.err).toMatch(
+      /^list_doubtful: nothing is paid: 1 line .*\nline 2: 3.00 hours to bob\n +now: +"shop", date: 2026-12-21\n +earlier: "shop", paid 2\d{3}-.*entry [0-9a-f]{8}\n[^]*as-new 2.*\n.*as-paid 2.*\n.*as-new all.*\n.*as-paid all/,
+    );
+    const earlier = [
+      { id: expect.any(String), timestamp: expect.any(Number), memo: 'shop', isGivenBack: false },
+    ];
     expect(JSON.parse((await pay(week(21), 'dry', 'json')).out).doubts).toEqual([
-      { line: 2, to: 'bob', did: expect.any(String), amount: '3.00', currency: 'hours', memo: 'shop', earlier }, // prettier-ignore
+      {
+        line: 2,
+        to: 'bob',
+        did: expect.any(String),
+        amount: '3.00',
+        currency: 'hours',
+        memo: 'shop',
+        earlier,
+      },
     ]);
     expect(await ask('balances')).toEqual(before);
   });
@@ -123,9 +148,12 @@ describe('a doubtful line', () => {
     const { home, pay } = await found();
     await pay(week(14));
     const shop = { to: 'bob', amount: '3', memo: 'shop' };
-    const check = (more: object) => askNode(homeAt(home), 'ledger.pay.check', { payments: [{ ...shop, ...more }], days: 20 }); // prettier-ignore
+    const check = (more: object) =>
+      askNode(homeAt(home), 'ledger.pay.check', { payments: [{ ...shop, ...more }], days: 20 });
     expect(await check({})).toMatchObject({ value: { wrong: [{ index: 0 }], payments: [] } });
-    expect(await check({ settled: 'new' })).toMatchObject({ value: { payments: [{ paid: null, nth: 2 }] } }); // prettier-ignore
+    expect(await check({ settled: 'new' })).toMatchObject({
+      value: { payments: [{ paid: null, nth: 2 }] },
+    });
   });
 });
 
@@ -136,7 +164,9 @@ describe('a list with a date column asks nothing', () => {
     for (const row of rows) expect(await outcome(`date,to,amount,memo\n${row}`)).toBe(1);
     expect(await outcome(week(14))).toBe(1);
     expect(await outcome(week(14, '2026-12-21,bob,3,shop'))).toBe(1);
-    expect(await outcome('Title\r\nMemo;Amount;To;Date;Note\r\n shop ;3,00;Bob;2026-12-14;\r\n')).toBe(0); // prettier-ignore
+    expect(
+      await outcome('Title\r\nMemo;Amount;To;Date;Note\r\n shop ;3,00;Bob;2026-12-14;\r\n'),
+    ).toBe(0);
   });
 
   it('after a backup was restored', async () => {
@@ -186,7 +216,9 @@ describe('a column that is not read', () => {
     const { pay } = await found();
     const { code, err } = await pay(`to,amount,${column}\nbob,1,\ncleo,7,${cell}`);
     expect(code).toBe(1);
-    expect(err).toMatch(new RegExp(`1 line .*\n  line 3: the column .* has "${cell}", but the ${reason}\n.*"remark"`)); // prettier-ignore
+    expect(err).toMatch(
+      new RegExp(`1 line .*\n  line 3: the column .* has "${cell}", but the ${reason}\n.*"remark"`),
+    );
   });
 
   it('must agree with the column "currency"', async () => {
@@ -197,8 +229,25 @@ describe('a column that is not read', () => {
 
   it('is harmless if it agrees, or is a date or a remark', async () => {
     const { pay } = await found();
-    const cells = { from: 'Alice', 'valid from': '14.30', von: 'Monday', bis: 'Friday', 'unit price': '0.50 h', took: '90 min', 'message from member': 'thanks', unit: 'hour', units: '3', name: 'cleo', month: 'May', remark: 'bob', 'approved by': 'bob', place: 'shop' }; // prettier-ignore
-    const paid = await pay(`to;amount;${Object.keys(cells).join(';')}\ncleo;7;${Object.values(cells).join(';')}`); // prettier-ignore
+    const cells = {
+      from: 'Alice',
+      'valid from': '14.30',
+      von: 'Monday',
+      bis: 'Friday',
+      'unit price': '0.50 h',
+      took: '90 min',
+      'message from member': 'thanks',
+      unit: 'hour',
+      units: '3',
+      name: 'cleo',
+      month: 'May',
+      remark: 'bob',
+      'approved by': 'bob',
+      place: 'shop',
+    };
+    const paid = await pay(
+      `to;amount;${Object.keys(cells).join(';')}\ncleo;7;${Object.values(cells).join(';')}`,
+    );
     expect(paid).toMatchObject({ code: 0, out: expect.stringContaining('1 payment is signed') });
     expect(paid.err).toMatch(/^warning: these columns are not read: "from", .*"place"\n$/);
   });
@@ -218,6 +267,8 @@ describeSampled(VERSIONS.slice(0, 3), isFirstOrLast)('the release %s', (version)
     await pay(week(14));
     await runIn(await releasedCommands(version), home);
     expect((await ask('balances')).out).toMatch(/^bob +\+3\.00/m);
-    expect(await pay('to,amount\ncleo,1')).toEqual(refusal(1, 'method_unknown', /stop it, start it again/)); // prettier-ignore
+    expect(await pay('to,amount\ncleo,1')).toEqual(
+      refusal(1, 'method_unknown', /stop it, start it again/),
+    );
   });
 });

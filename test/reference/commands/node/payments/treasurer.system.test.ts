@@ -31,14 +31,38 @@ import { twoHomes } from '#test/support/two-homes.ts';
 
 afterAll(cleanUp);
 
-const NAMES = ['anna', 'ben', 'cem', 'dana', 'eva', 'finn', 'gil', 'hana', 'ida', 'jan', 'kim', 'lea']; // prettier-ignore
-const MEMOS = ['=HYPERLINK("http://x.example";"y")', '+1', '-1', '@x', '\t=1+1', 'a;=1+1', 'Bäcker, "Jörg"', 'zwei\nZeilen', '']; // prettier-ignore
+const NAMES = [
+  'anna',
+  'ben',
+  'cem',
+  'dana',
+  'eva',
+  'finn',
+  'gil',
+  'hana',
+  'ida',
+  'jan',
+  'kim',
+  'lea',
+];
+const MEMOS = [
+  '=HYPERLINK("http://x.example";"y")',
+  '+1',
+  '-1',
+  '@x',
+  '\t=1+1',
+  'a;=1+1',
+  'Bäcker, "Jörg"',
+  'zwei\nZeilen',
+  '',
+];
 const FORMULA = /^[=+\-@\t\r]/;
 const DAY_MS = 86_400_000;
 
 const root = temporary();
 const homeOf = (name: string) => join(root, name);
-const ask = (name: string, ...words: readonly string[]) => inProcess(...words, 'data', homeOf(name)); // prettier-ignore
+const ask = (name: string, ...words: readonly string[]) =>
+  inProcess(...words, 'data', homeOf(name));
 const dayIn = (days: number) => new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 10);
 const AROUND = ['from', dayIn(-1), 'to', dayIn(1)];
 
@@ -81,7 +105,12 @@ beforeAll(async () => {
   }
   const [anna] = NAMES as [string];
   const others = [...dids].slice(1).map(([name, did]) => `${name}=${did}`);
-  const words = new Map([['name', anna], ['members', others.join(',')], ['currency', 'hours,eur'], ['decimals', '2,2']]); // prettier-ignore
+  const words = new Map([
+    ['name', anna],
+    ['members', others.join(',')],
+    ['currency', 'hours,eur'],
+    ['decimals', '2,2'],
+  ]);
   const home = homeAt(homeOf(anna));
   await writeNetwork(home, foundNetwork(dids.get(anna) as never, 'twelve', words, publicKeyOf));
   for (const name of NAMES.slice(1)) {
@@ -100,7 +129,9 @@ beforeAll(async () => {
   }
   // The stewards decide something, too.
   const { entries } = resultOf<{ entries: { id: string }[] }>(await ask(anna, 'history', 'json'));
-  const { id } = resultOf<{ id: string }>(await ask(anna, 'dispute', entries[0]!.id, 'reason', 'half', 'json')); // prettier-ignore
+  const { id } = resultOf<{ id: string }>(
+    await ask(anna, 'dispute', entries[0]!.id, 'reason', 'half', 'json'),
+  );
   const ruling = ['from', 'ben', 'to', 'anna', 'amount', '1', 'reason', '=half'];
   resultOf(await ask(anna, 'council', 'propose', 'ruling', id, ...ruling, 'json'));
 });
@@ -129,7 +160,11 @@ describe('a month of a cooperative of twelve', () => {
     // A spreadsheet that expects other separators begins a cell there.
     expect(rows.map(({ memo }) => memo)).toContain("a;'=1+1");
     expect(rows.map(({ memo }) => memo)).toContain('Bäcker, "Jörg"');
-    expect(rows.find(({ note }) => note === 'decided by the stewards')).toMatchObject({ from: 'ben', to: 'anna', memo: "'=half" }); // prettier-ignore
+    expect(rows.find(({ note }) => note === 'decided by the stewards')).toMatchObject({
+      from: 'ben',
+      to: 'anna',
+      memo: "'=half",
+    });
 
     const german = rowsIn((await ask('anna', 'history', 'semicolon')).out, ';');
     expect(german.map(({ change }) => change)).toEqual(
@@ -139,10 +174,18 @@ describe('a month of a cooperative of twelve', () => {
   });
 
   it('says who paid whom, with the balance after each entry', async () => {
-    interface Entry { from: string; to: string; change: string; balance: string } // prettier-ignore
-    const historyOf = async (...words: string[]) => resultOf<{ entries: Entry[] }>(await ask('anna', 'history', 'ben', ...words, 'json')); // prettier-ignore
+    interface Entry {
+      from: string;
+      to: string;
+      change: string;
+      balance: string;
+    }
+    const historyOf = async (...words: string[]) =>
+      resultOf<{ entries: Entry[] }>(await ask('anna', 'history', 'ben', ...words, 'json'));
     const { entries } = await historyOf(...AROUND);
-    const { accounts } = resultOf<{ accounts: { name: string; balance: string }[] }>(await ask('anna', 'balances', 'json')); // prettier-ignore
+    const { accounts } = resultOf<{ accounts: { name: string; balance: string }[] }>(
+      await ask('anna', 'balances', 'json'),
+    );
     expect(entries.at(-1)!.balance).toBe(accounts.find(({ name }) => name === 'ben')!.balance);
     for (const { from, to, change } of entries) {
       expect(change.startsWith('-') ? from : to).toBe('ben');
@@ -174,14 +217,21 @@ describe('a month of a cooperative of twelve', () => {
 });
 
 describe('a list of payments', () => {
-  interface Paid { ids: string[]; payments: { paid: string | null }[] } // prettier-ignore
+  interface Paid {
+    ids: string[];
+    payments: { paid: string | null }[];
+  }
   const pay = async (file: string, ...words: readonly string[]) =>
     (JSON.parse((await ask('ben', 'pay', 'from', file, ...words, 'json')).out).result as Paid).ids
       .length;
 
   it('is paid once, goes on after an interruption, and is paid again if that is meant', async () => {
     const heading = ['to', 'amount', 'memo'];
-    const rows = [['anna', '1,50', 'rent'], ['cem', '2', ''], ['cem', '2', '']]; // prettier-ignore
+    const rows = [
+      ['anna', '1,50', 'rent'],
+      ['cem', '2', ''],
+      ['cem', '2', ''],
+    ];
     const file = saveList('again', [heading, ...rows], ';');
     expect(await pay(file, 'dry')).toBe(0);
     expect((await ask('ben', 'pay', 'cem', '2')).code).toBe(0);
@@ -201,29 +251,60 @@ describe('a list of payments', () => {
 
   it('pays nothing if one line is wrong, and names each', async () => {
     const before = (await ask('ben', 'balances')).out;
-    const file = saveList('wrong', [['amount', 'to'], ['1', 'cem'], ['1', 'nobody'], ['x', 'cem'], ['1', 'ben']]); // prettier-ignore
+    const file = saveList('wrong', [
+      ['amount', 'to'],
+      ['1', 'cem'],
+      ['1', 'nobody'],
+      ['x', 'cem'],
+      ['1', 'ben'],
+    ]);
     const { code, err, out } = await ask('ben', 'pay', 'from', file);
     expect({ code, out }).toEqual({ code: 1, out: '' });
-    expect(err).toMatch(/^list_wrong: nothing is paid: 3 lines .*\n {2}line 3: .*"nobody"\n {2}line 4: .*"x"\n {2}line 5: .*itself/); // prettier-ignore
-    const unsure = saveList('unsure', [['to', 'amount', 'anyway'], ['cem', '1', 'Yes'], ['cem', '1', 'no']]); // prettier-ignore
-    expect((await ask('ben', 'pay', 'from', unsure)).err).toMatch(/1 line .*\n {2}line 3: anyway: expected "yes" or an empty cell\n$/); // prettier-ignore
-    const much = saveList('much', [['to', 'amount'], ['cem', '90'], ['anna', '90']]); // prettier-ignore
+    expect(err).toMatch(
+      /^list_wrong: nothing is paid: 3 lines .*\n {2}line 3: .*"nobody"\n {2}line 4: .*"x"\n {2}line 5: .*itself/,
+    );
+    const unsure = saveList('unsure', [
+      ['to', 'amount', 'anyway'],
+      ['cem', '1', 'Yes'],
+      ['cem', '1', 'no'],
+    ]);
+    expect((await ask('ben', 'pay', 'from', unsure)).err).toMatch(
+      /1 line .*\n {2}line 3: anyway: expected "yes" or an empty cell\n$/,
+    );
+    const much = saveList('much', [
+      ['to', 'amount'],
+      ['cem', '90'],
+      ['anna', '90'],
+    ]);
     expect(await ask('ben', 'pay', 'from', much)).toEqual(refusal(1, 'over_limit', /all together/));
-    const strange = saveList('strange', [['to', 'amount', 'curency'], ['cem', '1', 'eur']]); // prettier-ignore
-    expect(await ask('ben', 'pay', 'from', strange)).toEqual(refusal(1, 'list_wrong', /"curency"; did you mean "currency"/)); // prettier-ignore
-    expect(await ask('ben', 'pay', 'from', join(root, 'none.csv'))).toEqual(refusal(1, 'list_wrong', /there is no such file/)); // prettier-ignore
+    const strange = saveList('strange', [
+      ['to', 'amount', 'curency'],
+      ['cem', '1', 'eur'],
+    ]);
+    expect(await ask('ben', 'pay', 'from', strange)).toEqual(
+      refusal(1, 'list_wrong', /"curency"; did you mean "currency"/),
+    );
+    expect(await ask('ben', 'pay', 'from', join(root, 'none.csv'))).toEqual(
+      refusal(1, 'list_wrong', /there is no such file/),
+    );
     const split = saveList('split', [
       ['to', 'amount'],
       ['cem', '1', '50'],
     ]);
-    expect(await ask('ben', 'pay', 'from', split)).toEqual(refusal(1, 'list_wrong', /line 2: "50" is behind the last column/)); // prettier-ignore
-    const stranger = resultOf<{ did: string }>(await inProcess('init', 'data', temporary(), 'json')).did; // prettier-ignore
+    expect(await ask('ben', 'pay', 'from', split)).toEqual(
+      refusal(1, 'list_wrong', /line 2: "50" is behind the last column/),
+    );
+    const stranger = resultOf<{ did: string }>(
+      await inProcess('init', 'data', temporary(), 'json'),
+    ).did;
     const alike = saveList('alike', [
       ['to', 'amount'],
       [stranger, '1'],
       [similarTo(stranger), '1'],
     ]);
-    expect((await ask('ben', 'pay', 'from', alike)).err).toMatch(/1 line .*\n {2}line 3: .*only a character or two differ/); // prettier-ignore
+    expect((await ask('ben', 'pay', 'from', alike)).err).toMatch(
+      /1 line .*\n {2}line 3: .*only a character or two differ/,
+    );
     expect((await ask('ben', 'balances')).out).toBe(before);
   });
 });
@@ -258,7 +339,9 @@ it('a dispute about an entry that gave its filer something says so, and how it e
 
 it('nobody gives back what the stewards have moved already, unless that is meant', async () => {
   const { id } = resultOf<{ id: string }>(await ask('cem', 'pay', 'anna', '4', 'json'));
-  const disputed = resultOf<{ id: string }>(await ask('cem', 'dispute', id, 'reason', 'never came', 'json')); // prettier-ignore
+  const disputed = resultOf<{ id: string }>(
+    await ask('cem', 'dispute', id, 'reason', 'never came', 'json'),
+  );
   await carry('cem', 'anna');
   const ruling = ['from', 'anna', 'to', 'cem', 'amount', '4', 'reason', 'she did not come'];
   resultOf(await ask('anna', 'council', 'propose', 'ruling', disputed.id, ...ruling, 'json'));
@@ -270,20 +353,32 @@ it('nobody gives back what the stewards have moved already, unless that is meant
 it('a list that is typed in two terminals at once is paid once', async () => {
   const [{ directory }] = await twoHomes();
   await runIn(today, directory);
-  const file = saveList('twice', [['to', 'amount', 'no'], ...Array.from({ length: 900 }, (_, at) => ['bob', '0.01', String(at)])]); // prettier-ignore
+  const file = saveList('twice', [
+    ['to', 'amount', 'no'],
+    ...Array.from({ length: 900 }, (_, at) => ['bob', '0.01', String(at)]),
+  ]);
   const words = ['node', 'pay', 'from', file, 'data', directory, 'json'];
   const both = await Promise.all([run(words), run(words)]);
   const ids = both.flatMap((ran) => JSON.parse(ran.out).result.ids);
   expect(new Set(ids).size).toBe(900);
   expect(ids).toHaveLength(900);
   const again = await inProcess('pay', 'bob', '0.01', 'data', directory);
-  expect(again.out).toMatch(/\nyou paid bob the same \d+ seconds? ago: entry .* npm run node refund [0-9a-f]{16}\n/); // prettier-ignore
+  expect(again.out).toMatch(
+    /\nyou paid bob the same \d+ seconds? ago: entry .* npm run node refund [0-9a-f]{16}\n/,
+  );
 });
 
 it('a list is paid to its end if nobody reads the answer', async () => {
   const [{ directory }] = await twoHomes();
   const rows = Array.from({ length: 250 }, () => ['bob', '0.10']);
-  const { child, ended } = start(['node', 'pay', 'from', saveList('unread', [['to', 'amount'], ...rows]), 'data', directory]); // prettier-ignore
+  const { child, ended } = start([
+    'node',
+    'pay',
+    'from',
+    saveList('unread', [['to', 'amount'], ...rows]),
+    'data',
+    directory,
+  ]);
   child.stdout!.destroy();
   expect(await ended).toMatchObject({ code: 0, err: '' });
   expect((await inProcess('balances', 'data', directory)).out).toMatch(/^bob +\+25\.00/m);
@@ -293,7 +388,9 @@ it('a batch ends at its first refusal, and signs nothing after a payment of anot
   const [home] = await twoHomes();
   const payments = ['1', '2', '9000', '3'].map((amount) => ({ to: 'bob', amount }));
   const batch = (signed: number) => askNode(home, 'ledger.pay.list', { payments, signed });
-  expect(await batch(0)).toMatchObject({ value: { ids: { length: 2 }, refusal: { status: 'over_limit' } } }); // prettier-ignore
+  expect(await batch(0)).toMatchObject({
+    value: { ids: { length: 2 }, refusal: { status: 'over_limit' } },
+  });
   expect(await batch(0)).toMatchObject({ value: { ids: [], refusal: { status: 'paid_already' } } });
 });
 
@@ -307,5 +404,7 @@ it('a running node of the first release gives no half table', async () => {
   );
   expect((await inProcess('history', 'data', directory)).out).toMatch(/ -2\.00 +[0-9a-f]{8}\n/);
   const advice = /earlier version.*stop it, start it again/;
-  expect(await inProcess('history', 'csv', 'data', directory)).toEqual(refusal(1, 'method_unknown', advice)); // prettier-ignore
+  expect(await inProcess('history', 'csv', 'data', directory)).toEqual(
+    refusal(1, 'method_unknown', advice),
+  );
 });

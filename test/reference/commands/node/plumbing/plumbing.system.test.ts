@@ -120,7 +120,10 @@ it.each(['canon', 'sign', 'validate'])(
   '%s says that nothing came, and what it expects',
   async (name) => {
     const { code, out } = await run(['node', name], { input: '\n' });
-    expect([code, JSON.parse(out).reason]).toEqual([1, expect.stringMatching(`^nothing came .*; expected one JSON value. ${name}: `)]); // prettier-ignore
+    expect([code, JSON.parse(out).reason]).toEqual([
+      1,
+      expect.stringMatching(`^nothing came .*; expected one JSON value. ${name}: `),
+    ]);
   },
 );
 

@@ -66,7 +66,10 @@ describe('the native layer', () => {
     expect(Object.keys(locked).filter((name) => !locked[name].integrity)).toEqual([]);
   });
 
-  const [NO_LIBRARY, NO_FILE] = [{ code: 'ERR_DLOPEN_FAILED' }, { code: 'MODULE_NOT_FOUND', path: 'p' }]; // prettier-ignore
+  const [NO_LIBRARY, NO_FILE] = [
+    { code: 'ERR_DLOPEN_FAILED' },
+    { code: 'MODULE_NOT_FOUND', path: 'p' },
+  ];
   const ADVICE = ['glibc 2.30', 'Visual C++', 'x64 build', 'npm ci', 'There are binaries'];
 
   it.each([

@@ -29,7 +29,7 @@ describe('a steward among four', () => {
   const moveOf = (prevotes: string[], precommits: string[], voter: Partial<Voter> = {}) =>
     nextMove(
       { stewards, quorum: 3, prevotes: ballotsOf(prevotes), precommits: ballotsOf(precommits) },
-      { self: stewards[0]!, candidates: [y, x], canPropose: false, elapsedMs: () => 1e9, ...voter }, // prettier-ignore
+      { self: stewards[0]!, candidates: [y, x], canPropose: false, elapsedMs: () => 1e9, ...voter },
     );
 
   test('follows a prevote in round 0, and precommits however late it comes', () => {
@@ -110,8 +110,9 @@ const play = (count: number, seed: number) => {
       for (const { at, step, ballot } of each.inbox) if (at <= now) held[step].push(ballot);
       each.inbox = each.inbox.filter(({ at }) => at > now);
       if (decisionIn(held)) continue;
-      const elapsedMs = (timer: string) => now - timers.set(timer, timers.get(timer) ?? now).get(timer)!; // prettier-ignore
-      const move = nextMove(held, { self, candidates, canPropose: false, elapsedMs }); // prettier-ignore
+      const elapsedMs = (timer: string) =>
+        now - timers.set(timer, timers.get(timer) ?? now).get(timer)!;
+      const move = nextMove(held, { self, candidates, canPropose: false, elapsedMs });
       if (move?.move !== 'prevote' && move?.move !== 'precommit') continue;
       round = Math.max(round, move.round);
       send(`${move.move}s`, { steward: self, round: move.round, value: move.value });

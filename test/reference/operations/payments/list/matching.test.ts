@@ -12,7 +12,11 @@ const lineOf = (row: Row): Line => ({
   settled: undefined,
   ...(typeof row === 'string' ? { memo: row } : row),
 });
-const dated = (memo: string, day: string, more?: Partial<Line>): Row => ({ memo, unread: [['date', day]], ...more }); // prettier-ignore
+const dated = (memo: string, day: string, more?: Partial<Line>): Row => ({
+  memo,
+  unread: [['date', day]],
+  ...more,
+});
 
 /** The payments and tags of one member. */
 const createBooks = () => {
@@ -42,7 +46,10 @@ const after = (paid: readonly Row[], rows: readonly Row[]) => {
   books.pay(paid);
   return books.states(rows);
 };
-const bothWays = (one: string, other: string) => [...after([one], [other]), ...after([other], [one])]; // prettier-ignore
+const bothWays = (one: string, other: string) => [
+  ...after([one], [other]),
+  ...after([other], [one]),
+];
 
 it.each([
   ['Bäcker\u00A0 Jörg', 'Ba\u0308cker Jo\u0308rg'],
@@ -94,9 +101,10 @@ it('memos that no spreadsheet turns into each other need no question', () => {
     ['week 49', 'week 50', 'invoice 7', 'invoice 07', 'May 2026', 'June 2026', 'Mon 7', 'Tue 7'],
     ['Jörg', 'Jürg', 'Jorg', '李', '王', '- eggs', '- milk', ''],
   ].flat();
-  const asked = memos.flatMap(
-    (memo, at) =>
-    memos.slice(at + 1).flatMap((other) => (bothWays(memo, other).join() === 'new,new' ? [] : [[memo, other]])), // prettier-ignore
+  const asked = memos.flatMap((memo, at) =>
+    memos
+      .slice(at + 1)
+      .flatMap((other) => (bothWays(memo, other).join() === 'new,new' ? [] : [[memo, other]])),
   );
   expect(asked).toEqual([]);
 });
@@ -130,7 +138,7 @@ it('a list that was interrupted anywhere asks nothing, and has exactly its rest 
     .tuple(
       fc.constantFrom('7.1', '7.10', '3/4', '4/3', 'shop', 'Shop', ''),
       fc.constantFrom('', '7', '14'),
-    ) // prettier-ignore
+    )
     .map(([memo, day]) => (day === '' ? memo : dated(memo, day)));
   fc.assert(
     fc.property(fc.array(row), fc.nat(10), fc.constantFrom('', 'May'), (rows, count, title) => {
@@ -142,7 +150,10 @@ it('a list that was interrupted anywhere asks nothing, and has exactly its rest 
 });
 
 it('a tag is what stores hold already, in any order of the columns', () => {
-  const unread = [['date', '2026-12-07'], ['no', '1']] as const; // prettier-ignore
+  const unread = [
+    ['date', '2026-12-07'],
+    ['no', '1'],
+  ] as const;
   const tags = [unread, unread.toReversed()].flatMap((cells) =>
     createBooks().match([{ memo: 'shop', unread: cells }], 'Week 49'),
   );
