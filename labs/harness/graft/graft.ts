@@ -42,7 +42,7 @@ import { NODE } from './limits.ts';
 import { LayerFault, story as commonStory, whoLacksWhat, type Cast, type Story } from './story.ts';
 import { survey } from './survey.ts';
 import { tellSwarm } from './swarm.ts';
-import { createFittedTeller, faultLines } from './telling.ts';
+import { createFittedTeller, faultLines } from './story-lines.ts';
 import { readTrouble, troubleOfEnd, troubleWords, type Grafted, type Trouble } from './trouble.ts';
 import { commandOf, fail, placed, print, unfinishedWords, type Naming } from '../naming.ts';
 
