@@ -6,9 +6,6 @@ import type { Random } from '#reference/sim/random.ts';
 
 const ID_DIGITS = 64;
 
-/** A node uses filters for up to so many entries. */
-export const LOG_MAX = 8_192;
-
 /** Numbers of hashes that peers accept. */
 export const HASHES = Array.from({ length: FILTER_HASHES_MAX }, (_, index) => index + 1);
 

@@ -11,14 +11,6 @@ export interface Label {
   readonly words?: string;
 }
 
-const BLOCKS_MAX = 3;
-
-/** The first entries and the last one: the rest is left out, and `more` says how many that are. */
-export const someOf = (entries: readonly Entry[], max = BLOCKS_MAX) =>
-  entries.length <= max
-    ? { shown: entries, more: 0 }
-    : { shown: entries.slice(0, max - 1), more: entries.length - max + 1 };
-
 export const labelOf = (said: Said, receiver: NodeState | undefined): Label => {
   const { type, entries, ids, ranges = [], otherwise, label } = said;
   if (label !== undefined) return { blocks: [], asked: [], words: label };
