@@ -40,9 +40,9 @@ import { help, optionSpec } from './help.ts';
 import { graftPlace, isOfNode } from './layer-labs.ts';
 import { NODE } from './limits.ts';
 import { LayerFault, story as commonStory, whoLacksWhat, type Cast, type Story } from './story.ts';
+import { createFittedTeller, faultLines } from './story-lines.ts';
 import { survey } from './survey.ts';
 import { tellSwarm } from './swarm.ts';
-import { createFittedTeller, faultLines } from './story-lines.ts';
 import { readTrouble, troubleOfEnd, troubleWords, type Grafted, type Trouble } from './trouble.ts';
 import { commandOf, fail, placed, print, unfinishedWords, type Naming } from '../naming.ts';
 

@@ -5,7 +5,7 @@ import { remember } from '#labs/harness/learner/remember.ts';
 import { map } from '#labs/harness/commands/map.ts';
 import { upgradeLines } from '#labs/harness/learner/upgrade.ts';
 import type { Result } from '#labs/harness/grading/result.ts';
-import { LAB, openContext, type TestContext } from './context.ts';
+import { LAB, openContext, type TestContext } from '../commands/context.ts';
 
 let context: TestContext;
 beforeEach(() => {

@@ -4,7 +4,7 @@ import { linesOf } from '#labs/harness/gossip-world/describe-event.ts';
 import { linesWithDrops } from '#labs/harness/gossip-world/drops.ts';
 import { judgeRun } from '#labs/harness/gossip-world/laws.ts';
 import { play } from '#labs/harness/gossip-world/world.ts';
-import { create } from '../../../solutions/lab-07-gossip-sync/gossip.ts';
+import { create } from '#solutions/lab-07-gossip-sync/gossip.ts';
 
 const GAP = ['lose ann ben', 'write ann', 'write ann'];
 const LOSS = ['lose ann ben', 'write ann', 'wait 15'];

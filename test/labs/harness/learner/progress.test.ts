@@ -17,7 +17,7 @@ import { NODE, othersOf } from '#labs/harness/commands/with-mine.ts';
 import { placesFor } from '#labs/harness/context/places.ts';
 import { classNotes, questionsOf } from '#labs/harness/context/questions.ts';
 import type { Result } from '#labs/harness/grading/result.ts';
-import { openContext, type TestContext } from './context.ts';
+import { openContext, type TestContext } from '../commands/context.ts';
 
 let context: TestContext;
 let home: string;
