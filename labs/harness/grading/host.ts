@@ -1,8 +1,8 @@
 /**
  * The contracts of a host: everything that the grader needs from the machine that it runs on.
  *
- * `node/` implements them with processes and the disk. `labs/workbench/grader/` implements them with Web Workers and files in
- * memory. The other files of this folder get a host as an argument, and do no I/O themselves.
+ * `node/` implements them with processes and the disk. `labs/workbench/grader/` implements them with Web Workers and
+ * files in memory. The other files of this folder get a host as an argument, and do no I/O themselves.
  */
 import type * as esbuild from 'esbuild';
 import type { Lab } from '#labs/catalog.ts';

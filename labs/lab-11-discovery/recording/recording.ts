@@ -2,8 +2,8 @@
  * What Avahi, another implementation of mDNS, has announced for two nodes on one computer.
  *
  * It was recorded once on a cable between two machines, which were network namespaces of Linux. The test
- * `test/labs/lab-11-discovery/recording.system.test.ts` records it again. The file has decoded DNS records, with the sender of
- * each packet and the time at which it came.
+ * `test/labs/lab-11-discovery/recording.system.test.ts` records it again. The file has decoded DNS records, with the
+ * sender of each packet and the time at which it came.
  */
 import type { Did } from '#contracts/identifiers.ts';
 import type { Answer } from '#reference/host/mdns/service.ts';

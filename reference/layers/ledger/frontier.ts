@@ -14,8 +14,8 @@
  *
  * A larger set can only move the first fork towards the root, or add a smaller child to it. So `join` computes the
  * frontier of a union from two frontiers, without the sets. It is associative, commutative and idempotent, which is why
- * the order and the repetition of deliveries do not matter. test/reference/layers/ledger/plain.test.ts checks that it agrees
- * with `standing`.
+ * the order and the repetition of deliveries do not matter. test/reference/layers/ledger/plain.test.ts checks that it
+ * agrees with `standing`.
  *
  * A _frontier vector_ has one frontier for each chain, like a vector clock. Each record stores the vector of its past,
  * at 4 bytes for each chain. The set of all tips of a chain would have no bound if an author forks often.

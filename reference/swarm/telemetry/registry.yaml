@@ -1,5 +1,6 @@
 # The metrics, spans and events of a swarm, in the form of OpenTelemetry's semantic conventions.
-# test/reference/commands/swarm/telemetry.system.test.ts compares this file with signals.ts, real runs, the page and the alerts.
+# test/reference/commands/swarm/telemetry.system.test.ts compares this file with signals.ts, real runs, the page and the
+# alerts.
 file_format: definition/2
 
 attributes:

@@ -1,4 +1,7 @@
-/** The swarms that a graft plays before its nodes start find wrong agents. harness/graft/every-graft.long.test.ts plays the solution. */
+/**
+ * The swarms that a graft plays before its nodes start find wrong agents. harness/graft/every-graft.long.test.ts plays
+ * the solution.
+ */
 import { expect, it } from 'vitest';
 import type { Memory, Vote } from '#given/lab-12-swarm-consensus';
 import { swarmStory } from '#labs/lab-12-swarm-consensus/swarm-story.ts';

@@ -9,8 +9,8 @@
  * and a dial that names whom it expects compares. If another key answers, the dialler closes the connection
  * before it sends a byte, and that listener gets no link.
  *
- * Three rules, each tested in test/reference/host/transport/quic/quic.system.test.ts: every step of a dial has a deadline of our own, a
- * connection is granted only one stream, and every rejection of the native layer is caught.
+ * Three rules, each tested in test/reference/host/transport/quic/quic.system.test.ts: every step of a dial has a
+ * deadline of our own, a connection is granted only one stream, and every rejection of the native layer is caught.
  *
  * A host may be a name; all its addresses are dialled (race.ts). One UDP socket serves all dials of a family.
  */

@@ -1,4 +1,4 @@
-/** All addresses of a name, in virtual time. That real peers are reached so is in the tests of quic/ and webtransport/. */
+/** All addresses of a name, in virtual time. The tests in quic/ and webtransport/ reach real peers so. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { DialResult } from '#contracts/transport.ts';
 import type { Refusal } from '#reference/host/transport/dials.ts';
