@@ -80,8 +80,8 @@ describe('the house', () => {
     expect(new Set(map.match(/(?<=^\| `)[^`]+/gm))).toEqual(new Set(folders));
     const paths = map
       .match(/(?<=`)[\w.-]+\/[\w./-]*(?=`)/g)!
-      .filter((path) => !/^(?:labs|test)\//.test(path));
-    expect(paths.filter((path) => !existsSync(`${ROOT}labs/harness/${path}`))).toEqual([]);
+      .map((path) => (/^(?:labs|test)\//.test(path) ? path : `labs/harness/${path}`));
+    expect(paths.filter((path) => !existsSync(`${ROOT}${path}`))).toEqual([]);
   });
 
   it('has every folder of the repository in the diagram of the architecture', () => {
