@@ -38,7 +38,7 @@ interface SpokenNode {
 }
 
 export interface Page {
-  /** The value of an expression, in the page. */
+  /** The value of an expression, in the page. It is undefined if another page loads before the answer. */
   evaluate<Value>(expression: string): Promise<Value>;
   /** What the page's console and its exceptions said, and what its policy refused. */
   readonly complaints: readonly string[];
@@ -120,6 +120,9 @@ const KEY_CODES: { readonly [key: string]: number } = {
   ArrowDown: 40,
 };
 
+/** The browser answers so if a link or a script has replaced the page while it was being asked. */
+const PAGE_LEFT = /Inspected target navigated|Execution context was destroyed/;
+
 /** Opens an address. */
 export const openPage = async (
   address: string,
@@ -189,7 +192,10 @@ export const openPage = async (
 
   const evaluate = async <Value>(expression: string): Promise<Value> => {
     const params = { expression, returnByValue: true, awaitPromise: true };
-    const { result } = await ask('Runtime.evaluate', params, session);
+    const { result } = await ask('Runtime.evaluate', params, session).catch((error: Error) => {
+      if (PAGE_LEFT.test(error.message)) return { result: {} };
+      throw error;
+    });
     return (result as { readonly value: Value }).value;
   };
 
