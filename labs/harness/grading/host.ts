@@ -97,6 +97,8 @@ export interface Child {
 export interface ChildHost {
   /** Sends one message to the grader. */
   send(json: string): void;
+  /** Receives console output at once. Code in an endless loop sends no reply that could carry it. */
+  readonly onPrinted?: (text: string) => void;
   /** Compiles a bundle. Each call of the result runs its modules again. Only trusted code gets a `require`. */
   compile(script: Script, isTrusted: boolean): (standIns?: readonly unknown[]) => unknown;
   /** Calls `act` in a later turn of the event loop, when unhandled rejections have been reported. */

@@ -49,9 +49,21 @@ export interface InputJob extends Job {
   readonly token?: string | undefined;
 }
 
+/** The code has worked on one input for so long that it may be in an endless loop. */
+export interface Suspicion {
+  /** The id of the check. It is undefined while the files are loaded. */
+  readonly check: string | undefined;
+  /** The console output for that input so far. */
+  readonly printed: string;
+}
+
+/** Either a check has ended, or a suspicion has begun or ended. */
+export type GradeProgress =
+  { readonly check: ExplainedCheck } | { readonly suspicion: Suspicion | undefined };
+
 export interface GraderApi {
-  /** Reports each check when it ends. A later call cancels this one, which then rejects. */
-  grade(job: GradeJob, report: (check: ExplainedCheck) => void): Promise<Verdict>;
+  /** A later call cancels this one, which then rejects. */
+  grade(job: GradeJob, report: (progress: GradeProgress) => void): Promise<Verdict>;
   /** Starts and warms up the children for the next grading. It runs none of the learner's code. */
   prepare(): void;
   replay(job: Job & { readonly token: string }): Promise<Replay>;

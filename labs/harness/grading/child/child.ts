@@ -174,7 +174,7 @@ export const serve = (
   let working = false;
   /** This outcome replaces that of `observe`: an uncaught error, a trap, or a measurement that is not possible. */
   let stray: string | undefined;
-  const printer = createPrinter(() => limits.printedCharactersMax);
+  const printer = createPrinter(() => limits.printedCharactersMax, host.onPrinted);
 
   const onUncaught = (thrown: unknown) => {
     stray ??= thrownAsJson(host, thrown);

@@ -42,6 +42,7 @@ export const createChildHost = (port: MessagePort, traps: readonly BuiltIn[]): C
 
   return {
     send: (json) => port.postMessage(json, []),
+    onPrinted: (printed) => port.postMessage({ printed }, []),
     compile({ script, filename }) {
       let run: BundleFunction | undefined;
       return (standIns) => (run ??= evaluate(script, filename))(undefined, standIns);

@@ -7,6 +7,8 @@ import { explainCheck } from '../../../harness/verdict/check.ts';
 import { verdictOf } from '../../../harness/verdict/verdict.ts';
 import type { GraderApi, Texts } from '../protocol.ts';
 import type { MemoryFiles } from './files.ts';
+import { startChild } from './start-child.ts';
+import { watchForLoops, type WatchInput } from './suspicions.ts';
 
 export type MemoryHost = GraderHost & { readonly files: MemoryFiles };
 
@@ -18,6 +20,12 @@ export const createRegrading = (
   let kept: { readonly names: string; readonly grader: Grader } | undefined;
   let queue: Promise<unknown> = Promise.resolve();
   let latest = new AbortController();
+  /** A child starts before its grading does, so it looks this up at each input. */
+  let watchInput: WatchInput;
+  const watchedHost: GraderHost = {
+    ...host,
+    startChild: (options) => startChild(options, (describe) => watchInput(describe)),
+  };
 
   /** A grader bundles those files of the lab that were there at its first grading. */
   const graderFor = async (files: Texts): Promise<Grader> => {
@@ -25,7 +33,7 @@ export const createRegrading = (
     const names = lab.files.filter((name) => name in files).join();
     if (kept?.names !== names) {
       await kept?.grader.close();
-      kept = { names, grader: createGraderOn(host, target) };
+      kept = { names, grader: createGraderOn(watchedHost, target) };
     }
     return kept.grader;
   };
@@ -34,10 +42,11 @@ export const createRegrading = (
     async grade({ files, first, ...options }, report) {
       latest.abort();
       const { signal } = (latest = new AbortController());
-      const onCheck = (check: CheckResult): void => report(explainCheck(check, lab));
+      const onCheck = (check: CheckResult): void => report({ check: explainCheck(check, lab) });
       const early = first !== undefined && { first: { check: first, onResult: onCheck } };
       const graded = queue.then(async () => {
         signal.throwIfAborted();
+        watchInput = watchForLoops((suspicion) => report({ suspicion }));
         return (await graderFor(files)).grade({ ...options, ...early, onCheck, signal });
       });
       queue = graded.catch(() => {});

@@ -2,6 +2,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { keepStubFrames, toV8Stack } from '#labs/workbench/grader/child/stack.ts';
 import { startScaledTimer } from '#labs/workbench/grader/worker/scaled-timer.ts';
+import { watchForLoops } from '#labs/workbench/grader/worker/suspicions.ts';
 
 describe('a limit of 2 s', () => {
   /** The last of the measurements repeats. */
@@ -34,6 +35,39 @@ describe('a limit of 2 s', () => {
 
   it('lets a slow tablet finish what takes 1.9 s elsewhere', () => {
     expect(timeoutsAt([10], 19_000)).toEqual([]);
+  });
+});
+
+describe('an endless loop', () => {
+  /** Runs inputs side by side, and returns each report with its time. */
+  const reportsOf = (...inputs: [check: string, endMs: number, hasTimedOut?: boolean][]) => {
+    vi.useFakeTimers({ now: 0 });
+    onTestFinished(() => void vi.useRealTimers());
+    const reports: unknown[] = [];
+    const watchInput = watchForLoops((suspicion) => reports.push([Date.now(), suspicion?.check]));
+    for (const [check, endMs, hasTimedOut = false] of inputs) {
+      const stop = watchInput(() => ({ check, printed: '' }));
+      setTimeout(() => stop(hasTimedOut), endMs);
+    }
+    vi.runAllTimers();
+    return reports;
+  };
+
+  it('is not suspected of quick code', () => expect(reportsOf(['01.1', 1_900])).toEqual([]));
+
+  it('is suspected of slow code after 2 s, until it replies', () => {
+    expect(reportsOf(['01.1', 19_000])).toEqual([
+      [2_000, '01.1'],
+      [19_000, undefined],
+    ]);
+  });
+
+  it('is suspected from a timeout on, whatever other inputs do', () => {
+    expect(reportsOf(['01.1', 1_500, true], ['01.2', 3_000])).toEqual([
+      [1_500, '01.1'],
+      [2_000, '01.1'],
+      [3_000, '01.1'],
+    ]);
   });
 });
 
