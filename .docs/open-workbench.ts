@@ -3,8 +3,10 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { writeFiles } from '../labs/harness/book/book.ts';
+import { readContents } from '../labs/harness/book/contents.ts';
 import { openInBrowser } from '../reference/picture/show.ts';
 import { reportFailure } from '../reference/terminal/exit.ts';
+import { withPredictionLinks } from './playground/build.ts';
 import { say } from './say.ts';
 import { makeSite } from './site.ts';
 import { makeWorkbench } from '../labs/workbench/workbench.ts';
@@ -14,7 +16,8 @@ const SITE = join(ROOT, 'site');
 
 try {
   say('Building the site ...');
-  const workbench = await makeWorkbench();
+  const pages = readContents(ROOT).flatMap((part) => part.pages);
+  const workbench = await makeWorkbench({ pages: withPredictionLinks(pages) });
   const { files } = await makeSite([], new Map(), workbench);
   rmSync(SITE, { recursive: true, force: true });
   writeFiles(SITE, files);

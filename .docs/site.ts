@@ -4,7 +4,7 @@ import { makeBook, type ApiPage, type Book, type Files } from '../labs/harness/b
 import { readContents } from '../labs/harness/book/contents.ts';
 import type { Workbench } from '../labs/workbench/workbench.ts';
 import { ROOT } from '../reference/start/bundle.mjs';
-import { makePlayground } from './playground/build.ts';
+import { makePlayground, withPredictionLinks } from './playground/build.ts';
 
 /** Each link to a file or a heading that the site lacks, as `PAGE: TARGET`. */
 export const lostTargets = (files: Files): string[] => {
@@ -46,7 +46,7 @@ export const makeSite = async (
     pages:
       title === 'API'
         ? [...pages, ...api.slice(0, 1)]
-        : pages.map((page) => playground.withLinks(workbench?.withLink(page) ?? page)),
+        : withPredictionLinks(pages).map((page) => workbench?.withLink(page) ?? page),
   }));
   const book = await makeBook(ROOT, parts, {
     api,

@@ -25,8 +25,6 @@ export interface Playground {
   readonly showpiece: string;
   readonly sheets: readonly Sheet[];
   readonly files: Files;
-  /** A chapter with a link to each of its predictions. Any other page stays as it is. */
-  readonly withLinks: (page: Page) => Page;
 }
 
 const PREDICTIONS = 'playground/predictions.html';
@@ -52,6 +50,12 @@ const withLink = (page: Page, { chapter, id, heading }: Section): Page => {
   return { ...page, text: page.text.replace(`\n## ${heading}\n`, `$&\n${link}\n`) };
 };
 
+/** Returns the pages of the book, with a link to each prediction in its chapter. */
+export const withPredictionLinks = (pages: readonly Page[]): Page[] => {
+  const sections = sectionsIn(pages);
+  return pages.map((page) => sections.reduce(withLink, page));
+};
+
 /**
  * @param pages The pages of the book.
  * @throws Error if the prediction of a chapter cannot be played in a browser.
@@ -75,6 +79,5 @@ export const makePlayground = async (pages: readonly Page[]): Promise<Playground
       },
     ],
     files: await programFiles(sections),
-    withLinks: (page) => sections.reduce(withLink, page),
   };
 };

@@ -6,6 +6,9 @@ import type { Verdict } from '../harness/verdict/verdict.ts';
 import type { PageContent } from '../../reference/picture/drawing.ts';
 import type { Texts } from './grader/protocol.ts';
 
+/** This fragment of the address opens the lab in which the learner stopped, or else the first lab. */
+export const CONTINUE = '#continue';
+
 /** The names of the scripts that carry some bytes, in order. `build/assets.ts` writes them. */
 export type Asset = readonly string[];
 
@@ -30,13 +33,23 @@ export interface LabEntry {
   readonly number: string;
   readonly name: string;
   readonly title: string;
+  readonly question?: string | undefined;
+  /** The time to plan for it, as words. */
+  readonly time: string;
+  /** Its heading in the list of labs. */
+  readonly group: string;
   /** The starter files, in the order of the tasks. */
   readonly stub: Texts;
   /** It holds the `Lesson`. */
   readonly lesson: Asset;
+  /** It holds the HTML of the chapter, unless the kit lacks that. */
+  readonly chapter?: Asset | undefined;
   /** It holds the grader's `LabAssets`. */
   readonly grader: Asset;
 }
+
+/** The ids of a chapter's headings begin with this, because the lab's page may have the same headings. */
+export const CHAPTER_ID = 'chapter:';
 
 /** A heading of the lab's page, and the HTML below it. */
 export interface Section {
@@ -50,25 +63,25 @@ export interface CheckEntry extends Pick<Check, 'id' | 'law' | 'hints'> {
   readonly isDrawn: boolean;
 }
 
-/** What the grader says about the stub. */
-export interface Opening {
+/** A run of the grader that the page can show without running any code. */
+export interface RecordedRun {
   readonly seeds: Seeds;
   readonly verdict: Verdict;
-  /** The picture of each failure, by the id of its check. */
+  /** The pictures that have been drawn, by the id of their check. */
   readonly pictures: { readonly [check: string]: PageContent };
 }
 
 export interface Lesson {
   /** The warm-up counts for no mark, asks no questions, and waits after each step. */
   readonly isWarmUp: boolean;
-  /** Only the warm-up has it. */
-  readonly opening?: Opening;
+  /** What the grader says about the stub. Only the warm-up has it. */
+  readonly opening?: RecordedRun;
   /** The introduction, each step at the index of its number, and what comes after the steps. */
   readonly sections: readonly Section[];
   /** The ids of the checks of each step. */
   readonly steps: readonly (readonly string[])[];
   readonly lookups: readonly Section[];
-  /** Hidden HTML with the definitions of the terms in these sections. */
+  /** Hidden HTML with the definitions of the terms in these sections and in the chapter. */
   readonly definitions: string;
   /** The files of the kit that the stub imports, by their import specifiers. */
   readonly given: { readonly [specifier: string]: string };

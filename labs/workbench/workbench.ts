@@ -18,7 +18,8 @@ import { allLabs, type Lab } from '../catalog.ts';
 import type { Files } from '../harness/book/book.ts';
 import { hrefFrom, readContents, type Page } from '../harness/book/contents.ts';
 import { embed } from '../harness/book/embed.ts';
-import type { Place, Sheet } from '../harness/book/layout.ts';
+import { groupOf, timeOf, type FrontAdditions } from '../harness/book/front.ts';
+import type { Sheet } from '../harness/book/layout.ts';
 import { stubText } from '../harness/class/submissions/sources.ts';
 import { readClassFile, type ClassFile } from '../harness/context/class-file.ts';
 import { scheduleOf } from '../harness/context/schedule.ts';
@@ -26,17 +27,18 @@ import { messageOf } from '../../reference/contracts/faults.ts';
 import { bundlePage, documentOf, escaped, MAIN } from '../../reference/picture/document.ts';
 import { ROOT } from '../../reference/start/bundle.mjs';
 import { createPacker } from './build/assets.ts';
-import { lessonOf, pageOf, WORKBENCH } from './build/lesson.ts';
+import { lessonOf } from './build/lesson.ts';
+import { pageOf, textsOf, WORKBENCH } from './build/texts.ts';
 import { buildTypes } from './build/types.ts';
 import { workerScript } from './build/worker-script.ts';
-import type { Course, LabEntry } from './data.ts';
+import { CONTINUE, type Course, type LabEntry } from './data.ts';
 import { buildAssets, ESBUILD_WASM, POLICY } from './grader/build.ts';
 
 /** What the workbench adds to the site. */
 export interface Workbench {
   readonly sheet: Sheet;
   /** The link on the first page. */
-  readonly entrance: Place;
+  readonly entrance: FrontAdditions['entrance'];
   /** Where each lab opens, by its name. */
   readonly labUrls: ReadonlyMap<string, string>;
   /** Adds a link to the page of a lab, and to its chapter. Any other page stays as it is. */
@@ -44,6 +46,15 @@ export interface Workbench {
   readonly files: Files;
   /** A sentence for each lab that has no workbench. */
   readonly leftOut: readonly string[];
+}
+
+export interface WorkbenchOptions {
+  readonly labs?: readonly Lab[];
+  readonly classFile?: ClassFile | undefined;
+  /** The pages of the book. */
+  readonly pages?: readonly Page[];
+  /** Diagrams as SVG, by their mermaid code. The learner's browser draws the others. */
+  readonly drawings?: ReadonlyMap<string, string>;
 }
 
 const TRY_IT = 'Try it in the browser';
@@ -84,24 +95,30 @@ const withTryLink = (page: Page, labs: readonly Lab[]): Page => {
 };
 
 /** A teacher's lab whose checks need a part of Node.js is left out, so that the rest of the site is still built. */
-export const makeWorkbench = async (
-  wanted: readonly Lab[] = allLabs(),
-  classFile: ClassFile | undefined = readClassFile(ROOT),
-): Promise<Workbench> => {
-  const pages = readContents(ROOT).flatMap((part) => part.pages);
+export const makeWorkbench = async ({
+  labs: wanted = allLabs(),
+  classFile = readClassFile(ROOT),
+  pages = readContents(ROOT).flatMap((part) => part.pages),
+  drawings,
+}: WorkbenchOptions): Promise<Workbench> => {
   const { files, pack } = createPacker('workbench');
   const labs: LabEntry[] = [];
   const leftOut: string[] = [];
   for (const lab of wanted) {
-    const { number, name, title } = lab;
+    const { number, name, title, question } = lab;
     try {
+      const texts = textsOf(lab, pages, drawings);
       labs.push({
         number,
         name,
         title,
+        question,
+        time: timeOf([lab]),
+        group: groupOf(lab),
         stub: Object.fromEntries(lab.files.map((file) => [file, stubText(lab, file)])),
         grader: pack(`grader-${number}`, await buildAssets(lab)),
-        lesson: pack(`lesson-${number}`, await lessonOf(lab, pages)),
+        lesson: pack(`lesson-${number}`, await lessonOf(lab, texts)),
+        chapter: texts.chapter === undefined ? undefined : pack(`chapter-${number}`, texts.chapter),
       });
     } catch (error) {
       leftOut.push(
@@ -126,7 +143,11 @@ export const makeWorkbench = async (
   const built = wanted.filter((lab) => labs.some(({ name }) => name === lab.name));
   return {
     sheet: { title: 'Labs', url: WORKBENCH, policy: POLICY, body },
-    entrance: { title: TRY_IT, url: `${WORKBENCH}#${labs[0]?.number ?? ''}` },
+    entrance: {
+      title: TRY_IT,
+      url: WORKBENCH + CONTINUE,
+      script: await workerScript(join(import.meta.dirname, 'page/entrance.ts')),
+    },
     labUrls: new Map(built.map((lab) => [lab.name, urlOf(lab)])),
     withLink: (page) => withTryLink(page, built),
     files,

@@ -9,8 +9,8 @@ import type { Place, Sheet } from './layout.ts';
 export interface FrontAdditions {
   /** HTML that stands between the title and the labs. */
   readonly showpiece?: string;
-  /** The first page offers this link before all others. */
-  readonly entrance?: Place | undefined;
+  /** The first page offers this link before all others. The script stands right after the link. */
+  readonly entrance?: (Place & { readonly script: string }) | undefined;
   /** Where a lab opens in the workbench, by its name. Any other lab links to its page in the book. */
   readonly labUrls?: ReadonlyMap<string, string> | undefined;
 }
@@ -19,7 +19,7 @@ export interface FrontAdditions {
 type UrlOf = (path: string) => string | undefined;
 
 /** `10 minutes`, or `1.5 hours` to the next half. */
-const timeOf = (labs: readonly Lab[]): string => {
+export const timeOf = (labs: readonly Lab[]): string => {
   const minutes = labs.reduce((sum, lab) => sum + lab.minutes, 0);
   return minutes < 60 ? counted(minutes, 'minute') : counted(Math.ceil(minutes / 30) / 2, 'hour');
 };
@@ -35,7 +35,8 @@ const cardOf = (lab: Lab, url: string | undefined, isCore: boolean): string => {
   return `<li>${linked(url, `${name} ${question} ${time}`)}`;
 };
 
-const groupOf = ({ isWarmUp, isElective, phase }: Lab): string => {
+/** Returns the heading under which a list of labs shows this one. */
+export const groupOf = ({ isWarmUp, isElective, phase }: Lab): string => {
   if (isWarmUp) return 'Start here';
   if (isElective) return 'Electives';
   return PHASES.find(({ number }) => number === phase)?.name ?? 'More labs';
@@ -98,7 +99,7 @@ export const frontSheet = (
     body: `<main id="_main" class="front">
 <header><div><h1>Learn distributed systems by building one</h1>
 <p>You rebuild a replicated ledger in TypeScript, layer by layer. A grader shows the smallest run in which your code fails. JavaScript is enough to begin.</p></div>
-<p>${entrance ? `<a class="button first" href="${escaped(entrance.url)}">${escaped(entrance.title)}</a>` : ''}
+<p>${entrance ? `<a class="button first" href="${escaped(entrance.url)}">${escaped(entrance.title)}</a><script>${entrance.script}</script>` : ''}
 <a class="button${entrance ? '' : ' first'}" href="course/01-environment.html">Read the first chapter</a>
 <a class="button" href="manual/readme.html">About the kit</a></p></header>
 ${showpiece}

@@ -11,7 +11,8 @@ export interface ExplainedFigure extends Pick<Figure, 'price'> {
 }
 
 /** Writes a number like `7 271` or `13.7`. */
-const numberText = (value: number): string => value.toLocaleString('en-US').replaceAll(',', ' ');
+export const numberText = (value: number): string =>
+  value.toLocaleString('en-US').replaceAll(',', ' ');
 
 const figureText = ({ value, unit, reference, better, verb }: Figure): string =>
   `${numberText(value)} ${unit} (${better} is better); the reference ${verb ?? (better === 'less' ? 'needs' : 'reaches')} ${numberText(reference)}`;

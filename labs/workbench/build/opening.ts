@@ -12,7 +12,7 @@ import { withLoaded } from '../../harness/grading/with-loaded.ts';
 import { verdictOf } from '../../harness/verdict/verdict.ts';
 import type { PageContent } from '../../../reference/picture/drawing.ts';
 import { ROOT } from '../../../reference/start/bundle.mjs';
-import type { Opening } from '../data.ts';
+import type { RecordedRun } from '../data.ts';
 
 /** With fixed seeds, each build has the same opening. */
 const SEEDS = { seed: '1', ownSeed: '1' };
@@ -35,7 +35,7 @@ const pictureOf = async (stub: Target, text: string): Promise<PageContent> => {
 };
 
 /** @throws Error unless each check that fails on the stub records a run of nodes. */
-export const openingOf = async (lab: Lab): Promise<Opening> => {
+export const openingOf = async (lab: Lab): Promise<RecordedRun> => {
   const stub = { lab, subject: 'mine', folder: join(ROOT, 'labs', lab.name, 'stub') };
   const result = await grade({ ...stub, ...SEEDS, withProgress: true });
   const pictures: Record<string, PageContent> = {};

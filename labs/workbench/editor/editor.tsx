@@ -1,6 +1,6 @@
-/** The editor. It shows one file, and keeps the cursor, the scroll position and the undo history of the others. */
+/** The editor. It shows one file, and leaves the cursor, the scroll position and the undo history of the others in a map. */
 import { javascript } from '@codemirror/lang-javascript';
-import { Compartment, EditorState, type StateEffect } from '@codemirror/state';
+import { Compartment, EditorState, StateEffect, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, placeholder } from '@codemirror/view';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
@@ -15,15 +15,19 @@ export interface Jump {
   readonly takesFocus: boolean;
 }
 
+/** The state and the scroll position of each file that has been shown. */
+export type LeftFiles = Map<string, readonly [EditorState, StateEffect<unknown>]>;
+
 interface EditorProps {
+  readonly left: LeftFiles;
   readonly file: string;
   readonly text: string;
   readonly jump: Jump | undefined;
   /** The line that a check points at, and the verdict of that check. */
   readonly mark: { readonly line: number; readonly verdict: string } | undefined;
-  /** This and `onEdit` are read once for each file. */
+  /** This and `onEdit` are read each time that a file is opened. */
   readonly types: TypesContext;
-  onEdit(file: string, text: string): void;
+  onEdit(file: string, text: string, line: number): void;
 }
 
 const SCHEDULES_HELP =
@@ -31,55 +35,55 @@ const SCHEDULES_HELP =
 
 const marking = new Compartment();
 
-const stateOf = ({ file, text, types, onEdit }: EditorProps, cursor: number): EditorState =>
-  EditorState.create({
-    doc: text,
-    selection: { anchor: Math.min(cursor, text.length) },
-    extensions: [
-      /\.[cm]?[jt]s$/.test(file) ? [javascript({ typescript: true }), typescript(file, types)] : [],
-      file === SCHEDULES_FILE ? placeholder(SCHEDULES_HELP) : [],
-      BASICS,
-      marking.of([]),
-      EditorState.readOnly.of(file.startsWith(KIT)),
-      EditorView.contentAttributes.of({
-        'aria-label': file,
-        'aria-describedby': '_keys',
-        tabindex: '0',
-      }),
-      EditorView.updateListener.of(
-        ({ docChanged, state }) => docChanged && onEdit(file, state.doc.toString()),
-      ),
-    ],
-  });
+const extensionsOf = ({ file, types, onEdit }: EditorProps): Extension => [
+  /\.[cm]?[jt]s$/.test(file) ? [javascript({ typescript: true }), typescript(file, types)] : [],
+  file === SCHEDULES_FILE ? placeholder(SCHEDULES_HELP) : [],
+  BASICS,
+  marking.of([]),
+  EditorState.readOnly.of(file.startsWith(KIT)),
+  EditorView.contentAttributes.of({
+    'aria-label': file,
+    'aria-describedby': '_keys',
+    tabindex: '0',
+  }),
+  EditorView.updateListener.of(({ docChanged, state: { doc, selection } }) => {
+    if (docChanged) onEdit(file, doc.toString(), doc.lineAt(selection.main.head).number);
+  }),
+];
 
 const startOf = ({ doc }: EditorState, line: number): number =>
   doc.line(Math.max(1, Math.min(line, doc.lines))).from;
 
 export const Editor = (props: EditorProps): JSX.Element => {
-  const { file, text, jump, mark } = props;
+  const { left, file, text, jump, mark } = props;
   const parent = useRef<HTMLDivElement>(null);
   const view = useMemo(() => new EditorView(), []);
-  const left = useMemo(() => new Map<string, readonly [EditorState, StateEffect<unknown>]>(), []);
   const shown = useRef('');
+  const leave = (): void => void left.set(shown.current, [view.state, view.scrollSnapshot()]);
 
   useLayoutEffect(() => {
     parent.current!.append(view.dom);
-    return () => view.destroy();
+    return () => {
+      leave();
+      view.destroy();
+    };
   }, []);
 
   useLayoutEffect(() => {
     if (shown.current === file && view.state.doc.toString() === text) return;
-    left.set(shown.current, [view.state, view.scrollSnapshot()]);
+    leave();
     shown.current = file;
     const [state, scroll] = left.get(file) ?? [];
-    const isSame = state?.doc.toString() === text;
+    const extensions = extensionsOf(props);
+    if (state?.doc.toString() === text) {
+      // The history is a field of the state, and stays through a change of the extensions.
+      view.setState(state.update({ effects: StateEffect.reconfigure.of(extensions) }).state);
+      return view.dispatch({ effects: scroll! });
+    }
     // A text from another tab or from an import gets a new history, so that an undo cannot take it back unnoticed.
-    view.setState(isSame ? state : stateOf(props, state?.selection.main.head ?? 0));
-    view.dispatch({
-      effects: isSame
-        ? scroll!
-        : EditorView.scrollIntoView(view.state.selection.main, { y: 'center' }),
-    });
+    const anchor = Math.min(state?.selection.main.head ?? 0, text.length);
+    view.setState(EditorState.create({ doc: text, selection: { anchor }, extensions }));
+    view.dispatch({ effects: EditorView.scrollIntoView(anchor, { y: 'center' }) });
   }, [file, text]);
 
   useLayoutEffect(() => {

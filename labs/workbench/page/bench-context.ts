@@ -4,7 +4,7 @@ import type { Grading, LabContext } from './grading.ts';
 
 /** A narrow window shows only the chosen pane. */
 export type Pane = 'Read' | 'Code' | 'Checks';
-export type TextTab = 'Steps' | 'Questions' | 'Look up';
+export type TextTab = 'Steps' | 'Chapter' | 'Questions' | 'Look up';
 
 export interface BenchContext extends LabContext {
   readonly grading: Grading;

@@ -9,22 +9,23 @@ import type { BenchContext, Pane, TextTab } from './bench-context.ts';
 import { ChecksPane } from './checks/pane.tsx';
 import { CodePane, type OpenFile } from './code-pane.tsx';
 import { createGrading, shownIn, type LabContext, type Run } from './grading.ts';
-import { DownloadButton } from './keeping/download.tsx';
 import { Notices } from './keeping/notices.tsx';
 import { TerminalSteps } from './keeping/terminal-steps.tsx';
 import { YourWork } from './keeping/your-work.tsx';
-import { Dialog, Tabs } from './parts.tsx';
+import { Divider, styleOf } from './layout/divider.tsx';
+import { Toolbar } from './layout/toolbar.tsx';
+import { Dialog } from './parts.tsx';
 import { TextPane } from './text/pane.tsx';
 
-const PANES: readonly Pane[] = ['Read', 'Code', 'Checks'];
-
-/** Returns the file that was open last, at the line of the opening run or at its first task that is not written. */
+/** Returns the file that was open last: at the last edit, else at the line of the shown check, else at its first open task. */
 const firstFileOf = ({ site: { learner }, lab }: LabContext, run: Run | undefined): OpenFile => {
   const { files } = learner.workOf(lab);
-  const { file: last = '' } = learner.progressOf(lab);
+  const { file: last = '', line: edited } = learner.progressOf(lab);
   const file = last in files ? last : Object.keys(lab.stub)[0]!;
+  const where = run?.verdict?.shown?.where;
   const task = files[file]!.split('\n').findIndex((text) => text.includes("todo('")) + 1;
-  return { file, jump: { line: run?.verdict?.shown?.where?.line ?? task, takesFocus: false } };
+  const line = edited ?? (where?.file === file ? where.line : task);
+  return { file, jump: { line, takesFocus: false } };
 };
 
 /** It listens before the editor does, which has its own meaning for Ctrl+Enter. */
@@ -46,11 +47,11 @@ export const Bench = (context: LabContext): JSX.Element => {
   const { learner } = site;
   const [, redraw] = useState({});
   const grading = useMemo(() => createGrading(context, () => redraw({})), []);
-  // A narrow window opens on the picture, if there is one already.
+  // A narrow window opens on the checks, if there is a run already.
   const [pane, setPane] = useState<Pane>(grading.run ? 'Checks' : 'Read');
   const [isTextHidden, setTextHidden] = useState(false);
-  const [tab, setTab] = useState<TextTab>('Steps');
   const [open, setOpen] = useState(() => firstFileOf(context, grading.run));
+  const [tab, setTab] = useState<TextTab>(open.file === 'answers.ts' ? 'Questions' : 'Steps');
   const [chosen, choose] = useState<string | undefined>(undefined);
   const [dialog, setDialog] = useState<'Your work' | 'Go on in the terminal' | undefined>(
     undefined,
@@ -60,7 +61,8 @@ export const Bench = (context: LabContext): JSX.Element => {
 
   const openFile = (next: OpenFile): void => {
     setOpen(next);
-    if (next.file in lab.stub) learner.note(lab, { file: next.file });
+    if (next.file in lab.stub && next.file !== learner.progressOf(lab).file)
+      learner.note(lab, { file: next.file, line: undefined });
     if (next.file === 'answers.ts') setTab('Questions');
     else if (next.file in lab.stub) setTab((now) => (now === 'Questions' ? 'Steps' : now));
   };
@@ -78,6 +80,8 @@ export const Bench = (context: LabContext): JSX.Element => {
   const check = (): void => {
     choose(undefined);
     setPane('Checks');
+    // On a laptop, the chapter covers the checks.
+    setTab((now) => (now === 'Chapter' ? 'Steps' : now));
     void grading.check().then(follow);
   };
   useCheckKeys(check);
@@ -109,36 +113,24 @@ export const Bench = (context: LabContext): JSX.Element => {
     <main
       id="_main"
       class="bench"
+      style={styleOf(learner.profile.sizes)}
       data-warm-up={lesson.isWarmUp}
       data-pane={pane}
-      data-text-hidden={isTextHidden}
+      data-text={isTextHidden ? 'hidden' : tab}
     >
-      <div class="toolbar row">
-        <h1>
-          Lab {lab.number}: {lab.title}
-        </h1>
-        {!lesson.isWarmUp && (
-          <>
-            <span class="saved soft">
-              {learner.isSaved ? 'Saved in this browser, which may forget it' : 'Not saved'}
-            </span>
-            <DownloadButton site={site} lab={lab} />
-          </>
-        )}
+      <Toolbar bench={bench} pane={pane} onPane={setPane} onCheck={check}>
         <button onClick={() => setDialog('Your work')}>Your work</button>
         <button onClick={bench.showTerminal}>Terminal</button>
         <button class="wide" onClick={() => setTextHidden(!isTextHidden)}>
           {isTextHidden ? 'Show the text' : 'Hide the text'}
         </button>
-        <Tabs label="Panes" names={PANES} chosen={pane} choose={setPane} />
-        <button class="first" onClick={check}>
-          Check
-        </button>
-      </div>
+      </Toolbar>
       <Notices site={site} lab={lab} asksName={!lesson.isWarmUp} />
       <div class="panes">
         <TextPane bench={bench} tab={tab} />
+        <Divider learner={learner} label="Size of the text" pane="before" />
         <CodePane bench={bench} open={open} onOpen={openFile} />
+        <Divider learner={learner} label="Size of the checks" pane="after" />
         <ChecksPane bench={bench} />
       </div>
       {dialog && (

@@ -33,7 +33,7 @@ const titleOf = (file: string): string =>
 
 export const CodePane = ({ bench, open: { file, jump }, onOpen }: CodePaneProps): JSX.Element => {
   const {
-    site: { learner, askTypes },
+    site: { learner, leftFiles, askTypes },
     lab,
     lesson,
     grading: { run },
@@ -50,6 +50,11 @@ export const CodePane = ({ bench, open: { file, jump }, onOpen }: CodePaneProps)
   const onKeyDown = ({ key }: KeyboardEvent): void => {
     if (key === 'F4' && where) goTo({ ...where, line: bench.lineNow(where) ?? where.line });
   };
+  const onEdit = (name: string, text: string, editedLine: number): void => {
+    learner.change(lab, (work) => edited(work, name, text));
+    learner.note(lab, { file: name, line: editedLine });
+    learner.noteProfile({ lab: lab.name });
+  };
   return (
     <section class="code" aria-label="Code" onKeyDown={onKeyDown}>
       <Tabs
@@ -61,12 +66,13 @@ export const CodePane = ({ bench, open: { file, jump }, onOpen }: CodePaneProps)
       />
       {isGiven && <Awaiting answer={given}>Loading …</Awaiting>}
       <Editor
+        left={leftFiles.get(lab)!}
         file={file}
         text={given.value ?? files[file] ?? ''}
         jump={isGiven && given.value === undefined ? undefined : jump}
         mark={line === undefined ? undefined : { line, verdict: check?.verdict ?? 'fail' }}
         types={{ ask: askTypes, files: () => learner.workOf(lab).files, goTo }}
-        onEdit={(name, text) => learner.change(lab, (work) => edited(work, name, text))}
+        onEdit={onEdit}
       />
       <p id="_keys" class="keys soft">
         {Object.entries(KEYS).map(([key, action]) => (

@@ -1,13 +1,16 @@
-/** The grader of the open lab, and the state of its last run. Only `check` runs the learner's code. */
+/** The grader of the open lab, and the state of its last run. The learner's code runs only when they ask for it. */
 import { seedFor } from '../../harness/context/seed-rules.ts';
 import type { ExplainedCheck } from '../../harness/verdict/check.ts';
 import { newBestOf } from '../../harness/verdict/figure.ts';
 import type { Verdict } from '../../harness/verdict/verdict.ts';
 import { messageOf } from '../../../reference/contracts/faults.ts';
+import type { PageContent } from '../../../reference/picture/drawing.ts';
 import { openGrader, type PageGrader } from '../grader/client.ts';
-import type { Job, LabAssets } from '../grader/protocol.ts';
-import type { LabEntry, Lesson, Opening } from '../data.ts';
-import { isBegun } from '../work/work.ts';
+import type { GradeProgress, Job, LabAssets, Suspicion } from '../grader/protocol.ts';
+import type { LabEntry, Lesson } from '../data.ts';
+import { keepRun, lastRunOf, type LastRun } from '../work/last-run.ts';
+import { UNCHECKED } from '../work/learner.ts';
+import { hashOfTexts, isBegun } from '../work/work.ts';
 import type { Site } from './site.ts';
 
 export interface LabContext {
@@ -27,8 +30,12 @@ export interface Run {
   verdict?: Verdict;
   /** The checks that pass in this verdict, and did not pass in the one before. */
   newlyPassed?: readonly string[];
-  /** The pictures that the build has drawn. The grader draws all others. */
-  readonly pictures?: Opening['pictures'];
+  /** The pictures so far, by the id of their check. */
+  readonly pictures: Record<string, PageContent>;
+  /** Whether the run is from an earlier visit. */
+  readonly isReopened?: boolean;
+  /** It is there while the code seems to be in an endless loop, and stays after Stop. */
+  suspicion?: Suspicion | undefined;
   /** Why the run has ended without a verdict. */
   error?: string;
 }
@@ -45,6 +52,8 @@ export interface Grading {
   grader(): Promise<PageGrader>;
   /** Grades the files as they are now. It cancels a run that has not ended. */
   check(): Promise<Verdict | undefined>;
+  /** Returns the picture of a check in the last run. Drawing it runs the code of that run. */
+  draw(check: ExplainedCheck): Promise<PageContent>;
   /** Ends the run at once. */
   stop(): void;
   close(): void;
@@ -58,18 +67,32 @@ export const jobOf = ({ site: { learner }, lab }: LabContext): Job => {
 const passedIn = ({ checks }: Verdict): string[] =>
   checks.filter(({ verdict }) => verdict === 'pass').map(({ id }) => id);
 
+/** Whether all checks pass that a browser can run. */
+export const isFinished = ({ state, shown }: Verdict): boolean =>
+  state === 'passed' || shown?.needsTerminal === true;
+
 export const scoreOf = (verdict: Verdict, { isWarmUp, checks }: Lesson): string =>
   isWarmUp
     ? `${passedIn(verdict).length} of ${checks.length} checks`
     : `${verdict.points} of ${verdict.pointsMax} points`;
 
+const runOf = ({ seeds, files, verdict, pictures }: LastRun): Run => ({
+  job: { ...seeds, files },
+  first: verdict.checks[0]!.id,
+  checks: new Map(verdict.checks.map((check) => [check.id, check])),
+  verdict,
+  pictures: { ...pictures },
+});
+
 /** Returns the run that the build has made, if the learner's code is still the stub. */
-const openingRunOf = ({ site, lab, lesson: { opening } }: LabContext): Run | undefined => {
-  if (!opening || isBegun(site.learner.workOf(lab), lab.stub)) return undefined;
-  const { seeds, verdict, pictures } = opening;
-  const checks = new Map(verdict.checks.map((check) => [check.id, check]));
-  const first = verdict.checks[0]!.id;
-  return { job: { ...seeds, files: lab.stub }, first, checks, verdict, pictures };
+const openingRunOf = ({ site, lab, lesson: { opening } }: LabContext): Run | undefined =>
+  opening && !isBegun(site.learner.workOf(lab), lab.stub)
+    ? runOf({ ...opening, files: lab.stub })
+    : undefined;
+
+const reopenedRunOf = ({ site, lab }: LabContext): Run | undefined => {
+  const last = lastRunOf(site.learner, lab);
+  return last && { ...runOf(last), isReopened: true };
 };
 
 /** Returns the check to show in full. After an endless loop the first one comes late, so any failure takes its place. */
@@ -93,7 +116,11 @@ const startGrader = async (context: LabContext): Promise<PageGrader> => {
   return grader;
 };
 
-const remember = ({ site: { learner }, lab, lesson }: LabContext, verdict: Verdict): void => {
+const remember = (
+  { site: { learner }, lab, lesson }: LabContext,
+  verdict: Verdict,
+  { files }: Job,
+): void => {
   const { edition } = lesson;
   const { red, best: before } = learner.progressOf(lab);
   const best =
@@ -102,6 +129,8 @@ const remember = ({ site: { learner }, lab, lesson }: LabContext, verdict: Verdi
   learner.note(lab, {
     red: verdict.problem ? (red ?? lesson.checks[0]!.id) : verdict.shown?.id,
     score: scoreOf(verdict, lesson),
+    checked: hashOfTexts(files),
+    needsTerminal: verdict.shown?.needsTerminal === true,
     ...(!verdict.problem && { passed: passedIn(verdict) }),
     ...(best && { best }),
   });
@@ -110,7 +139,7 @@ const remember = ({ site: { learner }, lab, lesson }: LabContext, verdict: Verdi
 export const createGrading = (context: LabContext, onChange: () => void): Grading => {
   const { site, lab, lesson } = context;
   let started: Promise<PageGrader> | undefined;
-  let latest = openingRunOf(context);
+  let latest = openingRunOf(context) ?? reopenedRunOf(context);
   let held: string | undefined;
 
   const close = (): void => {
@@ -122,6 +151,16 @@ export const createGrading = (context: LabContext, onChange: () => void): Gradin
       close();
       throw error;
     }));
+  /** Of the pictures, it keeps the one that a reopened lab shows first. */
+  const keep = ({ job: { files, ...seeds }, verdict, pictures }: Run): void => {
+    const shown = Object.entries(pictures).filter(([id]) => id === verdict!.shown?.id);
+    keepRun(site.learner, lab, {
+      files,
+      seeds,
+      verdict: verdict!,
+      pictures: Object.fromEntries(shown),
+    });
+  };
 
   return {
     get run() {
@@ -142,17 +181,19 @@ export const createGrading = (context: LabContext, onChange: () => void): Gradin
       const opening = openingRunOf(context);
       if (!opening) return;
       [latest, held] = [opening, undefined];
-      site.learner.note(lab, { red: undefined, score: undefined, passed: undefined });
+      site.learner.note(lab, UNCHECKED);
     },
     grader,
     async check() {
       const first = held ?? site.learner.progressOf(lab).red ?? lesson.checks[0]!.id;
       const { earlier } = site.learner.workOf(lab);
-      const run: Run = (latest = { job: jobOf(context), first, checks: new Map() });
-      const onCheck = (check: ExplainedCheck): void => {
-        run.checks.set(check.id, check);
+      const run: Run = (latest = { job: jobOf(context), first, checks: new Map(), pictures: {} });
+      const onProgress = (progress: GradeProgress): void => {
+        if ('check' in progress) run.checks.set(progress.check.id, progress.check);
+        else run.suspicion = progress.suspicion;
         onChange();
       };
+      site.learner.noteProfile({ lab: lab.name });
       onChange();
       try {
         const worker = await grader();
@@ -161,17 +202,22 @@ export const createGrading = (context: LabContext, onChange: () => void): Gradin
         const verdict = await worker.call(
           'grade',
           { ...run.job, first, withProgress: true },
-          onCheck,
+          onProgress,
         );
         if (run !== latest) return undefined;
         run.verdict = verdict;
+        // A failed check shows its own output. Code that never finished loading has no check.
+        if (!verdict.problem) run.suspicion = undefined;
         const { passed = [] } = site.learner.progressOf(lab);
         run.newlyPassed = passedIn(verdict).filter((id) => !passed.includes(id));
         if (lesson.isWarmUp && !verdict.problem)
           held = run.newlyPassed.at(-1) ?? passedIn(verdict).find((id) => id === held);
         for (const check of verdict.checks) run.checks.set(check.id, check);
         // After a reset or an import, these points are no longer those of the learner's files.
-        if (site.learner.workOf(lab).earlier === earlier) remember(context, verdict);
+        if (site.learner.workOf(lab).earlier === earlier) {
+          remember(context, verdict, run.job);
+          keep(run);
+        }
         worker.call('prepare', undefined).catch(() => {});
       } catch (error) {
         if (run === latest && run.error === undefined) close();
@@ -180,9 +226,16 @@ export const createGrading = (context: LabContext, onChange: () => void): Gradin
       onChange();
       return run.verdict;
     },
+    async draw({ id, token }) {
+      const run = latest!;
+      if (run.pictures[id]) return run.pictures[id];
+      const picture = await (await grader()).call('draw', { ...run.job, check: id, token });
+      run.pictures[id] = picture;
+      if (run === latest && id === run.verdict!.shown?.id) keep(run);
+      return picture;
+    },
     stop() {
-      const advice = latest!.hasBegun ? ' If they were slow, look for an endless loop.' : '';
-      latest!.error = `You stopped the checks.${advice}`;
+      latest!.error = 'You stopped the checks.';
       if (latest!.hasBegun) close();
       onChange();
     },

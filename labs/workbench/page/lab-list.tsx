@@ -1,19 +1,41 @@
-/** The page without a lab: the list of labs, and the learner's work as a whole. */
+/** The learner's home: where to continue, each lab with its progress, and the work as a whole. */
 import type { JSX } from 'preact';
 import { penaltyText, scheduleTexts } from '../../harness/context/schedule-text.ts';
 import type { LabEntry } from '../data.ts';
-import { isBegun } from '../work/work.ts';
+import { labToContinue, standingOf } from '../work/standing.ts';
+import type { SiteProps } from './keeping/download.tsx';
 import { Notices } from './keeping/notices.tsx';
 import { YourWork } from './keeping/your-work.tsx';
-import type { Site } from './site.ts';
+import { focus } from './parts.tsx';
 
-export const LabList = ({ site }: { readonly site: Site }): JSX.Element => {
+const Card = ({ site, lab }: SiteProps & { readonly lab: LabEntry }): JSX.Element => {
+  const { words, share, isPassed, isOld } = standingOf(site.learner, lab);
+  return (
+    <a href={`#${lab.number}`} data-verdict={isPassed && !isOld ? 'pass' : undefined}>
+      <b>
+        <span>{lab.number}</span> {lab.title}
+      </b>
+      {lab.question && <p>{lab.question}</p>}
+      <small>
+        {lab.time} ·{' '}
+        <em>
+          {isPassed && '✓ '}
+          {words}
+          {isOld && ', before your last change'}
+        </em>
+      </small>
+      {share !== undefined && <i class="bar" style={{ '--share': share }} />}
+    </a>
+  );
+};
+
+export const LabList = ({
+  site,
+  wasRemoved,
+}: SiteProps & { readonly wasRemoved: boolean }): JSX.Element => {
   const { course, learner } = site;
-  const stateOf = (lab: LabEntry): string => {
-    if (!isBegun(learner.workOf(lab), lab.stub)) return 'not begun';
-    const { score } = learner.progressOf(lab);
-    return score === undefined ? 'not checked' : `${score} at the last check`;
-  };
+  const last = labToContinue(learner, course.labs);
+  const next = last ?? course.labs[0];
   return (
     <main id="_main" class="front lab-list">
       <header>
@@ -23,7 +45,18 @@ export const LabList = ({ site }: { readonly site: Site }): JSX.Element => {
             There is nothing to install, and your code stays on this computer. No lab needs another.
           </p>
         </div>
+        {next && (
+          <a class="button first" href={`#${next.number}`}>
+            {last ? 'Continue' : 'Begin with'} lab {next.number}: {next.title}
+          </a>
+        )}
       </header>
+      {wasRemoved && !last && (
+        <p class="notice" data-verdict="pass" tabIndex={-1} ref={focus}>
+          Your work{course.class ? ' and your name were' : ' was'} removed from this browser. Files
+          that you have downloaded are still on this computer.
+        </p>
+      )}
       <Notices site={site} />
       {course.class && (
         <section class="schedule">
@@ -36,15 +69,22 @@ export const LabList = ({ site }: { readonly site: Site }): JSX.Element => {
           {course.class.penalty && <p>{penaltyText(course.class.penalty)}</p>}
         </section>
       )}
-      <ul class="labs">
-        {course.labs.map((lab) => (
-          <li key={lab.name}>
-            <a href={`#${lab.number}`}>
-              {lab.number} {lab.title} <small class="soft">{stateOf(lab)}</small>
-            </a>
-          </li>
+      <section class="syllabus labs" aria-label="Labs">
+        {[...new Set(course.labs.map(({ group }) => group))].map((group) => (
+          <div class="phase" key={group}>
+            <h2>{group}</h2>
+            <ul>
+              {course.labs
+                .filter((lab) => lab.group === group)
+                .map((lab) => (
+                  <li key={lab.name}>
+                    <Card site={site} lab={lab} />
+                  </li>
+                ))}
+            </ul>
+          </div>
         ))}
-      </ul>
+      </section>
       <h2>Your work</h2>
       <YourWork site={site} />
     </main>

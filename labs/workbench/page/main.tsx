@@ -1,10 +1,11 @@
 /** The workbench's script. The fragment of the address names the lab, as in `#07`. Without one, the page lists the labs. */
 import { render, type JSX } from 'preact';
-import type { Course, LabEntry, Lesson } from '../data.ts';
+import { CONTINUE, type Course, type LabEntry, type Lesson } from '../data.ts';
+import { labToContinue } from '../work/standing.ts';
 import { Bench } from './bench.tsx';
 import { LabList } from './lab-list.tsx';
 import { Awaiting, useAnswer } from './parts.tsx';
-import { openSite } from './site.ts';
+import { openSession, openSite } from './site.ts';
 
 const course = JSON.parse(document.getElementById('data')!.textContent) as Course;
 
@@ -18,16 +19,40 @@ const LabPage = ({ lab }: { readonly lab: LabEntry }): JSX.Element => {
   );
 };
 
+/** The list says so after a removal of the work, until a lab is opened. */
+let wasRemoved = false;
+
 const draw = (): void => {
+  const page = document.getElementById('page')!;
+  if (site.learner.isRemoved) {
+    render(null, page);
+    site = { ...site, ...openSession(course, drawSoon) };
+    wasRemoved = true;
+    location.replace('#');
+  }
+  if (location.hash === CONTINUE)
+    location.replace(`#${(labToContinue(site.learner, course.labs) ?? course.labs[0])?.number}`);
   const lab = course.labs.find(({ number }) => location.hash === `#${number}`);
+  wasRemoved &&= !lab;
   document.title = `${lab ? `Lab ${lab.number}: ${lab.title}` : 'Labs'} | Murmuration`;
   render(
-    lab ? <LabPage key={lab.name} lab={lab} /> : <LabList site={site} />,
-    document.getElementById('page')!,
+    lab ? <LabPage key={lab.name} lab={lab} /> : <LabList site={site} wasRemoved={wasRemoved} />,
+    page,
   );
 };
 
-const site = openSite(course, () => queueMicrotask(draw));
+/** All changes that one event makes are drawn together. */
+let isDrawDue = false;
+const drawSoon = (): void => {
+  if (isDrawDue) return;
+  isDrawDue = true;
+  queueMicrotask(() => {
+    isDrawDue = false;
+    draw();
+  });
+};
+
+let site = openSite(course, drawSoon);
 addEventListener('hashchange', draw);
 // A tab that was frozen or in the back-forward cache has missed the events of the storage.
 for (const event of ['storage', 'focus', 'pageshow'])

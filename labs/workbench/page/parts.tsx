@@ -50,6 +50,9 @@ export const Awaiting = ({
   );
 };
 
+/** As the `ref` of an element, this gives it the focus when it appears. */
+export const focus = (element: HTMLElement | null): void => element?.focus();
+
 interface TabsProps<Name> {
   readonly label: string;
   readonly names: readonly Name[];

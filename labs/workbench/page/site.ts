@@ -1,14 +1,17 @@
 /** What all parts of the page share: the course, the learner, and the two large tools that every lab uses. */
 import { startWorker, type Remote } from '../grader/calls.ts';
-import type { Course } from '../data.ts';
+import type { Course, LabEntry } from '../data.ts';
+import type { LeftFiles } from '../editor/editor.tsx';
 import type { TypesApi, TypesAssets } from '../types/protocol.ts';
-import { keyOf, openLearner, type Learner } from '../work/learner.ts';
-import type { Slot } from '../work/saved-work.ts';
+import { openLearner, type Learner } from '../work/learner.ts';
+import { openStorage } from '../work/storage.ts';
 import { createLoader, type Loader } from './load.ts';
 
 export interface Site {
   readonly course: Course;
   readonly learner: Learner;
+  /** The editor's memory of each lab, so that an undo still works after a visit to another lab. */
+  readonly leftFiles: ReadonlyMap<LabEntry, LeftFiles>;
   readonly loader: Loader;
   esbuild(): Promise<WebAssembly.Module>;
   readonly askTypes: Remote<TypesApi>['call'];
@@ -24,13 +27,14 @@ const lazily = <Value>(load: () => Promise<Value>): (() => Promise<Value>) => {
     }));
 };
 
-const slotOf = (name: string): Slot => {
-  const key = keyOf(location.pathname, name);
-  return {
-    read: () => localStorage.getItem(key),
-    write: (text) => localStorage.setItem(key, text),
-  };
-};
+/** Returns the parts of a site that belong to one learner. They are replaced when the work is removed. */
+export const openSession = (
+  course: Course,
+  onChange: () => void,
+): Pick<Site, 'learner' | 'leftFiles'> => ({
+  learner: openLearner(course, openStorage(location.pathname), onChange),
+  leftFiles: new Map(course.labs.map((lab) => [lab, new Map()])),
+});
 
 export const openSite = (course: Course, onChange: () => void): Site => {
   const loader = createLoader(onChange);
@@ -40,7 +44,7 @@ export const openSite = (course: Course, onChange: () => void): Site => {
   });
   return {
     course,
-    learner: openLearner(course, slotOf, onChange),
+    ...openSession(course, onChange),
     loader,
     esbuild: lazily(async () => WebAssembly.compile(await loader.bytes(course.esbuildWasm))),
     askTypes: (...call) => types().then((worker) => worker.call(...call)),

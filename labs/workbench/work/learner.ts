@@ -2,42 +2,75 @@
 import { questionsSeed } from '../../harness/context/seed-rules.ts';
 import type { Best } from '../../harness/context/state.ts';
 import type { Course, LabEntry } from '../data.ts';
-import { openSavedWork, type Slot } from './saved-work.ts';
+import { openSavedWork } from './saved-work.ts';
+import { PROFILE, type SiteStorage, type Slot } from './storage.ts';
 import { freshWork, type Work } from './work.ts';
+
+/** The sizes that the learner has given to panes, in percent, by the name of their CSS variable. */
+export type Sizes = { readonly [name: string]: number | undefined };
+
+export interface Profile {
+  readonly seed: string;
+  readonly name: string;
+  /** The name of the lab that was last edited or checked. */
+  readonly lab: string;
+  readonly sizes: Sizes;
+  /** Each removal of the learner's work writes a new random text here, which other tabs notice. */
+  readonly removal: string;
+}
 
 export interface Progress {
   /** The file in the editor. */
   readonly file?: string;
+  /** The line of the last edit in that file. */
+  readonly line?: number | undefined;
   /** The check that the last verdict showed in full. */
   readonly red?: string | undefined;
   /** The checks that passed when the code last loaded. */
   readonly passed?: readonly string[] | undefined;
   /** The points of the last verdict, as words. */
   readonly score?: string | undefined;
+  /** The hash of the files that got these points. */
+  readonly checked?: string | undefined;
+  /** Whether only checks that need the terminal were left. */
+  readonly needsTerminal?: boolean;
   /** The number of hints that were shown, for each check or diagnosis. */
   readonly hints?: { readonly [key: string]: number };
   readonly best?: Best;
 }
+
+/** What a lab's progress loses when other files take the place of the graded ones. */
+export const UNCHECKED: Progress = {
+  red: undefined,
+  passed: undefined,
+  score: undefined,
+  checked: undefined,
+  line: undefined,
+};
 
 export interface Learner {
   readonly name: string | undefined;
   /** Whether this is the site of a class, and the student has typed no name. */
   readonly lacksName: boolean;
   readonly isSaved: boolean;
+  /** Whether the work was removed, in this tab or another. This object then writes nothing any more. */
+  readonly isRemoved: boolean;
+  readonly profile: Partial<Profile>;
   rename(name: string): void;
+  noteProfile(fields: Partial<Pick<Profile, 'lab' | 'sizes'>>): void;
   workOf(lab: LabEntry): Work;
   /** Returns the seed of the questions. */
   seedOf(lab: LabEntry): string;
   change(lab: LabEntry, how: (work: Work) => Work): void;
   progressOf(lab: LabEntry): Progress;
   note(lab: LabEntry, progress: Progress): void;
+  /** Returns the slot for a lab's last run. It is emptied if the work needs the room. */
+  runSlotOf(lab: LabEntry): Slot;
   /** Takes in the changes of other tabs. */
   refresh(): void;
+  /** Removes all that this site has stored. */
+  remove(): void;
 }
-
-/** Sites can share an origin, and with it their storage, so each key has the folder of the page. */
-export const keyOf = (pathname: string, name: string): string =>
-  `murmuration/workbench/1 ${pathname.replace(/\/(?:index(?:\.html)?)?$/, '')} ${name}`;
 
 interface Fields<Value> {
   read(): Partial<Value>;
@@ -70,14 +103,31 @@ const openFields = <Value>(slot: Slot): Fields<Value> => {
 const randomSeed = (): string =>
   Buffer.from(crypto.getRandomValues(new Uint8Array(6))).toString('hex');
 
+const ignoringRefusal = (act: () => void): void => {
+  try {
+    act();
+  } catch {
+    // A storage that cannot be read holds nothing that could be removed.
+  }
+};
+
 /** @param onChange It is called after each change. */
 export const openLearner = (
   course: Pick<Course, 'labs' | 'class'>,
-  slotOf: (name: string) => Slot,
+  storage: SiteStorage,
   onChange: () => void,
 ): Learner => {
-  const profile = openFields<{ readonly seed: string; readonly name: string }>(slotOf('learner'));
-  const seed = profile.read().seed ?? randomSeed();
+  const storedProfile = openFields<Profile>(storage.slotOf(PROFILE));
+  const { seed = randomSeed(), removal: removalAtStart } = storedProfile.read();
+  const isRemoved = (): boolean =>
+    (storedProfile.read().removal ?? removalAtStart) !== removalAtStart;
+  const slotOf = (name: string): Slot => {
+    const { read, write } = storage.slotOf(name);
+    return { read, write: (text) => (isRemoved() ? undefined : write(text)) };
+  };
+  const runSlotOf = (lab: LabEntry): Slot => slotOf(`${lab.name} run`);
+
+  const profile = openFields<Profile>(slotOf(PROFILE));
   profile.update({ seed });
   const works = new Map(
     course.labs.map((lab) => [lab, openSavedWork(slotOf(lab.name), freshWork(lab.stub, seed))]),
@@ -85,6 +135,15 @@ export const openLearner = (
   const progress = new Map(
     course.labs.map((lab) => [lab, openFields<Progress>(slotOf(`${lab.name} progress`))]),
   );
+  const isSaved = (): boolean =>
+    profile.isSaved('name') && [...works.values()].every((work) => work.isSaved);
+  /** Gives up the stored runs, which a check can make again, and retries what the storage has refused. */
+  const saveAgain = (): void => {
+    for (const slot of course.labs.map(runSlotOf))
+      ignoringRefusal(() => void (slot.read() && slot.write('')));
+    if (!profile.isSaved('name')) profile.update({});
+    for (const work of works.values()) if (!work.isSaved) work.change((same) => same);
+  };
 
   return {
     get name() {
@@ -94,10 +153,21 @@ export const openLearner = (
       return course.class !== undefined && this.name === undefined;
     },
     get isSaved() {
-      return profile.isSaved('name') && [...works.values()].every(({ isSaved }) => isSaved);
+      return isSaved();
+    },
+    get isRemoved() {
+      return isRemoved();
+    },
+    get profile() {
+      return profile.read();
     },
     rename(name) {
       profile.update({ name });
+      if (!isSaved()) saveAgain();
+      onChange();
+    },
+    noteProfile(fields) {
+      profile.update(fields);
       onChange();
     },
     workOf: (lab) => works.get(lab)!.work,
@@ -109,9 +179,7 @@ export const openLearner = (
     },
     change(lab, how) {
       works.get(lab)!.change(how);
-      // The storage may have room again for what it refused before.
-      if (!profile.isSaved('name')) profile.update({});
-      for (const other of works.values()) if (!other.isSaved) other.change((work) => work);
+      if (!isSaved()) saveAgain();
       onChange();
     },
     progressOf: (lab) => progress.get(lab)!.read(),
@@ -119,8 +187,14 @@ export const openLearner = (
       progress.get(lab)!.update(fields);
       onChange();
     },
+    runSlotOf,
     refresh() {
       for (const work of works.values()) work.refresh();
+      onChange();
+    },
+    remove() {
+      ignoringRefusal(() => storage.clear());
+      storedProfile.update({ seed: randomSeed(), removal: randomSeed() });
       onChange();
     },
   };

@@ -2,13 +2,8 @@
  * Keeps the work on one lab under one key of the browser's storage, so that a reset and its earlier copy are one write.
  * Each write first merges what another tab has stored. Work that cannot be written stays in memory.
  */
+import type { Slot } from './storage.ts';
 import { merged, withRescued, withStub, type Folder, type Work } from './work.ts';
-
-/** One key of the storage. Both functions throw if the browser refuses them. */
-export interface Slot {
-  read(): string | null;
-  write(text: string): void;
-}
 
 export interface SavedWork {
   readonly work: Work;

@@ -17,13 +17,13 @@ export interface Work extends Folder {
   readonly earlier?: Folder | undefined;
 }
 
-export const hashOfStub = (stub: Texts): string =>
-  hash('sha256', JSON.stringify(stub)).slice(0, 12);
+export const hashOfTexts = (texts: Texts): string =>
+  hash('sha256', JSON.stringify(texts)).slice(0, 12);
 
 export const freshWork = (stub: Texts, seed: string): Work => ({
   files: stub,
   seed,
-  stub: hashOfStub(stub),
+  stub: hashOfTexts(stub),
 });
 
 const namesIn = (...all: readonly Texts[]): string[] => [...new Set(all.flatMap(Object.keys))];
@@ -72,7 +72,7 @@ export const afterReset = ({ files, seed }: Folder, stub: Texts): Folder => ({
 
 /** An untouched older stub gives way to this one. Any other folder gets only the files that it lacks. */
 export const withStub = (folder: Folder, stub: Texts): Folder =>
-  hashOfStub(only(folder.files, (name) => !stays(name))) === folder.stub
+  hashOfTexts(only(folder.files, (name) => !stays(name))) === folder.stub
     ? afterReset(folder, stub)
     : { ...folder, files: { ...stub, ...folder.files } };
 

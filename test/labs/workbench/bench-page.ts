@@ -78,6 +78,11 @@ export const openBench = async (browser, address: string, deadlineMs = DEADLINE_
     press,
     control,
     points,
+    /** Waits for an element, and returns where it is. */
+    boxOf: async (selector: string): Promise<DOMRect> =>
+      (await page.waitForSelector(selector)).evaluate((each) =>
+        each.getBoundingClientRect().toJSON(),
+      ),
     ready: () =>
       waitFor(`document.querySelector('.checks') && !document.querySelector('progress')`),
     /** Replaces the text of each file, by select all and paste. */

@@ -21,7 +21,9 @@ describe.skipIf(browserMissing)('the warm-up', () => {
   let browser, graderPart: string;
 
   beforeAll(async () => {
-    const workbench = await makeWorkbench(['00', '01', '07'].map((number) => findLab(number)!));
+    const workbench = await makeWorkbench({
+      labs: ['00', '01', '07'].map((number) => findLab(number)!),
+    });
     writeFiles(folder, (await makeSite([], new Map(), workbench)).files);
     graderPart = join(
       folder,
@@ -52,7 +54,7 @@ describe.skipIf(browserMissing)('the warm-up', () => {
     const bench = await open();
     const { page, shows, text } = bench;
     const drawn = async () => (await bench.picture()).evaluate('document.body.innerText');
-    const frame = () => page.$eval('iframe', (each) => each.getBoundingClientRect().toJSON());
+    const frame = () => bench.boxOf('iframe');
     await shows('[role=alert]', 'did not load');
     expect(await drawn()).toMatch(/The reference[^]*cleo[^]*lost/);
     expect(await drawn()).not.toContain('no answer');

@@ -30,7 +30,7 @@ describe.skipIf(browserMissing)('the workbench', () => {
 
   beforeAll(async () => {
     const unbundled = { ...ONE, number: '99', name: 'lab-99-not-there', files: [] };
-    workbench = await makeWorkbench([...allLabs(), unbundled], CLASS);
+    workbench = await makeWorkbench({ labs: [...allLabs(), unbundled], classFile: CLASS });
     site = await makeSite([], new Map(), workbench);
     // One build serves both kinds of site, because they differ only in this field.
     const ofClass = site.files['workbench/index.html'];
@@ -59,6 +59,15 @@ describe.skipIf(browserMissing)('the workbench', () => {
         .ended
     ).out;
   };
+  /** Hides a script of the site while `act` runs. */
+  const withoutPart = async <Value>(name: string, act: () => Promise<Value>): Promise<Value> => {
+    const part = join(
+      folder,
+      Object.keys(workbench.files).find((each) => each.includes(name))!,
+    );
+    renameSync(part, `${part}.away`);
+    return act().finally(() => renameSync(`${part}.away`, part));
+  };
   const expectSameQuestions = async (bench, ...words: string[]): Promise<void> => {
     await bench.press('Questions');
     await bench.page.waitForSelector('details + details .asked');
@@ -86,9 +95,7 @@ describe.skipIf(browserMissing)('the workbench', () => {
       );
       expect(front).toContain(`<li><a href="workbench/index.html#${number}">`);
     }
-    expect(/href="(workbench[^"]*)/.exec(front)[1]).toBe(
-      `workbench/index.html#${allLabs()[0].number}`,
-    );
+    expect(/href="(workbench[^"]*)/.exec(front)[1]).toBe('workbench/index.html#continue');
     // The lab that cannot be bundled has the chapter of lab 01.
     expect(site.files['course/02-content-addressing.html']).not.toContain('Open lab 99');
   });
@@ -123,7 +130,8 @@ describe.skipIf(browserMissing)('the workbench', () => {
     await bench.write(solved(ONE));
     await page.reload();
     await bench.ready();
-    await shows('.score', `${points} of 100 points at the last check`);
+    await shows('.score', `Old ${points} of 100 points, before your last change`);
+    await shows('.detail', '01.2 FAIL');
     expect(await check()).toBe(100);
     await shows('.milestone', 'PASS');
     const green = await bench.download(downloads, 'green.zip');
@@ -152,7 +160,7 @@ describe.skipIf(browserMissing)('the workbench', () => {
     await page.keyboard.press('F4');
     await shows('.cm-line[data-verdict=fail]', 'const take');
     await shows('details[open] > summary', 'Step 2');
-    await shows('.milestone', 'Download');
+    await shows('.passed', 'Download');
     expect(await (await bench.picture()).evaluate('document.body.innerText')).toMatch(
       /The reference[^]*ann#1/,
     );
@@ -162,6 +170,8 @@ describe.skipIf(browserMissing)('the workbench', () => {
     await shows('.description', 'const take: (incoming');
     await bench.control('a');
     await page.keyboard.press('Escape');
+    await page.keyboard.press('Tab');
+    expect(await page.evaluate('document.activeElement.ariaLabel')).toBe('Size of the checks');
     await page.keyboard.press('Tab');
     expect(await page.evaluate('document.activeElement.ariaLabel')).toContain('07.6 FAIL');
     await press('Enlarge');
@@ -179,14 +189,30 @@ describe.skipIf(browserMissing)('the workbench', () => {
     ]) {
       await page.setViewport({ width, height });
       await page.emulateMediaFeatures([{ name: 'prefers-color-scheme', value }]);
-      if (width === 390) await press('Checks');
+      if (width < 1366) await press('Checks');
+      const { top, bottom, right } = await bench.boxOf('iframe');
+      expect([bottom - top > 350, bottom <= height, right <= width]).toEqual([true, true, true]);
       await expectAccessible(bench);
     }
 
+    await page.setViewport({ width: 360, height: 640 });
+    await press('Code');
+    expect((await bench.boxOf('.editor')).height).toBeGreaterThanOrEqual((640 * 5) / 6);
+
+    // A reopened lab has its picture without the grader.
     await page.setViewport({ width: 1366, height: 768 });
+    await withoutPart('grader-07', async () => {
+      await page.reload();
+      await shows('[role=alert]', 'did not load');
+      await shows('.score', 'points at the last check');
+      expect(await (await bench.picture()).evaluate('document.body.innerText')).toContain('ann#1');
+    });
+    bench.complaints.length = 0;
+
     await page.goto(addressOf('workbench/index.html#03'));
     await bench.write(solved(findLab('03')!));
     await bench.check();
+    await expectAccessible(bench);
     await page.click('.chips button');
     expect(await (await bench.picture()).$$('figure')).not.toEqual([]);
     expect(bench.complaints).toEqual([]);
@@ -198,7 +224,8 @@ describe.skipIf(browserMissing)('the workbench', () => {
     await bench.write({ 'content.ts': '// mine' });
     const course = temporary();
     writeFiles(course, {
-      [`${ONE.name}/content.ts`]: 'export const canonical = () => { for (;;); };',
+      [`${ONE.name}/content.ts`]:
+        'export const canonical = () => { console.log("<in>"); for (;;); };',
     });
     await press('Your work');
     for (const [answer, text] of [
@@ -215,8 +242,11 @@ describe.skipIf(browserMissing)('the workbench', () => {
     await bench.ready();
     expect(await bench.text('.score')).toBe('Not checked yet');
     await press('Check');
+    await shows('.suspicion pre', '<in>');
+    await expectAccessible(bench);
     await press('Stop');
     await shows('.score', 'You stopped');
+    await shows('.suspicion pre', '<in>');
 
     const second = await openBench(bench.profile, page.url());
     await second.press('Your work');
@@ -233,15 +263,12 @@ describe.skipIf(browserMissing)('the workbench', () => {
   });
 
   it('lets a student type before the grader has come, and asks the questions of their name', async () => {
-    const part = join(
-      folder,
-      Object.keys(workbench.files).find((name) => name.includes('esbuild'))!,
-    );
-    renameSync(part, `${part}.away`);
-    const bench = await open('workbench/class.html#01');
-    await bench.shows('[role=alert]', 'did not load');
-    await bench.write({ 'content.ts': '// early' });
-    renameSync(`${part}.away`, part);
+    const bench = await withoutPart('esbuild', async () => {
+      const early = await open('workbench/class.html#01');
+      await early.shows('[role=alert]', 'did not load');
+      await early.write({ 'content.ts': '// early' });
+      return early;
+    });
     await bench.press('Try again');
 
     expect(await bench.text('.notices')).toContain(CLASS.class);
@@ -253,5 +280,102 @@ describe.skipIf(browserMissing)('the workbench', () => {
 
     const list = await open('workbench/class.html');
     await list.shows('.schedule', 'lab 02, weight 2, due');
+  });
+
+  it('wraps no line of a stub on a laptop, beside a scrollbar', async () => {
+    const { page, press, shows } = await open('workbench/index.html');
+    // In a window of this height, the editor draws all lines of a file.
+    await page.setViewport({ width: 1366, height: 6_000 });
+    await page.addStyleTag({ content: '.cm-scroller { border-right: 11px solid }' });
+    for (const { number, files } of allLabs()) {
+      await page.evaluate(`location.hash = '${number}'`);
+      await shows('.toolbar h1', number);
+      for (const file of files) {
+        await press(file);
+        await page.waitForSelector(`.cm-content[aria-label="${file}"]`);
+        const heights = await page.$$eval('.cm-line', (lines) =>
+          lines.map((line) => line.offsetHeight),
+        );
+        expect(Math.max(...heights), `${number} ${file}`).toBeLessThan(1.5 * Math.min(...heights));
+      }
+    }
+  });
+
+  it('has dividers for mouse and keyboard, and remembers them', async () => {
+    const { page, boxOf } = await open('workbench/index.html#01');
+    const widths = async () =>
+      [(await boxOf('.book')).width, (await boxOf('.checks')).width].map(Math.round);
+    const [text, checks] = await widths();
+    await page.mouse.move(text, 400);
+    await page.mouse.down();
+    await page.mouse.move(text + 100, 420, { steps: 4 });
+    await page.mouse.up();
+    await page.focus('[aria-label="Size of the checks"]');
+    await page.keyboard.press('ArrowRight');
+    await page.reload();
+    expect(await widths()).toEqual([
+      expect.closeTo(text + 100, -1),
+      expect.closeTo(checks - 27, -1),
+    ]);
+    await page.focus('[aria-label="Size of the text"]');
+    await page.keyboard.press('Enter');
+    expect((await widths())[0]).toBe(text);
+  });
+
+  it('shows the chapter beside the editor, and keeps the undo through a search and another lab', async () => {
+    const bench = await open('workbench/index.html#01');
+    const { page, press, shows, text } = bench;
+    await press('Content Addressing');
+    await page.waitForSelector('.chapter .diagram svg');
+    await press("What You'll Build");
+    expect((await bench.boxOf('[id="chapter:what-youll-build"]')).top).toBeLessThan(200);
+    await expectAccessible(bench);
+    await press('Steps');
+
+    await bench.write({ 'content.ts': '// overwritten' });
+    const results = bench.profile.waitForTarget((target) => target.url().endsWith('?q=hash'));
+    await page.type('.toolbar [type=search]', 'hash\n');
+    await (await (await results).page()).close();
+    await page.click('[aria-label="All labs"]');
+    await press('Continue lab 01: Content address');
+    await shows('.cm-content', '// overwritten');
+    await page.focus('.cm-content');
+    await bench.control('z');
+    expect(await text('.cm-content')).toContain("todo('01.1')");
+    expect(bench.complaints).toEqual([]);
+  });
+
+  it('leads from the first page to the last edit, and removes work and name in all tabs', async () => {
+    const bench = await open('workbench/class.html#13');
+    const { page, press, shows } = bench;
+    await page.type('[name=student]', 'Zoë\n');
+    await bench.write(solved(findLab('13')!));
+    await bench.check();
+    await shows('.milestone .figure', 'The reference');
+    const list = await openBench(bench.profile, addressOf('workbench/class.html'));
+    await list.shows('.labs [data-verdict=pass]', findLab('13')!.question);
+    await list.shows('.labs [data-verdict=pass]', 'hours · ✓ 100 of 100 points');
+    await expectAccessible(list);
+
+    // The page without a class has a storage of its own.
+    const other = await openBench(bench.profile, addressOf('workbench/index.html#07'));
+    await other.write({ 'log.ts': '// one\n// two' });
+    await other.page.goto(addressOf('index.html'));
+    await other.press('Continue your lab');
+    await other.shows('.cm-content[aria-label="log.ts"]', '// two');
+    await other.shows('.cm-activeLineGutter', '2');
+
+    await page.bringToFront();
+    for (const label of ['Your work', 'Remove my work and name']) await press(label);
+    await shows('fieldset', 'your files of lab 13');
+    await expectAccessible(bench);
+    for (const label of ['Cancel', 'Remove my work and name', 'Remove']) await press(label);
+    await shows('.notice', 'removed');
+    await list.page.bringToFront();
+    await list.shows('.notice', 'removed');
+    expect(await list.text('main')).not.toMatch(/Zoë|of 100 points/);
+    const stored = await page.evaluate('JSON.stringify(localStorage)');
+    expect(stored).not.toMatch(/Zoë|lab-13/);
+    expect(stored).toContain('// two');
   });
 });

@@ -1,36 +1,12 @@
 /** The script of every page of the book. The text and its links work without it. */
 import { startDefinitions } from './definitions.ts';
-import { MERMAID, withLeastWidth } from './diagram-style.ts';
+import { drawDiagrams } from './diagrams.ts';
 import { unfoldForPrint } from './print.ts';
 import { startSearch } from './search.tsx';
 // oxlint-disable-next-line import/no-unassigned-import -- the bundler makes a style sheet of it
 import './book.css';
 // oxlint-disable-next-line import/no-unassigned-import -- it comes last, so that its rules win
 import './print.css';
-
-/** From `mermaid.js`. */
-declare const mermaid: {
-  initialize(settings: object): void;
-  render(id: string, code: string): Promise<{ readonly svg: string }>;
-};
-
-/** Draws the diagrams that are still code. Mermaid is large, so only a page that has such a diagram loads it. */
-const drawDiagrams = (): void => {
-  const blocks = [...document.querySelectorAll('.diagram pre')];
-  if (blocks.length === 0) return;
-  const script = document.createElement('script');
-  script.src = new URL('mermaid.js', (document.currentScript as HTMLScriptElement).src).href;
-  script.addEventListener('load', () => {
-    mermaid.initialize({ ...MERMAID, startOnLoad: false, suppressErrorRendering: true });
-    for (const [index, block] of blocks.entries()) {
-      mermaid.render(`_diagram-${index}`, block.textContent).then(
-        ({ svg }) => (block.outerHTML = withLeastWidth(svg)),
-        (error: Error) => block.append(`\n\nThis diagram cannot be drawn. ${error.message}`),
-      );
-    }
-  });
-  document.head.append(script);
-};
 
 /** For commands and programs. Their output has the language `text`. */
 const addCopyButtons = (): void => {
@@ -70,7 +46,8 @@ addEventListener('keydown', (event) => {
   )
     return;
   event.preventDefault();
-  field.focus();
+  // The workbench hides the header, and has a field of its own.
+  for (const each of document.querySelectorAll<HTMLElement>('[role=search] input')) each.focus();
 });
 // The fragment of the address must stay as it is: the predictions keep their place in it.
 document.querySelector('.skip')!.addEventListener('click', (event) => {

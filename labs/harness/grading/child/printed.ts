@@ -20,7 +20,10 @@ const SILENT = `clear count countReset dirxml group groupCollapsed groupEnd prof
   timeEnd timeLog timeStamp`.split(/\s+/);
 
 /** @param onKept Receives each piece of output within the limit, at once. */
-export const createPrinter = (charactersMax: () => number, onKept?: (text: string) => void): Printer => {
+export const createPrinter = (
+  charactersMax: () => number,
+  onKept?: (text: string) => void,
+): Printer => {
   let kept = '';
   let cut = 0;
   /** The most recent output of nodes, in whole lines, because the line just before a failure is the most useful. */

@@ -1,4 +1,4 @@
-/** One check in full: its finding, its line, its hints, what the code printed, its picture and its trace. */
+/** One check in full: its finding, its line, its hints, what the code printed, and its trace. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { allowanceText } from '../../../harness/grading/allowance.ts';
@@ -7,7 +7,6 @@ import type { BenchProps } from '../bench-context.ts';
 import { Awaiting, useAnswer } from '../parts.tsx';
 import { Facts, Where } from './facts.tsx';
 import { Hints } from './hints.tsx';
-import { Picture } from './picture.tsx';
 import { Trace } from './trace.tsx';
 
 interface DetailProps extends BenchProps {
@@ -59,34 +58,30 @@ const Events = ({
 };
 
 export const Detail = ({ bench, check }: DetailProps): JSX.Element => {
-  const { lesson, grading } = bench;
-  const { id, verdict, label, headline, facts, progress, goal, where, finding, token, toDo } =
-    check;
-  const { isDrawn, asks } = lesson.checks.find((each) => each.id === id) ?? lesson.own!.check;
+  const { id, verdict, label, headline, facts, progress, goal, where, finding, toDo } = check;
+  const { checks, isWarmUp } = bench.lesson;
+  const asks = checks.find((each) => each.id === id)?.asks;
   const isPrintTraced = finding?.trace?.some(({ printed }) => printed);
-  const hasInput = verdict === 'pass' || (finding && token !== undefined);
-  const picture = isDrawn && hasInput && grading.run!.verdict && (
-    <Picture bench={bench} job={{ ...grading.run!.job, check: id, token }} />
+  const allFacts = (
+    <Facts
+      of={{
+        ...Object.fromEntries(facts.map(({ name, text }) => [name, text])),
+        note: verdict === 'pass' ? undefined : check.standIns && `this ran ${allowanceText(check)}`,
+        progress: progress && [progress.summary, ...progress.holding].join('\n✓ '),
+        broken: progress?.broken.map((rule) => `✗ ${rule}`).join('\n'),
+        'not tested yet': progress?.untested.join('\n'),
+        tested: check.proved,
+        goal: goal && `${goal.isMet ? 'met' : 'optional, not met yet'}: ${goal.text}`,
+        'do this': toDo,
+      }}
+    />
   );
   return (
     <div class="detail">
       <h2>
         <span data-verdict={verdict}>{`${id} ${label}`}</span> {headline}
       </h2>
-      {lesson.isWarmUp && picture}
-      <Facts
-        of={{
-          ...Object.fromEntries(facts.map(({ name, text }) => [name, text])),
-          note:
-            verdict === 'pass' ? undefined : check.standIns && `this ran ${allowanceText(check)}`,
-          progress: progress && [progress.summary, ...progress.holding].join('\n✓ '),
-          broken: progress?.broken.map((rule) => `✗ ${rule}`).join('\n'),
-          'not tested yet': progress?.untested.join('\n'),
-          tested: check.proved,
-          goal: goal && `${goal.isMet ? 'met' : 'optional, not met yet'}: ${goal.text}`,
-          'do this': toDo?.replace('then save', 'then check'),
-        }}
-      />
+      {!isWarmUp && allFacts}
       <Hints bench={bench} check={check}>
         {where && <Where bench={bench} where={where} />}
         {asks && <button onClick={() => bench.read('Questions')}>Show the question</button>}
@@ -94,8 +89,9 @@ export const Detail = ({ bench, check }: DetailProps): JSX.Element => {
           <button onClick={bench.showTerminal}>Go on in the terminal</button>
         )}
       </Hints>
+      {/* The picture of the warm-up shows the same, and needs the room. */}
+      {isWarmUp && allFacts}
       {!isPrintTraced && <Printed check={check} />}
-      {!lesson.isWarmUp && picture}
       <Events bench={bench} check={check} />
     </div>
   );

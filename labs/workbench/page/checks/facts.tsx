@@ -1,7 +1,6 @@
 /** The labelled lines of a verdict, and the button that leads to a line of the graded code. */
 import { Fragment, type JSX } from 'preact';
 import type { SourceLine } from '../../../harness/grading/result.ts';
-import { inPageWords } from '../../page-words.ts';
 import type { BenchProps } from '../bench-context.ts';
 
 /** A fact without a text is left out. */
@@ -16,7 +15,7 @@ export const Facts = ({
         text && (
           <Fragment key={label}>
             <dt>{label}</dt>
-            <dd class={/\n.*\S {2}/.test(text) ? 'aligned' : ''}>{inPageWords(text)}</dd>
+            <dd class={/\n.*\S {2}/.test(text) ? 'aligned' : ''}>{text}</dd>
           </Fragment>
         ),
     )}

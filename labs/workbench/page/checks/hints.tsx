@@ -1,8 +1,8 @@
 /** The hints of a check, one more at each press: first those about this failure, then the general ones. */
 import type { ComponentChildren, JSX } from 'preact';
+import { useRef } from 'preact/hooks';
 import type { ExplainedCheck } from '../../../harness/verdict/check.ts';
 import { hintsForFailure } from '../../../harness/verdict/failure-hints.ts';
-import { inPageWords } from '../../page-words.ts';
 import type { BenchProps } from '../bench-context.ts';
 
 interface HintsProps extends BenchProps {
@@ -30,22 +30,26 @@ export const Hints = ({
   const counts = learner.progressOf(lab).hints ?? {};
   const count = Math.min(counts[key] ?? 0, hints.length);
   const isLast = count === hints.length;
+  const list = useRef<HTMLOListElement>(null);
+  const showNext = (): void => {
+    learner.note(lab, { hints: { ...counts, [key]: count + 1 } });
+    requestAnimationFrame(() =>
+      list.current?.lastElementChild?.scrollIntoView({ block: 'nearest' }),
+    );
+  };
   return (
     <>
-      <p class="row">
+      <p class="row actions">
         {children}
         {hints.length > 0 && (
-          <button
-            aria-disabled={isLast || undefined}
-            onClick={() => learner.note(lab, { hints: { ...counts, [key]: count + 1 } })}
-          >
+          <button aria-disabled={isLast || undefined} onClick={showNext}>
             {isLast ? 'No more hints' : `Hint ${count + 1} of ${hints.length}`}
           </button>
         )}
       </p>
-      <ol class="hints" aria-live="polite">
+      <ol ref={list} class="hints" aria-live="polite">
         {hints.slice(0, count).map((hint) => (
-          <li key={hint}>{inPageWords(hint)}</li>
+          <li key={hint}>{hint}</li>
         ))}
       </ol>
     </>

@@ -1,14 +1,20 @@
-/** The right pane: the points, a button for each check, and one check in full. */
+/** The right pane: the points, a button for each check, one check in full, and its picture, which never scrolls away. */
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import type { CheckVerdict } from '../../../harness/context/verdict.ts';
+import { standingOf } from '../../work/standing.ts';
 import { differences } from '../../work/work.ts';
 import type { BenchContext, BenchProps } from '../bench-context.ts';
-import { scoreOf } from '../grading.ts';
+import { isFinished, scoreOf } from '../grading.ts';
+import { Divider } from '../layout/divider.tsx';
 import { Awaiting, useAnswer } from '../parts.tsx';
 import { Detail, Printed } from './detail.tsx';
 import { Where } from './facts.tsx';
+import { LabPassed } from './lab-passed.tsx';
 import { newsOf, Passed } from './passed.tsx';
-import { FirstTypeError, Milestone, Remarks, WarmedUp } from './summary.tsx';
+import { hasPicture, Picture } from './picture.tsx';
+import { FirstTypeError, Remarks } from './remarks.tsx';
+import { SuspectedLoop } from './suspicion.tsx';
 
 /** A sign repeats each colour. */
 const SIGNS: { readonly [Name in CheckVerdict]: string } = {
@@ -20,28 +26,39 @@ const SIGNS: { readonly [Name in CheckVerdict]: string } = {
   defect: '!',
 };
 
-const statusOf = ({ site: { learner }, lab, lesson, grading: { run } }: BenchContext): string => {
-  if (!run) {
-    const { score } = learner.progressOf(lab);
-    return score === undefined ? 'Not checked yet' : `${score} at the last check`;
-  }
-  const {
-    job,
-    verdict,
-    hasBegun,
-    error = hasBegun ? 'Checking …' : 'Waiting for the grader …',
-  } = run;
-  if (!verdict) return error;
-  const score = scoreOf(verdict, lesson);
-  if (!lesson.isWarmUp && job.ownSeed !== learner.seedOf(lab))
-    return `${score}, before your questions changed`;
-  const isStale = differences(job.files, learner.workOf(lab).files).length > 0;
-  return isStale ? `${score}, before your last change` : score;
+/** Returns why the points that are shown are old, if they are. */
+const oldnessOf = ({
+  site: { learner },
+  lab,
+  lesson,
+  grading: { run },
+}: BenchContext): string | undefined => {
+  if (!run) return standingOf(learner, lab).isOld ? 'before your last change' : undefined;
+  if (!run.verdict) return undefined;
+  if (!lesson.isWarmUp && run.job.ownSeed !== learner.seedOf(lab))
+    return 'before your questions changed';
+  return differences(run.job.files, learner.workOf(lab).files).length > 0
+    ? 'before your last change'
+    : undefined;
+};
+
+const statusOf = (
+  { site: { learner }, lab, lesson, grading: { run } }: BenchContext,
+  oldness: string | undefined,
+): string => {
+  if (run && !run.verdict)
+    return run.error ?? (run.hasBegun ? 'Checking …' : 'Waiting for the grader …');
+  const score = run?.verdict ? scoreOf(run.verdict, lesson) : learner.progressOf(lab).score;
+  if (score === undefined) return 'Not checked yet';
+  if (oldness !== undefined) return `${score}, ${oldness}`;
+  return !run || run.isReopened ? `${score} at the last check` : score;
 };
 
 /** A screen reader hears this after the status: first what has turned green, and then what is wrong, unless that waits. */
 const spokenOf = (bench: BenchContext): string => {
-  const { shown, problem } = bench.grading.run?.verdict ?? {};
+  const { verdict, suspicion } = bench.grading.run ?? {};
+  if (suspicion) return ' Your code may be in an endless loop.';
+  const { shown, problem } = verdict ?? {};
   const wrong =
     shown && !bench.grading.held
       ? `${shown.id} ${shown.label}: ${shown.headline}`
@@ -90,71 +107,87 @@ export const ChecksPane = ({ bench }: BenchProps): JSX.Element => {
   const entries = own && results?.has(own.check.id) ? [...checks, own.check] : checks;
   const check = results?.get(shown ?? '');
   const printing = check?.printed ? undefined : verdict?.checks.find(({ printed }) => printed);
+  const oldness = oldnessOf(bench);
+  // A run that is there from the start must not move when the loading ends.
+  const [openedWithRun] = useState(run !== undefined);
   return (
-    <section class="checks" aria-label="Checks">
-      <div class="row">
-        <p role="status" class="score" tabIndex={-1}>
-          {statusOf(bench)}
-          <span class="spoken">{spokenOf(bench)}</span>
-        </p>
-        {isWarmUp && (
-          <button class="narrow" onClick={() => bench.read('Steps')}>
-            Read the step
-          </button>
-        )}
-        {grading.isRunning && <button onClick={() => grading.stop()}>Stop</button>}
-      </div>
-      <div class="chips" role="toolbar" aria-label="All checks" onKeyDown={chooseByArrow}>
-        {entries.map(({ id, law }) => {
-          const result = results?.get(id);
-          const words = `${id} ${result?.label ?? 'not checked'}: ${law}`;
-          return (
-            <button
-              key={id}
-              data-verdict={result?.verdict}
-              aria-pressed={id === shown}
-              tabIndex={id === (shown ?? checks[0]!.id) ? 0 : -1}
-              aria-label={words}
-              title={words}
-              onClick={() => bench.show(id)}
-            >
-              <i>{result ? SIGNS[result.verdict] : '·'}</i>
-              {id}
-            </button>
-          );
-        })}
-      </div>
-      {!isWarmUp && <Loading bench={bench} />}
-      {problem && (
-        <div class="detail">
-          <h2>
-            <span data-verdict="fail">No check can run</span> {problem.reason}
-          </h2>
-          {problem.where && <Where bench={bench} where={problem.where} />}
+    <section class="checks" aria-label="Checks" data-old={oldness !== undefined}>
+      <div class="split">
+        <div class="report">
+          <div class="row">
+            <p role="status" class="score" tabIndex={-1}>
+              {oldness !== undefined && <mark>Old</mark>} {statusOf(bench, oldness)}
+              <span class="spoken">{spokenOf(bench)}</span>
+            </p>
+            {isWarmUp && (
+              <button class="narrow" onClick={() => bench.read('Steps')}>
+                Read the step
+              </button>
+            )}
+            {grading.isRunning && !run?.suspicion && (
+              <button onClick={() => grading.stop()}>Stop</button>
+            )}
+          </div>
+          <div class="chips" role="toolbar" aria-label="All checks" onKeyDown={chooseByArrow}>
+            {entries.map(({ id, law }) => {
+              const result = results?.get(id);
+              const words = `${id} ${result?.label ?? 'not checked'}: ${law}`;
+              return (
+                <button
+                  key={id}
+                  data-verdict={result?.verdict}
+                  aria-pressed={id === shown}
+                  tabIndex={id === (shown ?? checks[0]!.id) ? 0 : -1}
+                  aria-label={words}
+                  title={words}
+                  onClick={() => bench.show(id)}
+                >
+                  <i>{result ? SIGNS[result.verdict] : '·'}</i>
+                  <span>{id.replace(/[^.]*$/, '')}</span>
+                  {id.split('.').at(-1)}
+                </button>
+              );
+            })}
+          </div>
+          {run?.suspicion && <SuspectedLoop bench={bench} suspicion={run.suspicion} />}
+          {!openedWithRun && <Loading bench={bench} />}
+          {problem && (
+            <div class="detail">
+              <h2>
+                <span data-verdict="fail">No check can run</span> {problem.reason}
+              </h2>
+              {problem.where && <Where bench={bench} where={problem.where} />}
+            </div>
+          )}
+          <Passed bench={bench} />
+          {verdict && isFinished(verdict) && <LabPassed bench={bench} verdict={verdict} />}
+          {verdict && <FirstTypeError bench={bench} verdict={verdict} />}
+          {check && <Detail key={check.id} bench={bench} check={check} />}
+          {openedWithRun && <Loading bench={bench} />}
+          {!run && (
+            <>
+              <p>
+                Press <b>Check</b> to test your code for these properties.
+              </p>
+              <ul class="laws">
+                {checks.map(({ id, law }) => (
+                  <li key={id} class={id === shown ? '' : 'soft'}>
+                    <b>{id}</b> {law}
+                  </li>
+                ))}
+              </ul>
+            </>
+          )}
+          {printing && <Printed check={printing} />}
+          {verdict && <Remarks bench={bench} verdict={verdict} />}
         </div>
-      )}
-      <Passed bench={bench} />
-      {verdict && !isWarmUp && <Milestone bench={bench} verdict={verdict} />}
-      {verdict?.state === 'passed' && isWarmUp && <WarmedUp bench={bench} />}
-      {verdict && <FirstTypeError bench={bench} verdict={verdict} />}
-      {check && <Detail key={check.id} bench={bench} check={check} />}
-      {isWarmUp && <Loading bench={bench} />}
-      {!run && (
-        <>
-          <p>
-            Press <b>Check</b> to test your code for these properties.
-          </p>
-          <ul class="laws">
-            {checks.map(({ id, law }) => (
-              <li key={id} class={id === shown ? '' : 'soft'}>
-                <b>{id}</b> {law}
-              </li>
-            ))}
-          </ul>
-        </>
-      )}
-      {printing && <Printed check={printing} />}
-      {verdict && <Remarks bench={bench} verdict={verdict} />}
+        {check && hasPicture(bench, check) && (
+          <>
+            <Divider learner={bench.site.learner} label="Size of the picture" pane="after" />
+            <Picture bench={bench} check={check} />
+          </>
+        )}
+      </div>
     </section>
   );
 };

@@ -1,9 +1,16 @@
-/** The green line about the checks that have just turned green. It stands above the next failure. */
+/** The green line about the checks or the step that have just turned green. It stands above the next failure. */
 import type { JSX } from 'preact';
 import type { BenchContext, BenchProps } from '../bench-context.ts';
+import { isFinished } from '../grading.ts';
+import { DownloadButton } from '../keeping/download.tsx';
+
+/** A longer list would push the failure out of sight. */
+const NAMED_MAX = 3;
 
 const passNow = (ids: readonly string[]): string =>
-  `${new Intl.ListFormat('en-GB').format(ids)} ${ids.length === 1 ? 'passes' : 'pass'} now`;
+  ids.length > NAMED_MAX
+    ? `${ids.length} checks pass now`
+    : `${new Intl.ListFormat('en-GB').format(ids)} ${ids.length === 1 ? 'passes' : 'pass'} now`;
 
 /** Returns the checks that have just turned green, or else the one that the warm-up still holds. */
 const greenIn = ({ grading: { run, held } }: BenchContext): readonly string[] => {
@@ -20,11 +27,35 @@ export const newsOf = (bench: BenchContext): string | undefined => {
   return `${passNow(ids)}: ${bench.grading.run!.checks.get(ids[0]!)!.law}`;
 };
 
+/** Returns a sentence if one of these checks has completed a step. */
+const milestoneOf = (
+  { lesson, grading }: BenchContext,
+  ids: readonly string[],
+): string | undefined => {
+  const open = grading.run!.verdict!.checks.filter(
+    (check) => check.verdict !== 'pass' && !check.needsTerminal,
+  );
+  const done = lesson.steps.filter((step) => !open.some(({ id }) => step.includes(id)));
+  if (lesson.isWarmUp || !done.flat().some((id) => ids.includes(id))) return undefined;
+  return open.every(({ asks }) => asks)
+    ? 'Only questions are left.'
+    : `${done.length} of ${lesson.steps.length} steps done.`;
+};
+
 export const Passed = ({ bench }: BenchProps): JSX.Element | null => {
   const { run, held } = bench.grading;
   const ids = greenIn(bench);
   // A pass of the whole lab has its own heading.
-  if (ids.length === 0 || run!.verdict!.state === 'passed') return null;
+  if (ids.length === 0 || isFinished(run!.verdict!)) return null;
+  const milestone = milestoneOf(bench, ids);
+  if (milestone !== undefined) {
+    return (
+      <p class="passed row" data-verdict="pass">
+        <span>✓ {milestone} Keep a copy:</span>
+        <DownloadButton site={bench.site} lab={bench.lab} />
+      </p>
+    );
+  }
   const goOn = (): void => {
     // The button is about to vanish, so the focus moves to the status, which says what comes next.
     document.querySelector<HTMLElement>('.score')!.focus();

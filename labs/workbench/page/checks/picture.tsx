@@ -2,9 +2,9 @@
 import { deflateSync, strToU8 } from 'fflate';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import type { ExplainedCheck } from '../../../harness/verdict/check.ts';
 import type { PageContent } from '../../../../reference/picture/drawing.ts';
-import type { InputJob } from '../../grader/protocol.ts';
-import type { BenchProps } from '../bench-context.ts';
+import type { BenchContext, BenchProps } from '../bench-context.ts';
 import { Awaiting, Dialog, useAnswer } from '../parts.tsx';
 import type { Site } from '../site.ts';
 
@@ -55,27 +55,36 @@ export const Enlarged = ({
   );
 };
 
+/** Whether a check of the last verdict has an input that can be drawn. */
+export const hasPicture = (
+  { lesson, grading }: BenchContext,
+  { id, verdict, finding, token }: ExplainedCheck,
+): boolean => {
+  const { isDrawn } = lesson.checks.find((each) => each.id === id) ?? lesson.own!.check;
+  const hasInput = verdict === 'pass' || (finding !== undefined && token !== undefined);
+  return isDrawn && hasInput && grading.run!.verdict !== undefined;
+};
+
+/** Drawing runs the learner's code, and opening a lab must not. So a run of an earlier visit waits for a press. */
 export const Picture = ({
   bench: { site, lesson, grading },
-  job,
-}: BenchProps & { readonly job: InputJob }): JSX.Element => {
-  const answer = useAnswer(
-    async () => grading.run?.pictures?.[job.check] ?? (await grading.grader()).call('draw', job),
-    [job.files, job.check, job.token],
-  );
+  check,
+}: BenchProps & { readonly check: ExplainedCheck }): JSX.Element => {
+  const run = grading.run!;
+  const [asked, setAsked] = useState<ExplainedCheck | undefined>(undefined);
+  const waits = run.isReopened === true && !run.pictures[check.id] && asked !== check;
+  const answer = useAnswer(() => (waits ? undefined : grading.draw(check)), [check, waits]);
   const { value: content } = answer;
-  const example = job.check === lesson.own?.check.id ? 'your last schedule' : 'an example';
+  const example = check.id === lesson.own?.check.id ? 'your last schedule' : 'an example';
   return (
-    <>
+    <div class="picture">
       <div class="row">
-        <h3>{job.token === undefined ? `Picture of ${example}` : 'Picture'}</h3>
+        <h3>Picture of {check.token === undefined ? example : check.id}</h3>
         {content && <Enlarged site={site} content={content} label="Enlarge" />}
+        {waits && <button onClick={() => setAsked(check)}>Draw it</button>}
       </div>
-      {content ? (
-        <Frame site={site} content={content} />
-      ) : (
-        <Awaiting answer={answer}>Drawing …</Awaiting>
-      )}
-    </>
+      {content && <Frame site={site} content={content} />}
+      {!waits && <Awaiting answer={answer}>Drawing …</Awaiting>}
+    </div>
   );
 };

@@ -1,7 +1,7 @@
 /** What a learner must know at once: unsaved work, a rescued text, a newer stub, or a missing name. */
 import type { JSX, TargetedSubmitEvent } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { hashOfStub, rescuedIn } from '../../work/work.ts';
+import { hashOfTexts, rescuedIn } from '../../work/work.ts';
 import { DownloadButton, type SiteProps } from './download.tsx';
 
 export const NameForm = ({ site: { course, learner } }: SiteProps): JSX.Element => {
@@ -35,7 +35,7 @@ export const Notices = ({
 }: SiteProps & { readonly asksName?: boolean }): JSX.Element => {
   const { learner } = site;
   const work = lab && learner.workOf(lab);
-  const stub = useMemo(() => hashOfStub(lab?.stub ?? {}), [lab]);
+  const stub = useMemo(() => hashOfTexts(lab?.stub ?? {}), [lab]);
   const rescued = work ? rescuedIn(work) : [];
   return (
     <div class="notices">

@@ -1,9 +1,9 @@
 /** The question before an import or a reset: what would change in each lab, and what would be lost. */
 import type { JSX } from 'preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type { LabEntry } from '../../data.ts';
 import { afterImport, type FoundWork } from '../../work/import.ts';
-import type { Learner } from '../../work/learner.ts';
+import { UNCHECKED, type Learner } from '../../work/learner.ts';
 import {
   differences,
   isBegun,
@@ -12,6 +12,7 @@ import {
   type Folder,
   type Work,
 } from '../../work/work.ts';
+import { focus } from '../parts.tsx';
 import type { Site } from '../site.ts';
 import type { SiteProps } from './download.tsx';
 
@@ -77,7 +78,7 @@ const consequenceOf = (learner: Learner, { lab, next }: Replacement): string => 
 export const replaceWork = (learner: Learner, lab: LabEntry, how: (work: Work) => Work): void => {
   learner.refresh();
   learner.change(lab, how);
-  learner.note(lab, { red: undefined, score: undefined, passed: undefined });
+  learner.note(lab, UNCHECKED);
 };
 
 interface ReplacingProps extends SiteProps, Proposal {
@@ -91,8 +92,6 @@ export const Replacing = ({
   onDone,
 }: ReplacingProps): JSX.Element => {
   const [ticked, setTicked] = useState(replacements.filter(({ isDoubtful }) => !isDoubtful));
-  const cancel = useRef<HTMLButtonElement>(null);
-  useLayoutEffect(() => cancel.current!.focus(), []);
   const toggle = (one: Replacement): void =>
     setTicked(replacements.filter((each) => ticked.includes(each) !== (each === one)));
   const confirm = (): void => {
@@ -120,7 +119,7 @@ export const Replacing = ({
         <button class="first" disabled={ticked.length === 0} onClick={confirm}>
           {verb}
         </button>
-        <button ref={cancel} onClick={() => onDone('Nothing was changed.')}>
+        <button ref={focus} onClick={() => onDone('Nothing was changed.')}>
           Cancel
         </button>
       </p>

@@ -1,4 +1,4 @@
-/** All that a learner can do with their work as a whole: download, import, reset, and go back to the earlier copy. */
+/** All that a learner can do with their work as a whole: download, import, reset, go back to the earlier copy, and remove it. */
 import type { JSX, TargetedEvent } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { messageOf } from '../../../../reference/contracts/faults.ts';
@@ -7,6 +7,7 @@ import { afterReset, isBegun, swapped } from '../../work/work.ts';
 import { unpacked } from '../../work/zip.ts';
 import { DownloadButton, type SiteProps } from './download.tsx';
 import { NameForm } from './notices.tsx';
+import { Removing } from './removing.tsx';
 import { replacementOf, replaceWork, Replacing, type Proposal } from './replacing.tsx';
 
 /** A zip file inside a chosen folder is not opened: it is most likely an older download. */
@@ -16,13 +17,16 @@ const uploadsOf = async (file: File): Promise<readonly Upload[]> => {
   return path ? [{ path, bytes, read }] : unpacked({ path: name, bytes, read });
 };
 
+const REMOVAL = Symbol('removal');
+
 export const YourWork = ({ site, lab }: SiteProps): JSX.Element => {
   const { course, learner } = site;
   /** A question that waits for the learner, or the message about the last action. */
-  const [state, setState] = useState<Proposal | string>('');
+  const [state, setState] = useState<Proposal | typeof REMOVAL | string>('');
   const [files, folder] = [useRef<HTMLInputElement>(null), useRef<HTMLInputElement>(null)];
   const message = useRef<HTMLParagraphElement>(null);
   useLayoutEffect(() => message.current?.focus(), [state]);
+  if (state === REMOVAL) return <Removing site={site} onDone={setState} />;
   if (typeof state !== 'string') return <Replacing site={site} {...state} onDone={setState} />;
 
   const propose = async (chosen: readonly File[]): Promise<Proposal> => {
@@ -101,6 +105,12 @@ export const YourWork = ({ site, lab }: SiteProps): JSX.Element => {
           <NameForm site={site} />
         </>
       )}
+      <p>On a shared computer, the next person sees what you leave in this browser.</p>
+      <p>
+        <button onClick={() => setState(REMOVAL)}>
+          Remove my work{course.class && ' and name'}
+        </button>
+      </p>
     </div>
   );
 };

@@ -1,16 +1,21 @@
-/** The left pane: the lab's page with the current step open, the questions, and what there is to look up. */
+/** The left pane: the lab's page with the current step open, its chapter, the questions, and what there is to look up. */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Lesson, Section } from '../../data.ts';
-import { TERMINAL } from '../../page-words.ts';
+import { drawDiagrams } from '../../../harness/book/page/diagrams.ts';
+import { CHAPTER_ID, type Lesson, type Section } from '../../data.ts';
 import { KIT } from '../../types/protocol.ts';
 import type { Progress } from '../../work/learner.ts';
 import type { BenchProps, TextTab } from '../bench-context.ts';
-import { Tabs } from '../parts.tsx';
+import type { LabContext } from '../grading.ts';
+import { Awaiting, Tabs, useAnswer } from '../parts.tsx';
 import { Questions } from './questions.tsx';
 
-const TABS: readonly TextTab[] = ['Steps', 'Questions', 'Look up'];
-const WARM_UP_TABS: readonly TextTab[] = ['Steps', 'Look up'];
+const tabsOf = ({ lab, lesson }: LabContext): readonly TextTab[] => [
+  'Steps',
+  ...(lab.chapter ? (['Chapter'] as const) : []),
+  ...(lesson.isWarmUp ? [] : (['Questions'] as const)),
+  'Look up',
+];
 
 /** Returns the index of the section that explains the red check. It is the introduction until the first verdict. */
 const currentOf = ({ steps }: Lesson, { red = '', score }: Progress): number =>
@@ -34,16 +39,29 @@ const Folded = ({
 export const TextPane = ({ bench, tab }: BenchProps & { readonly tab: TextTab }): JSX.Element => {
   const { site, lab, lesson, grading, read } = bench;
   const steps = useRef<HTMLElement>(null);
-  const [linked, setLinked] = useState<{ readonly target: Element } | undefined>(undefined);
+  const [linked, setLinked] = useState<{ readonly id: string } | undefined>(undefined);
   const progress = site.learner.progressOf(lab);
   const current = currentOf(lesson, { ...progress, red: grading.held ?? progress.red });
+  const wantsChapter = useRef(false);
+  wantsChapter.current ||= tab === 'Chapter';
+  const chapter = useAnswer(
+    () => (wantsChapter.current ? site.loader.json<string>(lab.chapter!) : undefined),
+    [wantsChapter.current],
+  );
+  useLayoutEffect(drawDiagrams, [chapter.value]);
   useLayoutEffect(() => {
-    const section = linked?.target.closest('details');
+    const target = linked && document.getElementById(linked.id);
+    const section = target?.closest('details');
     section?.toggleAttribute('open', true);
-    section?.querySelector('summary')!.focus();
-    linked?.target.scrollIntoView();
-  }, [linked]);
+    (section?.querySelector('summary') ?? target?.closest('article'))?.focus();
+    target?.scrollIntoView();
+  }, [linked, linked?.id.startsWith(CHAPTER_ID) && chapter.value]);
 
+  const tabWith = (id: string): TextTab => {
+    if (id.startsWith(CHAPTER_ID)) return 'Chapter';
+    const target = document.getElementById(id);
+    return !target || steps.current!.contains(target) ? 'Steps' : 'Look up';
+  };
   /** The fragment of the address names the lab, so no link may change it. Other pages open beside the workbench. */
   const followLink = (event: MouseEvent): void => {
     const link = (event.target as Element).closest('a');
@@ -51,21 +69,13 @@ export const TextPane = ({ bench, tab }: BenchProps & { readonly tab: TextTab })
     const href = link.getAttribute('href') ?? '';
     if (!href.startsWith('#')) return void (link.target = '_blank');
     event.preventDefault();
-    if (href === `#${TERMINAL}`) return bench.showTerminal();
-    const target = document.getElementById(href.slice(1));
-    if (!target) return;
-    read(steps.current!.contains(target) ? 'Steps' : 'Look up');
-    setLinked({ target });
+    read(tabWith(href.slice(1)));
+    setLinked({ id: href.slice(1) });
   };
 
   return (
     <section class="book" aria-label="Text" onClick={followLink}>
-      <Tabs
-        label="Texts"
-        names={lesson.isWarmUp ? WARM_UP_TABS : TABS}
-        chosen={tab}
-        choose={read}
-      />
+      <Tabs label="Texts" names={tabsOf(bench)} chosen={tab} choose={read} />
       <article key={current} ref={steps} hidden={tab !== 'Steps'}>
         {lesson.sections.map((section, index) => (
           <Folded
@@ -74,6 +84,10 @@ export const TextPane = ({ bench, tab }: BenchProps & { readonly tab: TextTab })
             isOpen={index === current || index === (current || 1) || lesson.steps.length === 0}
           />
         ))}
+      </article>
+      <article class="chapter" hidden={tab !== 'Chapter'} tabIndex={0}>
+        <Awaiting answer={chapter}>Loading the chapter …</Awaiting>
+        <div dangerouslySetInnerHTML={{ __html: chapter.value ?? '' }} />
       </article>
       <article hidden={tab !== 'Questions'} tabIndex={0}>
         <Questions bench={bench} isVisible={tab === 'Questions'} />

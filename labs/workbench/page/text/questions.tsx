@@ -3,7 +3,6 @@ import type { JSX } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { Question } from '../../../checkpoint.ts';
 import type { CheckEntry } from '../../data.ts';
-import { inPageWords } from '../../page-words.ts';
 import type { BenchProps } from '../bench-context.ts';
 import { Enlarged } from '../checks/picture.tsx';
 import { Trace } from '../checks/trace.tsx';
@@ -32,7 +31,7 @@ const Asked = ({
       <div class="asked">
         {lines.map((line, index) => (
           <div key={index} class={line.includes('  ') ? 'aligned' : ''}>
-            {inPageWords(line)}
+            {line}
           </div>
         ))}
       </div>

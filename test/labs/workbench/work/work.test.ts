@@ -2,44 +2,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { questionsSeed } from '#labs/harness/context/class-file.ts';
-import { keyOf, openLearner } from '#labs/workbench/work/learner.ts';
-import {
-  afterReset,
-  edited,
-  hashOfStub,
-  replaced,
-  rescuedIn,
-  swapped,
-} from '#labs/workbench/work/work.ts';
-
-const STUB = { 'a.ts': 'todo a', 'b.ts': 'todo b' };
-
-const openBrowser = (stored: Record<string, string> = {}) => {
-  const browser = { stored, refuses: '' };
-  const slotOf = (name) => ({
-    read() {
-      if (browser.refuses === 'all') throw new Error('SecurityError');
-      return browser.stored[name] ?? null;
-    },
-    write(text) {
-      if (browser.refuses) throw new Error('QuotaExceededError');
-      browser.stored[name] = text;
-    },
-  });
-  const openTab = (stub = STUB, more = {}) => {
-    const lab = { name: 'lab-01', stub };
-    const learner = openLearner({ labs: [lab], ...more }, slotOf, () => {});
-    return {
-      learner,
-      lab,
-      work: () => learner.workOf(lab),
-      type: (file, text) => learner.change(lab, (work) => edited(work, file, text)),
-      reset: () => learner.change(lab, (work) => replaced(work, stub, afterReset(work, stub))),
-      swap: () => learner.change(lab, swapped),
-    };
-  };
-  return Object.assign(browser, { openTab });
-};
+import { keyOf } from '#labs/workbench/work/storage.ts';
+import { hashOfTexts, replaced, rescuedIn } from '#labs/workbench/work/work.ts';
+import { openBrowser, STUB } from './browser.ts';
 
 it('opens what version 1 has stored', () => {
   expect(keyOf('/course/workbench/', 'lab-01')).toBe(
@@ -150,7 +115,7 @@ it('gives a newer stub to an untouched lab, and only its new files to a begun on
   old.type('a.ts', 'mine');
   expect(openTab(newer).work()).toMatchObject({
     files: { ...STUB, 'a.ts': 'mine', 'c.ts': 'new c' },
-    stub: hashOfStub(STUB),
+    stub: hashOfTexts(STUB),
   });
 });
 
@@ -189,3 +154,47 @@ it.each(['{"files":{"a.ts":"mi', 'null', '{"files":{"a.ts":1}}'])(
     expect(rescuedIn(tab.work())).toEqual([]);
   },
 );
+
+describe('a removal', () => {
+  it('leaves nothing of the learner, whatever an open tab does afterwards', () => {
+    const browser = openBrowser({ 'lab-99': 'a lab that is gone' });
+    const [left, right] = [browser.openTab(), browser.openTab()];
+    left.learner.rename('Ann');
+    right.type('a.ts', 'mine');
+    const { seed } = right.work();
+    left.learner.remove();
+    right.type('b.ts', 'mine too');
+    right.learner.note(right.lab, { score: 'mine' });
+    right.learner.rename('Ann');
+    expect(JSON.stringify(browser.stored)).not.toMatch(new RegExp(`Ann|mine|gone|${seed}`));
+    expect([left.learner.isRemoved, right.learner.isRemoved]).toEqual([true, true]);
+  });
+
+  it('lets the next learner save, and remove again', () => {
+    const browser = openBrowser();
+    browser.openTab().learner.remove();
+    const next = browser.openTab();
+    next.type('a.ts', 'next');
+    expect([next.learner.isRemoved, browser.openTab().work().files['a.ts']]).toEqual([
+      false,
+      'next',
+    ]);
+    browser.openTab().learner.remove();
+    expect([next.learner.isRemoved, browser.openTab().work().files]).toEqual([true, STUB]);
+  });
+
+  it('is not seen in a storage that the browser has cleared', () => {
+    const browser = openBrowser();
+    browser.openTab().learner.remove();
+    const tab = browser.openTab();
+    browser.stored = {};
+    browser.openTab();
+    expect(tab.learner.isRemoved).toBe(false);
+  });
+
+  it('also ends the work in a browser that refuses its storage', () => {
+    const { learner } = Object.assign(openBrowser(), { refuses: 'all' }).openTab();
+    learner.remove();
+    expect(learner.isRemoved).toBe(true);
+  });
+});
