@@ -1,6 +1,7 @@
 /** The learner's files next to the stub's, or next to the solution's after a pass or a give-up. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, realpathSync } from 'node:fs';
+import { existsSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { Fault } from '#contracts/faults.ts';
@@ -8,11 +9,13 @@ import { EXIT } from '#reference/terminal/exit.ts';
 import { allLabs, type Lab } from '#labs/catalog.ts';
 import { readText } from '../grading/node/source-text.ts';
 import type { SourceFile } from './code/functions.ts';
+import { withLineBreaksOf } from './code/line-breaks.ts';
 import type { CommandContext } from '../context/context.ts';
-import { filesIn } from '../context/folder.ts';
+import { filesIn, isSameFile } from '../context/folder.ts';
 import { COLUMNS_MAX, hanging, nextLine, plain } from '../context/layout.ts';
 import { isTestFile } from '../context/own-tests.ts';
 import { shown, type FolderSubject } from '../context/places.ts';
+import { isStubIn } from '../context/released-stubs.ts';
 import { restoreMissing } from '../learner/restore.ts';
 import { missingTools } from '../context/tools.ts';
 
@@ -38,19 +41,15 @@ const refuseSolutions = (lab: Lab, folder: string, context: CommandContext): voi
 /** What git says about itself. */
 const NOISE = /^(?:diff --git|index ) ?/;
 
-/** Every line that differs from the stub, as git shows it. undefined: there is no git. */
-const besideStub = async (
-  lab: Lab,
-  folder: string,
-  context: CommandContext,
-): Promise<readonly string[] | undefined> => {
-  const { places, paint } = context;
-  const { course } = places;
-  const lines: string[] = [];
-  for (const file of lab.files) {
-    const pair = [join(places.stub(lab), file), join(folder, file)];
-    if (!pair.every((path) => existsSync(path))) continue;
-    const [stub, mine] = pair.map((path) => shown({ course, here: course }, path));
+/** The lines in which two texts differ, as git shows them under these names. undefined: there is no git. */
+const gitDiff = (
+  before: SourceFile,
+  after: SourceFile,
+  isColored: boolean,
+): readonly string[] | undefined => {
+  const folder = mkdtempSync(join(tmpdir(), 'murmuration-diff-'));
+  try {
+    writeFileSync(join(folder, 'before'), before.text);
     const { stdout, status, error } = spawnSync(
       'git',
       [
@@ -58,23 +57,52 @@ const besideStub = async (
         '--no-index',
         '--no-ext-diff',
         '--ignore-cr-at-eol',
-        `--color=${paint === plain ? 'never' : 'always'}`,
+        `--color=${isColored ? 'always' : 'never'}`,
         '--',
-        stub!,
+        'before',
         '-',
       ],
-      // As grading reads it: git takes UTF-16 for no text at all.
-      { cwd: course, encoding: 'utf8', input: await readText(pair[1]!) },
+      { cwd: folder, encoding: 'utf8', input: after.text },
     );
     if (error || (status ?? 2) > 1) return undefined;
-    const found =
-      stdout === ''
-        ? []
-        : stdout
-            .replace('+++ b/-', () => `+++ b/${mine}`)
-            .trimEnd()
-            .split('\n');
-    lines.push(...found.filter((line) => !NOISE.test(stripVTControlCharacters(line))));
+    if (stdout === '') return [];
+    return stdout
+      .replace('--- a/before', () => `--- a/${before.name}`)
+      .replace('+++ b/-', () => `+++ b/${after.name}`)
+      .trimEnd()
+      .split('\n')
+      .filter((line) => !NOISE.test(stripVTControlCharacters(line)));
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+};
+
+/** Every line that differs from the stub in more than its line breaks. undefined: there is no git. */
+const besideStub = async (
+  lab: Lab,
+  folder: string,
+  { places, paint }: CommandContext,
+): Promise<readonly string[] | undefined> => {
+  const { course } = places;
+  const sourceAt = async (path: string): Promise<SourceFile> => ({
+    name: shown({ course, here: course }, path),
+    // As grading reads it: git takes UTF-16 for no text at all.
+    text: await readText(path),
+  });
+  const lines: string[] = [];
+  for (const file of lab.files) {
+    const pair = [join(places.stub(lab), file), join(folder, file)];
+    if (!pair.every((path) => existsSync(path))) continue;
+    if (isStubIn(folder, places.stub(lab), file)) {
+      if (!isSameFile(folder, places.stub(lab), file))
+        lines.push(`${file} is the unchanged stub of an earlier release`);
+      continue;
+    }
+    const [stub, mine] = [await sourceAt(pair[0]!), await sourceAt(pair[1]!)];
+    const text = withLineBreaksOf(mine.text, stub.text);
+    const found = gitDiff({ ...stub, text }, mine, paint !== plain);
+    if (found === undefined) return undefined;
+    lines.push(...found);
   }
   return lines;
 };

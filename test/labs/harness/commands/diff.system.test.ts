@@ -1,5 +1,5 @@
 /** What `diff` shows: changes to the stub as they are, and of the solution only what runs differently. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { subjectOf, type FolderSubject } from '#labs/harness/context/places.ts';
@@ -7,6 +7,9 @@ import { diff } from '#labs/harness/commands/diff.ts';
 import { reset } from '#labs/harness/commands/files.ts';
 import { restoreMissing } from '#labs/harness/learner/restore.ts';
 import { giveUp } from '#labs/harness/commands/hints.ts';
+import { unpack } from '#test/released/archive.ts';
+import { temporary } from '#test/support/cleanups.ts';
+import { RELEASED } from '#test/support/released.ts';
 import { LAB, openContext, type TestContext } from './context.ts';
 
 let context: TestContext;
@@ -51,6 +54,48 @@ describe('the stub', () => {
     const file = join(context.places.learners(LAB), 'clock.ts');
     writeFileSync(file, '\uFEFFmine\n', 'utf16le');
     expect(await shown()).toMatch(/\+\+\+ b\S+clock\.ts\n.*\n-\/\/ stub clock\.ts\n\+mine/);
+  });
+
+  it('is the same with other line breaks, but not with other words', async () => {
+    const stub = [
+      '/**\n * One and\n * two.\n */\nconst f = (\n  a,\n  b,\n) => {\n  todo();\n};\n',
+      '// --- Rule ---\n\n// Three\n// and four.\nconst g = 1;\n',
+      '/**\n * Five and\n * six.\n */\nh();\n',
+    ];
+    const mine = [
+      '/** One and two. */\nconst f = (a, b) => {\n  mine();\n};\n',
+      '// --- Rule ------\n\n// Three and four.\nconst g  = 1;\n',
+      '/** Five or six. */\n// h();\n',
+    ];
+    writeFileSync(join(context.places.stub(LAB), 'clock.ts'), stub.join(''));
+    context.write('clock.ts', mine.join(''));
+    const text = await shown();
+    expect(text).toMatch(/^--- a\Sstub\Sclock\.ts$/m);
+    expect(text.match(/^[-+](?![-+]| the stub).*/gm)).toEqual([
+      '-  todo();',
+      '+  mine();',
+      '-const g = 1;',
+      '-/**',
+      '- * Five and',
+      '- * six.',
+      '- */',
+      '-h();',
+      '+const g  = 1;',
+      '+/** Five or six. */',
+      '+// h();',
+    ]);
+  });
+
+  it('of an earlier release is named, and not compared', async () => {
+    const released = temporary();
+    unpack(join(RELEASED, 'a9b2fc60', 'stubs.tar.br'), released);
+    context.write(
+      'clock.ts',
+      readFileSync(join(released, 'labs', LAB.name, 'stub/clock.ts'), 'utf8'),
+    );
+    expect(await shown()).toMatch(
+      /mine\nclock\.ts is the unchanged stub of an earlier release\n +next/,
+    );
   });
 
   it('may be all that there is', async () => {
