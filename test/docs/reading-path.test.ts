@@ -22,9 +22,9 @@ const declarationOf = (name: string): RegExp =>
     'm',
   );
 
-/** The start of a function or a method, with its name. */
+/** The start of a function or a method, with its name. A parameter that has a line of its own is none. */
 const FUNCTION =
-  /^ *(?:export )?(?:const |async )?(\w+)(?:\(|(?:: [^=\n]+)? = (?:async )?[(<]|: \()/gm;
+  /^ *(?:export )?(?:const |async )?(\w+)(?:\(|(?:: [^=\n]+)? = (?:async )?[(<]|: \((?!.*,\n))/gm;
 
 /** The functions of a stub that call `todo`. */
 const tasksOf = ({ name, files }: Lab): readonly string[] =>

@@ -1,6 +1,6 @@
 /**
- * An example of your own tests. Run every file NAME.test.ts of this
- * folder with: npm run lab 00 test
+ * An example of your own tests. In a terminal, `npm run lab 00 test`
+ * runs every file NAME.test.ts of this folder.
  *
  * It calls `explore`, which tries random runs of any protocol, and
  * shrinks the first one that fails.

@@ -1,4 +1,7 @@
-/** An example of your own tests. Run every file NAME.test.ts of this folder with: npm run lab 02 test */
+/**
+ * An example of your own tests. In a terminal, `npm run lab 02 test`
+ * runs every file NAME.test.ts of this folder.
+ */
 import { expect, test } from 'vitest';
 import { bytesOf, hexOf } from '#given/lab-02-frames';
 import { createDecoder, frame } from './frames.ts';
@@ -18,5 +21,7 @@ test('a body comes with the chunk that completes it', () => {
 test('a length above the limit is refused', () => {
   const decoder = createDecoder(100);
 
-  expect(decoder.push(bytesOf('00 00 01 00'))).toEqual(['frame_too_large']);
+  expect(decoder.push(bytesOf('00 00 01 00'))).toEqual([
+    'frame_too_large',
+  ]);
 });

@@ -1,11 +1,18 @@
-/** An example of your own tests. Run every file NAME.test.ts of this folder with: npm run lab 05 test */
+/**
+ * An example of your own tests. In a terminal, `npm run lab 05 test`
+ * runs every file NAME.test.ts of this folder.
+ */
 import { expect, test } from 'vitest';
 import type { Entry } from '#given/lab-05-mini-ledger';
 import { balancesOf, create, objection } from './ledger.ts';
 import { createPast } from './past.ts';
 
 /** An entry in which ann pays ben. */
-const payment = (id: string, hours: bigint, parents: readonly string[]): Entry => ({
+const payment = (
+  id: string,
+  hours: bigint,
+  parents: readonly string[],
+): Entry => ({
   id,
   author: 'ann',
   links: parents,
@@ -30,7 +37,9 @@ test('a parent is in the causal history', () => {
 
 test('a ledger refuses an entry over the credit limit', () => {
   const ledger = create(() => 10n, createPast());
-  expect(ledger.add(first)).toMatchObject([{ id: 'ann#1', verdict: 'accepted' }]);
+  expect(ledger.add(first)).toMatchObject([
+    { id: 'ann#1', verdict: 'accepted' },
+  ]);
   expect(ledger.verdictOf(second)).toBe('over_limit');
   expect(ledger.balances().get('ann')).toBe(-4n);
 });

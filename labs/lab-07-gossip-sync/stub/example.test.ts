@@ -1,4 +1,7 @@
-/** An example of your own tests. Run every file NAME.test.ts of this folder with: npm run lab 07 test */
+/**
+ * An example of your own tests. In a terminal, `npm run lab 07 test`
+ * runs every file NAME.test.ts of this folder.
+ */
 import { expect, test } from 'vitest';
 import { asJson, signedEntry, signerOf, TEST_TOPIC } from '#given';
 import { testNode } from '#given/lab-07-gossip-sync';
@@ -12,7 +15,9 @@ const second = signedEntry('ann', { previous: first });
 
 test('a vector is before its merge with a larger one', () => {
   const older = new Map([[ann, 1]]);
-  expect(compare(older, merge(older, new Map([[ann, 2]])))).toBe('before');
+  expect(compare(older, merge(older, new Map([[ann, 2]])))).toBe(
+    'before',
+  );
 });
 
 test('the log refuses an entry whose parent is missing', () => {
@@ -33,5 +38,7 @@ test('ben delivers an entry that ann announces', async () => {
     ids: [],
   } as const;
   const effects = perform(gossip.receive(now, ann, message));
-  expect(effects).toContainEqual(expect.objectContaining({ effect: 'deliver', record: first }));
+  expect(effects).toContainEqual(
+    expect.objectContaining({ effect: 'deliver', record: first }),
+  );
 });

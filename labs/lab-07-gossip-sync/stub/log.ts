@@ -1,4 +1,7 @@
-/** Step 1, order: the log, which has the entries that this node stores. No function changes an entry. */
+/**
+ * Step 1, order: the log, which has the entries that this node stores.
+ * No function changes an entry.
+ */
 import { todo } from '#checkpoint';
 import type { VectorClock } from '#contracts/clock.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
@@ -12,14 +15,28 @@ export const create: CreateTopicLog = (topic) => {
   const held = new Map<RecordId, SignedRecord>();
   const all = () => [...held.values()];
 
-  /** 07.4 The ids of the entry's parents that the log lacks, each once. `linksOf(record)` lists all its parents. */
-  const missing = (record: SignedRecord): readonly RecordId[] => todo('07.4');
+  /**
+   * 07.4 The ids of the entry's parents that the log lacks, each once.
+   * `linksOf(record)` lists all its parents.
+   */
+  const missing = (record: SignedRecord): readonly RecordId[] =>
+    todo('07.4');
 
-  /** Given: whether an entry continues its author's chain. The log must have its parents. */
-  const fits = ({ author, sequence, previous, parents }: SignedRecord): boolean => {
+  /**
+   * Given: whether an entry continues its author's chain. The log must
+   * have its parents.
+   */
+  const fits = ({
+    author,
+    sequence,
+    previous,
+    parents,
+  }: SignedRecord): boolean => {
     const before = previous === null ? undefined : held.get(previous);
     if (before && before.author !== author) return false;
-    const others = parents.every((id) => held.get(id)?.author !== author);
+    const others = parents.every(
+      (id) => held.get(id)?.author !== author,
+    );
     return others && sequence === (before?.sequence ?? 0) + 1;
   };
 
@@ -32,14 +49,17 @@ export const create: CreateTopicLog = (topic) => {
     missing,
 
     /**
-     * 07.4 Offers an entry. It enters once, only after its parents, and only if it `fits`.
+     * 07.4 Offers an entry. It enters once, only after its parents, and
+     * only if it `fits`.
+     *
      * True: this call has added it. False: nothing has changed.
      */
     add: (record) => todo('07.4'),
 
     /**
-     * 07.4 The version vector of the log. Two entries can have the same number, such as ann#1 and ann#1b. Both enter,
-     * at any time, and they count once.
+     * 07.4 The version vector of the log. Two entries can have the same
+     * number, such as ann#1 and ann#1b. Both enter, at any time, and
+     * they count once.
      */
     clock: () => todo('07.4'),
 

@@ -1,4 +1,7 @@
-/** An example of your own tests. Run every file NAME.test.ts of this folder with: npm run lab 11 test */
+/**
+ * An example of your own tests. In a terminal, `npm run lab 11 test`
+ * runs every file NAME.test.ts of this folder.
+ */
 import { expect, test } from 'vitest';
 import { current, places, take } from './table.ts';
 
@@ -8,7 +11,9 @@ const ann = { did: 'ann', address: '10.0.0.7:7001' };
 test('ann is in the table until her TTL ends', () => {
   const table = take([], 5_000, { ...ann, ttlSeconds: 120 });
 
-  expect(current(table, 6_000)).toMatchObject([{ ...ann, untilMs: 125_000 }]);
+  expect(current(table, 6_000)).toMatchObject([
+    { ...ann, untilMs: 125_000 },
+  ]);
   expect(current(table, 200_000)).toEqual([]);
 });
 

@@ -1,4 +1,7 @@
-/** An example of your own tests. Run every file NAME.test.ts of this folder with: npm run lab 13 test */
+/**
+ * An example of your own tests. In a terminal, `npm run lab 13 test`
+ * runs every file NAME.test.ts of this folder.
+ */
 import { expect, test } from 'vitest';
 import { rankBy } from '#given/lab-13-hierarchical-swarm';
 import { ambassadors, design, groups, levels } from './overlay.ts';
@@ -12,7 +15,9 @@ test('the same seed chooses the same two super-peers', () => {
   const chosen = ambassadors(group, 2, rankBy(1));
 
   expect(chosen).toHaveLength(2);
-  expect(new Set(ambassadors(group, 2, rankBy(1)))).toEqual(new Set(chosen));
+  expect(new Set(ambassadors(group, 2, rankBy(1)))).toEqual(
+    new Set(chosen),
+  );
 });
 
 test('with your design, the lowest level has all 1 000 agents', () => {

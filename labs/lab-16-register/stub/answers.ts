@@ -1,8 +1,9 @@
 /**
  * Answers: two questions about ABD, which need no code of this lab.
  *
- * `npm run lab 16 questions` shows them. They are drawn for you. An
- * answer is a value as in the examples, or a function that returns it.
+ * The questions are drawn for you. Read them under "Questions" in the
+ * browser, or with `npm run lab 16 questions` in a terminal. An answer
+ * is a value as in the examples, or a function that returns it.
  */
 import { todo } from '#checkpoint';
 import type { Explain, Trace } from '#given/lab-16-register';

@@ -1,6 +1,6 @@
 /**
- * An example of your own tests. Run every file NAME.test.ts of this
- * folder with: npm run lab 18 test
+ * An example of your own tests. In a terminal, `npm run lab 18 test`
+ * runs every file NAME.test.ts of this folder.
  *
  * It calls `explore`, as you can for a protocol of your own. It has
  * losses and crashes, so it fails until you have done step 3.

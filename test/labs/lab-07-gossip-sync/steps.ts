@@ -7,6 +7,8 @@ const writing = (file: string) => (head: string, task: string, body: string) =>
 const [clock, log, gossip] = [writing('clock.ts'), writing('log.ts'), writing('gossip.ts')];
 const change = inFile('gossip.ts');
 const EFFECTS = '): readonly Effect[] => ';
+/** The same, where the body has a line of its own. */
+const EFFECTS_ABOVE = '): readonly Effect[] =>\n    ';
 
 const MAY_ENTER = '!held.has(record.id) && missing(record).length === 0 && fits(record)';
 const order = [
@@ -25,7 +27,7 @@ const order = [
   }`,
   ),
   clock('', '07.3', 'links.reduce(merge, new Map()).set(author, sequence)'),
-  log('RecordId[] => ', '07.4', '[...new Set(linksOf(record))].filter((id) => !held.has(id))'),
+  log('RecordId[] =>\n    ', '07.4', '[...new Set(linksOf(record))].filter((id) => !held.has(id))'),
   log('add: (record) => ', '07.4', `${MAY_ENTER} && Boolean(held.set(record.id, record))`),
   log(
     'clock: () => ',
@@ -36,7 +38,7 @@ const order = [
 
 const push = [
   gossip(
-    'Taken => ',
+    'Taken =>\n    ',
     '07.5',
     `{
     const effects = [];
@@ -75,7 +77,7 @@ const push = [
   ]`,
   ),
   gossip(
-    `RecordId[]${EFFECTS}`,
+    `RecordId[],\n  ${EFFECTS}`,
     '07.6',
     `[send(peer, {
     type: 'response', topic, records: ids.filter(log.has).map(read).map(asJson), missing: ids.filter((id) => !log.has(id)),
@@ -91,7 +93,7 @@ const repair = [
     "[...few(listeners, random).map(sendDigest), later(pace.next(), 'digest')]",
   ),
   gossip(
-    `compare = (peer: Did, digest: Summary${EFFECTS}`,
+    `compare = (peer: Did, digest: Summary${EFFECTS_ABOVE}`,
     '07.7',
     `{
     const { offer: ids } = reconciliation.compare(log, digest);
@@ -99,7 +101,7 @@ const repair = [
   }`,
   ),
   gossip(
-    `Summary${EFFECTS}`,
+    `Summary${EFFECTS_ABOVE}`,
     '07.7',
     `{
     const { ranges } = reconciliation.request(log, digest);
@@ -109,7 +111,7 @@ const repair = [
   }`,
   ),
   gossip(
-    `PullRequest${EFFECTS}`,
+    `PullRequest${EFFECTS_ABOVE}`,
     '07.7',
     `[send(peer, {
     type: 'pull-response', topic, nonce: request.nonce, done: true, ...reconciliation.serve(log, request, request.maxBytes, read),
