@@ -24,7 +24,7 @@ export interface Ending {
   readonly atMs: number;
 }
 
-/** 03.8 The endings of three messages. `npm run lab 03 questions` shows the question. */
+/** 03.8 The endings of three messages. */
 export type Trace = Answer<
   {
     /** The timeout of each caller. */

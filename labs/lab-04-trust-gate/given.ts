@@ -44,7 +44,7 @@ export type CreateLimiter = (peersMax: number) => Limiter;
 
 type Answer<Question, Value> = Value | ((question: Question) => Value);
 
-/** 04.8 The numbers of the messages that are admitted. `npm run lab 04 questions` shows the question. */
+/** 04.8 The numbers of the messages that are admitted. */
 export type Trace = Answer<
   { readonly trust: TrustClass; readonly sentAtMs: readonly number[] },
   readonly number[]

@@ -62,7 +62,7 @@ export interface Payment {
   readonly links: readonly number[];
 }
 
-/** 05.9 `npm run lab 05 questions` shows the question. */
+/** 05.9 The accepted entries, and the balances after them. */
 export type Trace = Answer<
   [payments: readonly Payment[]],
   {

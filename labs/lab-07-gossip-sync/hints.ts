@@ -94,7 +94,7 @@ export const hints: Hints = {
   ],
   '07.14': [
     'The three nodes do the same things in turn. Which of them never does something that the other two do?',
-    'npm run lab 07 questions 07.14 ann shows the lines about one node. Compare what each node announces, tells, asks and answers.',
+    'Read the lines about one node: choose it under "All that happened" in the browser, or type npm run lab 07 questions 07.14 ann in a terminal. Compare what each node announces, tells, asks and answers.',
     'After a lost push, look for a request by id. After each wait, look for a pull of a range, and for the answer to it.',
   ],
 };

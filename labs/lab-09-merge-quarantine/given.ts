@@ -93,7 +93,7 @@ export interface Payment {
   readonly on: readonly string[];
 }
 
-/** 09.9 `npm run lab 09 questions` shows the question. */
+/** 09.9 The balances on ben's node, on cleo's, and with the entries of both. */
 export type Trace = Answer<
   [payments: readonly Payment[]],
   { readonly onBen: Balances; readonly onCleo: Balances; readonly together: Balances }

@@ -53,7 +53,7 @@ export const OUTCOMES = ['one', 'none', 'both'] as const;
 /** The states that get a quorum. */
 export type Outcome = (typeof OUTCOMES)[number];
 
-/** 12.8 `npm run lab 12 questions` shows the question. */
+/** 12.8 The outcome of each swarm, by its name. */
 export type Trace = Answer<[swarms: readonly Swarm[]], { readonly [name: string]: Outcome }>;
 
 /** The two agents that must decide on a state. Only the first one may get it from mallory. */

@@ -1,7 +1,4 @@
-/**
- * Given: a cluster for your own tests, and the types of the answers in `answers.ts`. `npm run lab 15 questions` shows
- * your questions.
- */
+/** Given: a cluster for your own tests, and the types of the answers in `answers.ts`. */
 import type { CreateRaft, CreateService } from '#contracts/raft.ts';
 import { statesOf, type ServerState } from '#labs/harness/raft-world/states.ts';
 

@@ -77,8 +77,7 @@ export const debugging = ({ faults, steps, story, parts, ...task }: Debugging): 
       },
     ],
     nameOf: ({ cluster }) => cluster,
-    inputText: ({ cluster }) =>
-      `the ${cluster} cluster of npm run lab ${task.id.slice(0, 2)} questions ${task.id}`,
+    inputText: ({ cluster }) => `the ${cluster} cluster of question ${task.id}`,
     partsOf(planted, { node, part, fault }) {
       const right = faults[planted.fault]!;
       const expected = 'the answer that explains every event of the question';

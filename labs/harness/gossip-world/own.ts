@@ -139,8 +139,8 @@ export const ownSchedules = (
     law: 'Your own schedules: in the end every node stores every entry',
     points: 0,
     hints: [
-      'If a line cannot be read, correct it as the verdict says. Otherwise replay the failure, and read the trace from the marked line upwards.',
-      'Open the run in the browser. Before the marked moment, which node stores what the other lacks?',
+      'If a line cannot be read, correct it as the verdict says. Otherwise read the whole trace of the failure, from the marked line upwards.',
+      'Look at the picture of the run. Before the marked moment, which node stores what the other lacks?',
       'Remove steps from the schedule as long as it still fails. The shortest one shows the cause.',
     ],
     demands: ({ ending }) => ({

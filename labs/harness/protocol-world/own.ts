@@ -31,7 +31,7 @@ export const ownSchedules = (
       scenes: [],
       hints: [
         'If a line cannot be read, correct it as the verdict says. Otherwise read the trace from the marked line upwards.',
-        'Open the run in the browser. Compare what the nodes have stored before the marked moment.',
+        'Look at the picture of the run. Compare what the nodes have stored before the marked moment.',
         'Find the first message that a node should have ignored, or the first one that it sends too early.',
       ],
     }),

@@ -86,14 +86,14 @@ const progressOf = (rules: readonly RuleResult[]): RuleProgress => {
 
 const toDoOf = (check: CheckResult): string | undefined => {
   const { verdict, task, where, asks, reason } = check;
-  if (hasBrokenAnswers(check)) return 'fix that, then save; your code keeps its points';
+  if (hasBrokenAnswers(check)) return 'fix that; your code keeps its points';
   if (verdict !== 'unfinished') return undefined;
   if (asks) {
     const advice = reason?.endsWith(PARENTHESES) ? `; ${PARENTHESES}` : '';
     return `read the question, and replace todo(...) there with your answer${advice}`;
   }
   const which = task === undefined ? '' : `task ${task}: `;
-  return `${which}write ${where?.symbol ?? 'what is missing'} there in place of todo(...), then save`;
+  return `${which}write ${where?.symbol ?? 'what is missing'} there in place of todo(...)`;
 };
 
 /** Explains one check. It needs no other check, so it works while a grading still runs. */

@@ -87,7 +87,7 @@ const explainProblem = (problem: LoadProblem): ExplainedProblem => {
   if (!where) return { ...problem, headline: reason };
   const place = `${where.file}:${where.line} `;
   const headline = reason.startsWith(place) ? reason.slice(place.length) : reason;
-  return { ...problem, headline, toDo: 'fix that line, then save' };
+  return { ...problem, headline, toDo: 'fix that line' };
 };
 
 const goalsOf = (checks: readonly CheckResult[]): readonly string[] =>

@@ -112,7 +112,7 @@ export const explainCheck: Check = {
     if (found?.diagnosis === 'witness-no-step') {
       return {
         ...found,
-        because: '"npm run lab 09 questions 09.10" lists the steps that there are',
+        because: 'question 09.10 lists the steps that there are',
       };
     }
     if (found?.diagnosis !== 'witness-too-strong') return found;

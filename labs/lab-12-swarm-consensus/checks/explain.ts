@@ -139,7 +139,7 @@ export const explainCheck: Check = {
   judge(input, answer) {
     const found = witnessCheck.judge(input, answer);
     return found?.diagnosis === 'witness-no-step'
-      ? { ...found, because: '"npm run lab 12 questions 12.9" lists the steps that there are' }
+      ? { ...found, because: 'question 12.9 lists the steps that there are' }
       : found;
   },
 };

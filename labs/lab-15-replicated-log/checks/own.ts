@@ -77,7 +77,7 @@ const ownCheck = check<OwnSchedule, Run>({
   after: ['15.1'],
   hints: [
     'If a line cannot be read, correct it as the verdict says. Otherwise read the trace from the marked line upwards.',
-    'Open the run in the browser. Compare the terms and logs of the servers before the marked moment.',
+    'Look at the picture of the run. Compare the terms and logs of the servers before the marked moment.',
     'Find the rule of figure 2 for the marked message or timer, and compare it with your handler.',
   ],
   inputs: () => [],

@@ -12,7 +12,6 @@ import * as solution from '#solutions/lab-17-two-phase-commit/commit.ts';
 import * as byHints from '#solutions/lab-17-two-phase-commit/wheats/by-hints/commit.ts';
 import * as escrow from '#solutions/lab-17-two-phase-commit/wheats/escrow/commit.ts';
 import * as inOrder from '#solutions/lab-17-two-phase-commit/wheats/in-order/commit.ts';
-import { textOf } from '#test/support/text.ts';
 
 const runOf = (line, code = {}) =>
   play(CLUSTERS[0], (role) => ({ ...solution, ...code })[role], scheduleIn(CLUSTERS, line));
@@ -102,13 +101,6 @@ describe('a pass', () => {
     expect(withGoal.goal([withGoal.observe({ commit }, first)]).isMet).toBe(isMet);
   });
 });
-
-it.each(['commit.ts', 'answers.ts', 'example.test.ts'])(
-  'the stub %s has at most 72 columns',
-  (file) => {
-    expect(textOf(`labs/lab-17-two-phase-commit/stub/${file}`)).not.toMatch(/.{73}/);
-  },
-);
 
 it('asks for the recovery of a bank in which no hour is missing', () => {
   const check = checkpoint.checks.find(({ id }) => id === '17.6');

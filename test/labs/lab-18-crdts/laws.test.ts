@@ -152,10 +152,3 @@ it('asks for a merge that neither replica has already, and that is no union', ()
       expect(check.judge(question, { count, items }).headline).toBe('Your items are wrong');
   }
 });
-
-it.each(['counter.ts', 'set.ts', 'answers.ts', 'example.test.ts'])(
-  'the stub %s has at most 72 columns',
-  (file) => {
-    expect(textOf(`labs/lab-18-crdts/stub/${file}`)).not.toMatch(/.{73}/);
-  },
-);

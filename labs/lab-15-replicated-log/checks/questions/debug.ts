@@ -94,7 +94,7 @@ export const debugCheck: Check = comparing<Case>({
     { cluster: planted.cluster, history: historyOf(planted) },
   ],
   nameOf: ({ cluster }) => cluster,
-  inputText: ({ cluster }) => `the ${cluster} cluster of npm run lab 15 questions 15.14`,
+  inputText: ({ cluster }) => `the ${cluster} cluster of question 15.14`,
   partsOf: (planted, { server, fault }) => [
     {
       isRight:

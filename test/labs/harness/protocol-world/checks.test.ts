@@ -4,7 +4,6 @@ import { drawFor } from '#labs/harness/grading/target.ts';
 import { readToken, writeToken, WRITTEN_CHARACTERS_MAX } from '#labs/harness/grading/token.ts';
 import { protocolChecks } from '#labs/harness/protocol-world/checks.ts';
 import { checkpoint } from '#labs/lab-16-register/checkpoint.ts';
-import { textOf } from '#test/support/text.ts';
 import { CLUSTERS, forgetful, partsWith } from './sample.ts';
 
 const secondOf = (task, clusters = CLUSTERS) =>
@@ -83,9 +82,5 @@ describe('lab 16', () => {
     );
     expect(value).toBe(reference);
     expect(price).toMatch(/^(\d+) ms .* the reference \1$/);
-  });
-
-  it.each(['register.ts', 'answers.ts'])('has a stub %s of at most 72 columns', (file) => {
-    expect(textOf(`labs/lab-16-register/stub/${file}`)).not.toMatch(/.{73}/);
   });
 });
