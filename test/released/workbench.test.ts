@@ -7,6 +7,7 @@ import { stubText } from '#labs/harness/class/submissions/sources.ts';
 import { openLearner } from '#labs/workbench/work/learner.ts';
 import { labToContinue, standingOf } from '#labs/workbench/work/standing.ts';
 import { keyOf, openStorage } from '#labs/workbench/work/storage.ts';
+import { hashOfTexts, isBegun, withStub, writtenIn } from '#labs/workbench/work/work.ts';
 import { RELEASED } from '#test/support/released.ts';
 
 const PAGE = '/workbench/index.html';
@@ -39,6 +40,14 @@ it("a lab that was reset has today's stub, and keeps its earlier copy", () => {
     files: three.stub,
     earlier: storedIn(three.name).earlier,
   });
+});
+
+it("that release's stub is no work, also when it comes by an import", () => {
+  const imported = { ...storedIn(three.name), stub: hashOfTexts(three.stub) };
+  expect(imported.files).not.toEqual(three.stub);
+  expect(isBegun(imported, three.stub)).toBe(false);
+  expect(withStub(imported, three.stub).files).toEqual(three.stub);
+  expect(writtenIn(storedIn(one.name).files, one.stub)).toEqual(['content.ts']);
 });
 
 it('the list of labs shows the points, and continues with the unfinished lab', () => {

@@ -11,11 +11,10 @@ import { readText } from '../grading/node/source-text.ts';
 import type { SourceFile } from './code/functions.ts';
 import { withLineBreaksOf } from './code/line-breaks.ts';
 import type { CommandContext } from '../context/context.ts';
-import { filesIn, isSameFile } from '../context/folder.ts';
+import { filesIn, isSameFile, isStubIn } from '../context/folder.ts';
 import { COLUMNS_MAX, hanging, nextLine, plain } from '../context/layout.ts';
 import { isTestFile } from '../context/own-tests.ts';
 import { shown, type FolderSubject } from '../context/places.ts';
-import { isStubIn } from '../context/released-stubs.ts';
 import { restoreMissing } from '../learner/restore.ts';
 import { missingTools } from '../context/tools.ts';
 

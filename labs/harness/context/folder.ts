@@ -14,6 +14,7 @@ import {
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { unmarked } from '#reference/host/plain-text.ts';
 import { removeFile } from '#start/busy-files.mjs';
+import { hashOf, isReleasedStub } from './released-stubs.ts';
 
 /** Folders that no command reads, copies or removes. */
 const LEFT_ALONE = new Set(['node_modules', '.git']);
@@ -85,4 +86,12 @@ const textAt = (path: string): string =>
 export const isSameFile = (left: string, right: string, name: string): boolean => {
   const paths = [join(left, name), join(right, name)] as const;
   return paths.every((path) => existsSync(path)) && textAt(paths[0]) === textAt(paths[1]);
+};
+
+/** Whether a file of a folder is the one in `stub`, or an earlier stub, whatever encoding and line ends it has. */
+export const isStubIn = (folder: string, stub: string, name: string): boolean => {
+  const path = join(folder, name);
+  if (!statSync(path, { throwIfNoEntry: false })?.isFile()) return false;
+  const text = unmarked(readFileSync(path)).toString().replaceAll('\r\n', '\n');
+  return isSameFile(folder, stub, name) || isReleasedStub(hashOf(text));
 };

@@ -17,7 +17,7 @@ import {
 } from './class-file.ts';
 import type { CommandContext } from './context.ts';
 import { isPath, type Places } from './places.ts';
-import { isStubIn } from './released-stubs.ts';
+import { isStubIn } from './folder.ts';
 import { seedIn } from './seed.ts';
 
 /** The class file of a learner; undefined if there is none. Throws Fault `usage` if it is damaged. */

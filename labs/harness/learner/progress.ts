@@ -6,7 +6,7 @@ import type { Places } from '../context/places.ts';
 import { seedIn } from '../context/seed.ts';
 import type { LabProgress } from '../context/state.ts';
 import { diskFiles } from '../grading/node/files.ts';
-import { isStubIn } from '../context/released-stubs.ts';
+import { isStubIn } from '../context/folder.ts';
 import { findSpelled } from '../grading/spelling.ts';
 import { hashOfFiles } from './last-grading.ts';
 

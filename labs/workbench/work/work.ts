@@ -1,6 +1,7 @@
 /** A learner's work on one lab, as a value: how it begins, is replaced, and is merged with that of another tab. */
 import { hash } from 'node:crypto';
 import { isTestFile } from '../../harness/context/own-tests.ts';
+import { hashOf, isReleasedStub } from '../../harness/context/released-stubs.ts';
 import { SCHEDULES_FILE } from '../../harness/world/schedules-file.ts';
 import type { Texts } from '../grader/protocol.ts';
 
@@ -32,9 +33,13 @@ const namesIn = (...all: readonly Texts[]): string[] => [...new Set(all.flatMap(
 export const differences = (left: Texts, right: Texts): string[] =>
   namesIn(left, right).filter((name) => left[name] !== right[name]);
 
+/** Lists the files that differ from the stub, without those that are the stub of an earlier release. */
+export const writtenIn = (files: Texts, stub: Texts): string[] =>
+  differences(files, stub).filter((name) => !isReleasedStub(hashOf(files[name] ?? '')));
+
 /** Tests do not count, because the terminal puts an example into each folder. */
 export const isBegun = ({ files }: Folder, stub: Texts): boolean =>
-  differences(files, stub).some((name) => !isTestFile(name));
+  writtenIn(files, stub).some((name) => !isTestFile(name));
 
 const RESCUED = /\.rescued-\d+\.txt$/;
 
@@ -47,7 +52,7 @@ export const edited = (work: Work, file: string, text: string): Work => {
 
 /** Returns whether `next` lacks something that the learner wrote: a text, or the questions that they answered. */
 export const losesWork = (present: Folder, stub: Texts, next: Folder): boolean =>
-  differences(present.files, stub).some(
+  writtenIn(present.files, stub).some(
     (name) =>
       present.files[name] !== next.files[name] ||
       (name === 'answers.ts' && present.seed !== next.seed),
@@ -72,7 +77,7 @@ export const afterReset = ({ files, seed }: Folder, stub: Texts): Folder => ({
 
 /** An untouched older stub gives way to this one. Any other folder gets only the files that it lacks. */
 export const withStub = (folder: Folder, stub: Texts): Folder =>
-  hashOfTexts(only(folder.files, (name) => !stays(name))) === folder.stub
+  hashOfTexts(only(folder.files, (name) => !stays(name))) === folder.stub || !isBegun(folder, stub)
     ? afterReset(folder, stub)
     : { ...folder, files: { ...stub, ...folder.files } };
 

@@ -9,6 +9,7 @@ import {
   isBegun,
   losesWork,
   replaced,
+  writtenIn,
   type Folder,
   type Work,
 } from '../../work/work.ts';
@@ -31,8 +32,9 @@ export interface Proposal {
 
 export const replacementOf = ({ course, learner }: Site, found: FoundWork): Replacement => {
   const { lab, files, seed, skipped } = found;
-  const isStub = Object.entries(lab.stub).every(([name, text]) => files[name] === text);
-  const isAnswered = 'answers.ts' in files && files['answers.ts'] !== lab.stub['answers.ts'];
+  const written = writtenIn(files, lab.stub);
+  const isStub = !written.some((name) => name in lab.stub);
+  const isAnswered = 'answers.ts' in files && written.includes('answers.ts');
   const notes = [
     isStub && 'These are the starter files, without any work.',
     isAnswered &&
