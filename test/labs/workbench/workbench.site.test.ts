@@ -109,7 +109,7 @@ describe.skipIf(browserMissing)('the workbench', () => {
     expect(await check()).toBe(0);
     await shows('.cm-line[data-verdict]', "todo('01.1')");
 
-    await press('content.ts:24 canonical');
+    await press('content.ts:25 canonical');
     await page.keyboard.type('console.log("<b>", "6" / 2), JSON.stringi');
     await shows('.cm-tooltip-autocomplete', 'stringify');
     await page.keyboard.type('fy(value, Object.keys(value).sort())');

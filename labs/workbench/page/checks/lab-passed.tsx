@@ -69,28 +69,24 @@ const AfterLab = ({ bench, verdict }: BenchProps & { readonly verdict: Verdict }
   const { best } = site.learner.progressOf(lab);
   const figure = verdict.checks.find((check) => check.figure)?.figure;
   const next = site.course.labs[site.course.labs.indexOf(lab) + 1];
-  // A check that the learner has chosen gets the room of the details.
-  const hasDetails = bench.shown === verdict.shown?.id;
   const isNewBest = best?.code === verdict.code && best.before !== undefined;
   return (
     <>
-      {hasDetails && figure && <FigureToBeat figure={figure} best={best} />}
-      {hasDetails && (
-        <Facts
-          of={{
-            best: isNewBest ? explainFigure(verdict, best)?.best : undefined,
-            'trade-off': figure?.price,
-            goal: verdict.state === 'passed' ? verdict.goals.join('\n') : undefined,
-          }}
-        />
-      )}
+      {figure && <FigureToBeat figure={figure} best={best} />}
+      <Facts
+        of={{
+          best: isNewBest ? explainFigure(verdict, best)?.best : undefined,
+          'trade-off': figure?.price,
+          goal: verdict.state === 'passed' ? verdict.goals.join('\n') : undefined,
+        }}
+      />
       {site.course.class && <p>Your mark comes from the download that you hand in.</p>}
       <p class="row">
         <DownloadButton site={site} lab={lab} />
         <button onClick={bench.showTerminal}>Go on in the terminal</button>
         {next && <a href={`#${next.number}`}>Next: lab {next.number}</a>}
       </p>
-      {hasDetails && verdict.notCovered && (
+      {verdict.notCovered && (
         <details>
           <summary>What the checks do not test</summary>
           {verdict.notCovered}

@@ -107,6 +107,9 @@ export const ChecksPane = ({ bench }: BenchProps): JSX.Element => {
   const entries = own && results?.has(own.check.id) ? [...checks, own.check] : checks;
   const check = results?.get(shown ?? '');
   const printing = check?.printed ? undefined : verdict?.checks.find(({ printed }) => printed);
+  const pass = verdict && isFinished(verdict) && <LabPassed bench={bench} verdict={verdict} />;
+  // A check that the learner has chosen stands above the pass.
+  const isCheckChosen = !isWarmUp && shown !== verdict?.shown?.id;
   const oldness = oldnessOf(bench);
   // A run that is there from the start must not move when the loading ends.
   const [openedWithRun] = useState(run !== undefined);
@@ -160,9 +163,10 @@ export const ChecksPane = ({ bench }: BenchProps): JSX.Element => {
             </div>
           )}
           <Passed bench={bench} />
-          {verdict && isFinished(verdict) && <LabPassed bench={bench} verdict={verdict} />}
+          {!isCheckChosen && pass}
           {verdict && <FirstTypeError bench={bench} verdict={verdict} />}
           {check && <Detail key={check.id} bench={bench} check={check} />}
+          {isCheckChosen && pass}
           {openedWithRun && <Loading bench={bench} />}
           {!run && (
             <>
