@@ -208,6 +208,10 @@ describe.skipIf(browserMissing)('the workbench', () => {
       expect(await (await bench.picture()).evaluate('document.body.innerText')).toContain('ann#1');
     });
     bench.complaints.length = 0;
+    // Any other picture runs the learner's code, and so waits for a press.
+    await page.click('[aria-label^="07.8"]');
+    await press('Draw it');
+    await bench.picture();
 
     await page.goto(addressOf('workbench/index.html#03'));
     await bench.write(solved(findLab('03')!));
