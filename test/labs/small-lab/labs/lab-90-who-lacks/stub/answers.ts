@@ -1,7 +1,4 @@
-/**
- * Answers: read the question under "Questions" in the browser, or with
- * `npm run lab 90 questions` in a terminal.
- */
+/** Answers: `npm run lab 90 questions` shows the question. */
 import { todo } from '#checkpoint';
 
 /** 90.3 The first entry that is asked for. */
