@@ -49,8 +49,8 @@ const linesOf = (text: string): readonly string[] => text.trim().split('\n');
 
 /**
  * What is typed in Alice's home while she and Bob run: every subcommand, right and wrong. ENTRY is one that she
- * may dispute, PROPOSAL is an open one of hers, FILE is written and read, FRESH is a directory with two lists. A
- * release is also given the lines of earlier releases.
+ * may dispute, PROPOSAL is an open one of hers, FILE is written and read, FRESH is a directory with two lists, and
+ * ALONE is a home of hers without a peer. A release is also given the lines of earlier releases.
  */
 const TYPED = {
   '5a07bab': linesOf(`
@@ -165,6 +165,8 @@ join murmur1nonsense data FRESH/uninvited
 council waiting
 status --data FRESH/invited
 stop data FRESH/invited
+pay bob 1 eur data ALONE
+history all data ALONE
 `),
 };
 
@@ -172,10 +174,12 @@ stop data FRESH/invited
 const ENDLESS = ['start', 'watch'];
 
 /** The exit code, and what a script can read: the names in an answer, or the status of a refusal. */
-const seenBy = ({ code, out }: Ran) => {
+const seenBy = ({ code, out }: Ran, isAlone: boolean) => {
   const [line = ''] = out.split('\n', 1);
   const answer = JSON.parse(line) as { readonly status?: string };
-  return { code, status: answer.status, names: namesIn(answer) };
+  // Bob may confirm a payment at any moment, so only a home without a peer is sure to list it as unconfirmed.
+  const names = namesIn(answer).filter((name) => isAlone || !name.includes('.unconfirmed[]'));
+  return { code, status: answer.status, names };
 };
 
 /** True once no checkpoint is open, and every certificate is accepted. */
@@ -204,6 +208,7 @@ const typeAll = async (version: Version, program: Commands) => {
   const [home, fresh] = [await ownedHome(homes, 'alice'), temporary()];
   writeFileSync(join(fresh, 'list.csv'), 'to,amount,memo\nbob,2,seeds\n');
   writeFileSync(join(fresh, 'dated.csv'), 'to,amount,memo,date\nbob,2,seeds,2027-01-05\n');
+  const alone = await ownedHome(homes, 'alice');
   const run = inProcessOf(program);
   const bob = await runIn(program, await ownedHome(homes, 'bob'));
   const alice = await runIn(program, home, [bob.address]);
@@ -221,10 +226,11 @@ const typeAll = async (version: Version, program: Commands) => {
         .replace(/^PROPOSAL/, proposal)
         .replace(/^FILE/, join(fresh, 'file'))
         .replace(/^FRESH/, fresh)
+        .replace(/^ALONE/, alone)
         .replace(/^GARDEN/, gardenOf(homes)),
     );
     const data = /\bdata /.test(typed) ? [] : ['data', home];
-    seen.set(typed, seenBy(await run(...words, 'json', ...data)));
+    seen.set(typed, seenBy(await run(...words, 'json', ...data), typed.endsWith('ALONE')));
     // The nodes vote for a checkpoint by themselves. Until they are done, later answers would differ by chance.
     if (typed.endsWith('checkpoint')) await until('the certificate', () => isDecided(run, home));
   }
@@ -274,6 +280,10 @@ describeSampled(VERSIONS, isFirstOrLast)('beside %s', (version: Version) => {
     const then = await typeAll(version, released);
     const now = await typeAllToday(HOMES[version]);
     expect(then.get('contract check GARDEN')).toMatchObject({ code: 0 });
+    if (version === 'a9b2fc60')
+      expect(then.get('history all data ALONE')!.names).toContain(
+        '.result.others[].unconfirmed[].shown',
+      );
     for (const [typed, { code, status, names }] of then) {
       const seen = now.get(typed)!;
       const kept = { typed, code: seen.code, status: seen.status, lost: lost(names, seen.names) };
