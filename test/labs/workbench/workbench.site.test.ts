@@ -247,10 +247,10 @@ describe.skipIf(browserMissing)('the workbench', () => {
     expect(await bench.text('.score')).toBe('Not checked yet');
     await press('Check');
     await shows('.suspicion pre', '<in>');
-    await expectAccessible(bench);
     await press('Stop');
     await shows('.score', 'You stopped');
     await shows('.suspicion pre', '<in>');
+    await expectAccessible(bench);
 
     const second = await openBench(bench.profile, page.url());
     await second.press('Your work');
@@ -297,8 +297,9 @@ describe.skipIf(browserMissing)('the workbench', () => {
       for (const file of files) {
         await press(file);
         await page.waitForSelector(`.cm-content[aria-label="${file}"]`);
-        const heights = await page.$$eval('.cm-line', (lines) =>
-          lines.map((line) => line.offsetHeight),
+        // The editor replaces lines when it colours them, so they are found and measured in one step.
+        const heights = await page.evaluate(
+          "[...document.querySelectorAll('.cm-line')].map((line) => line.offsetHeight)",
         );
         expect(Math.max(...heights), `${number} ${file}`).toBeLessThan(1.5 * Math.min(...heights));
       }
