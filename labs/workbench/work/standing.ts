@@ -29,12 +29,15 @@ export const standingOf = (learner: Learner, lab: LabEntry): Standing => {
   };
 };
 
+export const begunAmong = (learner: Learner, labs: readonly LabEntry[]): LabEntry[] =>
+  labs.filter((lab) => isBegun(learner.workOf(lab), lab.stub));
+
 /** If the storage does not name the lab, this is the last begun one, and an unfinished one comes first. */
 export const labToContinue = (
   learner: Learner,
   labs: readonly LabEntry[],
 ): LabEntry | undefined => {
-  const begun = labs.filter((lab) => isBegun(learner.workOf(lab), lab.stub));
+  const begun = begunAmong(learner, labs);
   return (
     labs.find(({ name }) => name === learner.profile.lab) ??
     begun.findLast((lab) => !standingOf(learner, lab).isPassed) ??

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { downloadName } from '../../../harness/context/download-name.ts';
 import type { LabEntry } from '../../data.ts';
-import { isBegun } from '../../work/work.ts';
+import { begunAmong } from '../../work/standing.ts';
 import { zipOf } from '../../work/zip.ts';
 import type { Site } from '../site.ts';
 
@@ -16,7 +16,7 @@ export interface SiteProps {
 export const DownloadButton = ({ site: { course, learner }, lab }: SiteProps): JSX.Element => {
   const download = (): void => {
     learner.refresh();
-    const begun = course.labs.filter((each) => isBegun(learner.workOf(each), each.stub));
+    const begun = begunAmong(learner, course.labs);
     const zip = zipOf(learner, begun.length > 0 ? begun : [lab ?? course.labs[0]!]);
     const href = URL.createObjectURL(new Blob([zip], { type: 'application/zip' }));
     Object.assign(document.createElement('a'), {

@@ -1,6 +1,6 @@
 /** The question before a learner's work and name are removed from this browser. */
 import type { JSX } from 'preact';
-import { isBegun } from '../../work/work.ts';
+import { begunAmong } from '../../work/standing.ts';
 import { focus } from '../parts.tsx';
 import { DownloadButton, type SiteProps } from './download.tsx';
 
@@ -9,7 +9,7 @@ export const Removing = ({
   onDone,
 }: SiteProps & { onDone(message: string): void }): JSX.Element => {
   const { course, learner } = site;
-  const begun = course.labs.filter((lab) => isBegun(learner.workOf(lab), lab.stub));
+  const begun = begunAmong(learner, course.labs);
   const lost = [
     begun.length > 0 && `your files of lab ${begun.map(({ number }) => number).join(', ')}`,
     'all earlier copies',
