@@ -100,6 +100,30 @@ export interface Question {
   readonly recording?: Recording;
 }
 
+/** Lets the learner play a question whose answer is a schedule, on the question's own nodes. */
+export interface PlayedQuestion<Input = unknown> {
+  /** The first words of the steps that an answer may have. */
+  readonly verbs: readonly string[];
+  /** Steps that an answer may have, as one text. */
+  readonly examples: string;
+  /** The answer stands under this name in the export that `place` names. */
+  nameOf(input: Input): string;
+  /** Returns what the steps must bring about. */
+  goalOf(input: Input): string;
+  /** Returns why an answer may not have this step. */
+  refusalOf(input: Input, step: string): string | undefined;
+  /** Plays the steps on the faulty nodes or on correct ones. `ending` also has the steps that the question adds. */
+  play(
+    input: Input,
+    steps: readonly string[],
+    hasFault: boolean,
+  ): {
+    readonly outcome: string;
+    readonly recording: Omit<Recording, 'title'>;
+    readonly ending?: Omit<Recording, 'title'> | undefined;
+  };
+}
+
 /** Seeded random sources for a check's inputs. */
 export interface Draw {
   /** The random source with the seed of this run. */
@@ -265,6 +289,7 @@ export interface Check<Input = unknown, Observation = unknown> {
   inputText?(input: Input): string;
   /** Returns the question, for a check that tests `answers.ts`. Runs in the grader. */
   question?(input: Input): Question;
+  readonly byHand?: PlayedQuestion<Input>;
   /** Stores a failing answer in the token. A replay then uses that answer, whatever `answers.ts` contains now. */
   readonly kept?: Kept<Observation>;
   /** Stores a failing input in the token. Use it for inputs that the learner wrote, which no seed can reproduce. */

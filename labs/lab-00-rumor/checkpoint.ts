@@ -1,6 +1,7 @@
 /** The checkpoint of lab 00, the warm-up: a lost message, a crash of the teller, and an old rumor that comes back. */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { protocolChecks, type Task } from '#labs/harness/protocol-world/checks.ts';
+import { ownSchedules } from '#labs/harness/protocol-world/own.ts';
 import { hints, hintsByDiagnosis } from './hints.ts';
 import { CLUSTERS } from './laws.ts';
 import { node } from './reference.ts';
@@ -45,6 +46,7 @@ const TASKS: readonly Task[] = [
 export const checkpoint: Checkpoint = {
   checks: withHints(hints, protocolChecks(CLUSTERS, TASKS)),
   hintsByDiagnosis,
+  own: ownSchedules(CLUSTERS, '00.4', 'ask ann spread friday'),
   notCovered: 'two tellers at once, and a node that restarts (lab 07)',
   reference: { rumor: { node } },
 };

@@ -50,6 +50,14 @@ const allKnowLatest: Law = (run) => {
     : { diagnosis: 'stops-halfway', headline: 'The rumor stops halfway', ...facts };
 };
 
+const secondTellerIn = (steps: readonly string[]): string | undefined => {
+  const [first, second] = new Set(steps.flatMap((step) => /^ask (\S+)/.exec(step)?.[1] ?? []));
+  return (
+    second &&
+    `${first} has started the rumor, so only ${first} can correct it. Two tellers need the vector clocks of lab 07`
+  );
+};
+
 export const CLUSTERS: readonly Cluster[] = [
   {
     name: '3 nodes',
@@ -57,14 +65,15 @@ export const CLUSTERS: readonly Cluster[] = [
     roles: {
       node: {
         names: ['ann', 'ben', 'cleo'],
-        operations: [{ kind: 'spread', text: 'friday' }],
+        operations: ['friday', 'sunday'].map((text) => ({ kind: 'spread', text })),
         openRequestsMax: Infinity,
         mayDie: 1,
       },
     },
-    faults: ['lose'],
+    faults: ['lose', 'duplicate'],
     always: [],
     invariants: [tellerKeepsLatest],
     eventually: [allKnowLatest],
+    refusalOf: secondTellerIn,
   },
 ];

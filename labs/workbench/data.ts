@@ -27,6 +27,8 @@ export interface Course {
   readonly types: Asset;
   /** It holds the HTML of a picture without data. */
   readonly picture: Asset;
+  /** It holds the HTML of the page of a play. */
+  readonly playPage: Asset;
 }
 
 export interface LabEntry {
@@ -46,6 +48,8 @@ export interface LabEntry {
   readonly chapter?: Asset | undefined;
   /** It holds the grader's `LabAssets`. */
   readonly grader: Asset;
+  /** It holds `PlayAssets`, if the lab can be played by hand. */
+  readonly play?: Asset | undefined;
 }
 
 /** The ids of a chapter's headings begin with this, because the lab's page may have the same headings. */
@@ -61,6 +65,8 @@ export interface Section {
 export interface CheckEntry extends Pick<Check, 'id' | 'law' | 'hints'> {
   readonly asks: boolean;
   readonly isDrawn: boolean;
+  /** Whether its picture is a run of nodes. */
+  readonly isRecorded: boolean;
 }
 
 /** A run of the grader that the page can show without running any code. */

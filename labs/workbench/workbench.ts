@@ -24,7 +24,13 @@ import { stubText } from '../harness/class/submissions/sources.ts';
 import { readClassFile, type ClassFile } from '../harness/context/class-file.ts';
 import { scheduleOf } from '../harness/context/schedule.ts';
 import { messageOf } from '../../reference/contracts/faults.ts';
-import { bundlePage, documentOf, escaped, MAIN } from '../../reference/picture/document.ts';
+import {
+  bundlePage,
+  documentOf,
+  escaped,
+  MAIN,
+  scriptedDocument,
+} from '../../reference/picture/document.ts';
 import { ROOT } from '../../reference/start/bundle.mjs';
 import { createPacker } from './build/assets.ts';
 import { lessonOf } from './build/lesson.ts';
@@ -32,7 +38,7 @@ import { pageOf, textsOf, WORKBENCH } from './build/texts.ts';
 import { buildTypes } from './build/types.ts';
 import { workerScript } from './build/worker-script.ts';
 import { CONTINUE, type Course, type LabEntry } from './data.ts';
-import { buildAssets, ESBUILD_WASM, POLICY } from './grader/build.ts';
+import { buildAssets, buildPlay, ESBUILD_WASM, POLICY } from './grader/build.ts';
 
 /** What the workbench adds to the site. */
 export interface Workbench {
@@ -74,6 +80,17 @@ const emptyPicture = async (): Promise<string> => {
   );
 };
 
+const playPage = async (): Promise<string> => {
+  const { script, style } = await bundlePage(
+    join(import.meta.dirname, 'page/play/frame-script.ts'),
+  );
+  return scriptedDocument(
+    { script, style: style + (await styleOf('play/framed-play.css')) },
+    'Play',
+    '',
+  );
+};
+
 const bodyOf = async (course: Course): Promise<string> => {
   const script = await workerScript(join(import.meta.dirname, 'page/main.tsx'));
   return embed({ script, style: await styleOf('workbench.css') }, course, 'Loading the editor …');
@@ -108,6 +125,7 @@ export const makeWorkbench = async ({
     const { number, name, title, question } = lab;
     try {
       const texts = textsOf(lab, pages, drawings);
+      const play = await buildPlay(lab);
       labs.push({
         number,
         name,
@@ -117,6 +135,7 @@ export const makeWorkbench = async ({
         group: groupOf(lab),
         stub: Object.fromEntries(lab.files.map((file) => [file, stubText(lab, file)])),
         grader: pack(`grader-${number}`, await buildAssets(lab)),
+        play: play && pack(`play-${number}`, play),
         lesson: pack(`lesson-${number}`, await lessonOf(lab, texts)),
         chapter: texts.chapter === undefined ? undefined : pack(`chapter-${number}`, texts.chapter),
       });
@@ -139,6 +158,7 @@ export const makeWorkbench = async ({
     esbuildWasm: pack('esbuild', readFileSync(ESBUILD_WASM)),
     types: pack('types', await buildTypes()),
     picture: pack('picture', await emptyPicture()),
+    playPage: pack('play-page', await playPage()),
   });
   const built = wanted.filter((lab) => labs.some(({ name }) => name === lab.name));
   return {

@@ -18,10 +18,12 @@ import {
   type Finding,
   type Kept,
   type Parts,
+  type PlayedQuestion,
   type Question,
   type TraceLine,
   type Verb,
 } from '#checkpoint';
+import type { Recording } from '#reference/picture/recording.ts';
 import {
   asJson,
   type Carried,
@@ -175,17 +177,42 @@ interface WitnessingTask<Input, Witness> extends QuestionTask<Input> {
     readonly text: string;
     readonly isMet: (harms: readonly string[], witness: Witness) => boolean;
   };
+  /** With this, a witness that is a list of steps can be found in a play. The task needs `nameOf`. */
+  readonly byHand?: Pick<PlayedQuestion, 'verbs' | 'examples'> & {
+    /** Works like `play`, but adds no steps at the end, and returns the run for a picture. */
+    readonly record: (input: Input, witness: Witness, fault?: string) => Omit<Recording, 'title'>;
+    /** The steps that `play` adds at the end. */
+    readonly ending?: readonly string[];
+  };
 }
 
+const playedQuestionOf = <Input, Witness>(
+  { read, faultsOf, play, wish, nameOf }: WitnessingTask<Input, Witness>,
+  { record, ending, ...words }: NonNullable<WitnessingTask<Input, Witness>['byHand']>,
+): PlayedQuestion<Input> => ({
+  ...words,
+  nameOf: nameOf!,
+  goalOf: (input) => wish(input).text,
+  refusalOf(input, step) {
+    const found = read(input, [step]);
+    return 'witness' in found
+      ? undefined
+      : `This question does not allow "${step}". It needs ${found.expected}`;
+  },
+  play(input, steps, hasFault) {
+    const fault = hasFault ? faultsOf(input).shown : undefined;
+    const { harms, outcome } = play(input, steps as Witness, fault);
+    return {
+      outcome: harms.join(', ') || outcome,
+      recording: record(input, steps as Witness, fault),
+      ending: ending && record(input, [...steps, ...ending] as Witness, fault),
+    };
+  },
+});
+
 /** Builds a check that runs the learner's witness on correct and on faulty code. Any witness that works is accepted. */
-export const witnessing = <Input, Witness>({
-  subjects,
-  read,
-  faultsOf,
-  play,
-  wish,
-  ...asked
-}: WitnessingTask<Input, Witness>): Check => {
+export const witnessing = <Input, Witness>(task: WitnessingTask<Input, Witness>): Check => {
+  const { subjects, read, faultsOf, play, wish, byHand, ...asked } = task;
   /** Judges an answer. Returns the finding, if there is one, and the run that decided the result. */
   const look = (
     input: Input,
@@ -239,9 +266,12 @@ export const witnessing = <Input, Witness>({
     }
     return { played: faulty };
   };
-  return asking(
-    asked,
-    (input, answer) => look(input, answer).finding,
-    (input, answer) => look(input, answer).played?.events ?? [],
-  );
+  return {
+    ...asking(
+      asked,
+      (input, answer) => look(input, answer).finding,
+      (input, answer) => look(input, answer).played?.events ?? [],
+    ),
+    ...(byHand && { byHand: playedQuestionOf(task, byHand) }),
+  };
 };

@@ -7,7 +7,7 @@ export const DRAWN_LABS = '00, 03, 05, 07 to 13 and 15 to 18';
 /** Those whose checks are runs of nodes. */
 const RECORDED_LABS = '00, 07 and 15 to 18';
 /** Those whose nodes can be run by hand. */
-export const PLAYED_LABS = '07 and 15 to 18';
+export const PLAYED_LABS = '00, 07 and 15 to 18';
 
 /** A learner needs these every day. The help begins with them. */
 export const DAILY: readonly string[] = ['watch', 'hint', 'questions', 'read'];

@@ -1,19 +1,11 @@
 /** `play`: the learner's nodes in the browser; with a token or a check, from that run on. */
-import type { OwnInputs } from '#checkpoint';
 import { Fault } from '#contracts/faults.ts';
-import type { Lab } from '#labs/catalog.ts';
-import type { OwnSchedule } from '#labs/lab-15-replicated-log/checks/own-line.ts';
 import { grade } from '../grading/grade.ts';
-import type { ReplayInput } from '../grading/replay.ts';
-import { gossipRules } from '../play/gossip-rules.ts';
-import { protocolRules } from '../play/protocol-rules.ts';
-import { raftRules } from '../play/raft-rules.ts';
-import type { Rules } from '../play/rules.ts';
+import { diskFiles } from '../grading/node/files.ts';
+import { ownIn } from '../grading/own.ts';
+import { drawFor } from '../grading/target.ts';
+import { rulesOf, type OpenedRun } from '../play/lab-rules.ts';
 import { play as playIn } from '../play/play.ts';
-import { beginningOf } from '../gossip-world/own.ts';
-import type { Schedule } from '../gossip-world/draw.ts';
-import type { Scripted } from '../protocol-world/inputs.ts';
-import type { OwnSchedules } from '../protocol-world/own.ts';
 import { PLAYED_LABS } from './grammar.ts';
 import { withFolder } from './asked.ts';
 import type { CommandContext } from '../context/context.ts';
@@ -23,19 +15,26 @@ import { refuseUndrawn, sceneOf, sceneOfToken, termsOf } from './scene.ts';
 import type { LabRequest } from './request.ts';
 import type { Grading } from './verdict/grader.ts';
 
-/** The run with which a play begins. */
-interface Opened extends ReplayInput {
-  readonly hasFailed: boolean;
-}
+/** Returns the last line of the learner's schedules. Throws Fault `usage` if there is none, or the file cannot be read. */
+const lastSchedule = async (grading: Grading): Promise<OpenedRun> => {
+  const checkpoint = await grading.lab.checkpoint();
+  const { folder, pathOf } = withFolder(grading.subject, 'play');
+  const found = await ownIn(diskFiles, checkpoint, folder);
+  const { check, file } = checkpoint.own!;
+  if (!found) throw new Fault('usage', `${pathOf(file)} has no schedule`);
+  if (found.unread) throw new Fault('usage', pathOf(found.unread.reason!));
+  return { check, input: found.check.inputs(drawFor(check, grading)).at(-1), hasFailed: false };
+};
 
 /** The run of the token, or the one that `html` draws for the check. undefined: neither is named. */
 const openRun = async (
   grading: Grading,
   { token, check }: LabRequest,
-): Promise<Opened | undefined> => {
+): Promise<OpenedRun | undefined> => {
   if (token !== undefined) return { ...(await sceneOfToken(token, grading)), hasFailed: true };
   if (check === undefined) return undefined;
-  const { after = [] } = checkNamed(await grading.lab.checkpoint(), check);
+  const checkpoint = await grading.lab.checkpoint();
+  const { after = [] } = checkNamed(checkpoint, check);
   await refuseUndrawn(grading, check, 'html');
   const result = await grade({
     ...termsOf(grading),
@@ -45,26 +44,9 @@ const openRun = async (
   // Until the checks that it needs pass, its failure shows only what they lack.
   const first = result.checks.find(({ verdict }) => verdict !== 'pass');
   const checks = first?.id === check && first.verdict === 'fail' ? [first] : [];
+  if (checks.length === 0 && check === checkpoint.own?.check.id) return lastSchedule(grading);
   const scene = await sceneOf({ ...result, checks }, { ...grading, check }, 'html');
   return { ...scene, hasFailed: checks.length > 0 };
-};
-
-const rulesOf = (lab: Lab, own: OwnInputs, opened: Opened | undefined): Rules => {
-  if (opened && !('steps' in (opened.input as object))) {
-    throw new Fault(
-      'usage',
-      'this run is no list of steps, so it cannot be played by hand: use html or text',
-    );
-  }
-  if ('clusters' in own)
-    return protocolRules(lab.name, own as OwnSchedules, opened?.input as Scripted | undefined);
-  const isRaft = lab.layer === 'raft';
-  if (!opened) return isRaft ? raftRules() : gossipRules();
-  const { check, input, hasFailed } = opened;
-  const isOwn = check === own.check;
-  // The ending of an own schedule is added to whatever is played.
-  if (!isRaft) return gossipRules(isOwn ? (input as Schedule) : beginningOf(input as Schedule));
-  return raftRules({ ...(input as OwnSchedule), ...(hasFailed && !isOwn && { check: check.id }) });
 };
 
 /** The exit code, when somebody has ended it. Throws Fault `usage` for a lab without nodes. */

@@ -5,9 +5,10 @@
  */
 import type { Check } from '#checkpoint';
 import { witnessing, type Played, type Task } from '../checks/answering.ts';
+import { recordingOf } from './recording.ts';
 import type { Event, WorldRun } from './run.ts';
 import { keptSchedules, readSchedule } from './schedules.ts';
-import type { Name, Step } from './step.ts';
+import { BETWEEN, type Name, type Step } from './step.ts';
 import { concerns, traceOf } from './trace.ts';
 import { THREE_NODES, playThreeNodes, type PlantedFaults } from './three-nodes.ts';
 import { linesOf, listText } from './describe-event.ts';
@@ -74,6 +75,8 @@ const playedIn = (run: WorldRun, lacks: Name): Played => {
 export const explaining = ({ faults, stepsMax, ...task }: Explaining): Check => {
   const names = Object.keys(faults);
   const others = (fault: string): readonly string[] => names.filter((each) => each !== fault);
+  const runOf = (steps: readonly Step[], fault?: string): WorldRun =>
+    playThreeNodes(steps, () => (fault === undefined ? {} : faults[fault]!.layers));
   return witnessing<Asked, readonly Step[]>({
     ...task,
     verb: 'explain',
@@ -89,11 +92,12 @@ export const explaining = ({ faults, stepsMax, ...task }: Explaining): Check => 
     read: ({ fault }, answer) => readSchedule(answer, THREE_NODES, stepsMax, fault),
     kept: keptSchedules(THREE_NODES),
     faultsOf: ({ fault, isAnyHarm }) => ({ shown: fault, hidden: isAnyHarm ? [] : others(fault) }),
-    play: ({ lacks }, steps, fault) =>
-      playedIn(
-        playThreeNodes(steps, () => (fault === undefined ? {} : faults[fault]!.layers)),
-        lacks,
-      ),
+    play: ({ lacks }, steps, fault) => playedIn(runOf(steps, fault), lacks),
+    byHand: {
+      verbs: ['write', 'wait', ...BETWEEN],
+      examples: 'lose ann ben, late ann ben, wait 30',
+      record: (_, steps, fault) => recordingOf(runOf(steps, fault)),
+    },
     wish: ({ lacks, silent, isAnyHarm }) =>
       isAnyHarm
         ? { text: 'a node lacks an entry at the end', isMet: () => true }

@@ -36,7 +36,11 @@ const lastDrawn = new WeakMap<
 >();
 
 /** Returns a check's inputs, cached for the most recent seeds. In lab 06, `watch` gains 100 ms at every save. */
-export const inputsOf = (check: Check, seeds: Seeds, subject: Subject): readonly unknown[] => {
+export const inputsOf = (
+  check: Check,
+  seeds: Seeds,
+  subject: Pick<Subject, 'isEarlier'>,
+): readonly unknown[] => {
   const draw = drawFor(check, seeds, subject.isEarlier);
   const key = JSON.stringify([seeds.seed, seeds.ownSeed, draw.isEarlier]);
   const last = lastDrawn.get(check);

@@ -5,10 +5,9 @@
 import type { Lab } from '#labs/catalog.ts';
 import { seedFor, seedIn } from '../context/seed.ts';
 import type { FolderSubject } from '../context/places.ts';
-import { whereText } from '../naming.ts';
 import { grade } from '../grading/grade.ts';
-import type { CheckVerdict } from '../grading/result.ts';
-import type { OpenCheck, OpenChecks } from './world.ts';
+import { openChecksIn } from './open-checks.ts';
+import type { OpenChecks } from './world.ts';
 
 export interface CheckWatcher {
   /** Of the code as it is now, which is graded once. Empty: every check passes, or nobody knows. */
@@ -33,17 +32,7 @@ export const createCheckWatcher = (lab: Lab, subject: FolderSubject): CheckWatch
     const terms = { seed: seedFor(ownSeed, lab), ownSeed, checks: asked };
     const result = await grade({ lab, subject: name, folder, ...terms });
     // Code that cannot be loaded cannot be played either: that is said already.
-    if (result.problem) return {};
-    const first = (verdict: CheckVerdict): OpenCheck | undefined => {
-      const found = result.checks.find((check) => check.verdict === verdict);
-      if (!found) return undefined;
-      const { id, task = id, finding, reason, law, where } = found;
-      // A check can reach the body of a later task first: that is not where to begin.
-      const at = where && task === id && { where: whereText(where, pathOf) };
-      return { check: id, headline: finding?.headline ?? reason ?? law, ...at };
-    };
-    const [failing, unwritten] = [first('fail'), first('unfinished')];
-    return { ...(failing && { failing }), ...(unwritten && { unwritten }) };
+    return result.problem ? {} : openChecksIn(result.checks, pathOf);
   };
 
   return {

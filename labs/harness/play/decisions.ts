@@ -36,7 +36,10 @@ const wordsOf = (verb: string, say: Say): string | undefined => {
   }
 };
 
-/** The events with such words. A step about a message that is sent later keeps its own. */
+/** A recording has this in place of a step that had no effect. The world of `explore` writes it by itself. */
+export const SKIP = 'skip';
+
+/** The events with such words. A step about a message that is sent later keeps its own, and a `pass` is then skipped. */
 export const withDecisions = (events: readonly Event[]): readonly Event[] => {
   /** The places of messages that wait, in the order in which they were sent. */
   let waiting: readonly number[] = [];
@@ -51,6 +54,8 @@ export const withDecisions = (events: readonly Event[]): readonly Event[] => {
       return say.node === from && say.to === to;
     });
     const meant = open[Number(count) - 1];
+    if (verb === 'pass' && meant === undefined)
+      return { ...event, step: SKIP, words: `"${event.step}" is skipped: no such message waits` };
     const words = meant === undefined ? undefined : wordsOf(verb, events[meant] as Say);
     if (meant === undefined || words === undefined) return event;
     settle(meant);

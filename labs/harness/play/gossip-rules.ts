@@ -32,6 +32,7 @@ export const gossipRules = ({ names, steps: first }: Beginning = FIRST): Rules<
 > => ({
   names,
   steps: first,
+  examples: `part ${names[0]} ${names[1]}, meet ${names[0]} ${names[1]}, wait 30`,
   playCheck,
   own: { ...own, check: { ...own.check, smaller } },
   emptyRun: { names, written: {}, events: [], endless: false, end: {} },

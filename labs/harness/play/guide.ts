@@ -4,6 +4,7 @@ import type { Recording } from '#reference/picture/recording.ts';
 import { capital } from '#reference/picture/sentences.ts';
 import { stepText } from '#labs/harness/gossip-world/describe-step.ts';
 import { stepText as raftStepText } from '#labs/harness/raft-world/describe-step.ts';
+import { SKIP } from './decisions.ts';
 import { lettersOf } from './letters.ts';
 
 const COUNTS = [
@@ -69,6 +70,14 @@ export const newsOf = ({ moments, recording }: Moments): string => {
   return [...words, ...(more > 0 ? [`And ${more} more.`] : [])].join(' ');
 };
 
+/** Returns the places of the steps that had no effect, for example because the code now sends other messages. */
+export const skippedIn = ({ events, stepStarts }: Recording): readonly number[] => {
+  const steps = events.flatMap((event, at) => (event.on === 'step' ? [{ ...event, at }] : []));
+  return steps.flatMap(({ step, at }, place) =>
+    step === SKIP ? (stepStarts?.findLastIndex((start) => start <= at) ?? place) : [],
+  );
+};
+
 /** A row of the list of steps: one step, or two that belong together. */
 export interface StepRow {
   readonly place: number;
@@ -76,17 +85,21 @@ export interface StepRow {
   readonly text: string;
 }
 
+/** @param isVerbatim Whether a row has its step as a schedule has it, which an answer to a question needs. */
 export const stepRows = (
   steps: readonly string[],
-  { names, events, replicas, cards }: Recording,
+  recording: Recording,
+  isVerbatim = false,
 ): readonly StepRow[] => {
+  const { names, events, replicas } = recording;
+  const skipped = skippedIn(recording);
   const told = events.flatMap((event) => (event.on === 'step' ? [event.words] : []));
   return steps.flatMap((step, place): StepRow[] => {
     // That messages wait belongs to the play. Nobody can remove it.
     if (step === 'hold') return [];
     const count = step === 'release' && steps[place + 1] === 'hold' ? 2 : 1;
-    // These labs show a step as a schedule has it, because their questions ask for schedules.
-    if (cards) return [{ place, count, text: step }];
+    if (isVerbatim || recording.cards)
+      return [{ place, count, text: skipped.includes(place) ? `${step} (skipped)` : step }];
     return [
       {
         place,

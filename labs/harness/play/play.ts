@@ -6,6 +6,7 @@ import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
 import type { FolderSubject } from '../context/places.ts';
+import { beginningFor } from './lab-rules.ts';
 import { openWorld } from './open-world.ts';
 import { hasDisplay, openPrivately, remoteLines } from './opening.ts';
 import type { Rules } from './rules.ts';
@@ -39,20 +40,17 @@ const untilEnded = async (died: Promise<Error>): Promise<void> => {
  */
 export const play = async (playing: Playing): Promise<number> => {
   const { lab, subject, context, rules } = playing;
-  const { names, steps, subtitle, operations } = rules;
   const page = await bundlePage(PAGE);
   const world = openWorld({ lab, subject, rules, note: context.note });
-  const test = commandsHere(`npm run lab ${lab.number}${subject.words}`);
   let died = (_reason: Error): void => {};
   const broken = new Promise<Error>((resolve) => (died = resolve));
   const beginning = {
-    title: `Lab ${lab.number}, ${lab.title.toLowerCase()}${subtitle ? `: ${subtitle}` : ''}`,
-    command: commandsHere(`npm run lab ${lab.number} play${subject.words}`),
-    test,
-    replay: commandsHere('npm run lab replay'),
-    names,
-    steps,
-    operations,
+    ...beginningFor(lab, rules),
+    commands: {
+      play: commandsHere(`npm run lab ${lab.number} play${subject.words}`),
+      test: commandsHere(`npm run lab ${lab.number}${subject.words}`),
+      replay: commandsHere('npm run lab replay'),
+    },
   };
   try {
     const server = await startPlayServer({ world, page, beginning, died: (why) => died(why) });

@@ -1,10 +1,10 @@
-/** Somebody's code in the grader's child process, loaded anew after every change, and what it makes of schedules. */
+/** Somebody's code in a child of the grader, loaded again after every change, and what it makes of schedules. */
 import type { Check } from '#checkpoint';
 import { type Bundler, createBundler } from '../grading/bundle.ts';
-import { type Judgement, judgeReply } from '../grading/judge.ts';
-import { diskFiles } from '../grading/node/files.ts';
-import { nodeHost } from '../grading/node/host.ts';
+import type { GraderHost } from '../grading/host.ts';
+import { type Code, type Judgement, judgeReply } from '../grading/judge.ts';
 import type { LoadProblem } from '../grading/result.ts';
+import type { Runner } from '../grading/runner.ts';
 import { findSmallest } from '../grading/smallest.ts';
 import {
   isProblem,
@@ -16,45 +16,80 @@ import {
 } from '../grading/target.ts';
 import type { Reply } from '../grading/wire.ts';
 
+/** The checks that play labs 07 and 15, as a path from the root of the kit. */
+export const PLAY_CHECKPOINT = 'labs/harness/play/checkpoint.ts';
+
+/** The part of loaded code that is needed to play an input. */
+export interface PlayableCode {
+  readonly code: Code;
+  readonly runner: Pick<Runner, 'observe'>;
+}
+
 export interface Player {
   /** The code, loaded; or why it cannot be. */
   ready(): Promise<LoadedCode | LoadProblem>;
-  /** The code has changed: it is loaded anew when it is asked for. */
+  /** The code has changed. A run of the old code throws, and the new code is loaded when it is asked for. */
   renew(): void;
   close(): Promise<void>;
 }
 
+/** A closed runner starts a new child for the next input, and nobody would end that child. This one throws instead. */
+const closingOn = (signal: AbortSignal, runner: Runner): Runner => {
+  if (signal.aborted) runner.close();
+  signal.addEventListener('abort', () => runner.close());
+  return {
+    ...runner,
+    load: (scripts) => (signal.aborted ? Promise.reject(signal.reason) : runner.load(scripts)),
+    async *observe(...request) {
+      signal.throwIfAborted();
+      for await (const reply of runner.observe(...request)) {
+        signal.throwIfAborted();
+        yield reply;
+      }
+    },
+  };
+};
+
 export const createPlayer = (
+  host: GraderHost,
   given: Target,
-  checkpoint = 'labs/harness/play/checkpoint.ts',
+  checkpoint = PLAY_CHECKPOINT,
 ): Player => {
   const target: Target = { ...given, checkpoint };
   let bundler: Bundler | undefined;
   let loading: Promise<LoadedCode | LoadProblem> | undefined;
+  /** The bundler serves one loading at a time. */
+  let last: Promise<unknown> = Promise.resolve();
+  let outdated = new AbortController();
 
-  const start = async (): Promise<LoadedCode | LoadProblem> => {
-    const subject = subjectOf(diskFiles, target);
+  const start = async (signal: AbortSignal): Promise<LoadedCode | LoadProblem> => {
+    signal.throwIfAborted();
+    const subject = subjectOf(host.files, target);
     if (isProblem(subject)) return subject;
-    bundler ??= await createBundler(nodeHost, subject);
-    const runner = await openRunner(nodeHost, target, subject);
-    const found = await load(nodeHost, target, subject, bundler, [runner]);
+    bundler ??= await createBundler(host, subject);
+    const runner = closingOn(signal, await openRunner(host, target, subject));
+    const found = await load(host, target, subject, bundler, [runner]);
     if (found.ok) return found.children[0]!;
     runner.close();
     return found.problem;
   };
 
-  const renew = async (): Promise<void> => {
-    const before = loading;
-    loading = undefined;
-    const loaded = await before?.catch(() => undefined);
-    if (loaded && 'runner' in loaded) loaded.runner.close();
+  const renew = (): void => {
+    outdated.abort();
+    [loading, outdated] = [undefined, new AbortController()];
   };
 
   return {
-    ready: () => (loading ??= start()),
-    renew: () => void renew(),
+    ready() {
+      const { signal } = outdated;
+      loading ??= last.then(() => start(signal));
+      last = loading.catch(() => undefined);
+      return loading;
+    },
+    renew,
     async close() {
-      await renew();
+      renew();
+      await last;
       await bundler?.dispose();
     },
   };
@@ -68,7 +103,7 @@ export interface JudgedRun {
 
 /** Plays one input. */
 export const perform = async (
-  { code, runner }: LoadedCode,
+  { code, runner }: PlayableCode,
   check: Check,
   input: unknown,
 ): Promise<JudgedRun> => {

@@ -6,7 +6,13 @@ import type { Scripted } from '../protocol-world/inputs.ts';
 import { withNumbers, type Operation } from '../protocol-world/operations.ts';
 import type { OwnSchedules } from '../protocol-world/own.ts';
 import { HOLD } from '../protocol-world/run.ts';
-import { isStep, lineOf, whyTooLongToPlay, type Schedule } from '../protocol-world/schedule.ts';
+import {
+  isStep,
+  lineOf,
+  VERBS,
+  whyTooLongToPlay,
+  type Schedule,
+} from '../protocol-world/schedule.ts';
 import type { Rules } from './rules.ts';
 import type { Turn } from './turns.ts';
 
@@ -15,6 +21,17 @@ const buttonsOf = (cluster: Cluster, node: string): readonly Operation[] => {
   const examples = operationsOf(cluster, node);
   if (!cluster.roles[roleOf(cluster, node)!]!.request) return examples;
   return examples.map((example) => withNumbers(example, String));
+};
+
+/** The world would skip a step that needs a fault which the cluster does not have. */
+const verbsOf = ({ faults, roles }: Cluster): readonly string[] => {
+  const isPossible: { readonly [verb: string]: boolean } = {
+    lose: faults.includes('lose'),
+    twice: faults.includes('duplicate'),
+    stop: faults.includes('crash') || Object.values(roles).some(({ mayDie }) => mayDie),
+    restart: faults.includes('crash'),
+  };
+  return [HOLD, ...VERBS.filter((verb) => isPossible[verb] ?? true)];
 };
 
 export const protocolRules = (
@@ -31,6 +48,8 @@ export const protocolRules = (
     names,
     steps: [HOLD, ...first],
     operations: Object.fromEntries(names.map((node) => [node, buttonsOf(cluster, node)])),
+    verbs: verbsOf(cluster),
+    examples: `round ${names[0]} ${names.slice(1).slice(-2).join(' ')}, wait 5, calm`,
     checkpoint: `labs/${labName}/checkpoint.ts`,
     playCheck: { ...own.check, judge: () => undefined } satisfies Check,
     seenIn: (run) => ({ run }),
@@ -38,6 +57,7 @@ export const protocolRules = (
     emptyRun: { recording: { format: 'run/1', names, cards, written: {}, events: [], endMs: 0 } },
     isStep: (text) => text === HOLD || isStep(cluster, text),
     whyTooLong: whyTooLongToPlay,
+    refusalOf: cluster.refusalOf,
     inputOf,
     recordingOf: ({ recording }) => recording!,
     trialsOf: (steps) =>

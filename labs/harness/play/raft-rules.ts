@@ -35,6 +35,7 @@ export const raftRules = (first: OwnSchedule = FIRST): Rules<OwnSchedule, RaftRu
   return {
     names,
     steps: first.steps,
+    examples: 'split s1, heal, copy s1 s2',
     ...(check === '15.10' && { subtitle: "your service on the reference's Raft" }),
     playCheck: raftPlayCheck,
     own,

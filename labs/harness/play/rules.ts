@@ -1,4 +1,4 @@
-/** What the server of a play must know about a protocol. `page/controls.ts` is the same for the page. */
+/** What the referee of a play must know about a protocol. `page/controls.ts` is the same for the page. */
 import type { Recording } from '#reference/picture/recording.ts';
 import type { Check, OwnInputs } from '#checkpoint';
 import type { Seen } from './checkpoint.ts';
@@ -13,14 +13,12 @@ export interface Trial<Schedule> {
   readonly isBeforeDigests?: boolean;
 }
 
-export interface Rules<Schedule = unknown, Run = unknown> {
-  readonly names: readonly string[];
-  /** What is played at the beginning. */
-  readonly steps: Turn;
+export interface Rules<Schedule = unknown, Run = unknown> extends Pick<
+  Beginning,
+  'names' | 'steps' | 'operations' | 'verbs' | 'examples'
+> {
   /** Follows the title of the page. */
   readonly subtitle?: string;
-  /** Examples of what a user can ask of each node. */
-  readonly operations?: Beginning['operations'];
   /** The file that has `playCheck` and the own check, from the root of the kit, if it is not `checkpoint.ts` here. */
   readonly checkpoint?: string;
   /** Plays as far as the code is written, and judges nothing. */
@@ -32,12 +30,14 @@ export interface Rules<Schedule = unknown, Run = unknown> {
   readonly emptyRun: Run;
   isStep(text: string): boolean;
   whyTooLong?(steps: Turn): string | undefined;
+  /** Returns why the lab does not judge these steps. */
+  readonly refusalOf?: ((steps: Turn) => string | undefined) | undefined;
   /** For `playCheck`. */
   inputOf(steps: Turn): unknown;
   recordingOf(run: Run): Omit<Recording, 'title' | 'finding'>;
   /** The first one that fails is shown. */
   trialsOf(steps: Turn): readonly Trial<Schedule>[];
-  /** The first one that fails is made smaller, and kept as a test. */
+  /** The first one that fails is made smaller, and kept as a test. If none fails, the first one is kept. */
   testsOf(steps: Turn): readonly Schedule[];
   /** As it stands in `schedules.txt`. */
   lineOf(schedule: Schedule): string;

@@ -3,7 +3,7 @@
  *
  *   GET  /          the page, and how it begins
  *   POST /play      { steps, whose }: what the steps give
- *   POST /keep      { steps }: writes the shortest steps with the same finding into the learner's schedules
+ *   POST /keep      { steps }: writes them into the learner's schedules, shrunk if they fail
  *   GET  /standing  how the lab's checks stand
  *   GET  /saved     a line for each save of a code file, as long as the command runs
  *

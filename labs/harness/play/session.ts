@@ -3,7 +3,19 @@
  * it; it needs no page itself.
  */
 import type { Take } from '#reference/picture/recording.ts';
-import { act, begin, branch, choose, leaveOut, turnOf, type Turn, type Turns } from './turns.ts';
+import { counted } from '#reference/terminal/printable.ts';
+import { skippedIn } from './guide.ts';
+import {
+  act,
+  begin,
+  branch,
+  choose,
+  extend,
+  leaveOut,
+  turnOf,
+  type Turn,
+  type Turns,
+} from './turns.ts';
 import type { PlayedSchedule, OpenChecks, Whose, PlayWorld } from './world.ts';
 
 /** The server as the page has it. */
@@ -44,10 +56,14 @@ const outcomeOf = ({ recording, outlook, problem }: PlayedSchedule): RunOutcome 
 };
 
 /** What a saved file has changed. */
-const changeText = (before: RunOutcome, now: RunOutcome): RunOutcome => {
+const changeText = (earlier: PlayedSchedule, played: PlayedSchedule): RunOutcome => {
+  const [before, now] = [outcomeOf(earlier), outcomeOf(played)];
+  const { length } = skippedIn(played.recording);
+  const unfit = length > 0 ? `. ${counted(length, 'step does', 'steps do')} not fit this code` : '';
   const lead = 'Played again with your new code';
-  if (before.text === now.text) return { tone: 'calm', text: `${lead}: the same comes of it` };
-  return { tone: now.tone, text: `${lead}: ${now.text}` };
+  if (before.text === now.text)
+    return { tone: 'calm', text: `${lead}: the same comes of it${unfit}` };
+  return { tone: now.tone, text: `${lead}: ${now.text}${unfit}` };
 };
 
 export interface View {
@@ -58,8 +74,8 @@ export interface View {
   /** What was seen before, if this is to be compared with it. */
   readonly beside?: Take & { readonly turn: Turn };
   /** What a saved file has changed, or what went wrong. */
-  readonly notice?: RunOutcome;
-  /** What was written into the learner's schedules. */
+  readonly notice?: RunOutcome | undefined;
+  /** What was written into a file of the learner's. */
   readonly kept?: { readonly line: string; readonly file: string };
   /** How the lab's checks stand in the terminal; empty until that is known. */
   readonly standing: OpenChecks;
@@ -82,7 +98,7 @@ export interface Session {
   choose(turn: number): Promise<void>;
   undo(): Promise<void>;
   playWith(whose: Whose): Promise<void>;
-  /** Writes the shortest schedule with this finding into the learner's schedules. */
+  /** Writes the steps into the learner's schedules, or into the answers if they answer a question. */
   keep(): Promise<void>;
   /** Plays what is seen: at the beginning, and after the learner saved a file. */
   playAgain(): Promise<void>;
@@ -90,10 +106,10 @@ export interface Session {
   ended(): void;
 }
 
-export const LABELS: { readonly [whose in Whose]: string } = {
-  mine: 'Your code',
-  reference: 'Reference',
-};
+export const labelsOf = (isQuestion: boolean): { readonly [whose in Whose]: string } =>
+  isQuestion
+    ? { mine: 'With the fault', reference: 'Without it' }
+    : { mine: 'Your code', reference: 'Reference' };
 
 /** Changes that can be undone. */
 const PAST_MAX = 200;
@@ -103,6 +119,7 @@ export const createSession = (
   server: Server,
   beginning: Turns | Turn,
   changed: (view: View) => void,
+  isQuestion = false,
 ): Session => {
   let view: View = {
     turns: 'all' in beginning ? beginning : begin(beginning),
@@ -164,7 +181,7 @@ export const createSession = (
     view = { ...view, standing: {} };
     const { turns, played: before, whose, beside } = view;
     await play({ turns, ...(beside && { beside }) }, (played) =>
-      before && whose === 'mine' ? changeText(outcomeOf(before), outcomeOf(played)) : undefined,
+      before && whose === 'mine' ? changeText(before, played) : undefined,
     );
     void look();
   };
@@ -191,7 +208,7 @@ export const createSession = (
 
   return {
     view: () => view,
-    act: (from, ...steps) => change(act(view.turns, from, ...steps)),
+    act: (from, ...steps) => change((isQuestion ? extend : act)(view.turns, from, ...steps)),
     branch: (steps) => change(branch(view.turns, steps)),
     leaveOut: (place, count) => change(leaveOut(view.turns, place, count)),
     choose: async (turn) => {
@@ -205,11 +222,12 @@ export const createSession = (
     },
     async playWith(whose) {
       if (view.isBusy || whose === view.whose) return;
-      await play({ turns: view.turns, whose, ...seen(LABELS[view.whose]) });
+      await play({ turns: view.turns, whose, ...seen(labelsOf(isQuestion)[view.whose]) });
     },
     keep: () =>
       asking(async () => {
-        view = { ...view, kept: await server.keep(turnOf(view.turns)) };
+        const kept = await server.keep(turnOf(view.turns));
+        view = { ...view, kept, notice: undefined };
       }),
     async playAgain() {
       if (view.isBusy) isStale = true;

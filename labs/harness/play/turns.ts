@@ -13,6 +13,9 @@ export interface Turns {
 /** Turns that are kept: the oldest one goes first. */
 const TURNS_MAX = 9;
 
+/** Whether the input of a check is a schedule. In other inputs, the check itself plays the peers. */
+export const hasSteps = (input: unknown): boolean => 'steps' in new Object(input);
+
 export const begin = (steps: Turn): Turns => ({ all: [steps], current: 0 });
 
 export const turnOf = ({ all, current }: Turns): Turn => all[current]!;
@@ -34,16 +37,16 @@ export const branch = ({ all, current }: Turns, steps: Turn): Turns => {
 const isHolding = (steps: Turn): boolean =>
   steps.findLast((step) => ['hold', 'release', 'heal', 'slow'].includes(step)) === 'hold';
 
-/**
- * Does something after the first `from` steps: at the end of the turn, or as the beginning of another one. From then
- * on messages wait, also if they did not before: that belongs to a play, and nobody has to ask for it.
- */
-export const act = (turns: Turns, from: number, ...steps: Turn): Turns => {
+/** Does something after the first `from` steps: at the end of the turn, or as the beginning of another one. */
+export const extend = (turns: Turns, from: number, ...steps: Turn): Turns => {
   const turn = turnOf(turns);
-  const before = turn.slice(0, from);
-  const next = [...before, ...(isHolding(before) ? [] : ['hold']), ...steps];
+  const next = [...turn.slice(0, from), ...steps];
   return from >= turn.length ? change(turns, next) : branch(turns, next);
 };
+
+/** Like `extend`, but from then on messages wait. That belongs to a play, and nobody has to ask for it. */
+export const act = (turns: Turns, from: number, ...steps: Turn): Turns =>
+  extend(turns, from, ...(isHolding(turnOf(turns).slice(0, from)) ? [] : ['hold']), ...steps);
 
 /** Leaves out `count` steps from this place on. */
 export const leaveOut = (turns: Turns, place: number, count = 1): Turns =>

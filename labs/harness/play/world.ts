@@ -21,10 +21,17 @@ export interface PlayedSchedule {
   readonly outlook?: Found;
   /** The outlook is that before any digest: a later one may repair it, and nodes must not rely on that. */
   readonly isBeforeDigests?: boolean;
-  /** With a bad outlook: the whole run that shows it, which goes on after these steps. */
+  /** The whole run that shows a bad outlook, or the outcome of an answer. It goes on after these steps. */
   readonly ending?: Recording;
   /** Replays the find: `npm run lab replay TOKEN`. */
   readonly token?: string;
+  /** How the steps stand as the answer to a question. It is missing until there is a step. */
+  readonly answer?: {
+    /** What comes of the steps on the nodes that are shown. */
+    readonly outcome: string;
+    /** Why the question's check does not accept them. */
+    readonly objection?: string | undefined;
+  };
 }
 
 /** A check of the lab that does not pass. */
@@ -51,9 +58,9 @@ export interface PlayWorld {
   /** @throws Fault `usage` for what is no step. */
   play(steps: readonly string[], whose: Whose): Promise<PlayedSchedule>;
   /**
-   * Writes the shortest schedule with the same finding into the learner's schedules; the line as it stands there.
+   * Writes the steps into the learner's schedules, and returns the line as it stands there. Failing steps are shrunk.
    *
-   * @throws Fault `usage` if the lab's own check would find nothing in it.
+   * @throws Fault `usage` if the lab could not read that line.
    */
   keep(steps: readonly string[]): Promise<{ readonly line: string; readonly file: string }>;
   /** What `npm run lab 07` says of the learner's code: it takes some seconds. */
@@ -67,14 +74,31 @@ export interface PlayWorld {
 export interface Beginning {
   /** `Lab 07, gossip sync`. */
   readonly title: string;
-  /** Starts the play again: `npm run lab 07 play`. */
-  readonly command: string;
-  /** Runs what was kept: `npm run lab 07`. */
-  readonly test: string;
-  /** Replays a find, with its token behind it: `npm run lab replay`. */
-  readonly replay: string;
   readonly names: readonly string[];
   readonly steps: readonly string[];
   /** Only in a lab on the world of `explore`: examples of what a user can ask of each node. */
   readonly operations?: { readonly [node: string]: readonly Operation[] } | undefined;
+  /** If this list is there, the page offers only steps that begin with one of these words. */
+  readonly verbs?: readonly string[] | undefined;
+  /** Steps that can be typed, and that no button takes: `drop ann, calm`. */
+  readonly examples: string;
+  /** Only in a terminal. */
+  readonly commands?: {
+    /** Starts the play again: `npm run lab 07 play`. */
+    readonly play: string;
+    /** Runs what was kept: `npm run lab 07`. */
+    readonly test: string;
+    /** Replays a find, with its token behind it: `npm run lab replay`. */
+    readonly replay: string;
+  };
+  readonly lacksReference?: boolean;
+  /**
+   * Only if the steps answer a question. Then `mine` means the question's faulty nodes, and `reference` its correct
+   * ones. Messages wait only if they do in the question.
+   */
+  readonly question?: {
+    /** What the steps must bring about. */
+    readonly goal: string;
+    readonly lines: readonly string[];
+  };
 }

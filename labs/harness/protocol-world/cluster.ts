@@ -32,6 +32,8 @@ export interface Cluster {
   readonly gossips?: boolean;
   /** The nodes that get their `lastRequests`, in this order. By default, each node has one turn. */
   readonly lastTurns?: readonly string[];
+  /** Returns why the laws cannot judge a schedule, if they assume something of the users. */
+  readonly refusalOf?: (steps: readonly string[]) => string | undefined;
 }
 
 export const namesIn = ({ roles }: Cluster): string[] =>

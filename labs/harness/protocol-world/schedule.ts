@@ -87,7 +87,10 @@ export const readLine = (clusters: readonly Cluster[], line: string): Schedule |
   const steps = wordsIn(rest.replace(/^ ?they start$/, ''));
   const wrong = steps.find((step) => !isStep(cluster, step));
   if (wrong === undefined)
-    return whyTooLongToPlay(steps) ?? { cluster: name, steps, seed: Number(seed) };
+    return (
+      whyTooLongToPlay(steps) ??
+      cluster.refusalOf?.(steps) ?? { cluster: name, steps, seed: Number(seed) }
+    );
   const fitting = clusters.find((other) => steps.every((step) => isStep(other, step)));
   return fitting
     ? `"${wrong}" is no step of "${name}"; begin the line with "${fitting.name}:"`

@@ -1,10 +1,13 @@
 /** What the `explain` checks on this world share: their answer is a short schedule that shows a planted fault. */
 import type { Finding, Kept } from '#checkpoint';
 import type { ProtocolNode } from '#contracts/protocol.ts';
+import type { Recording } from '#reference/picture/recording.ts';
 import { readSteps } from '../checks/steps.ts';
 import type { Cluster } from './cluster.ts';
 import { writtenInputs, type Scripted } from './inputs.ts';
-import { isStep } from './schedule.ts';
+import { play } from './run.ts';
+import { isStep, VERBS } from './schedule.ts';
+import type { CodeOf } from './subject.ts';
 
 interface WitnessSteps {
   readonly read: (
@@ -12,6 +15,8 @@ interface WitnessSteps {
     answer: unknown,
   ) => { readonly witness: readonly string[] } | Finding;
   readonly kept: Kept<unknown>;
+  /** The first words of the steps that are not refused. */
+  readonly verbs: readonly string[];
 }
 
 /** Reads an answer as steps in the first cluster, and keeps it in a token. A step that matches `banned` is refused. */
@@ -26,6 +31,7 @@ export const witnessSteps = (
   const isAllowed = (value: unknown): value is string =>
     typeof value === 'string' && isStep(cluster, value) && !banned.test(value);
   return {
+    verbs: VERBS.filter((verb) => !banned.test(verb)),
     read: ({ fault }, answer) =>
       readSteps(answer, { isStep: isAllowed, stepsMax, input: fault, examples }),
     kept: {
@@ -36,6 +42,19 @@ export const witnessSteps = (
       read: (numbers) => (written.read(numbers) as Scripted).steps,
     },
   };
+};
+
+/** Records a witness for a play. The question's opening is drawn too, but the learner cannot go back into it. */
+export const recordWitness = (
+  cluster: Cluster,
+  codeOf: CodeOf,
+  opening: readonly string[],
+  steps: readonly string[],
+): Omit<Recording, 'title'> => {
+  const schedule = { steps: [...opening, ...steps], seed: 0 };
+  const { recording, finding } = play(cluster, codeOf, schedule, true);
+  const stepStarts = recording.stepStarts!.slice(opening.length);
+  return { ...recording, stepStarts, ...(finding && { finding }) };
 };
 
 /** Plants a fault: when the node receives a message, it stores only after all its other actions. */

@@ -1,5 +1,6 @@
 /** `schedules.txt`: the learner's own schedules, one a line. Each world reads its own kind of line. */
 import type { OwnInputs } from '#checkpoint';
+import { Fault } from '#contracts/faults.ts';
 
 export const SCHEDULES_FILE = 'schedules.txt';
 
@@ -70,6 +71,20 @@ export const fileReader =
     }
     return { inputs: inputsOf(lines) };
   };
+
+/**
+ * Returns the text of the file with this line below the others, unless it stands there already.
+ *
+ * @throws Fault `usage` if the file could be read without the line, and cannot with it. Then no schedule would be played.
+ */
+export const withLine = (text: string, line: string, { file, read }: OwnInputs): string => {
+  if (text.split('\n').includes(line)) return text;
+  const next = `${text}${text === '' || text.endsWith('\n') ? '' : '\n'}${line}\n`;
+  const found = read(next);
+  if ('reason' in found && !('reason' in read(text)))
+    throw new Fault('usage', `${file} cannot take this schedule: ${found.reason}`);
+  return next;
+};
 
 /** Writes a line as the numbers of a token: one for each of these pieces in it, and one for each other character. */
 export const inPieces = (

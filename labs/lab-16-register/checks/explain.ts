@@ -4,7 +4,8 @@ import type { ProtocolNode } from '#contracts/protocol.ts';
 import { witnessing, type Played } from '#labs/harness/checks/answering.ts';
 import { answerText } from '#labs/harness/protocol-world/operations.ts';
 import { play } from '#labs/harness/protocol-world/run.ts';
-import { storingLast, witnessSteps } from '#labs/harness/protocol-world/witness.ts';
+import type { CodeOf } from '#labs/harness/protocol-world/subject.ts';
+import { recordWitness, storingLast, witnessSteps } from '#labs/harness/protocol-world/witness.ts';
 import type { Explained, Wish } from '../given.ts';
 import { client, replica } from '../reference.ts';
 import { CLUSTERS, REPLICAS } from './clusters.ts';
@@ -41,12 +42,15 @@ const EXPLAINED = Object.keys(FAULTS) as readonly Explained[];
 const harmText = ({ reader, holder }: Wish): string =>
   `${reader} reads 0 after ann's ok, and only ${holder} has stored the 5`;
 
-const playedWith = (steps: readonly string[], fault?: Fault): Played => {
-  const codeOf = (role: string): ProtocolNode => {
+const codeWith =
+  (fault?: Fault): CodeOf =>
+  (role) => {
     const code = (role === 'client' ? client : replica) as ProtocolNode;
     return fault?.role === role ? fault.plant(code) : code;
   };
-  const run = play(cluster, codeOf, { steps: [...OPENING, ...steps], seed: 0 });
+
+const playedWith = (steps: readonly string[], fault?: Fault): Played => {
+  const run = play(cluster, codeWith(fault), { steps: [...OPENING, ...steps], seed: 0 });
   const answers = run.history.filter(({ response }) => response).map(answerText);
   const stores = run.lines.flatMap(({ text }) => /^(\w+) stores \{value: 5,/.exec(text)?.[1] ?? []);
   const harmOf = ({ saw, about }: Finding): string =>
@@ -62,7 +66,7 @@ const playedWith = (steps: readonly string[], fault?: Fault): Played => {
   };
 };
 
-const { read, kept } = witnessSteps(CLUSTERS, STEPS_MAX, EXAMPLES, /^(?:wait|skew|calm)/);
+const { read, kept, verbs } = witnessSteps(CLUSTERS, STEPS_MAX, EXAMPLES, /^(?:wait|skew|calm)/);
 
 export const explainCheck: Check = witnessing<Wish & { fault: Explained }, readonly string[]>({
   id: '16.7',
@@ -83,6 +87,12 @@ export const explainCheck: Check = witnessing<Wish & { fault: Explained }, reado
   kept,
   faultsOf: ({ fault }) => ({ shown: fault, hidden: [] }),
   play: (_, steps, planted) => playedWith(steps, FAULTS[planted as Explained]),
+  byHand: {
+    verbs,
+    examples: EXAMPLES,
+    record: (_, steps, planted) =>
+      recordWitness(cluster, codeWith(FAULTS[planted as Explained]), OPENING, steps),
+  },
   wish: (wish) => ({ text: harmText(wish), isMet: (harms) => harms.includes(harmText(wish)) }),
   question: (asked) => ({
     lines: [

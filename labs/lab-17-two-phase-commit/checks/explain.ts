@@ -3,7 +3,8 @@ import type { Check } from '#checkpoint';
 import type { ProtocolNode } from '#contracts/protocol.ts';
 import { witnessing, type Played } from '#labs/harness/checks/answering.ts';
 import { play } from '#labs/harness/protocol-world/run.ts';
-import { storingLast, witnessSteps } from '#labs/harness/protocol-world/witness.ts';
+import type { CodeOf } from '#labs/harness/protocol-world/subject.ts';
+import { recordWitness, storingLast, witnessSteps } from '#labs/harness/protocol-world/witness.ts';
 import { ACCOUNTS, type Balances, type Explained, type Wish } from '../given.ts';
 import { coordinator, shard, type Disk } from '../reference.ts';
 import { CLUSTERS, COORDINATORS, SHARDS } from './clusters.ts';
@@ -53,6 +54,13 @@ const movedText = (hoursOf: (shard: string) => number): string =>
 const harmText = (asked: Asked): string =>
   movedText((name) => FAULTS[asked.fault].moved[name === asked.shard ? 0 : 1]);
 
+const codeWith =
+  (fault: Fault | undefined, shardCode = shard as ProtocolNode): CodeOf =>
+  (role) => {
+    const code = role === 'shard' ? shardCode : (coordinator as ProtocolNode);
+    return fault?.role === role ? fault.plant(code) : code;
+  };
+
 const playedWith = (wish: Wish, steps: readonly string[], fault?: Fault): Played => {
   const balances: Balances = {};
   const watchedShard: ProtocolNode = (host) =>
@@ -63,10 +71,7 @@ const playedWith = (wish: Wish, steps: readonly string[], fault?: Fault): Played
         Object.assign(balances, (disk as Disk).balances);
       },
     });
-  const codeOf = (role: string): ProtocolNode => {
-    const code = role === 'shard' ? watchedShard : (coordinator as ProtocolNode);
-    return fault?.role === role ? fault.plant(code) : code;
-  };
+  const codeOf = codeWith(fault, watchedShard);
   const run = play(cluster, codeOf, { steps: [openingOf(wish), ...steps, 'calm'], seed: 0 });
   const outcome = movedText((name) => Math.abs(balances[ACCOUNTS[name]![0]!] ?? 0));
   const isTelling = ({ text }: { text: string }): boolean => !/ receives |\bread\b/.test(text);
@@ -78,7 +83,12 @@ const playedWith = (wish: Wish, steps: readonly string[], fault?: Fault): Played
   };
 };
 
-const { read, kept } = witnessSteps(CLUSTERS, STEPS_MAX, EXAMPLES, /^(?:ask|wait|skew|calm)/);
+const { read, kept, verbs } = witnessSteps(
+  CLUSTERS,
+  STEPS_MAX,
+  EXAMPLES,
+  /^(?:ask|wait|skew|calm)/,
+);
 
 export const explainCheck: Check = witnessing<Asked, readonly string[]>({
   id: '17.7',
@@ -99,6 +109,13 @@ export const explainCheck: Check = witnessing<Asked, readonly string[]>({
   kept,
   faultsOf: ({ fault }) => ({ shown: fault, hidden: [] }),
   play: (asked, steps, planted) => playedWith(asked, steps, FAULTS[planted as Explained]),
+  byHand: {
+    verbs,
+    examples: EXAMPLES,
+    record: (asked, steps, planted) =>
+      recordWitness(cluster, codeWith(FAULTS[planted as Explained]), [openingOf(asked)], steps),
+    ending: ['calm'],
+  },
   wish: (asked) => ({ text: harmText(asked), isMet: (harms) => harms.includes(harmText(asked)) }),
   question: (asked) => ({
     lines: [

@@ -3,7 +3,7 @@ import type { Check } from '#checkpoint';
 import type { ProtocolNode } from '#contracts/protocol.ts';
 import { witnessing, type Played } from '#labs/harness/checks/answering.ts';
 import { play } from '#labs/harness/protocol-world/run.ts';
-import { witnessSteps } from '#labs/harness/protocol-world/witness.ts';
+import { recordWitness, witnessSteps } from '#labs/harness/protocol-world/witness.ts';
 import { listed } from '#reference/picture/sentences.ts';
 import type { Explained, SetReplica, Wish } from '../given.ts';
 import { CLUSTERS, REPLICAS } from './clusters.ts';
@@ -68,13 +68,16 @@ const operationBased =
 const harmText = (keepers: readonly string[]): string =>
   `in the end, only ${listed(keepers)} ${keepers.length > 1 ? 'have' : 'has'} milk`;
 
-/** The run has no laws, so that it goes on to the last reads. */
-const playedWith = ({ adder }: Wish, steps: readonly string[], fault?: string): Played => {
-  const { history, lines } = play(
-    { ...CLUSTERS[0]!, always: [], eventually: [] },
-    () => operationBased(fault) as ProtocolNode,
-    { steps: [`ask ${adder} add milk`, ...steps, 'calm'], seed: 0 },
-  );
+/** It has no laws, so that a run goes on to the last reads. */
+const cluster = { ...CLUSTERS[0]!, always: [], eventually: [] };
+
+const openingOf = ({ adder }: Wish): string => `ask ${adder} add milk`;
+
+const playedWith = (wish: Wish, steps: readonly string[], fault?: string): Played => {
+  const { history, lines } = play(cluster, () => operationBased(fault) as ProtocolNode, {
+    steps: [openingOf(wish), ...steps, 'calm'],
+    seed: 0,
+  });
   const keepers = history
     .filter(({ last, response }) => last && (response!.output as string[]).includes('milk'))
     .map(({ node }) => node);
@@ -87,7 +90,7 @@ const playedWith = ({ adder }: Wish, steps: readonly string[], fault?: string): 
   };
 };
 
-const { read, kept } = witnessSteps(
+const { read, kept, verbs } = witnessSteps(
   CLUSTERS,
   STEPS_MAX,
   EXAMPLES,
@@ -112,6 +115,13 @@ export const explainCheck: Check = witnessing<Wish & { fault: Explained }, reado
   kept,
   faultsOf: ({ fault }) => ({ shown: fault, hidden: [] }),
   play: playedWith,
+  byHand: {
+    verbs,
+    examples: EXAMPLES,
+    record: (wish, steps, fault) =>
+      recordWitness(cluster, () => operationBased(fault) as ProtocolNode, [openingOf(wish)], steps),
+    ending: ['calm'],
+  },
   wish: ({ keeper }) => ({
     text: harmText([keeper]),
     isMet: (harms) => harms.includes(harmText([keeper])),

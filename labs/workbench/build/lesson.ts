@@ -34,6 +34,7 @@ export const lessonOf = async (lab: Lab, texts: LabTexts): Promise<Lesson> => {
     hints,
     asks: question !== undefined,
     isDrawn: (recording ?? pictures?.checks[id]) !== undefined,
+    isRecorded: recording !== undefined,
   });
   const sections = all.filter(
     ({ id }, index) => !lab.steps || index === 0 || /^(?:step-\d+-|after-the-steps$)/.test(id),

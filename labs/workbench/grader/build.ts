@@ -3,6 +3,7 @@
  *
  *   client.ts    runs in the page, and calls the procedures of protocol.ts through calls.ts
  *   worker/      runs the grader, with the files in memory and esbuild as WebAssembly
+ *   play/        runs one play in a worker of its own, with the same host
  *   child/       runs the checks and the learner's code, in further workers
  *   stand-ins/   the modules of Node.js for which those of ../stand-ins/ are not enough
  *
@@ -12,9 +13,12 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type { Lab } from '../../catalog.ts';
+import { rulesOf } from '../../harness/play/lab-rules.ts';
+import { PLAY_CHECKPOINT } from '../../harness/play/player.ts';
 import { ROOT } from '../../../reference/start/bundle.mjs';
 import { workerScript } from '../build/worker-script.ts';
 import { readKitFiles } from './kit-files.ts';
+import type { PlayAssets } from './play/protocol.ts';
 import type { KitFiles, LabAssets } from './protocol.ts';
 
 /** Workers inherit this Content Security Policy from the page. It forbids `eval`, and every request to another host. */
@@ -37,22 +41,38 @@ export const picturesFileOf = ({ name, pictures }: Lab): string | undefined =>
     .map((file) => join(ROOT, 'labs', name, file))
     .find(existsSync);
 
-let kitFiles: Promise<KitFiles> | undefined;
-
-/** @throws Error if the lab's checks import a part of Node.js that has no stand-in. */
-export const buildAssets = async (lab: Lab): Promise<LabAssets> => {
+/** Bundles the main script of this folder for a lab. */
+const scriptOf = (
+  folder: string,
+  lab: Lab,
+  checkpoint = `labs/${lab.name}/checkpoint.ts`,
+): Promise<string> => {
   const alias = {
-    'lab-checkpoint': join(ROOT, 'labs', lab.name, 'checkpoint.ts'),
+    'lab-checkpoint': join(ROOT, checkpoint),
     'lab-pictures': picturesFileOf(lab) ?? join(import.meta.dirname, 'stand-ins/no-pictures.ts'),
     'node:path': join(import.meta.dirname, 'stand-ins/path.ts'),
     'node:util': join(import.meta.dirname, 'stand-ins/util.ts'),
   };
-  const scriptOf = (folder: string): Promise<string> =>
-    workerScript(join(import.meta.dirname, folder, 'main.ts'), alias, { keepsNames: true });
+  return workerScript(join(import.meta.dirname, folder, 'main.ts'), alias, { keepsNames: true });
+};
+
+let kitFiles: Promise<KitFiles> | undefined;
+
+/** @throws Error if the lab's checks import a part of Node.js that has no stand-in. */
+export const buildAssets = async (lab: Lab): Promise<LabAssets> => ({
+  row: JSON.parse(JSON.stringify(lab)) as LabAssets['row'],
+  graderScript: await scriptOf('worker', lab),
+  childScript: await scriptOf('child', lab),
+  kitFiles: await (kitFiles ??= readKitFiles()),
+});
+
+/** Returns undefined for a lab that cannot be played by hand. */
+export const buildPlay = async (lab: Lab): Promise<PlayAssets | undefined> => {
+  const { own } = await lab.checkpoint();
+  if (!own) return undefined;
+  const { checkpoint } = rulesOf(lab, own, undefined);
   return {
-    row: JSON.parse(JSON.stringify(lab)) as LabAssets['row'],
-    graderScript: await scriptOf('worker'),
-    childScript: await scriptOf('child'),
-    kitFiles: await (kitFiles ??= readKitFiles()),
+    workerScript: await scriptOf('play', lab),
+    ...(checkpoint === undefined && { childScript: await scriptOf('child', lab, PLAY_CHECKPOINT) }),
   };
 };

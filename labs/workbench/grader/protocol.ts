@@ -61,6 +61,11 @@ export interface Suspicion {
 export type GradeProgress =
   { readonly check: ExplainedCheck } | { readonly suspicion: Suspicion | undefined };
 
+export interface AskedQuestion extends Question {
+  /** The name of a question that can be played by hand. */
+  readonly playedAs?: string;
+}
+
 export interface GraderApi {
   /** A later call cancels this one, which then rejects. */
   grade(job: GradeJob, report: (progress: GradeProgress) => void): Promise<Verdict>;
@@ -69,6 +74,8 @@ export interface GraderApi {
   replay(job: Job & { readonly token: string }): Promise<Replay>;
   /** Returns the picture of the learner's code, and then that of the reference. */
   draw(job: InputJob): Promise<PageContent>;
+  /** Returns the input that `draw` would draw. It runs none of the learner's code. */
+  inputOf(job: InputJob): Promise<unknown>;
   /** Returns the questions of a check. It runs none of the learner's code. */
-  ask(job: InputJob): readonly Question[];
+  ask(job: InputJob): readonly AskedQuestion[];
 }

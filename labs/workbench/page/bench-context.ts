@@ -1,4 +1,5 @@
 /** What each pane of a workbench gets from `bench.tsx`. */
+import type { PlayStart } from '../grader/play/protocol.ts';
 import type { Line } from '../types/protocol.ts';
 import type { Grading, LabContext } from './grading.ts';
 
@@ -18,6 +19,8 @@ export interface BenchContext extends LabContext {
   /** Returns where a line of the graded files is now, if that is known. */
   lineNow(line: Line): number | undefined;
   read(tab: TextTab): void;
+  /** Opens a play. If the last one had the same start, it goes on with its turns. */
+  play(start: PlayStart | undefined): void;
   showTerminal(): void;
 }
 

@@ -1,9 +1,10 @@
-/** The workbench of one lab: a toolbar, and three panes for the text, the code and the checks. It holds what they share. */
+/** The workbench of one lab: a toolbar, the panes for the text, the code and the checks, and that of a play. */
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Verdict } from '../../harness/verdict/verdict.ts';
 import { followLine } from '../editor/follow-line.ts';
 import type { Line } from '../types/protocol.ts';
+import type { Play } from '../work/learner.ts';
 import { isBegun } from '../work/work.ts';
 import type { BenchContext, Pane, TextTab } from './bench-context.ts';
 import { ChecksPane } from './checks/pane.tsx';
@@ -15,6 +16,7 @@ import { YourWork } from './keeping/your-work.tsx';
 import { Divider, styleOf } from './layout/divider.tsx';
 import { Toolbar } from './layout/toolbar.tsx';
 import { Dialog } from './parts.tsx';
+import { PlayPane } from './play/pane.tsx';
 import { TextPane } from './text/pane.tsx';
 
 /** Returns the file that was open last: at the last edit, else at the line of the shown check, else at its first open task. */
@@ -27,6 +29,9 @@ const firstFileOf = ({ site: { learner }, lab }: LabContext, run: Run | undefine
   const line = edited ?? (where?.file === file ? where.line : task);
   return { file, jump: { line, takesFocus: false } };
 };
+
+const isVisible = (pane: string): boolean =>
+  !!document.querySelector<HTMLElement>(pane)?.offsetParent;
 
 /** It listens before the editor does, which has its own meaning for Ctrl+Enter. */
 const useCheckKeys = (check: () => void): void =>
@@ -48,7 +53,14 @@ export const Bench = (context: LabContext): JSX.Element => {
   const [, redraw] = useState({});
   const grading = useMemo(() => createGrading(context, () => redraw({})), []);
   // A narrow window opens on the checks, if there is a run already.
-  const [pane, setPane] = useState<Pane>(grading.run ? 'Checks' : 'Read');
+  const [pane, choosePane] = useState<Pane>(grading.run ? 'Checks' : 'Read');
+  const [play, setPlay] = useState<Play | undefined>(undefined);
+  // A laptop shows a play beside the chosen pane. A smaller window shows only the one that is in front.
+  const [isPlayInFront, setPlayInFront] = useState(false);
+  const setPane = (next: Pane): void => {
+    choosePane(next);
+    setPlayInFront(false);
+  };
   const [isTextHidden, setTextHidden] = useState(false);
   const [open, setOpen] = useState(() => firstFileOf(context, grading.run));
   const [tab, setTab] = useState<TextTab>(open.file === 'answers.ts' ? 'Questions' : 'Steps');
@@ -69,7 +81,7 @@ export const Bench = (context: LabContext): JSX.Element => {
   const goTo = ({ file, line }: Line): void => {
     openFile({ file, jump: { line, takesFocus: true } });
     // On a tablet, the code stays visible beside either of the other panes.
-    if (!document.querySelector<HTMLElement>('.code')!.offsetParent) setPane('Code');
+    if (!isVisible('.code')) setPane('Code');
   };
   /** Shows the line of a verdict. The cursor never moves while the learner is in the editor. */
   const follow = (verdict: Verdict | undefined): void => {
@@ -79,12 +91,17 @@ export const Bench = (context: LabContext): JSX.Element => {
   };
   const check = (): void => {
     choose(undefined);
-    setPane('Checks');
+    // Beside a play there is room for one pane, and the editor keeps it while the learner types.
+    if (!isVisible('.play') || !document.activeElement?.closest('.code')) setPane('Checks');
     // On a laptop, the chapter covers the checks.
     setTab((now) => (now === 'Chapter' ? 'Steps' : now));
     void grading.check().then(follow);
   };
   useCheckKeys(check);
+  const closePlay = (): void => {
+    setPlay(undefined);
+    requestAnimationFrame(() => document.querySelector<HTMLElement>('.opens-play')?.focus());
+  };
 
   const { run } = grading;
   const bench: BenchContext = {
@@ -106,6 +123,14 @@ export const Bench = (context: LabContext): JSX.Element => {
       setPane('Read');
       setTextHidden(false);
     },
+    play(start) {
+      const last = learner.progressOf(lab).play ?? {};
+      const isSame = JSON.stringify(last.start) === JSON.stringify(start);
+      if (!play || !isSame) setPlay(isSame ? last : { start });
+      setPlayInFront(true);
+      if (pane === 'Checks') choosePane('Code');
+      requestAnimationFrame(() => document.querySelector<HTMLElement>('.play iframe')?.focus());
+    },
     showTerminal: () => setDialog('Go on in the terminal'),
   };
 
@@ -116,9 +141,16 @@ export const Bench = (context: LabContext): JSX.Element => {
       style={styleOf(learner.profile.sizes)}
       data-warm-up={lesson.isWarmUp}
       data-pane={pane}
-      data-text={isTextHidden ? 'hidden' : tab}
+      data-text={play ? undefined : isTextHidden ? 'hidden' : tab}
+      data-play={play && (isPlayInFront ? 'front' : 'beside')}
     >
-      <Toolbar bench={bench} pane={pane} onPane={setPane} onCheck={check}>
+      <Toolbar
+        bench={bench}
+        pane={pane}
+        onPane={setPane}
+        onPlay={() => bench.play(learner.progressOf(lab).play?.start)}
+        onCheck={check}
+      >
         <button onClick={() => setDialog('Your work')}>Your work</button>
         <button onClick={bench.showTerminal}>Terminal</button>
         <button class="wide" onClick={() => setTextHidden(!isTextHidden)}>
@@ -132,6 +164,12 @@ export const Bench = (context: LabContext): JSX.Element => {
         <CodePane bench={bench} open={open} onOpen={openFile} />
         <Divider learner={learner} label="Size of the checks" pane="after" />
         <ChecksPane bench={bench} />
+        {play && (
+          <>
+            <Divider learner={learner} label="Size of the play" pane="after" />
+            <PlayPane bench={bench} play={play} onReplace={setPlay} onClose={closePlay} />
+          </>
+        )}
       </div>
       {dialog && (
         <Dialog title={dialog} onClose={() => setDialog(undefined)}>

@@ -43,7 +43,8 @@ export const CodePane = ({ bench, open: { file, jump }, onOpen }: CodePaneProps)
   const { files } = learner.workOf(lab);
   const isGiven = file.startsWith(KIT);
   const given = useAnswer(() => (isGiven ? askTypes('read', file) : undefined), [file]);
-  const names = [...new Set([...Object.keys(files), lesson.own?.file ?? file, file])];
+  const ownFile = lesson.isWarmUp ? undefined : lesson.own?.file;
+  const names = [...new Set([...Object.keys(files), ownFile ?? file, file])];
   const check = run?.checks.get(shown);
   const where = run?.verdict?.problem?.where ?? check?.where;
   const line = where?.file === file ? bench.lineNow(where) : undefined;

@@ -5,6 +5,7 @@ import type { Texts } from '../grader/protocol.ts';
 import { problemsOf } from './problems.ts';
 import { KIT, type Cursor, type Description, type TypesApi, type TypesSetup } from './protocol.ts';
 import { createService } from './service.ts';
+import { withAnswer } from './write-answer.ts';
 
 const MINE = '/mine/';
 
@@ -74,5 +75,6 @@ export const createTypes = ({ options, texts }: TypesSetup): TypesApi => {
       };
     },
     read,
+    withAnswer,
   };
 };

@@ -42,6 +42,24 @@ export interface Description {
   readonly comment: string;
 }
 
+/** Where the answer to one question stands. */
+export interface AnswerPlace {
+  readonly file: string;
+  readonly symbol: string;
+  /** The id of the question's check. */
+  readonly task: string;
+  readonly name: string;
+  /** The names of all questions that this export answers. */
+  readonly names: readonly string[];
+}
+
+export interface WrittenAnswer {
+  /** The text of the file. */
+  readonly text: string;
+  readonly place: AnswerPlace;
+  readonly steps: readonly string[];
+}
+
 export interface TypesApi {
   /** Lists the problems of all files but tests. The explained ones come first. */
   problems(files: Texts): readonly TypeProblem[];
@@ -51,4 +69,6 @@ export interface TypesApi {
   findDefinition(cursor: Cursor): Line | undefined;
   /** Returns the text of a file of the kit. */
   read(file: string): string | undefined;
+  /** Returns the text with this answer, or undefined if that would overwrite code of the learner's. */
+  withAnswer(answer: WrittenAnswer): string | undefined;
 }

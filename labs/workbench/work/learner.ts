@@ -1,7 +1,9 @@
 /** All that a browser keeps about a learner: name, seed, and the work and progress in each lab. */
 import { questionsSeed } from '../../harness/context/seed-rules.ts';
 import type { Best } from '../../harness/context/state.ts';
+import type { Turns } from '../../harness/play/turns.ts';
 import type { Course, LabEntry } from '../data.ts';
+import type { PlayStart } from '../grader/play/protocol.ts';
 import { openSavedWork } from './saved-work.ts';
 import { PROFILE, type SiteStorage, type Slot } from './storage.ts';
 import { freshWork, type Work } from './work.ts';
@@ -17,6 +19,13 @@ export interface Profile {
   readonly sizes: Sizes;
   /** Each removal of the learner's work writes a new random text here, which other tabs notice. */
   readonly removal: string;
+}
+
+export interface Play {
+  /** Without it, the play began with the lab's own first steps. */
+  readonly start?: PlayStart | undefined;
+  /** Without them, no step has been taken. */
+  readonly turns?: Turns | undefined;
 }
 
 export interface Progress {
@@ -37,6 +46,8 @@ export interface Progress {
   /** The number of hints that were shown, for each check or diagnosis. */
   readonly hints?: { readonly [key: string]: number };
   readonly best?: Best;
+  /** The play that was open last. */
+  readonly play?: Play;
 }
 
 /** What a lab's progress loses when other files take the place of the graded ones. */

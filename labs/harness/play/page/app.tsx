@@ -17,14 +17,17 @@ import { newsOf, situationOf } from '../guide.ts';
 import { amendmentsOf } from '../amending.ts';
 import { messageOf } from '../decisions.ts';
 import { type Decision, lettersOf, stepFor } from '../letters.ts';
-import { LABELS, type Session, type View } from '../session.ts';
+import { labelsOf, type Session, type View } from '../session.ts';
 import { turnOf } from '../turns.ts';
 import type { Beginning, PlayedSchedule, Whose } from '../world.ts';
+import type { Move } from './controls.ts';
 import { GOSSIP } from './gossip.ts';
+import { Keeping } from './keeping.tsx';
 import { Links } from './links.tsx';
-import { News } from './news.tsx';
+import { News, type ShowLine } from './news.tsx';
 import { protocolControls } from './protocol.ts';
 import { RAFT } from './raft.tsx';
+import { StepField } from './step-field.tsx';
 import { Steps } from './steps.tsx';
 import { Tray } from './tray.tsx';
 
@@ -32,6 +35,7 @@ interface AppProps {
   readonly view: View;
   readonly session: Session;
   readonly beginning: Beginning;
+  readonly showLine?: ShowLine | undefined;
 }
 
 const DECISIONS: readonly (readonly [Decision, string, string])[] = [
@@ -50,17 +54,15 @@ export const App = (props: AppProps) => {
     <main class="empty">
       <h1>{beginning.title}</h1>
       <News {...props} showsEnding={false} showEnding={() => {}} />
-      {!view.end && <p>The nodes start.</p>}
+      {view.isBusy && <p>The nodes start.</p>}
     </main>
   );
 };
 
-const Board = ({
-  view,
-  session,
-  beginning,
-  played,
-}: AppProps & { readonly played: PlayedSchedule }) => {
+const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
+  const { view, session, beginning, played } = props;
+  const { verbs, question } = beginning;
+  const allows = (step: string): boolean => verbs?.includes(step.split(' ')[0]!) ?? true;
   const turn = turnOf(view.turns);
   const { replicas, cards } = played.recording;
   const { guideOf, endingOf, Panel, ...controls } = cards
@@ -68,8 +70,7 @@ const Board = ({
     : replicas
       ? RAFT
       : GOSSIP;
-  // Where every message waits until it is moved, there is no delay to choose, and no link to cut.
-  const decisions = DECISIONS.filter(([decision]) => !cards || decision !== 'late');
+  const decisions = DECISIONS.filter(([decision]) => allows(decision));
   /** What is chosen belongs to one answer of the server: with the next one it is over. */
   const [shownEnd, showEndOf] = useState<PlayedSchedule>();
   const showsEnding = shownEnd === played;
@@ -94,6 +95,10 @@ const Board = ({
   /** Where somebody who goes back does something else; from the end on, everything is appended. */
   const from = showsEnding || at === last ? turn.length : moment.steps;
   const act = (...steps: readonly string[]): void => void session.act(from, ...steps);
+  const buttonsOf = (moves: readonly Move[]): readonly ButtonAction[] =>
+    moves
+      .filter(({ steps }) => steps.every(allows))
+      .map(({ steps, ...button }) => ({ ...button, run: () => act(...steps) }));
 
   /** Of a message of the past: what else could have become of it. */
   const amendments =
@@ -102,7 +107,7 @@ const Board = ({
       : amendmentsOf(recording.events, turn, moment.event);
   const amending = DECISIONS.flatMap(([decision, label, key]): ButtonAction[] => {
     const steps = amendments.find((each) => each.decision === decision)?.steps;
-    return steps ? [{ label, key, run: () => void session.branch(steps) }] : [];
+    return steps?.every(allows) ? [{ label, key, run: () => void session.branch(steps) }] : [];
   });
 
   const letters = lettersOf(played.recording);
@@ -134,16 +139,17 @@ const Board = ({
     ),
   );
 
-  const passing: readonly ButtonAction[] = [
-    ...controls.waits(act),
-    { label: 'All arrive', key: 'a', off: letters.length === 0, run: () => act('release', 'hold') },
-  ];
+  const release = question ? ['release'] : ['release', 'hold'];
+  const passing = buttonsOf([
+    ...controls.waits,
+    { label: 'All arrive', key: 'a', off: letters.length === 0, steps: release },
+  ]);
+  /** The later steps stay in their turn, and a new one begins with the messages that wait here. */
+  const resuming =
+    from < turn.length ? [{ label: 'Play from here', key: 'p', run: () => act() }] : [];
 
   const ofNode = (name: string): readonly ButtonAction[] =>
-    controls.ofNode(
-      moment.nodes.find((node) => node.name === name)!,
-      act,
-    );
+    buttonsOf(controls.ofNode(moment.nodes.find((node) => node.name === name)!));
 
   const differs = useMemo(
     () =>
@@ -158,8 +164,11 @@ const Board = ({
     : capital(situationOf(played.recording), beginning.names);
   const outlook = played.outlook && `In the end: ${played.outlook.headline}`;
   const guide = isBroken
-    ? 'Mend the code and save it. The same steps are played again.'
-    : guideOf(played.recording);
+    ? 'Fix your code. The same steps are played again after each change.'
+    : question
+      ? `Bring this about: ${question.goal}.`
+      : guideOf(played.recording);
+  const labels = labelsOf(question !== undefined);
 
   /** It grows with each step, so it stands below the buttons until it shows a fault. */
   const overview = (
@@ -178,11 +187,13 @@ const Board = ({
       found={showsEnding ? undefined : isBroken ? standing : outlook}
       {...(!showsEnding && { ofNode, ofMessage: decide })}
       actions={[
+        ...resuming,
         ...(amending.length > 0 ? amending : passing),
         { label: 'Undo', key: 'z', off: !view.canUndo, run: () => void session.undo() },
       ]}
       tray={
         (replicas ?? cards) &&
+        allows('pass') &&
         !showsEnding && (
           <Tray
             waiting={waiting}
@@ -202,32 +213,42 @@ const Board = ({
             {beginning.title}
             {view.isBusy && <span class="busy">, playing</span>}
           </p>
-          <h1>{showsEnding ? 'How it ends' : standing}</h1>
+          <h1>
+            {showsEnding ? 'How it ends' : played.recording.finding ? 'A law is broken' : standing}
+          </h1>
           <p class="because">{showsEnding ? endingOf(played) : guide}</p>
           <p class="spoken" role="status">
             {view.isUndone ? `Undone. ${standing}.` : newsOf(momentsOf(played.recording))}
           </p>
           <div class="found">
-            <News {...{ view, session, beginning, showsEnding, showEnding }} />
+            <News {...props} {...{ showsEnding, showEnding }} />
           </div>
           <div class="rest">
-            <Choice
-              label="Whose code runs"
-              options={WHOSE.map((whose) => LABELS[whose])}
-              chosen={WHOSE.indexOf(view.whose)}
-              choose={(place) => void session.playWith(WHOSE[place]!)}
-            />
+            {!beginning.lacksReference && (
+              <Choice
+                label="Whose code runs"
+                options={WHOSE.map((whose) => labels[whose])}
+                chosen={WHOSE.indexOf(view.whose)}
+                choose={(place) => void session.playWith(WHOSE[place]!)}
+              />
+            )}
             {recording.finding && overview}
-            {!cards && <Links nodes={moment.nodes} act={act} />}
-            {Panel && <Panel recording={played.recording} from={from} act={act} />}
+            {allows('cut') && <Links nodes={moment.nodes} act={act} />}
+            {Panel && !question && <Panel recording={played.recording} from={from} act={act} />}
             {!recording.finding && overview}
             <Steps
               view={view}
               session={session}
               recording={played.recording}
+              isAnswer={question !== undefined}
               begun={showsEnding ? turn.length : moment.steps}
               goTo={(steps) => choose(moments.findLastIndex((each) => each.steps <= steps))}
-            />
+            >
+              <StepField session={session} from={from} examples={beginning.examples} />
+              {!question && !played.recording.finding && !played.outlook && (
+                <Keeping {...props} label="Keep these steps" />
+              )}
+            </Steps>
           </div>
         </>
       }

@@ -8,6 +8,11 @@ import type { PlayedSchedule } from '../world.ts';
 /** Takes these steps at the chosen moment. */
 export type Act = (...steps: readonly string[]) => void;
 
+/** A button that takes these steps at the chosen moment. */
+export interface Move extends Omit<ButtonAction, 'run'> {
+  readonly steps: readonly string[];
+}
+
 export interface PanelProps {
   readonly recording: Recording;
   /** The next step follows so many others. */
@@ -21,8 +26,8 @@ export interface Controls {
   /** What happens after the steps, in the run that shows an outlook. */
   readonly endingOf: (played: PlayedSchedule) => string;
   /** The buttons that let time pass. */
-  readonly waits: (act: Act) => readonly ButtonAction[];
-  readonly ofNode: (node: NodeState, act: Act) => readonly ButtonAction[];
+  readonly waits: readonly Move[];
+  readonly ofNode: (node: NodeState) => readonly Move[];
   /** More to do, beside the drawing. */
   readonly Panel?: FunctionComponent<PanelProps>;
 }

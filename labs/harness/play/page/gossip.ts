@@ -8,21 +8,21 @@ export const GOSSIP: Controls = {
     `Stopped nodes start, waiting messages arrive, and all links work. ${
       isBeforeDigests ? 'Each node writes once more. No digest is sent.' : 'Then four minutes pass.'
     }`,
-  waits: (act) => [
-    { label: 'Wait 1 s', key: '1', run: () => act('wait 1') },
-    { label: 'Wait 10 s', key: '0', run: () => act('wait 10') },
+  waits: [
+    { label: 'Wait 1 s', key: '1', steps: ['wait 1'] },
+    { label: 'Wait 10 s', key: '0', steps: ['wait 10'] },
   ],
-  ofNode: ({ name, runs }, act) => [
+  ofNode: ({ name, runs }) => [
     {
       label: 'Write',
       name: `Write an entry as ${name}`,
       off: !runs,
-      run: () => act(`write ${name}`),
+      steps: [`write ${name}`],
     },
     {
       label: runs ? 'Stop' : 'Start',
       name: `${runs ? 'Stop' : 'Start'} ${name}`,
-      run: () => act(`${runs ? 'stop' : 'start'} ${name}`),
+      steps: [`${runs ? 'stop' : 'start'} ${name}`],
     },
   ],
 };

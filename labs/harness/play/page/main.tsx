@@ -1,14 +1,8 @@
-/** The page of a play: asks its server what the steps give, and draws it. */
-import { render } from 'preact';
-import { createSession, type View } from '../session.ts';
+/** The page of a play in a terminal. Its server is the command's process, and the tab remembers the turns. */
 import type { Turns } from '../turns.ts';
 import type { Beginning } from '../world.ts';
-import { App } from './app.tsx';
 import { connect } from './server.ts';
-// oxlint-disable-next-line import/no-unassigned-import -- the bundler makes a style sheet of it
-import '#reference/picture/page/picture.css';
-// oxlint-disable-next-line import/no-unassigned-import -- the same
-import './play.css';
+import { startPage } from './start.tsx';
 
 const TOKEN = 'play-token';
 const TURNS = 'play-turns';
@@ -23,20 +17,12 @@ const takeToken = (): string => {
   return given;
 };
 
-const open = async (): Promise<void> => {
-  const beginning = JSON.parse(document.getElementById('beginning')!.textContent) as Beginning;
-  const server = connect(takeToken());
-  const kept = sessionStorage.getItem(TURNS);
-  const turns = kept === null ? beginning.steps : (JSON.parse(kept) as Turns);
-  const page = document.getElementById('page')!;
-  document.title = beginning.title;
-  const draw = (view: View): void => {
-    sessionStorage.setItem(TURNS, JSON.stringify(view.turns));
-    render(<App view={view} session={session} beginning={beginning} />, page);
-  };
-  const session = createSession(server, turns, draw);
-  void server.follow(() => void session.playAgain(), session.ended);
-  await session.playAgain();
-};
-
-void open();
+const server = connect(takeToken());
+const kept = sessionStorage.getItem(TURNS);
+const session = startPage({
+  beginning: JSON.parse(document.getElementById('beginning')!.textContent) as Beginning,
+  server,
+  turns: kept === null ? undefined : (JSON.parse(kept) as Turns),
+  remember: (turns) => sessionStorage.setItem(TURNS, JSON.stringify(turns)),
+});
+void server.follow(() => void session.playAgain(), session.ended);

@@ -1,47 +1,55 @@
-/**
- * What is to be known beside the drawing: a bad outlook, a problem of the code, a saved file, the end of the command.
- */
-import { useEffect, useRef } from 'preact/hooks';
+/** What stands beside the drawing: a broken law, a problem of the code, the state of an answer, the end of the command. */
+import { createContext } from 'preact';
+import { useContext } from 'preact/hooks';
 import { capital } from '#reference/picture/sentences.ts';
 import type { Beginning, OpenCheck, PlayedSchedule, Problem } from '../world.ts';
 import type { Session, View } from '../session.ts';
+import { Keeping } from './keeping.tsx';
+
+/** Opens the learner's editor at a line. Only the workbench can do that. */
+export type ShowLine = (line: { readonly file: string; readonly line: number }) => void;
 
 interface NewsProps {
   readonly view: View;
   readonly session: Session;
   readonly beginning: Beginning;
+  readonly showLine?: ShowLine | undefined;
   /** The ending is shown in place of what happened so far. */
   readonly showsEnding: boolean;
   readonly showEnding: (shows: boolean) => void;
 }
 
-const Where = ({ where }: { readonly where: string | undefined }) =>
-  where === undefined ? null : (
-    <p class="where">
-      Look at <code>{where}</code>
-    </p>
-  );
+const Editor = createContext<ShowLine | undefined>(undefined);
 
-const Kept = ({ file, line, test }: NonNullable<View['kept']> & { readonly test: string }) => {
-  const box = useRef<HTMLDivElement>(null);
-  // The button that had the focus is gone.
-  useEffect(() => box.current?.focus({ preventScroll: true }), []);
+const Where = ({ where }: { readonly where: string | undefined }) => {
+  const showLine = useContext(Editor);
+  if (where === undefined) return null;
+  const [, file = '', line] = /^(.*?):(\d+)/.exec(where) ?? [];
+  const place = <code>{where}</code>;
   return (
-    <div class="kept" ref={box} tabIndex={-1}>
-      <p>
-        <code>{file}</code> has this line now:
-      </p>
-      <pre>{line}</pre>
-      <p>
-        <code>{test}</code> plays it too.
-      </p>
-    </div>
+    <p class="where">
+      Look at{' '}
+      {showLine ? (
+        <button type="button" onClick={() => showLine({ file, line: Number(line) })}>
+          {place}
+        </button>
+      ) : (
+        place
+      )}
+    </p>
   );
 };
 
+const EndingButton = ({ view, showsEnding, showEnding }: NewsProps) =>
+  view.played?.ending ? (
+    <button type="button" onClick={() => showEnding(!showsEnding)}>
+      {showsEnding ? 'Back to your turn' : 'Show it'}
+    </button>
+  ) : null;
+
 const Found = (props: NewsProps & { readonly played: PlayedSchedule }) => {
-  const { view, session, beginning, played, showsEnding, showEnding } = props;
-  const { recording, outlook, token, ending, isBeforeDigests } = played;
+  const { view, beginning, played } = props;
+  const { recording, outlook, token, isBeforeDigests } = played;
   const found = recording.finding ?? outlook;
   if (!found) return null;
   const { headline, because } = found;
@@ -61,27 +69,43 @@ const Found = (props: NewsProps & { readonly played: PlayedSchedule }) => {
         {reason}
       </p>
       <Where where={where} />
-      <div class="buttons">
-        {ending && (
-          <button type="button" onClick={() => showEnding(!showsEnding)}>
-            {showsEnding ? 'Back to your turn' : 'Show it'}
-          </button>
-        )}
-        {view.whose === 'mine' && !view.kept && (
-          <button type="button" onClick={() => void session.keep()}>
-            Keep as a test
-          </button>
-        )}
-      </div>
-      {view.kept && <Kept {...view.kept} test={beginning.test} />}
+      <Keeping {...props} label={view.whose === 'mine' ? 'Keep as a test' : undefined}>
+        <EndingButton {...props} />
+      </Keeping>
       {token !== undefined && (
         <details>
           <summary>Replay it in the terminal</summary>
           <pre>
-            {beginning.replay} {token}
+            {beginning.commands?.replay ?? 'npm run lab replay'} {token}
           </pre>
         </details>
       )}
+    </section>
+  );
+};
+
+const Answer = (props: NewsProps & { readonly lines: readonly string[] }) => {
+  const { outcome, objection } = props.view.played?.answer ?? {};
+  const isRight = outcome !== undefined && objection === undefined;
+  return (
+    <section class="news answer" data-tone={isRight ? 'good' : 'calm'}>
+      {outcome !== undefined && (
+        <>
+          <div role="status">
+            <h2>{objection ?? 'These steps answer the question'}</h2>
+            <p>{capital(outcome, props.beginning.names)}.</p>
+          </div>
+          <Keeping {...props} label={isRight ? 'Keep as my answer' : undefined}>
+            <EndingButton {...props} />
+          </Keeping>
+        </>
+      )}
+      <details open={outcome === undefined}>
+        <summary>The question</summary>
+        {props.lines.map((line) => (
+          <p key={line}>{line}</p>
+        ))}
+      </details>
     </section>
   );
 };
@@ -94,7 +118,7 @@ const failingOf = ({ whose, standing: { failing }, played }: View): OpenCheck | 
 
 const Failing = ({ check, headline, where }: OpenCheck) => (
   <section class="news" data-tone="calm">
-    <h2>Check {check} fails in the terminal: begin there</h2>
+    <h2>Check {check} fails: begin there</h2>
     <p>{headline}.</p>
     <Where where={where} />
   </section>
@@ -113,7 +137,7 @@ const Unwritten = ({ standing: { unwritten: task }, played }: View) => (
     <h2>{task ? `Task ${task.check}` : 'A part of your code'} is not written yet</h2>
     <p>
       {played?.recording.replicas ? 'Servers' : 'Nodes'} do nothing where it is needed. "Reference"
-      shows what they should do. After each save the same steps are played again.
+      shows what they should do. After each change the same steps are played again.
     </p>
     <Where where={task?.where} />
   </section>
@@ -125,7 +149,7 @@ export const News = (props: NewsProps) => {
   const problem = played?.problem;
   const failing = failingOf(view);
   return (
-    <>
+    <Editor.Provider value={view.whose === 'mine' ? props.showLine : undefined}>
       {end === 'refused' && (
         <section class="news" data-tone="bad" role="alert">
           <h2>This address is not complete</h2>
@@ -136,7 +160,7 @@ export const News = (props: NewsProps) => {
         <section class="news" data-tone="bad" role="alert">
           <h2>The command in the terminal has ended</h2>
           <p>
-            Start it again with <code>{beginning.command}</code>. It opens a new page.
+            Start it again with <code>{beginning.commands?.play}</code>. It opens a new page.
           </p>
         </section>
       )}
@@ -147,8 +171,12 @@ export const News = (props: NewsProps) => {
       )}
       {problem && problem.task === undefined && <Broken {...problem} />}
       {failing && <Failing {...failing} />}
-      {played && <Found {...props} played={played} />}
+      {beginning.question ? (
+        <Answer {...props} lines={beginning.question.lines} />
+      ) : (
+        played && <Found {...props} played={played} />
+      )}
       {problem?.task !== undefined && <Unwritten {...view} />}
-    </>
+    </Editor.Provider>
   );
 };

@@ -1,13 +1,12 @@
 /** The controls of every lab on the world of `explore`: requests and crashes for each node. */
 import { momentsOf } from '#reference/picture/moments.ts';
-import type { ButtonAction } from '#reference/picture/page/view.tsx';
 import type { Event, Recording } from '#reference/picture/recording.ts';
 import { capital } from '#reference/picture/sentences.ts';
 import { operationText, withNumbers } from '../../protocol-world/operations.ts';
 import { lettersOf } from '../letters.ts';
 import type { Turn } from '../turns.ts';
 import type { Beginning } from '../world.ts';
-import type { Controls } from './controls.ts';
+import type { Controls, Move } from './controls.ts';
 
 /** Says that a request waits while a node is down, if time has passed so. That is how a protocol blocks. */
 const blockingIn = (recording: Recording): string | undefined => {
@@ -29,7 +28,7 @@ const blockingIn = (recording: Recording): string | undefined => {
 
 const guideOf = (recording: Recording): string => {
   if (recording.finding)
-    return 'A broken law ends the run. Undo a step, or change your code and save it.';
+    return 'A broken law ends the run. Go back to an earlier step, or change your code.';
   const blocking = blockingIn(recording);
   if (blocking !== undefined) return blocking;
   return lettersOf(recording).length > 0
@@ -43,17 +42,17 @@ const nextNumber = (turn: Turn): number => {
   return 1 + Math.max(0, ...words.map(Number).filter(Number.isFinite));
 };
 
-export const protocolControls = ({ operations = {} }: Beginning, turn: Turn): Controls => ({
+export const protocolControls = ({ operations = {}, verbs }: Beginning, turn: Turn): Controls => ({
   guideOf,
   endingOf: () =>
-    'The faults end: stopped nodes restart, and all messages arrive. Every request must get its answer.',
-  waits: (act) => [{ label: 'Wait 1 s', key: '1', run: () => act('wait 1') }],
-  ofNode({ name, runs }, act) {
-    const action = (label: string, step: string, off = false): ButtonAction => ({
+    `The faults end: ${verbs?.includes('restart') === false ? '' : 'stopped nodes restart, and '}all messages arrive for a while.`,
+  waits: [{ label: 'Wait 1 s', key: '1', steps: ['wait 1'] }],
+  ofNode({ name, runs }) {
+    const action = (label: string, step: string, off = false): Move => ({
       label,
       name: `${label}: ${name}`,
       off,
-      run: () => act(step),
+      steps: [step],
     });
     const requests = (operations[name] ?? []).map((example) =>
       operationText(withNumbers(example, () => nextNumber(turn))),

@@ -5,7 +5,7 @@ import type { Recording } from '#reference/picture/recording.ts';
 import { CLIENTS } from '../../raft-world/step.ts';
 import { DECIDE } from '../guide.ts';
 import { lettersOf } from '../letters.ts';
-import type { Controls, PanelProps } from './controls.ts';
+import type { Controls, Move, PanelProps } from './controls.ts';
 
 /** The third payment in a row is beyond the credit limit. */
 const AMOUNT = 5;
@@ -68,23 +68,23 @@ export const RAFT: Controls = {
   guideOf,
   endingOf: () =>
     'A time without faults: waiting messages arrive, all links work, and stopped servers stay stopped. The others must make progress.',
-  waits: (act) => [
-    { label: 'Wait 0.1 s', key: '0', run: () => act('wait 0.1') },
+  waits: [
+    { label: 'Wait 0.1 s', key: '0', steps: ['wait 0.1'] },
     // A second has ten heartbeats for each follower, which are too many to decide about.
     {
       label: 'Run 1 s',
       name: 'Run 1 s, in which no message waits',
       key: '1',
-      run: () => act('release', 'wait 1', 'hold'),
+      steps: ['release', 'wait 1', 'hold'],
     },
   ],
-  ofNode({ name, runs, replica }, act) {
+  ofNode({ name, runs, replica }) {
     const leads = runs && replica?.role === 'leader';
-    const action = (label: string, verb: string, off = false): ButtonAction => ({
+    const action = (label: string, verb: string, off = false): Move => ({
       label,
       name: `${label}: ${name}`,
       off,
-      run: () => act(`${verb} ${name}`),
+      steps: [`${verb} ${name}`],
     });
     return [
       leads ? action('Heartbeat', 'heartbeat') : action('Time out', 'timeout', !runs),

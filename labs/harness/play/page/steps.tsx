@@ -1,4 +1,5 @@
 /** The steps of the turn that is seen, and the other turns. */
+import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { Choice } from '#reference/picture/page/view.tsx';
 import type { Recording } from '#reference/picture/recording.ts';
@@ -11,6 +12,10 @@ interface StepsProps {
   readonly session: Session;
   /** What came of them. */
   readonly recording: Recording;
+  /** Whether the steps answer a question. */
+  readonly isAnswer: boolean;
+  /** They stand below the list. */
+  readonly children: ComponentChildren;
   /** How many steps have begun at the moment that is chosen. */
   readonly begun: number;
   /** Chooses the moment after so many steps. */
@@ -20,11 +25,12 @@ interface StepsProps {
 /** Whoever has taken more steps knows the page, and needs the room. */
 const HINTED_MAX = 5;
 
-export const Steps = ({ view, session, recording, begun, goTo }: StepsProps) => {
+export const Steps = (props: StepsProps) => {
+  const { view, session, recording, isAnswer, children, begun, goTo } = props;
   const { turns, beside } = view;
   const turn = turnOf(turns);
   const differs = beside && firstDifference(turn, beside.turn);
-  const rows = stepRows(turn, recording);
+  const rows = stepRows(turn, recording, isAnswer);
   // Not every step has a row.
   const marked =
     differs === undefined ? undefined : rows.find(({ place }) => place >= differs)?.place;
@@ -67,6 +73,7 @@ export const Steps = ({ view, session, recording, begun, goTo }: StepsProps) => 
           </li>
         ))}
       </ol>
+      {children}
       {turns.all.length === 1 && turn.length < HINTED_MAX && (
         <p class="hint">
           If you go back to a step and do something else, a second turn begins. The first one is

@@ -4,6 +4,7 @@ import type { Explained, Leaders, Name } from '#given/lab-15-replicated-log';
 import { witnessing, type Played } from '#labs/harness/checks/answering.ts';
 import { readSteps } from '#labs/harness/checks/steps.ts';
 import { linesOf, turnText } from '#labs/harness/raft-world/describe.ts';
+import { recordingOf } from '#labs/harness/raft-world/recording.ts';
 import { sharedLength, type RaftRun } from '#labs/harness/raft-world/run.ts';
 import { isElected, receivedIn, turnsOf, type Turn } from '#labs/harness/raft-world/turns.ts';
 import { FAULTS, playReference, THREE_SERVERS } from './faults.ts';
@@ -86,6 +87,9 @@ const playedIn = (run: RaftRun, { text, isDone }: Harm): Played => {
   };
 };
 
+const runOf = (steps: readonly string[], planted?: string): RaftRun =>
+  playReference({ size: THREE_SERVERS.length, steps }, () => planted as Explained | undefined);
+
 export const explainCheck: Check = witnessing<Asked, readonly string[]>({
   id: '15.13',
   verb: 'explain',
@@ -109,11 +113,12 @@ export const explainCheck: Check = witnessing<Asked, readonly string[]>({
     }),
   kept,
   faultsOf: ({ fault }) => ({ shown: fault, hidden: [] }),
-  play: ({ fault }, steps, planted) =>
-    playedIn(
-      playReference({ size: THREE_SERVERS.length, steps }, () => planted as Explained | undefined),
-      HARMS[fault],
-    ),
+  play: ({ fault }, steps, planted) => playedIn(runOf(steps, planted), HARMS[fault]),
+  byHand: {
+    verbs: STEPS.map((step) => step.split(' ')[0]!),
+    examples: 'split s1, heal, lose s1 s2, copy s1 s2',
+    record: (_, steps, planted) => recordingOf(runOf(steps, planted)),
+  },
   wish({ fault, first, second }) {
     const text = HARMS[fault].text(first, second);
     return { text, isMet: (harms) => harms.includes(text) };

@@ -6,11 +6,9 @@ import type { Target } from '../../../harness/grading/target.ts';
 import { explainCheck } from '../../../harness/verdict/check.ts';
 import { verdictOf } from '../../../harness/verdict/verdict.ts';
 import type { GraderApi, Texts } from '../protocol.ts';
-import type { MemoryFiles } from './files.ts';
+import type { MemoryHost } from './host.ts';
 import { startChild } from './start-child.ts';
 import { watchForLoops, type WatchInput } from './suspicions.ts';
-
-export type MemoryHost = GraderHost & { readonly files: MemoryFiles };
 
 export const createRegrading = (
   host: MemoryHost,

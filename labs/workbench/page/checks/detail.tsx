@@ -5,6 +5,7 @@ import { allowanceText } from '../../../harness/grading/allowance.ts';
 import type { ExplainedCheck } from '../../../harness/verdict/check.ts';
 import type { BenchProps } from '../bench-context.ts';
 import { Awaiting, useAnswer } from '../parts.tsx';
+import { PlayRun } from '../play/play-run.tsx';
 import { Facts, Where } from './facts.tsx';
 import { Hints } from './hints.tsx';
 import { Trace } from './trace.tsx';
@@ -84,6 +85,7 @@ export const Detail = ({ bench, check }: DetailProps): JSX.Element => {
       {!isWarmUp && allFacts}
       <Hints bench={bench} check={check}>
         {where && <Where bench={bench} where={where} />}
+        <PlayRun bench={bench} check={check} />
         {asks && <button onClick={() => bench.read('Questions')}>Show the question</button>}
         {verdict === 'environment' && (
           <button onClick={bench.showTerminal}>Go on in the terminal</button>

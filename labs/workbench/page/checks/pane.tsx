@@ -2,10 +2,8 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { CheckVerdict } from '../../../harness/context/verdict.ts';
-import { standingOf } from '../../work/standing.ts';
-import { differences } from '../../work/work.ts';
 import type { BenchContext, BenchProps } from '../bench-context.ts';
-import { isFinished, scoreOf } from '../grading.ts';
+import { isFinished } from '../grading.ts';
 import { Divider } from '../layout/divider.tsx';
 import { Awaiting, useAnswer } from '../parts.tsx';
 import { Detail, Printed } from './detail.tsx';
@@ -14,6 +12,7 @@ import { LabPassed } from './lab-passed.tsx';
 import { newsOf, Passed } from './passed.tsx';
 import { hasPicture, Picture } from './picture.tsx';
 import { FirstTypeError, Remarks } from './remarks.tsx';
+import { oldnessOf, Status } from './status.tsx';
 import { SuspectedLoop } from './suspicion.tsx';
 
 /** A sign repeats each colour. */
@@ -24,34 +23,6 @@ const SIGNS: { readonly [Name in CheckVerdict]: string } = {
   blocked: '○',
   environment: '?',
   defect: '!',
-};
-
-/** Returns why the points that are shown are old, if they are. */
-const oldnessOf = ({
-  site: { learner },
-  lab,
-  lesson,
-  grading: { run },
-}: BenchContext): string | undefined => {
-  if (!run) return standingOf(learner, lab).isOld ? 'before your last change' : undefined;
-  if (!run.verdict) return undefined;
-  if (!lesson.isWarmUp && run.job.ownSeed !== learner.seedOf(lab))
-    return 'before your questions changed';
-  return differences(run.job.files, learner.workOf(lab).files).length > 0
-    ? 'before your last change'
-    : undefined;
-};
-
-const statusOf = (
-  { site: { learner }, lab, lesson, grading: { run } }: BenchContext,
-  oldness: string | undefined,
-): string => {
-  if (run && !run.verdict)
-    return run.error ?? (run.hasBegun ? 'Checking …' : 'Waiting for the grader …');
-  const score = run?.verdict ? scoreOf(run.verdict, lesson) : learner.progressOf(lab).score;
-  if (score === undefined) return 'Not checked yet';
-  if (oldness !== undefined) return `${score}, ${oldness}`;
-  return !run || run.isReopened ? `${score} at the last check` : score;
 };
 
 /** A screen reader hears this after the status: first what has turned green, and then what is wrong, unless that waits. */
@@ -110,16 +81,15 @@ export const ChecksPane = ({ bench }: BenchProps): JSX.Element => {
   const pass = verdict && isFinished(verdict) && <LabPassed bench={bench} verdict={verdict} />;
   // A check that the learner has chosen stands above the pass.
   const isCheckChosen = !isWarmUp && shown !== verdict?.shown?.id;
-  const oldness = oldnessOf(bench);
   // A run that is there from the start must not move when the loading ends.
   const [openedWithRun] = useState(run !== undefined);
   return (
-    <section class="checks" aria-label="Checks" data-old={oldness !== undefined}>
+    <section class="checks" aria-label="Checks" data-old={oldnessOf(bench) !== undefined}>
       <div class="split">
         <div class="report">
           <div class="row">
             <p role="status" class="score" tabIndex={-1}>
-              {oldness !== undefined && <mark>Old</mark>} {statusOf(bench, oldness)}
+              <Status bench={bench} />
               <span class="spoken">{spokenOf(bench)}</span>
             </p>
             {isWarmUp && (

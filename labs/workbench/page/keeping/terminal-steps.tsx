@@ -29,7 +29,7 @@ export const TerminalSteps = ({
       <p>
         A browser cannot open a node's sockets or measure memory. The terminal has the <i>graft</i>,
         which runs your code in a real node, <Manual to="own-node.html">your own node</Manual>, the
-        gates, <code>play</code> and the checks of memory.
+        gates and the checks of memory.
       </p>
       <ol class="moving">
         <li>

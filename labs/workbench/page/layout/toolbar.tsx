@@ -9,6 +9,7 @@ interface ToolbarProps extends BenchProps {
   /** These buttons stand among the tools. */
   readonly children: ComponentChildren;
   onPane(pane: Pane): void;
+  onPlay(): void;
   onCheck(): void;
 }
 
@@ -22,6 +23,7 @@ export const Toolbar = ({
   pane,
   children,
   onPane,
+  onPlay,
   onCheck,
 }: ToolbarProps): JSX.Element => (
   <div class="toolbar">
@@ -34,6 +36,11 @@ export const Toolbar = ({
       <span>: {lab.title}</span>
     </h1>
     <Tabs label="Panes" names={PANES} chosen={pane} choose={onPane} />
+    {lab.play && (
+      <button class="opens-play" onClick={onPlay}>
+        Play
+      </button>
+    )}
     <button class="more" popovertarget="_tools" aria-label="More">
       ⋯
     </button>

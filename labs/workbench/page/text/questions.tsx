@@ -1,8 +1,8 @@
 /** The questions that `answers.ts` answers, drawn for this learner. */
 import type { JSX } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
-import type { Question } from '../../../checkpoint.ts';
 import type { CheckEntry } from '../../data.ts';
+import type { AskedQuestion } from '../../grader/protocol.ts';
 import type { BenchProps } from '../bench-context.ts';
 import { Enlarged } from '../checks/picture.tsx';
 import { Trace } from '../checks/trace.tsx';
@@ -11,10 +11,17 @@ import { Awaiting, Tabs, useAnswer } from '../parts.tsx';
 
 const ALL = 'all nodes';
 
+interface AskedProps extends BenchProps {
+  /** The id of the question's check. */
+  readonly check: string;
+  readonly question: AskedQuestion;
+}
+
 const Asked = ({
   bench,
-  question: { lines, events = [], recording },
-}: BenchProps & { readonly question: Question }): JSX.Element => {
+  check,
+  question: { lines, events = [], recording, playedAs },
+}: AskedProps): JSX.Element => {
   const [node, setNode] = useState(ALL);
   const nodes = [...new Set(events.flatMap((event) => event.nodes ?? []))].sort();
   const picture = useMemo(() => recording && [{ label: recording.title, recording }], [recording]);
@@ -36,6 +43,11 @@ const Asked = ({
         ))}
       </div>
       {picture && <Enlarged site={bench.site} content={picture} label="Draw this run" />}
+      {playedAs !== undefined && bench.lab.play && (
+        <p>
+          <button onClick={() => bench.play({ check, question: playedAs })}>Play {playedAs}</button>
+        </p>
+      )}
       {events.length > 0 && (
         <details>
           <summary>All that happened</summary>
@@ -68,7 +80,7 @@ const OfCheck = ({
       </summary>
       <Awaiting answer={answer}>Loading the question …</Awaiting>
       {answer.value?.map((question, index) => (
-        <Asked key={index} bench={bench} question={question} />
+        <Asked key={index} bench={bench} check={id} question={question} />
       ))}
     </details>
   );

@@ -1,0 +1,57 @@
+/** The button that keeps the steps in a file of the learner's, and what that file has afterwards. */
+import type { ComponentChildren, JSX } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import type { Session, View } from '../session.ts';
+import type { Beginning } from '../world.ts';
+
+interface KeptProps {
+  readonly kept: NonNullable<View['kept']>;
+  readonly beginning: Beginning;
+}
+
+interface KeepingProps {
+  readonly view: View;
+  readonly session: Session;
+  readonly beginning: Beginning;
+  /** Without a label there is no button. */
+  readonly label: string | undefined;
+  /** These buttons stand before it. */
+  readonly children?: ComponentChildren;
+}
+
+const Kept = ({ kept: { file, line }, beginning: { commands, question } }: KeptProps) => {
+  const box = useRef<HTMLDivElement>(null);
+  // The button that had the focus is gone.
+  useEffect(() => box.current?.focus({ preventScroll: true }), []);
+  return (
+    <div class="kept" ref={box} tabIndex={-1}>
+      <p>
+        <code>{file}</code> has this {question ? 'answer' : 'line'} now:
+      </p>
+      <pre>{line}</pre>
+      {commands && (
+        <p>
+          <code>{commands.test}</code> plays it too.
+        </p>
+      )}
+      {!commands && !question && <p>"Check" plays it too, and it is in your download.</p>}
+    </div>
+  );
+};
+
+export const Keeping = (props: KeepingProps): JSX.Element => {
+  const { view, session, beginning, label, children } = props;
+  return (
+    <>
+      <div class="buttons keeping">
+        {children}
+        {label !== undefined && !view.kept && (
+          <button type="button" onClick={() => void session.keep()}>
+            {label}
+          </button>
+        )}
+      </div>
+      {view.kept && <Kept kept={view.kept} beginning={beginning} />}
+    </>
+  );
+};

@@ -1,0 +1,54 @@
+/** A field for typing steps as a schedule has them, because many kinds of steps have no button. */
+import type { JSX } from 'preact';
+import { useRef } from 'preact/hooks';
+import type { Session } from '../session.ts';
+
+interface StepFieldProps {
+  readonly session: Session;
+  /** The typed steps follow so many others. */
+  readonly from: number;
+  readonly examples: string;
+}
+
+/** Commas separate the steps. Quotes and brackets are left out, so that an answer can be pasted. */
+const stepsIn = (text: string): readonly string[] =>
+  text
+    .toLowerCase()
+    .split(',')
+    .flatMap((step) => step.match(/[^\s'"[\]]+/g)?.join(' ') ?? []);
+
+export const StepField = ({ session, from, examples }: StepFieldProps): JSX.Element => {
+  const field = useRef<HTMLInputElement>(null);
+  /** A text that is refused stays in the field, to be corrected. */
+  const take = async (): Promise<void> => {
+    const input = field.current!;
+    const { value } = input;
+    const steps = stepsIn(value);
+    if (steps.length === 0) return;
+    const { turns } = session.view();
+    await session.act(from, ...steps);
+    if (session.view().turns !== turns && input.value === value) input.value = '';
+  };
+  return (
+    <div class="step-field">
+      <div class="buttons">
+        <input
+          ref={field}
+          aria-label="Type a step"
+          aria-describedby="examples"
+          placeholder="Type a step"
+          autocapitalize="off"
+          autocomplete="off"
+          spellcheck={false}
+          onKeyDown={({ key }) => key === 'Enter' && void take()}
+        />
+        <button type="button" onClick={() => void take()}>
+          Add
+        </button>
+      </div>
+      <p id="examples" class="hint">
+        For example: {examples}
+      </p>
+    </div>
+  );
+};

@@ -1,0 +1,177 @@
+/**
+ * Plays steps on somebody's code, and judges them. The steps are played as far as the code is written, and then as own
+ * schedules are, so a play finds what the lab finds in `schedules.txt`. This file does no I/O: the terminal and the
+ * workbench both use it.
+ */
+import { Fault } from '#contracts/faults.ts';
+import type { Recording } from '#reference/picture/recording.ts';
+import type { Lab } from '#labs/catalog.ts';
+import { whereText } from '../naming.ts';
+import { writtenToken } from '../grading/check.ts';
+import { judgeReply, type Judgement } from '../grading/judge.ts';
+import type { LoadProblem, SourceLine } from '../grading/result.ts';
+import type { LoadedCode } from '../grading/target.ts';
+import { foundIn } from '../gossip-world/recording.ts';
+import type { Seen } from './checkpoint.ts';
+import { withDecisions } from './decisions.ts';
+import { perform, smallest, type PlayableCode, type Player } from './player.ts';
+import type { Rules } from './rules.ts';
+import type { Turn } from './turns.ts';
+import type { PlayedSchedule, PlayWorld, Problem, Whose } from './world.ts';
+
+export interface RefereeOptions {
+  readonly lab: Lab;
+  readonly rules: Rules;
+  readonly mine: Player;
+  readonly reference: () => Promise<PlayableCode | LoadProblem>;
+  /** Returns a file of the learner's as people read it. */
+  readonly pathOf: (file: string) => string;
+}
+
+export interface Referee extends Pick<PlayWorld, 'play'> {
+  /**
+   * Returns the line for `schedules.txt`: the shortest schedule that fails in the same way, or else these steps.
+   *
+   * @throws Fault `usage` if the lab cannot read that line.
+   */
+  lineOf(steps: Turn): Promise<string>;
+  /** The learner's code has changed. A play that this interrupts begins again. */
+  renew(): void;
+}
+
+const SEED = 'own';
+
+export const createReferee = (options: RefereeOptions): Referee => {
+  const { lab, rules, mine, reference, pathOf } = options;
+  const { playCheck, own } = rules;
+  const title = `Lab ${lab.number}, a schedule of your own`;
+  let changes = 0;
+
+  const readSteps = (steps: Turn): Turn => {
+    const unknown = steps.find((step) => !rules.isStep(step));
+    if (unknown !== undefined) throw new Fault('usage', `no step of a schedule: ${unknown}`);
+    const why = rules.whyTooLong?.(steps);
+    if (why) throw new Fault('usage', `This turn is too long: ${why}. Go back to an earlier step`);
+    const refusal = rules.refusalOf?.(steps);
+    if (refusal) throw new Fault('usage', refusal);
+    return steps;
+  };
+
+  const shownWhere = (where: SourceLine, whose: Whose): string =>
+    // Files of the reference are named from the project's root.
+    whereText(where, whose === 'mine' ? pathOf : (file) => file);
+
+  const problemIn = (judgement: Judgement, whose: Whose): Problem | undefined => {
+    if (judgement.verdict === 'defect') throw new Error(judgement.reason);
+    if (!('reason' in judgement)) return undefined;
+    const { reason, where } = judgement;
+    const task = 'task' in judgement && { task: judgement.task };
+    return { reason, where: shownWhere(where, whose), ...task };
+  };
+
+  const recorded = (run: unknown): Recording => {
+    const recording = rules.recordingOf(run);
+    return { ...recording, title, events: withDecisions(recording.events) };
+  };
+  const empty = recorded(rules.emptyRun);
+
+  /** Plays the steps. If the code comes to no end, a binary search finds how many of them it can play. */
+  const see = async (
+    loaded: PlayableCode,
+    steps: Turn,
+  ): Promise<{ readonly seen?: Seen; readonly judgement: Judgement }> => {
+    const play = async (count: number) => {
+      const input = rules.inputOf(steps.slice(0, count));
+      const { reply, judgement } = await perform(loaded, playCheck, input);
+      if (reply.kind !== 'observed') return { judgement };
+      const seen = rules.seenIn?.(reply.observation) ?? (reply.observation as Seen);
+      const { thrown } = seen;
+      const told = thrown ? judgeReply(loaded.code, playCheck, input, thrown) : judgement;
+      return { seen, judgement: told };
+    };
+    const whole = await play(steps.length);
+    if (whole.seen) return whole;
+    let [most, tooMany, seen] = [-1, steps.length, undefined as Seen | undefined];
+    while (tooMany - most > 1) {
+      const count = Math.floor((most + tooMany) / 2);
+      const part = await play(count);
+      if (part.seen) [most, seen] = [count, part.seen];
+      else tooMany = count;
+    }
+    return { judgement: whole.judgement, ...(seen && { seen }) };
+  };
+
+  /** The first law that is broken, now or in the end; or else what stands in the way of knowing. */
+  const foresee = async (
+    loaded: PlayableCode | LoadedCode,
+    steps: Turn,
+    whose: Whose,
+  ): Promise<Partial<PlayedSchedule>> => {
+    let problem: Problem | undefined;
+    for (const { schedule, goesOn, isBeforeDigests } of rules.trialsOf(steps)) {
+      const { reply, judgement } = await perform(loaded, own.check, schedule);
+      problem ??= problemIn(judgement, whose);
+      if (!('finding' in judgement) || reply.kind !== 'observed') continue;
+      const found = foundIn(judgement.finding, shownWhere(judgement.where, whose));
+      const recording = { ...recorded(reply.observation), finding: found };
+      const hasToken = whose === 'mine' && 'bundle' in loaded;
+      const token = hasToken ? writtenToken(own.check, SEED, schedule, loaded) : undefined;
+      return {
+        ...(goesOn ? { outlook: found, ending: recording } : { recording }),
+        ...(isBeforeDigests && { isBeforeDigests }),
+        ...(token !== undefined && { token }),
+      };
+    }
+    return problem ? { problem } : {};
+  };
+
+  const play = async (steps: Turn, whose: Whose): Promise<PlayedSchedule> => {
+    const loaded = await (whose === 'mine' ? mine.ready() : reference());
+    if ('kind' in loaded) {
+      const { reason, where } = loaded;
+      const at = where && { where: shownWhere(where, whose) };
+      return { recording: empty, problem: { reason, ...at } };
+    }
+    const { seen, judgement } = await see(loaded, steps);
+    const recording = seen ? recorded(seen.run) : empty;
+    const problem = problemIn(judgement, whose);
+    // An error is met again in every ending.
+    if (problem && problem.task === undefined) return { recording, problem };
+    return { recording, ...(await foresee(loaded, steps, whose)), ...(problem && { problem }) };
+  };
+
+  /** The shortest schedule in which the lab's own check finds a fault; undefined if it finds none. */
+  const shortest = async (steps: Turn): Promise<unknown> => {
+    const loaded = await mine.ready();
+    if ('kind' in loaded) return undefined;
+    for (const schedule of rules.testsOf(steps)) {
+      const found = await smallest(loaded, own.check, schedule);
+      if (found) return found;
+    }
+    return undefined;
+  };
+
+  /** A change of the code ends the child that runs the old code, so `act` begins again. */
+  const withLatestCode = <Value>(act: () => Promise<Value>): Promise<Value> => {
+    const changesBefore = changes;
+    return act().catch((error: unknown) => {
+      if (changes === changesBefore) throw error;
+      return withLatestCode(act);
+    });
+  };
+
+  return {
+    play: (steps, whose) => withLatestCode(async () => play(readSteps(steps), whose)),
+    async lineOf(steps) {
+      const failing = await withLatestCode(async () => shortest(readSteps(steps)));
+      const line = rules.lineOf(failing ?? rules.testsOf(steps)[0]);
+      const read = own.read(line);
+      if ('reason' in read) throw new Fault('usage', `this is no schedule: ${read.reason}`);
+      return line;
+    },
+    renew() {
+      changes++;
+      mine.renew();
+    },
+  };
+};

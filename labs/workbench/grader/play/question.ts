@@ -1,0 +1,51 @@
+/** Plays the steps of an answer on the nodes of its question, and judges them with the question's check. */
+import type { Check } from '../../../checkpoint.ts';
+import { withDecisions } from '../../../harness/play/decisions.ts';
+import type { Turn } from '../../../harness/play/turns.ts';
+import type { Beginning, PlayedSchedule, Whose } from '../../../harness/play/world.ts';
+import type { Recording } from '../../../../reference/picture/recording.ts';
+
+/** An answer has fewer steps, but a longer schedule can lead to it. The limit is low, because no timer ends these runs. */
+const STEPS_MAX = 20;
+
+/** @param check It must have `byHand`. */
+export const beginningOfQuestion = (
+  check: Check,
+  input: unknown,
+): Omit<Beginning, 'operations'> => {
+  const { verbs, examples, nameOf, goalOf, play } = check.byHand!;
+  return {
+    title: `Question ${check.id}, ${nameOf(input)}`,
+    names: play(input, [], true).recording.names,
+    steps: [],
+    verbs,
+    examples,
+    question: { goal: goalOf(input), lines: check.question!(input).lines },
+  };
+};
+
+/** @throws Error if the question does not allow one of the steps. */
+export const playQuestion = (
+  check: Check,
+  input: unknown,
+  steps: Turn,
+  whose: Whose,
+): PlayedSchedule => {
+  const { refusalOf, play } = check.byHand!;
+  const refusal = steps.map((step) => refusalOf(input, step)).find(Boolean);
+  if (refusal !== undefined) throw new Error(refusal);
+  if (steps.length > STEPS_MAX)
+    throw new Error(`A question is played for ${STEPS_MAX} steps. Go back to an earlier step`);
+  const titled = (run: Omit<Recording, 'title'>): Recording => ({
+    ...run,
+    title: `Question ${check.id}`,
+    events: withDecisions(run.events),
+  });
+  const { outcome, recording, ending } = play(input, steps, whose === 'mine');
+  if (steps.length === 0) return { recording: titled(recording) };
+  return {
+    recording: titled(recording),
+    ...(ending && { ending: titled(ending) }),
+    answer: { outcome, objection: check.judge(input, steps)?.headline },
+  };
+};
