@@ -162,6 +162,11 @@ const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
   const standing = isBroken
     ? 'The run ended early'
     : capital(situationOf(played.recording), beginning.names);
+  const heading = question
+    ? 'Find a schedule'
+    : played.recording.finding
+      ? 'A law is broken'
+      : standing;
   const outlook = played.outlook && `In the end: ${played.outlook.headline}`;
   const guide = isBroken
     ? 'Fix your code. The same steps are played again after each change.'
@@ -213,9 +218,7 @@ const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
             {beginning.title}
             {view.isBusy && <span class="busy">, playing</span>}
           </p>
-          <h1>
-            {showsEnding ? 'How it ends' : played.recording.finding ? 'A law is broken' : standing}
-          </h1>
+          <h1>{showsEnding ? 'How it ends' : heading}</h1>
           <p class="because">{showsEnding ? endingOf(played) : guide}</p>
           <p class="spoken" role="status">
             {view.isUndone ? `Undone. ${standing}.` : newsOf(momentsOf(played.recording))}

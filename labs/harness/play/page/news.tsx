@@ -1,6 +1,6 @@
 /** What stands beside the drawing: a broken law, a problem of the code, the state of an answer, the end of the command. */
 import { createContext } from 'preact';
-import { useContext } from 'preact/hooks';
+import { useContext, useEffect, useRef } from 'preact/hooks';
 import { capital } from '#reference/picture/sentences.ts';
 import type { Beginning, OpenCheck, PlayedSchedule, Problem } from '../world.ts';
 import type { Session, View } from '../session.ts';
@@ -40,10 +40,10 @@ const Where = ({ where }: { readonly where: string | undefined }) => {
   );
 };
 
-const EndingButton = ({ view, showsEnding, showEnding }: NewsProps) =>
+const EndingButton = ({ view, beginning, showsEnding, showEnding }: NewsProps) =>
   view.played?.ending ? (
     <button type="button" onClick={() => showEnding(!showsEnding)}>
-      {showsEnding ? 'Back to your turn' : 'Show it'}
+      {showsEnding ? 'Back to your turn' : beginning.question ? 'Show how it ends' : 'Show it'}
     </button>
   ) : null;
 
@@ -100,7 +100,7 @@ const Answer = (props: NewsProps & { readonly lines: readonly string[] }) => {
           </Keeping>
         </>
       )}
-      <details open={outcome === undefined}>
+      <details>
         <summary>The question</summary>
         {props.lines.map((line) => (
           <p key={line}>{line}</p>
@@ -148,6 +148,11 @@ export const News = (props: NewsProps) => {
   const { played, notice, end } = view;
   const problem = played?.problem;
   const failing = failingOf(view);
+  const noticed = useRef<HTMLParagraphElement>(null);
+  // A step that is refused changes nothing else on the page.
+  useEffect(() => {
+    if (notice?.tone === 'bad') noticed.current!.scrollIntoView({ block: 'center' });
+  }, [notice]);
   return (
     <Editor.Provider value={view.whose === 'mine' ? props.showLine : undefined}>
       {end === 'refused' && (
@@ -165,7 +170,7 @@ export const News = (props: NewsProps) => {
         </section>
       )}
       {notice && (
-        <p class="news" data-tone={notice.tone} role="status">
+        <p class="news" ref={noticed} data-tone={notice.tone} role="status">
           {notice.text}.
         </p>
       )}
