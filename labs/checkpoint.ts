@@ -106,6 +106,7 @@ export interface PlayedQuestion<Input = unknown> {
   readonly verbs: readonly string[];
   /** Steps that an answer may have, as one text. */
   readonly examples: string;
+  readonly stepsMax: number;
   /** The answer stands under this name in the export that `place` names. */
   nameOf(input: Input): string;
   /** Returns what the steps must bring about. */
@@ -119,6 +120,8 @@ export interface PlayedQuestion<Input = unknown> {
     hasFault: boolean,
   ): {
     readonly outcome: string;
+    /** Whether the outcome is what the question asks for. */
+    readonly reachesGoal: boolean;
     readonly recording: Omit<Recording, 'title'>;
     readonly ending?: Omit<Recording, 'title'> | undefined;
   };

@@ -1,5 +1,5 @@
 /** `npm run lab 16 play` as it is typed, in a real browser. Every lab on the world of `explore` has this page. */
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
@@ -41,4 +41,12 @@ it.skipIf(browserMissing)('begins with the failing run of a check', async () => 
   await showing('exchange cleo s2 s3');
   await showing('cleo: read → 0 This breaks the law');
   expect(page.complaints).toEqual([]);
+});
+
+it.skipIf(browserMissing)('begins with the last kept schedule, if none of them fails', async () => {
+  const files = filesOf('no-write-back');
+  writeFileSync(join(files, 'schedules.txt'), 'stop s1\n5 replicas: ask ben write 7, stop s5\n');
+  const { page, showing } = await startPlay(lab, '16.8 play', files);
+  await showing('s5 crashes');
+  expect(await page.evaluate("document.querySelector('.turn ol').innerText")).toContain('write 7');
 });

@@ -45,9 +45,8 @@ const start = async () => {
   closing.push(() => world.close());
   const beginning = {
     title: 'Lab 07, gossip sync',
-    command: 'npm run lab 07 play',
-    test: 'npm run lab 07',
-    replay: 'npm run lab replay',
+    commands: { play: 'npm run lab 07 play', test: 'npm run lab 07', replay: 'npm run lab replay' },
+    examples: 'wait 30',
     names: ['ann', 'ben', 'cleo'],
     steps: FIRST_STEPS,
   };

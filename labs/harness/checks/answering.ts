@@ -178,7 +178,7 @@ interface WitnessingTask<Input, Witness> extends QuestionTask<Input> {
     readonly isMet: (harms: readonly string[], witness: Witness) => boolean;
   };
   /** With this, a witness that is a list of steps can be found in a play. The task needs `nameOf`. */
-  readonly byHand?: Pick<PlayedQuestion, 'verbs' | 'examples'> & {
+  readonly byHand?: Pick<PlayedQuestion, 'verbs' | 'examples' | 'stepsMax'> & {
     /** Works like `play`, but adds no steps at the end, and returns the run for a picture. */
     readonly record: (input: Input, witness: Witness, fault?: string) => Omit<Recording, 'title'>;
     /** The steps that `play` adds at the end. */
@@ -197,13 +197,14 @@ const playedQuestionOf = <Input, Witness>(
     const found = read(input, [step]);
     return 'witness' in found
       ? undefined
-      : `This question does not allow "${step}". It needs ${found.expected}`;
+      : `"${step}" is no step of this question. It needs ${found.expected}`;
   },
   play(input, steps, hasFault) {
     const fault = hasFault ? faultsOf(input).shown : undefined;
     const { harms, outcome } = play(input, steps as Witness, fault);
     return {
       outcome: harms.join(', ') || outcome,
+      reachesGoal: harms.length > 0 && wish(input).isMet(harms, steps as Witness),
       recording: record(input, steps as Witness, fault),
       ending: ending && record(input, [...steps, ...ending] as Witness, fault),
     };

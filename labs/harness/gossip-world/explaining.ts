@@ -96,6 +96,7 @@ export const explaining = ({ faults, stepsMax, ...task }: Explaining): Check => 
     byHand: {
       verbs: ['write', 'wait', ...BETWEEN],
       examples: 'lose ann ben, late ann ben, wait 30',
+      stepsMax,
       record: (_, steps, fault) => recordingOf(runOf(steps, fault)),
     },
     wish: ({ lacks, silent, isAnyHarm }) =>

@@ -1,7 +1,7 @@
-/** Steps that decide about a message which waits, in words that say which message: `ann#1 arrives at ben`. */
-import type { Event } from '#reference/picture/recording.ts';
+/** Which messages wait at each step, and words for a step that decides about one: `ann#1 arrives at ben`. */
+import type { Event, Recording } from '#reference/picture/recording.ts';
 import { listed } from '#reference/picture/sentences.ts';
-import { settledBy, type Letter } from './letters.ts';
+import { lettersOf, settledBy, type Letter } from './letters.ts';
 
 type Say = Extract<Event, { readonly on: 'say' }>;
 type Message = Pick<Letter, 'from' | 'said'>;
@@ -39,26 +39,58 @@ const wordsOf = (verb: string, say: Say): string | undefined => {
 /** A recording has this in place of a step that had no effect. The world of `explore` writes it by itself. */
 export const SKIP = 'skip';
 
-/** The events with such words. A step about a message that is sent later keeps its own, and a `pass` is then skipped. */
-export const withDecisions = (events: readonly Event[]): readonly Event[] => {
-  /** The places of messages that wait, in the order in which they were sent. */
+/**
+ * Follows the messages that wait through these events. In the world of `explore`, every message waits at first.
+ *
+ * @returns the places of those that wait in the end, and for each step the place of the message that it decides about.
+ */
+const follow = (
+  events: readonly Event[],
+  doAllWait = false,
+): { readonly waiting: readonly number[]; readonly decided: ReadonlyMap<number, number> } => {
   let waiting: readonly number[] = [];
+  const decided = new Map<number, number>();
   const settle = (of?: number): void => void (waiting = waiting.filter((each) => each !== of));
-  return events.map((event, place) => {
-    if (event.on === 'say' && event.held) waiting = [...waiting, place];
+  for (const [place, event] of events.entries()) {
+    if (event.on === 'say' && (event.held ?? doAllWait)) waiting = [...waiting, place];
     if (event.on === 'hear' || event.on === 'miss') settle(settledBy(event));
-    if (event.on !== 'step') return event;
+    if (event.on !== 'step') continue;
     const [verb = '', from, to, count = '1'] = event.step.split(' ');
     const open = waiting.filter((of) => {
       const say = events[of] as Say;
       return say.node === from && say.to === to;
     });
     const meant = open[Number(count) - 1];
-    if (verb === 'pass' && meant === undefined)
-      return { ...event, step: SKIP, words: `"${event.step}" is skipped: no such message waits` };
-    const words = meant === undefined ? undefined : wordsOf(verb, events[meant] as Say);
-    if (meant === undefined || words === undefined) return event;
+    if (meant === undefined || wordsOf(verb, events[meant] as Say) === undefined) continue;
+    decided.set(place, meant);
     settle(meant);
-    return { ...event, words };
+  }
+  return { waiting, decided };
+};
+
+/** The events with such words. A step about a message that is sent later keeps its own, and a `pass` is then skipped. */
+export const withDecisions = (events: readonly Event[]): readonly Event[] => {
+  const { decided } = follow(events);
+  return events.map((event, place) => {
+    if (event.on !== 'step') return event;
+    const [verb = ''] = event.step.split(' ');
+    const meant = decided.get(place);
+    if (meant !== undefined) return { ...event, words: wordsOf(verb, events[meant] as Say)! };
+    const words = `"${event.step}" is skipped: no such message waits`;
+    return verb === 'pass' ? { ...event, step: SKIP, words } : event;
   });
+};
+
+/** Returns the messages that waited after so many steps of the run, whatever became of them later. */
+export const lettersAfter = (
+  { events, stepStarts, cards }: Recording,
+  steps: number,
+): readonly Letter[] => {
+  const starts = stepStarts ?? events.flatMap(({ on }, place) => (on === 'step' ? [place] : []));
+  const { waiting } = follow(events.slice(0, starts[steps]), cards !== undefined);
+  const sent = waiting.map((place) => ({ ...(events[place] as Say), fate: 'waits' as const }));
+  return lettersOf({ events: sent }).map((letter) => ({
+    ...letter,
+    event: waiting[letter.event]!,
+  }));
 };

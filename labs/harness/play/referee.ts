@@ -8,13 +8,13 @@ import type { Recording } from '#reference/picture/recording.ts';
 import type { Lab } from '#labs/catalog.ts';
 import { whereText } from '../naming.ts';
 import { writtenToken } from '../grading/check.ts';
-import { judgeReply, type Judgement } from '../grading/judge.ts';
+import { judgeReply } from '../grading/judge.ts';
 import type { LoadProblem, SourceLine } from '../grading/result.ts';
 import type { LoadedCode } from '../grading/target.ts';
 import { foundIn } from '../gossip-world/recording.ts';
 import type { Seen } from './checkpoint.ts';
 import { withDecisions } from './decisions.ts';
-import { perform, smallest, type PlayableCode, type Player } from './player.ts';
+import { perform, smallest, type JudgedRun, type PlayableCode, type Player } from './player.ts';
 import type { Rules } from './rules.ts';
 import type { Turn } from './turns.ts';
 import type { PlayedSchedule, PlayWorld, Problem, Whose } from './world.ts';
@@ -61,9 +61,11 @@ export const createReferee = (options: RefereeOptions): Referee => {
     // Files of the reference are named from the project's root.
     whereText(where, whose === 'mine' ? pathOf : (file) => file);
 
-  const problemIn = (judgement: Judgement, whose: Whose): Problem | undefined => {
+  const problemIn = ({ reply, judgement }: JudgedRun, whose: Whose): Problem | undefined => {
     if (judgement.verdict === 'defect') throw new Error(judgement.reason);
     if (!('reason' in judgement)) return undefined;
+    // Without a stack trace, the line of the verdict is only a guess.
+    if (reply.kind === 'died' && !reply.stack) return { reason: `the code ${reply.reason}` };
     const { reason, where } = judgement;
     const task = 'task' in judgement && { task: judgement.task };
     return { reason, where: shownWhere(where, whose), ...task };
@@ -79,15 +81,17 @@ export const createReferee = (options: RefereeOptions): Referee => {
   const see = async (
     loaded: PlayableCode,
     steps: Turn,
-  ): Promise<{ readonly seen?: Seen; readonly judgement: Judgement }> => {
+    whose: Whose,
+  ): Promise<{ readonly seen?: Seen | undefined; readonly problem: Problem | undefined }> => {
     const play = async (count: number) => {
       const input = rules.inputOf(steps.slice(0, count));
-      const { reply, judgement } = await perform(loaded, playCheck, input);
-      if (reply.kind !== 'observed') return { judgement };
+      const run = await perform(loaded, playCheck, input);
+      const { reply } = run;
+      if (reply.kind !== 'observed') return { problem: problemIn(run, whose) };
       const seen = rules.seenIn?.(reply.observation) ?? (reply.observation as Seen);
       const { thrown } = seen;
-      const told = thrown ? judgeReply(loaded.code, playCheck, input, thrown) : judgement;
-      return { seen, judgement: told };
+      const judgement = thrown ? judgeReply(loaded.code, playCheck, input, thrown) : run.judgement;
+      return { seen, problem: problemIn({ reply, judgement }, whose) };
     };
     const whole = await play(steps.length);
     if (whole.seen) return whole;
@@ -98,7 +102,7 @@ export const createReferee = (options: RefereeOptions): Referee => {
       if (part.seen) [most, seen] = [count, part.seen];
       else tooMany = count;
     }
-    return { judgement: whole.judgement, ...(seen && { seen }) };
+    return { seen, problem: whole.problem && { ...whole.problem, step: steps[most] } };
   };
 
   /** The first law that is broken, now or in the end; or else what stands in the way of knowing. */
@@ -110,7 +114,7 @@ export const createReferee = (options: RefereeOptions): Referee => {
     let problem: Problem | undefined;
     for (const { schedule, goesOn, isBeforeDigests } of rules.trialsOf(steps)) {
       const { reply, judgement } = await perform(loaded, own.check, schedule);
-      problem ??= problemIn(judgement, whose);
+      problem ??= problemIn({ reply, judgement }, whose);
       if (!('finding' in judgement) || reply.kind !== 'observed') continue;
       const found = foundIn(judgement.finding, shownWhere(judgement.where, whose));
       const recording = { ...recorded(reply.observation), finding: found };
@@ -132,9 +136,8 @@ export const createReferee = (options: RefereeOptions): Referee => {
       const at = where && { where: shownWhere(where, whose) };
       return { recording: empty, problem: { reason, ...at } };
     }
-    const { seen, judgement } = await see(loaded, steps);
+    const { seen, problem } = await see(loaded, steps, whose);
     const recording = seen ? recorded(seen.run) : empty;
-    const problem = problemIn(judgement, whose);
     // An error is met again in every ending.
     if (problem && problem.task === undefined) return { recording, problem };
     return { recording, ...(await foresee(loaded, steps, whose)), ...(problem && { problem }) };

@@ -48,7 +48,7 @@ export interface RunOutcome {
 const outcomeOf = ({ recording, outlook, problem }: PlayedSchedule): RunOutcome => {
   const found = recording.finding ?? outlook;
   // An error stands in the way of everything else; a task that is not written does not.
-  if (problem && problem.task === undefined) return { tone: 'bad', text: problem.reason };
+  if (problem && problem.task === undefined) return { tone: 'bad', text: 'the run ends early' };
   if (found) return { tone: 'bad', text: found.headline };
   if (problem) return { tone: 'calm', text: 'a part of it is not written yet' };
   if (recording.replicas ?? recording.cards) return { tone: 'good', text: 'no law is broken' };
@@ -72,7 +72,7 @@ export interface View {
   /** Missing until the first answer. */
   readonly played?: PlayedSchedule;
   /** What was seen before, if this is to be compared with it. */
-  readonly beside?: Take & { readonly turn: Turn };
+  readonly beside?: Take & { readonly turn: Turn; readonly whose: Whose };
   /** What a saved file has changed, or what went wrong. */
   readonly notice?: RunOutcome | undefined;
   /** What was written into a file of the learner's. */
@@ -188,8 +188,10 @@ export const createSession = (
 
   /** What is seen now, to be compared with what comes next. */
   const seen = (label: string): Partial<Pick<View, 'beside'>> => {
-    const { played, turns } = view;
-    return played ? { beside: { label, recording: played.recording, turn: turnOf(turns) } } : {};
+    const { played, turns, whose } = view;
+    return played
+      ? { beside: { label, recording: played.recording, turn: turnOf(turns), whose } }
+      : {};
   };
 
   /** A change that can be undone. While an answer is awaited, nobody knows yet what there is to change. */

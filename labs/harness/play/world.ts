@@ -7,6 +7,8 @@ export interface Problem {
   readonly reason: string;
   /** `labs/mine/lab-07-gossip-sync/gossip.ts:64  take`. */
   readonly where?: string;
+  /** The step from which the code did not return. */
+  readonly step?: string | undefined;
   /** A task that is not written yet, which is no defect: `07.5`. Where it would be needed, nodes do nothing. */
   readonly task?: string;
 }
@@ -99,6 +101,7 @@ export interface Beginning {
   readonly question?: {
     /** What the steps must bring about. */
     readonly goal: string;
+    readonly stepsMax: number;
     readonly lines: readonly string[];
   };
 }

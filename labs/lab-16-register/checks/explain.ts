@@ -90,6 +90,7 @@ export const explainCheck: Check = witnessing<Wish & { fault: Explained }, reado
   byHand: {
     verbs,
     examples: EXAMPLES,
+    stepsMax: STEPS_MAX,
     record: (_, steps, planted) =>
       recordWitness(cluster, codeWith(FAULTS[planted as Explained]), OPENING, steps),
   },

@@ -112,6 +112,7 @@ export const explainCheck: Check = witnessing<Asked, readonly string[]>({
   byHand: {
     verbs,
     examples: EXAMPLES,
+    stepsMax: STEPS_MAX,
     record: (asked, steps, planted) =>
       recordWitness(cluster, codeWith(FAULTS[planted as Explained]), [openingOf(asked)], steps),
     ending: ['calm'],

@@ -118,6 +118,7 @@ export const explainCheck: Check = witnessing<Wish & { fault: Explained }, reado
   byHand: {
     verbs,
     examples: EXAMPLES,
+    stepsMax: STEPS_MAX,
     record: (wish, steps, fault) =>
       recordWitness(cluster, () => operationBased(fault) as ProtocolNode, [openingOf(wish)], steps),
     ending: ['calm'],

@@ -33,11 +33,12 @@ const isTodo = (node: ts.Expression): boolean =>
 const isPlain = (property: ts.ObjectLiteralElementLike): property is ts.PropertyAssignment =>
   ts.isPropertyAssignment(property) && !ts.isComputedPropertyName(property.name);
 
-/** Returns undefined if the learner's own code computes the answer, because that code must not be lost. */
+/** Returns undefined if the text has a syntax error, or if code of the learner's computes the answer. */
 export const withAnswer = ({ text, place, steps }: WrittenAnswer): string | undefined => {
   const { file, symbol, task, name, names } = place;
   const value = valueOf(ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true), symbol);
-  if (!value) return undefined;
+  const { diagnostics = [] } = ts.transpileModule(text, { reportDiagnostics: true });
+  if (!value || diagnostics.length > 0) return undefined;
   const indentOf = (node: ts.Node): string =>
     /^[ \t]*/.exec(text.slice(text.lastIndexOf('\n', node.getStart()) + 1))![0];
   const replaced = (from: number, to: number, next: string): string =>

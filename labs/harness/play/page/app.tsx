@@ -8,19 +8,20 @@ import {
   Logs,
   momentsOf,
   opening,
-  useKeys,
   View as Drawing,
 } from '#reference/picture/page/view.tsx';
 import type { Recording } from '#reference/picture/recording.ts';
 import { capital } from '#reference/picture/sentences.ts';
+import { counted } from '#reference/terminal/printable.ts';
 import { newsOf, situationOf } from '../guide.ts';
 import { amendmentsOf } from '../amending.ts';
-import { messageOf } from '../decisions.ts';
-import { type Decision, lettersOf, stepFor } from '../letters.ts';
+import { lettersAfter } from '../decisions.ts';
+import { lettersOf } from '../letters.ts';
 import { labelsOf, type Session, type View } from '../session.ts';
 import { turnOf } from '../turns.ts';
 import type { Beginning, PlayedSchedule, Whose } from '../world.ts';
 import type { Move } from './controls.ts';
+import { DECISIONS, useDeciding } from './deciding.ts';
 import { GOSSIP } from './gossip.ts';
 import { Keeping } from './keeping.tsx';
 import { Links } from './links.tsx';
@@ -38,12 +39,12 @@ interface AppProps {
   readonly showLine?: ShowLine | undefined;
 }
 
-const DECISIONS: readonly (readonly [Decision, string, string])[] = [
-  ['pass', 'Deliver', 'd'],
-  ['lose', 'Lose', 'x'],
-  ['twice', 'Double', '2'],
-  ['late', 'Delay', 'l'],
-];
+/** A moment that the learner has chosen. One that was chosen in the list of steps knows how many steps lie before it. */
+interface Chosen {
+  readonly of: Recording;
+  readonly at: number;
+  readonly steps?: number;
+}
 
 const WHOSE: readonly Whose[] = ['mine', 'reference'];
 
@@ -86,23 +87,37 @@ const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
   );
   const { moments } = momentsOf(recording);
   const last = moments.length - 1;
-  const [chosen, setChosen] = useState<{ readonly of: Recording; readonly at: number }>();
-  const first = showsEnding ? opening(recording) : last;
-  const at = chosen?.of === recording ? chosen.at : first;
+  const [lastChosen, setChosen] = useState<Chosen>();
+  const chosen = lastChosen?.of === recording ? lastChosen : undefined;
+  const at = chosen?.at ?? (showsEnding ? opening(recording) : last);
   const choose = (place: number): void => setChosen({ of: recording, at: place });
+  const goTo = (steps: number): void =>
+    setChosen({ of: recording, at: moments.findLastIndex((each) => each.steps <= steps), steps });
 
   const moment = moments[at]!;
   /** Where somebody who goes back does something else; from the end on, everything is appended. */
-  const from = showsEnding || at === last ? turn.length : moment.steps;
+  const from = showsEnding
+    ? turn.length
+    : (chosen?.steps ?? (at === last ? turn.length : moment.steps));
+  /** After an error, and after a broken law in the world of `explore`, further steps would not be played. */
+  const hasEnded = isBroken || (cards !== undefined && played.recording.finding !== undefined);
+  const canActAfter = (steps: number): boolean => !hasEnded || steps < turn.length;
   const act = (...steps: readonly string[]): void => void session.act(from, ...steps);
   const buttonsOf = (moves: readonly Move[]): readonly ButtonAction[] =>
     moves
       .filter(({ steps }) => steps.every(allows))
-      .map(({ steps, ...button }) => ({ ...button, run: () => act(...steps) }));
+      .map(({ steps, off = false, ...button }) => ({
+        ...button,
+        off: off || !canActAfter(from),
+        run: () => act(...steps),
+      }));
 
   /** Of a message of the past: what else could have become of it. */
   const amendments =
-    showsEnding || cards || !['say', 'hear', 'miss'].includes(moment.kind)
+    showsEnding ||
+    cards ||
+    chosen?.steps !== undefined ||
+    !['say', 'hear', 'miss'].includes(moment.kind)
       ? []
       : amendmentsOf(recording.events, turn, moment.event);
   const amending = DECISIONS.flatMap(([decision, label, key]): ButtonAction[] => {
@@ -110,34 +125,26 @@ const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
     return steps?.every(allows) ? [{ label, key, run: () => void session.branch(steps) }] : [];
   });
 
-  const letters = lettersOf(played.recording);
+  const lastLetters = lettersOf(played.recording);
+  /** Arrow keys and clicks can pick a message that still waits. It is decided at the end, and begins no other turn. */
+  const isPicking =
+    chosen?.steps === undefined &&
+    !hasEnded &&
+    lastLetters.some(({ event }) => event === moment.event);
+  const decidedAfter = isPicking ? turn.length : from;
+  const letters =
+    decidedAfter < turn.length ? lettersAfter(played.recording, decidedAfter) : lastLetters;
   const waiting = letters.filter(({ fate }) => fate === 'waits');
-  const [picked, pick] = useState<{ readonly of: unknown; readonly event: number }>();
-  /** The message that is picked in the tray, or the one at the chosen moment, or else the first that waits. */
-  const wanted = picked?.of === moment ? picked.event : moment.event;
-  const marked = waiting.find(({ event }) => event === wanted) ?? waiting[0];
-  /** The message that the keys are about. */
-  const meant = amending.length > 0 ? undefined : marked;
-  const decide = (event: number): readonly ButtonAction[] => {
-    const letter = waiting.find((each) => each.event === event);
-    if (!letter || showsEnding) return [];
-    return decisions.map(([decision, label, key]) => ({
-      ...(decision === 'pass'
-        ? {
-            label: `${label} to ${letter.to}`,
-            name: `${label} to ${letter.to}: ${messageOf(letter)}`,
-          }
-        : { label, name: `${label} ${messageOf(letter)} to ${letter.to}` }),
-      ...(letter === meant && { key }),
-      // It waits still, so that is decided now, whatever moment is looked at.
-      run: () => void session.act(turn.length, stepFor(decision, letter)),
-    }));
-  };
-  useKeys(
-    Object.fromEntries(
-      (meant ? decide(meant.event) : []).map(({ key, run }) => [key!, run] as const),
-    ),
-  );
+  const deciding = useDeciding({
+    waiting,
+    decisions,
+    moment,
+    hasKeys: amending.length === 0,
+    take:
+      showsEnding || !canActAfter(decidedAfter)
+        ? undefined
+        : (step) => void session.act(decidedAfter, step),
+  });
 
   const release = question ? ['release'] : ['release', 'hold'];
   const passing = buttonsOf([
@@ -163,7 +170,7 @@ const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
     ? 'The run ended early'
     : capital(situationOf(played.recording), beginning.names);
   const heading = question
-    ? 'Find a schedule'
+    ? `${counted(turn.length, 'step')}, and ${question.stepsMax} are allowed`
     : played.recording.finding
       ? 'A law is broken'
       : standing;
@@ -171,7 +178,7 @@ const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
   const guide = isBroken
     ? 'Fix your code. The same steps are played again after each change.'
     : question
-      ? `Bring this about: ${question.goal}.`
+      ? `Bring this about: ${question.goal}. You may need steps that have no button: type them.`
       : guideOf(played.recording);
   const labels = labelsOf(question !== undefined);
 
@@ -190,7 +197,7 @@ const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
       choose={choose}
       differs={differs}
       found={showsEnding ? undefined : isBroken ? standing : outlook}
-      {...(!showsEnding && { ofNode, ofMessage: decide })}
+      {...(!showsEnding && { ofNode, ofMessage: deciding.actionsOf })}
       actions={[
         ...resuming,
         ...(amending.length > 0 ? amending : passing),
@@ -199,25 +206,12 @@ const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
       tray={
         (replicas ?? cards) &&
         allows('pass') &&
-        !showsEnding && (
-          <Tray
-            waiting={waiting}
-            meant={marked}
-            pick={({ event }) => pick({ of: moment, event })}
-            actions={
-              marked
-                ? decide(marked.event)
-                : decisions.map(([, label]) => ({ label, off: true, run() {} }))
-            }
-          />
-        )
+        !showsEnding && <Tray {...{ waiting, decisions, ...deciding }} />
       }
       aside={
         <>
-          <p class="of">
-            {beginning.title}
-            {view.isBusy && <span class="busy">, playing</span>}
-          </p>
+          <p class="of">{beginning.title}: you are the network</p>
+          {view.isBusy && <p class="busy">The code is still running.</p>}
           <h1>{showsEnding ? 'How it ends' : heading}</h1>
           <p class="because">{showsEnding ? endingOf(played) : guide}</p>
           <p class="spoken" role="status">
@@ -244,14 +238,14 @@ const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
               session={session}
               recording={played.recording}
               isAnswer={question !== undefined}
-              begun={showsEnding ? turn.length : moment.steps}
-              goTo={(steps) => choose(moments.findLastIndex((each) => each.steps <= steps))}
+              begun={showsEnding ? turn.length : (chosen?.steps ?? moment.steps)}
+              goTo={goTo}
             >
               <StepField session={session} from={from} examples={beginning.examples} />
-              {!question && !played.recording.finding && !played.outlook && (
-                <Keeping {...props} label="Keep these steps" />
-              )}
             </Steps>
+            {!question && !played.recording.finding && !played.outlook && (
+              <Keeping {...props} label="Keep these steps" />
+            )}
           </div>
         </>
       }

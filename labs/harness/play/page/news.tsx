@@ -52,13 +52,13 @@ const Found = (props: NewsProps & { readonly played: PlayedSchedule }) => {
   const { recording, outlook, token, isBeforeDigests } = played;
   const found = recording.finding ?? outlook;
   if (!found) return null;
-  const { headline, because } = found;
+  const { headline, saw, because } = found;
   // Two places for one fault confuse: an earlier check names the one that causes it.
   const where = failingOf(view) ? undefined : found.where;
   const reason = because === undefined ? '' : `${capital(because, recording.names)}.`;
   return (
     <section class="news" data-tone="bad">
-      <h2>{headline}</h2>
+      <h2>{recording.finding ? headline : `In the end: ${headline}`}</h2>
       <p>
         {!recording.finding && (
           <>
@@ -66,6 +66,7 @@ const Found = (props: NewsProps & { readonly played: PlayedSchedule }) => {
             {isBeforeDigests && ', and no digest is sent'}.{' '}
           </>
         )}
+        {saw !== undefined && `Seen: ${saw}. `}
         {reason}
       </p>
       <Where where={where} />
@@ -124,9 +125,14 @@ const Failing = ({ check, headline, where }: OpenCheck) => (
   </section>
 );
 
-const Broken = ({ reason, where }: Problem) => (
+const Broken = ({ reason, where, step }: Problem) => (
   <section class="news" data-tone="bad">
     <p>{/^\S+\.ts\b/.test(reason) ? reason : capital(reason, [])}.</p>
+    {step !== undefined && (
+      <p>
+        That happens in the step <code>{step}</code>.
+      </p>
+    )}
     <Where where={where} />
   </section>
 );

@@ -1,6 +1,7 @@
 /** A field for typing steps as a schedule has them, because many kinds of steps have no button. */
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
+import { useKeys } from '#reference/picture/page/view.tsx';
 import type { Session } from '../session.ts';
 
 interface StepFieldProps {
@@ -19,6 +20,7 @@ const stepsIn = (text: string): readonly string[] =>
 
 export const StepField = ({ session, from, examples }: StepFieldProps): JSX.Element => {
   const field = useRef<HTMLInputElement>(null);
+  useKeys({ t: () => field.current!.focus() });
   /** A text that is refused stays in the field, to be corrected. */
   const take = async (): Promise<void> => {
     const input = field.current!;
@@ -36,11 +38,15 @@ export const StepField = ({ session, from, examples }: StepFieldProps): JSX.Elem
           ref={field}
           aria-label="Type a step"
           aria-describedby="examples"
-          placeholder="Type a step"
+          aria-keyshortcuts="T"
+          placeholder="Type a step (T)"
           autocapitalize="off"
           autocomplete="off"
           spellcheck={false}
-          onKeyDown={({ key }) => key === 'Enter' && void take()}
+          onKeyDown={({ key, currentTarget }) => {
+            if (key === 'Enter') void take();
+            if (key === 'Escape') currentTarget.blur();
+          }}
         />
         <button type="button" onClick={() => void take()}>
           Add

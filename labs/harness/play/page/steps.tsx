@@ -14,7 +14,7 @@ interface StepsProps {
   readonly recording: Recording;
   /** Whether the steps answer a question. */
   readonly isAnswer: boolean;
-  /** They stand below the list. */
+  /** They stand above the list. */
   readonly children: ComponentChildren;
   /** How many steps have begun at the moment that is chosen. */
   readonly begun: number;
@@ -29,7 +29,8 @@ export const Steps = (props: StepsProps) => {
   const { view, session, recording, isAnswer, children, begun, goTo } = props;
   const { turns, beside } = view;
   const turn = turnOf(turns);
-  const differs = beside && firstDifference(turn, beside.turn);
+  // Other code is compared only in the drawing, because it was played with the same steps.
+  const differs = beside?.whose === view.whose ? firstDifference(turn, beside.turn) : undefined;
   const rows = stepRows(turn, recording, isAnswer);
   // Not every step has a row.
   const marked =
@@ -43,6 +44,7 @@ export const Steps = (props: StepsProps) => {
   return (
     <section class="turn">
       <h2>Steps</h2>
+      {children}
       {turns.all.length > 1 && (
         <Choice
           label="Turns"
@@ -73,7 +75,6 @@ export const Steps = (props: StepsProps) => {
           </li>
         ))}
       </ol>
-      {children}
       {turns.all.length === 1 && turn.length < HINTED_MAX && (
         <p class="hint">
           If you go back to a step and do something else, a second turn begins. The first one is

@@ -1,39 +1,53 @@
 /** The messages that wait, in the footer: the drawing has each where it was sent, which soon scrolls out of view. */
-import { Buttons, type ButtonAction } from '#reference/picture/page/view.tsx';
+import { Buttons, useKeys } from '#reference/picture/page/view.tsx';
 import { messageOf } from '../decisions.ts';
 import type { Letter } from '../letters.ts';
+import type { Deciding, DecisionButton } from './deciding.ts';
 
-interface TrayProps {
+interface TrayProps extends Deciding {
   readonly waiting: readonly Letter[];
-  /** The message that the buttons are about. */
-  readonly meant: Letter | undefined;
-  readonly pick: (letter: Letter) => void;
-  readonly actions: readonly ButtonAction[];
+  readonly decisions: readonly DecisionButton[];
 }
 
 /** Of a learner's own message, such as `query {id: 3}`, only the type has room. */
 const labelOf = ({ said: { type, label } }: Letter): string | undefined =>
   label?.startsWith(`${type} {`) ? type : label;
 
-export const Tray = ({ waiting, meant, pick, actions }: TrayProps) => (
-  <section class="line tray" aria-label="Messages that wait">
-    <div class="letters">
-      {waiting.length === 0 && <span class="hint">No message waits.</span>}
-      {waiting.map((letter) => (
-        <button
-          type="button"
-          key={letter.event}
-          title={`${messageOf(letter)} to ${letter.to}`}
-          aria-pressed={letter === meant}
-          onClick={() => pick(letter)}
-        >
-          <b>
-            {letter.from} → {letter.to}
-          </b>{' '}
-          {labelOf(letter)}
-        </button>
-      ))}
-    </div>
-    <Buttons actions={actions} />
-  </section>
-);
+/** Scrolls the list to a message when it becomes the marked one. The page stays where it is. */
+const reveal = (button: HTMLElement | null): void =>
+  button?.parentElement?.scrollTo({ left: button.offsetLeft - 40, top: button.offsetTop - 4 });
+
+export const Tray = ({ waiting, decisions, marked, pick, actionsOf }: TrayProps) => {
+  const pickNext = (): void =>
+    marked && pick(waiting[(waiting.indexOf(marked) + 1) % waiting.length]!);
+  useKeys({ n: pickNext });
+  const actions = marked ? actionsOf(marked.event) : [];
+  const idle = decisions.map(([, label]) => ({ label, off: true, run() {} }));
+  const next = { label: 'Next', name: 'Next message', key: 'n', off: waiting.length < 2 };
+  return (
+    <section class="line tray" aria-label="Messages that wait">
+      <div class="letters">
+        {waiting.length === 0 && <span class="hint">No message waits.</span>}
+        {waiting.map((letter) => (
+          <button
+            type="button"
+            key={letter.event}
+            ref={letter === marked ? reveal : null}
+            title={`${messageOf(letter)} to ${letter.to}`}
+            aria-pressed={letter === marked}
+            onClick={() => pick(letter)}
+          >
+            <b>
+              {letter.from} → {letter.to}
+            </b>{' '}
+            {labelOf(letter)}
+          </button>
+        ))}
+      </div>
+      <Buttons actions={[{ ...next, run: pickNext }, ...(actions.length > 0 ? actions : idle)]} />
+      <p class="spoken" role="status">
+        {marked && `Next to decide: ${messageOf(marked)} to ${marked.to}`}
+      </p>
+    </section>
+  );
+};

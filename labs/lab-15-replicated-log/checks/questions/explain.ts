@@ -117,6 +117,7 @@ export const explainCheck: Check = witnessing<Asked, readonly string[]>({
   byHand: {
     verbs: STEPS.map((step) => step.split(' ')[0]!),
     examples: 'split s1, heal, lose s1 s2, copy s1 s2',
+    stepsMax: STEPS_MAX,
     record: (_, steps, planted) => recordingOf(runOf(steps, planted)),
   },
   wish({ fault, first, second }) {

@@ -2,7 +2,7 @@
 import type { BuiltIn } from '../../../harness/grading/child/built-ins.ts';
 import type { ChildHost } from '../../../harness/grading/host.ts';
 import { scriptUrl } from '../script-url.ts';
-import { keepStubFrames, toV8Stack } from './stack.ts';
+import { keepStubFrames, toV8Stack, withFilenames } from './stack.ts';
 
 type BundleFunction = (require: undefined, standIns?: readonly unknown[]) => unknown;
 
@@ -41,7 +41,8 @@ export const createChildHost = (port: MessagePort, traps: readonly BuiltIn[]): C
   };
 
   return {
-    send: (json) => port.postMessage(json, []),
+    // An observation can hold a stack trace too, such as that of a node which has thrown.
+    send: (json) => port.postMessage(withFilenames(json, filenames), []),
     onPrinted: (printed) => port.postMessage({ printed }, []),
     compile({ script, filename }) {
       let run: BundleFunction | undefined;

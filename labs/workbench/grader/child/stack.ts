@@ -14,9 +14,11 @@ export const keepStubFrames = (bundle: string): string =>
   bundle.replaceAll(/(return|=>) (todo\d*\("[\d.]+"\))/g, '$1 [$2][0]');
 
 /** @param filenames The name of each bundle, by the URL from which it was loaded. */
+export const withFilenames = (text: string, filenames: ReadonlyMap<string, string>): string =>
+  [...filenames].reduce((named, [url, filename]) => named.replaceAll(url, filename), text);
+
 export const toV8Stack = (stack: string, filenames: ReadonlyMap<string, string>): string =>
-  [...filenames]
-    .reduce((text, [url, filename]) => text.replaceAll(url, filename), stack)
+  withFilenames(stack, filenames)
     .replace(GUARD_FRAMES, '')
     .replaceAll(OTHER_FRAME, (_, name: string, place: string) =>
       /^[\w$]+$/.test(name) ? `    at ${name} (${place})` : `    at ${place}`,

@@ -13,15 +13,26 @@ export const beginningOfQuestion = (
   check: Check,
   input: unknown,
 ): Omit<Beginning, 'operations'> => {
-  const { verbs, examples, nameOf, goalOf, play } = check.byHand!;
+  const { verbs, examples, stepsMax, nameOf, goalOf, play } = check.byHand!;
   return {
     title: `Question ${check.id}, ${nameOf(input)}`,
     names: play(input, [], true).recording.names,
     steps: [],
     verbs,
     examples,
-    question: { goal: goalOf(input), lines: check.question!(input).lines },
+    question: { goal: goalOf(input), stepsMax, lines: check.question!(input).lines },
   };
+};
+
+/** The check's own words suit a finished answer, so a schedule on its way to the goal gets milder ones. */
+const objectionTo = (check: Check, input: unknown, steps: Turn): string | undefined => {
+  const finding = check.judge(input, steps);
+  if (!finding) return undefined;
+  const { play, stepsMax } = check.byHand!;
+  if (!play(input, steps, true).reachesGoal) return 'The goal is not reached yet';
+  return steps.length > stepsMax
+    ? 'The goal is reached, but with too many steps. One typed step may replace several'
+    : finding.headline;
 };
 
 /** @throws Error if the question does not allow one of the steps. */
@@ -46,6 +57,6 @@ export const playQuestion = (
   return {
     recording: titled(recording),
     ...(ending && { ending: titled(ending) }),
-    answer: { outcome, objection: check.judge(input, steps)?.headline },
+    answer: { outcome, objection: objectionTo(check, input, steps) },
   };
 };

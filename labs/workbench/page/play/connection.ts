@@ -88,7 +88,7 @@ export const connect = async (
         const next = await site.askTypes('withAnswer', { text, place, steps });
         if (next !== undefined) return next;
         throw new Error(
-          `${place.file} was not changed, because your own code computes ${place.symbol}. Add this answer by hand: ${line}`,
+          `${place.file} was not changed, because it has a syntax error, or your own code computes ${place.symbol}. Add this answer by hand: ${line}`,
         );
       });
       return { line, file };

@@ -17,9 +17,7 @@ const NOTHING: PlayedSchedule = {
 };
 const BEGINNING = {
   title: 'Lab 07',
-  command: 'npm run lab 07 play',
-  test: 'npm run lab 07',
-  replay: 'npm run lab replay',
+  examples: 'wait 30',
   names: ['ann', 'ben'],
   steps: ['</script><script>window.hacked=1</script>'],
 };

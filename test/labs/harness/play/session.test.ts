@@ -120,6 +120,14 @@ describe('a saved file', () => {
     });
   });
 
+  it('counts the steps that do not fit the new code', async () => {
+    const skip = { on: 'step', step: 'skip', atMs: 0 };
+    const recording = { ...playedOf([]).recording, events: [skip, skip] };
+    const { session } = await start({ play: () => Promise.resolve({ recording }) });
+    await session.playAgain();
+    expect(session.view().notice.text).toMatch(/\. 2 steps do not fit this code$/);
+  });
+
   it('is played after the answer that is awaited', async () => {
     const answers = [later<PlayedSchedule>(), later<PlayedSchedule>()];
     const asked: string[] = [];

@@ -1,5 +1,5 @@
 /** The world of a learner's folder: what is played there is what the lab's own check finds. */
-import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, it } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
@@ -117,10 +117,11 @@ describe('code with a fault', () => {
     expect(await verdict()).toEqual([['pass', 'undefined']]);
   });
 
-  it('is not there: nothing is kept', async () => {
+  it('is not there: the steps are kept as they are', async () => {
     const { world, folder } = open(SOLUTION);
-    await expect(world.keep(LOST)).rejects.toThrow('no fault is found in these steps now');
-    expect(existsSync(join(folder, 'schedules.txt'))).toBe(false);
+    await world.keep(LOST);
+    const line = `ann, ben, cleo: ${LOST.join(', ')}\n`;
+    expect(readFileSync(join(folder, 'schedules.txt'), 'utf8')).toBe(line);
   });
 
   it('is played anew after a save', async () => {
@@ -172,6 +173,7 @@ describe('code that does not get to the end', () => {
     expect(problem?.reason).toMatch(/was still running after .* s$/);
     const steps = recording.events.flatMap((event) => (event.on === 'step' ? [event.step] : []));
     expect(steps).toEqual(['hold', 'wait 1']);
+    expect(problem?.step).toBe('write ann');
   });
 
   it('says what cannot be read', async () => {
