@@ -60,7 +60,15 @@ export const openGrading = async (
   const { of, action } = request;
   if (!isPath(of)) return gradingOf(lab, request, context);
   const { subjectAt } = await import('./submission.ts');
-  return gradingOf(lab, request, context, await subjectAt(lab, of, action, context));
+  const subject = await subjectAt(lab, of, action, context);
+  const { own } = subject.isCopy && request.check !== undefined ? await lab.checkpoint() : {};
+  if (own && own.check.id === request.check) {
+    throw new Fault(
+      'usage',
+      `a submission is graded without its ${own.file}: unpack it, and name its folder ${lab.name} after "of"`,
+    );
+  }
+  return gradingOf(lab, request, context, subject);
 };
 
 /** What `seedFor` gives; `seed TEXT` hardly ever looks like it. */

@@ -126,7 +126,7 @@ export const createReferee = (options: RefereeOptions): Referee => {
         ...(token !== undefined && { token }),
       };
     }
-    return problem ? { problem } : {};
+    return problem ? { problem: { ...problem, isInEnding: true } } : {};
   };
 
   const play = async (steps: Turn, whose: Whose): Promise<PlayedSchedule> => {

@@ -48,7 +48,8 @@ export interface RunOutcome {
 const outcomeOf = ({ recording, outlook, problem }: PlayedSchedule): RunOutcome => {
   const found = recording.finding ?? outlook;
   // An error stands in the way of everything else; a task that is not written does not.
-  if (problem && problem.task === undefined) return { tone: 'bad', text: 'the run ends early' };
+  if (problem && problem.task === undefined)
+    return { tone: 'bad', text: 'the code does not get to the end' };
   if (found) return { tone: 'bad', text: found.headline };
   if (problem) return { tone: 'calm', text: 'a part of it is not written yet' };
   if (recording.replicas ?? recording.cards) return { tone: 'good', text: 'no law is broken' };

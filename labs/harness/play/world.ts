@@ -9,6 +9,8 @@ export interface Problem {
   readonly where?: string;
   /** The step from which the code did not return. */
   readonly step?: string | undefined;
+  /** The steps themselves were played, and the problem came in the ending that follows them. */
+  readonly isInEnding?: boolean;
   /** A task that is not written yet, which is no defect: `07.5`. Where it would be needed, nodes do nothing. */
   readonly task?: string;
 }

@@ -1,10 +1,12 @@
 /** Plays in the workbench, in Chromium and by keyboard. Each test has a browser profile of its own. */
-import { join } from 'node:path';
+import { readFile } from 'node:fs/promises';
+import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
 import { writeFiles } from '#labs/harness/book/book.ts';
 import { makeWorkbench } from '#labs/workbench/workbench.ts';
+import { unpacked } from '#labs/workbench/work/zip.ts';
 import { editsOf } from '#test/labs/lab-16-register/edits.ts';
 import { browserMissing } from '#test/support/browser.ts';
 import { launch, temporary } from '#test/support/command.ts';
@@ -35,13 +37,13 @@ describe.skipIf(browserMissing)('a play in the workbench', () => {
     onTestFinished(() => profile.close());
     const address = `${pathToFileURL(join(folder, 'workbench/index.html')).href}#${number}`;
     const bench = await openBench(profile, address);
-    await bench.ready();
     await bench.write(files);
     return bench;
   };
 
   it('breaks a wrong register by hand, and the terminal finds the same law broken', async () => {
     const bench = await open('16', { 'register.ts': registerWith('no-write-back') });
+    await bench.ready();
     expect(bench.requests.filter((url) => url.includes('/play-'))).toEqual([]);
     await bench.press('Play');
     const play = await playIn(bench);
@@ -62,9 +64,17 @@ describe.skipIf(browserMissing)('a play in the workbench', () => {
     await play.press('Keep as a test');
     await play.shows('.kept', 'schedules.txt has this line now');
     const zip = await bench.download(downloads, 'work.zip');
-    const env = { MURMURATION_STATE: temporary(), MURMURATION_LABS: temporary() };
-    const words = ['reference/start/start.mjs', 'labs/cli.ts', '16.8', 'of', zip, 'json'];
-    const { checks } = JSON.parse((await launch(process.execPath, words, { env }).ended).out);
+    const mine = temporary();
+    const entries = await unpacked({ path: 'work.zip', bytes: 0, read: () => readFile(zip) });
+    for (const { path, read } of entries)
+      writeFiles(mine, { [relative('work.zip', path)]: Buffer.from(await read()).toString() });
+    const inTerminal = async (...words) => {
+      const env = { MURMURATION_STATE: temporary(), MURMURATION_LABS: mine };
+      const typed = ['reference/start/start.mjs', 'labs/cli.ts', ...words, 'json'];
+      return JSON.parse((await launch(process.execPath, typed, { env }).ended).out);
+    };
+    expect((await inTerminal('16.8', 'of', zip)).reason).toContain('unpack it');
+    const { checks } = await inTerminal('16.8');
     expect(checks.find(({ id }) => id === '16.8').finding).toMatchObject({
       headline: 'The history is not linearizable',
       input: await play.text('.kept pre'),
@@ -92,9 +102,9 @@ describe.skipIf(browserMissing)('a play in the workbench', () => {
     await play.shows('.letters', 'query');
     await bench.page.keyboard.press('x');
     await play.shows('.turn', 'Turn 2');
-    await play.type('Round ann s2 s3, round ann s2 s3');
+    await play.type('Round ann s1 s2, round ann s1 s2');
     const steps = await play.steps();
-    expect(steps).toEqual([first, 'lose ann s1', 'round ann s2 s3', 'round ann s2 s3']);
+    expect(steps).toEqual([first, 'lose ann s3', 'round ann s1 s2', 'round ann s1 s2']);
 
     const writeBeforeStore = (code) =>
       bench.write({ 'register.ts': registerWith().replace(STORE, `${code} ${STORE}`) });
@@ -103,14 +113,15 @@ describe.skipIf(browserMissing)('a play in the workbench', () => {
     await writeBeforeStore("throw new Error('boom');");
     await play.shows('.news', 'Error: boom');
     await play.press(`register.ts:${STORE_LINE}`);
-    await bench.shows('.cm-activeLine', 'boom');
+    await bench.page.waitForFunction(
+      `getSelection().anchorNode?.parentElement.closest('.cm-line')?.innerText.includes('boom')`,
+    );
     await writeBeforeStore('for (;;);');
-    await play.shows('.news', 'That happens in the step round ann s2 s3');
+    await play.shows('.news', 'That happens in the step round ann s1 s2');
 
     await bench.page.reload();
-    await bench.press('Play');
-    await bench.press('Code');
     await writeBeforeStore('');
+    await bench.press('Play');
     play = await playIn(bench);
     await play.shows('h1', 'wait');
     expect(await play.steps()).toEqual(steps);

@@ -77,7 +77,8 @@ const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
   const showsEnding = shownEnd === played;
   const showEnding = (shows: boolean): void => showEndOf(shows ? played : undefined);
   /** An error in the code comes before everything else. */
-  const isBroken = played.problem !== undefined && played.problem.task === undefined;
+  const isBroken =
+    played.problem !== undefined && played.problem.task === undefined && !played.problem.isInEnding;
   const recording = useMemo(
     () =>
       showsEnding && played.ending
@@ -171,7 +172,7 @@ const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
     : capital(situationOf(played.recording), beginning.names);
   const heading = question
     ? `${counted(turn.length, 'step')}, and ${question.stepsMax} are allowed`
-    : played.recording.finding
+    : hasEnded && !isBroken
       ? 'A law is broken'
       : standing;
   const outlook = played.outlook && `In the end: ${played.outlook.headline}`;

@@ -1,6 +1,6 @@
 /** The button that keeps the steps in a file of the learner's, and what that file has afterwards. */
 import type { ComponentChildren, JSX } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Session, View } from '../session.ts';
 import type { Beginning } from '../world.ts';
 
@@ -21,8 +21,10 @@ interface KeepingProps {
 
 const Kept = ({ kept: { file, line }, beginning: { commands, question } }: KeptProps) => {
   const box = useRef<HTMLDivElement>(null);
-  // The button that had the focus is gone.
-  useEffect(() => box.current?.focus({ preventScroll: true }), []);
+  // The button that had the focus is gone. A learner who has gone on to the editor stays there.
+  useLayoutEffect(() => {
+    if (document.hasFocus()) box.current!.focus();
+  }, []);
   return (
     <div class="kept" ref={box} tabIndex={-1}>
       <p>

@@ -125,9 +125,10 @@ const Failing = ({ check, headline, where }: OpenCheck) => (
   </section>
 );
 
-const Broken = ({ reason, where, step }: Problem) => (
+const Broken = ({ reason, where, step, isInEnding }: Problem) => (
   <section class="news" data-tone="bad">
     <p>{/^\S+\.ts\b/.test(reason) ? reason : capital(reason, [])}.</p>
+    {isInEnding && <p>That happens after your steps, when the faults end and time passes.</p>}
     {step !== undefined && (
       <p>
         That happens in the step <code>{step}</code>.

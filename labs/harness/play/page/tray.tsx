@@ -23,7 +23,7 @@ export const Tray = ({ waiting, decisions, marked, pick, actionsOf }: TrayProps)
   useKeys({ n: pickNext });
   const actions = marked ? actionsOf(marked.event) : [];
   const idle = decisions.map(([, label]) => ({ label, off: true, run() {} }));
-  const next = { label: 'Next', name: 'Next message', key: 'n', off: waiting.length < 2 };
+  const next = { label: 'Next', key: 'n', off: waiting.length < 2 };
   return (
     <section class="line tray" aria-label="Messages that wait">
       <div class="letters">

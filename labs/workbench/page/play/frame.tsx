@@ -21,6 +21,12 @@ const PAUSE_MS = 700;
 const isSameCode = (left: Texts, right: Texts): boolean =>
   differences(codeIn(left), codeIn(right)).length === 0;
 
+/** The button that has opened the play may be hidden now. A learner who has gone on to something else stays there. */
+const takeFocus = ({ currentTarget }: Event): void => {
+  if (!document.activeElement?.closest('.code, .toolbar input'))
+    (currentTarget as HTMLElement).focus();
+};
+
 export const PlayFrame = ({ bench, play, connection }: PlayFrameProps): JSX.Element => {
   const { site, lab, lesson, grading } = bench;
   const { files } = site.learner.workOf(lab);
@@ -82,12 +88,7 @@ export const PlayFrame = ({ bench, play, connection }: PlayFrameProps): JSX.Elem
       <p role="status" class="behind">
         {isBehind && unparsed && 'Your code has a syntax error, so an earlier version is played.'}
       </p>
-      <iframe
-        ref={attach}
-        title="Play"
-        srcdoc={connection.html}
-        onLoad={({ currentTarget: frame }) => frame.contentWindow!.focus()}
-      />
+      <iframe ref={attach} title="Play" srcdoc={connection.html} onLoad={takeFocus} />
     </>
   );
 };

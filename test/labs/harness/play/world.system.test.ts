@@ -176,6 +176,16 @@ describe('code that does not get to the end', () => {
     expect(problem?.step).toBe('write ann');
   });
 
+  it('says so if the error comes only after the steps', async () => {
+    const { world } = open(
+      SOLUTION,
+      TAKE,
+      `${TAKE}(): never => { throw new Error('oh'); }; const other = `,
+    );
+    const { problem } = await world.play(['hold'], 'mine');
+    expect(problem).toMatchObject({ reason: expect.stringContaining('oh'), isInEnding: true });
+  });
+
   it('says what cannot be read', async () => {
     const { world } = open(SOLUTION, TAKE, 'const const take = ');
     const { problem, recording } = await world.play(FIRST_STEPS, 'mine');
