@@ -10,6 +10,7 @@ import { unpacked } from '#labs/workbench/work/zip.ts';
 import { editsOf } from '#test/labs/lab-16-register/edits.ts';
 import { browserMissing } from '#test/support/browser.ts';
 import { launch, temporary } from '#test/support/command.ts';
+import { itSampled } from '#test/support/variants.ts';
 import { makeSite } from '../../../.docs/site.ts';
 import { expectAccessible } from './accessible.ts';
 import { launchBrowser, openBench, solved } from './bench-page.ts';
@@ -153,7 +154,7 @@ describe.skipIf(browserMissing)('a play in the workbench', () => {
     expect(bench.complaints).toEqual([]);
   });
 
-  it.each([
+  itSampled([
     ['07', 'Cut the connection between ann and ben', 'is not written yet', 'ann#1 arrives at cleo'],
     ['15', 'Cut the connection between s1 and s2', 'is not written yet', 'arrives at s3'],
   ])('plays the stub and the reference of lab %s', async (number, cut, unwritten, arrival) => {
