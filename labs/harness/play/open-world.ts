@@ -49,8 +49,8 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
 
   return {
     play: referee.play,
-    async keep(steps) {
-      const line = await referee.lineOf(steps);
+    async keep(steps, whose) {
+      const line = await referee.lineOf(steps, whose);
       const path = findSpelled(diskFiles, folder, own.file) ?? join(folder, own.file);
       const text = existsSync(path) ? await readText(path) : '';
       const next = withLine(text, line, own);

@@ -113,14 +113,14 @@ export const perform = async (
   throw new Error('a request was not answered');
 };
 
-/** The smallest input that fails as this one does; undefined if this one does not fail. */
+/** The smallest input that breaks the same law; undefined if this one breaks none. */
 export const smallest = async <Input>(
   loaded: LoadedCode,
   check: Check,
   input: Input,
 ): Promise<Input | undefined> => {
   const { judgement } = await perform(loaded, check, input);
-  if (judgement.verdict !== 'fail') return undefined;
+  if (!('finding' in judgement)) return undefined;
   const found = { input, index: 0, failure: judgement };
   const small = await findSmallest(loaded.code, loaded.runner, check, found, () => true);
   return (small ?? found).input as Input;

@@ -49,7 +49,7 @@ export const protocolRules = (
     steps: [HOLD, ...first],
     operations: Object.fromEntries(names.map((node) => [node, buttonsOf(cluster, node)])),
     verbs: verbsOf(cluster),
-    examples: `round ${names[0]} ${names.slice(1).slice(-2).join(' ')}, wait 5, calm`,
+    examples: `round ${names[0]} ${names.slice(1).slice(-2).join(' ')}, drop ${names[0]}, calm`,
     checkpoint: `labs/${labName}/checkpoint.ts`,
     playCheck: { ...own.check, judge: () => undefined } satisfies Check,
     seenIn: (run) => ({ run }),

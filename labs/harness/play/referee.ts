@@ -30,11 +30,11 @@ export interface RefereeOptions {
 
 export interface Referee extends Pick<PlayWorld, 'play'> {
   /**
-   * Returns the line for `schedules.txt`: the shortest schedule that fails in the same way, or else these steps.
+   * Returns the line for `schedules.txt`. If the steps break a law in the learner's code, they are shrunk first.
    *
    * @throws Fault `usage` if the lab cannot read that line.
    */
-  lineOf(steps: Turn): Promise<string>;
+  lineOf(steps: Turn, whose: Whose): Promise<string>;
   /** The learner's code has changed. A play that this interrupts begins again. */
   renew(): void;
 }
@@ -165,8 +165,9 @@ export const createReferee = (options: RefereeOptions): Referee => {
 
   return {
     play: (steps, whose) => withLatestCode(async () => play(readSteps(steps), whose)),
-    async lineOf(steps) {
-      const failing = await withLatestCode(async () => shortest(readSteps(steps)));
+    async lineOf(steps, whose) {
+      readSteps(steps);
+      const failing = whose === 'mine' ? await withLatestCode(() => shortest(steps)) : undefined;
       const line = rules.lineOf(failing ?? rules.testsOf(steps)[0]);
       const read = own.read(line);
       if ('reason' in read) throw new Fault('usage', `this is no schedule: ${read.reason}`);

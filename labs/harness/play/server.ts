@@ -3,7 +3,7 @@
  *
  *   GET  /          the page, and how it begins
  *   POST /play      { steps, whose }: what the steps give
- *   POST /keep      { steps }: writes them into the learner's schedules, shrunk if they fail
+ *   POST /keep      { steps, whose }: writes them into the learner's schedules, shrunk if they fail
  *   GET  /standing  how the lab's checks stand
  *   GET  /saved     a line for each save of a code file, as long as the command runs
  *
@@ -118,7 +118,7 @@ export const startPlayServer = async (options: PlayServerOptions): Promise<PlayS
         response.writeHead(200, headers).end(body);
       },
       'POST /play': answering(({ steps, whose }) => world.play(steps, whose)),
-      'POST /keep': answering(({ steps }) => world.keep(steps)),
+      'POST /keep': answering(({ steps, whose }) => world.keep(steps, whose)),
       'GET /standing': async (_request, response) => reply(response, 200, await world.standing()),
       'GET /saved': saves.serve,
     },

@@ -229,7 +229,7 @@ export const createSession = (
     },
     keep: () =>
       asking(async () => {
-        const kept = await server.keep(turnOf(view.turns));
+        const kept = await server.keep(turnOf(view.turns), view.whose);
         view = { ...view, kept, notice: undefined };
       }),
     async playAgain() {

@@ -62,11 +62,15 @@ export interface PlayWorld {
   /** @throws Fault `usage` for what is no step. */
   play(steps: readonly string[], whose: Whose): Promise<PlayedSchedule>;
   /**
-   * Writes the steps into the learner's schedules, and returns the line as it stands there. Failing steps are shrunk.
+   * Writes the steps into the learner's schedules, and returns the line as it stands there. Steps that break a law
+   * in the learner's code are shrunk.
    *
    * @throws Fault `usage` if the lab could not read that line.
    */
-  keep(steps: readonly string[]): Promise<{ readonly line: string; readonly file: string }>;
+  keep(
+    steps: readonly string[],
+    whose: Whose,
+  ): Promise<{ readonly line: string; readonly file: string }>;
   /** What `npm run lab 07` says of the learner's code: it takes some seconds. */
   standing(): Promise<OpenChecks>;
   /** Called after the learner saved a file; the same steps give something else now. */

@@ -70,7 +70,9 @@ export const buildAssets = async (lab: Lab): Promise<LabAssets> => ({
 export const buildPlay = async (lab: Lab): Promise<PlayAssets | undefined> => {
   const { own } = await lab.checkpoint();
   if (!own) return undefined;
-  const { checkpoint } = rulesOf(lab, own, undefined);
+  const { checkpoint, own: played } = rulesOf(lab, own, undefined);
+  // A teacher's lab may have inputs of its own kind, for which no rules exist.
+  if (played.read !== own.read) return undefined;
   return {
     workerScript: await scriptOf('play', lab),
     ...(checkpoint === undefined && { childScript: await scriptOf('child', lab, PLAY_CHECKPOINT) }),

@@ -29,7 +29,7 @@ export const connect = (token: string): Connection => {
 
   return {
     play: (steps, whose) => ask('/play', { steps, whose }) as ReturnType<Server['play']>,
-    keep: (steps) => ask('/keep', { steps }) as ReturnType<Server['keep']>,
+    keep: (steps, whose) => ask('/keep', { steps, whose }) as ReturnType<Server['keep']>,
     async standing() {
       const response = await fetch('/standing', { headers });
       return response.ok ? ((await response.json()) as OpenChecks) : {};

@@ -11,10 +11,11 @@ interface StepFieldProps {
   readonly examples: string;
 }
 
-/** Commas separate the steps. Quotes and brackets are left out, so that an answer can be pasted. */
+/** Reads steps as a schedule has them. Quotes and brackets are left out, so that an answer can be pasted. */
 const stepsIn = (text: string): readonly string[] =>
   text
     .toLowerCase()
+    .replace(/#.*/, '')
     .split(',')
     .flatMap((step) => step.match(/[^\s'"[\]]+/g)?.join(' ') ?? []);
 

@@ -85,7 +85,7 @@ serveCalls((setup: Setup): PlayApi => {
       host.files.write(files);
       referee.renew();
     },
-    lineOf: (steps) => referee.lineOf(steps),
+    lineOf: ({ steps, whose }) => referee.lineOf(steps, whose),
     withLine: ({ text, line }) => withLine(text, line, own),
   };
 });

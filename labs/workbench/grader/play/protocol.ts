@@ -27,16 +27,21 @@ export interface OpenedPlay {
   readonly answerPlace?: AnswerPlace;
 }
 
+interface Asked {
+  readonly steps: Turn;
+  readonly whose: Whose;
+}
+
 export interface PlayApi {
   /** It is the first call, and is made once. */
   open(job: PlayJob): OpenedPlay;
-  play(asked: { readonly steps: Turn; readonly whose: Whose }): Promise<PlayedSchedule>;
+  play(asked: Asked): Promise<PlayedSchedule>;
   /** Whether no script among these files has a syntax error. */
   parses(files: Texts): Promise<boolean>;
   /** Replaces the learner's files. A play that this interrupts begins again. */
   save(files: Texts): void;
   /** Returns the line that keeps these steps in the learner's schedules. */
-  lineOf(steps: Turn): Promise<string>;
+  lineOf(asked: Asked): Promise<string>;
   /** Returns the text of the learner's schedules with this line. */
   withLine(given: { readonly text: string; readonly line: string }): string;
 }

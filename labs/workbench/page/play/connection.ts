@@ -77,9 +77,9 @@ export const connect = async (
     parses: (files) => call('parses', codeIn(files)),
     save: (files) => call('save', files),
     play: (steps, whose) => call('play', { steps, whose }),
-    async keep(steps) {
+    async keep(steps, whose) {
       if (!place) {
-        const line = await call('lineOf', steps);
+        const line = await call('lineOf', { steps, whose });
         const add = (text: string): Promise<string> => call('withLine', { text, line });
         return { line, file: await rewrite(context, lesson.own!.file, add) };
       }

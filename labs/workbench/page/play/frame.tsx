@@ -31,7 +31,7 @@ export const PlayFrame = ({ bench, play, connection }: PlayFrameProps): JSX.Elem
   const { site, lab, lesson, grading } = bench;
   const { files } = site.learner.workOf(lab);
   const [played, setPlayed] = useState(connection.files);
-  const [unparsed, setUnparsed] = useState<Texts | undefined>(undefined);
+  const [hasSyntaxError, setSyntaxError] = useState(false);
   const session = useRef<Session>(undefined);
   /** Answers the page's latest question about the lab's checks. */
   const [asking, setAsking] = useState<{ resolve(checks: OpenChecks): void }>();
@@ -39,12 +39,12 @@ export const PlayFrame = ({ bench, play, connection }: PlayFrameProps): JSX.Elem
 
   // Half a statement must not wipe out the drawing, so code with a syntax error waits.
   useEffect(() => {
-    if (!isBehind) return undefined;
+    if (!isBehind) return setSyntaxError(false);
     let isLatest = true;
     const playAgain = async (): Promise<void> => {
       const parses = await connection.parses(files);
       if (!isLatest) return;
-      setUnparsed(parses ? undefined : files);
+      setSyntaxError(!parses);
       if (!parses) return;
       await connection.save(files);
       setPlayed(files);
@@ -86,7 +86,7 @@ export const PlayFrame = ({ bench, play, connection }: PlayFrameProps): JSX.Elem
   return (
     <>
       <p role="status" class="behind">
-        {isBehind && unparsed && 'Your code has a syntax error, so an earlier version is played.'}
+        {hasSyntaxError && 'Your code has a syntax error, so an earlier version is played.'}
       </p>
       <iframe ref={attach} title="Play" srcdoc={connection.html} onLoad={takeFocus} />
     </>

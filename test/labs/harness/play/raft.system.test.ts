@@ -102,7 +102,7 @@ it.each([
 
   // As PowerShell saves it.
   writeFileSync(join(folder, 'schedules.txt'), '\uFEFF# mine\r\nheal', 'utf16le');
-  const { line } = await keep(input.steps);
+  const { line } = await keep(input.steps, 'mine');
   expect(await gradeOne(folder, '15.15')).toMatchObject({ ...failure, pointsMax: 0 });
   const fixed = folderWith([]);
   writeFileSync(join(fixed, 'schedules.txt'), line);

@@ -107,8 +107,8 @@ describe('code with a fault', () => {
       const { checks } = await grade({ lab, subject: 'mine', folder, ...terms });
       return checks.map((each) => [each.verdict, typeof each.finding]);
     };
-    const kept = await world.keep(steps);
-    expect(await world.keep(steps)).toEqual(kept);
+    const kept = await world.keep(steps, 'mine');
+    expect(await world.keep(steps, 'mine')).toEqual(kept);
     expect(kept.line).toMatch(/^ann, ben, cleo: .*write ann/);
     expect(kept.line.split(',').length).toBeLessThan(LOST.length + 2);
     expect(readFileSync(join(folder, 'schedules.txt'), 'utf8')).toBe(`${kept.line}\n`);
@@ -117,9 +117,12 @@ describe('code with a fault', () => {
     expect(await verdict()).toEqual([['pass', 'undefined']]);
   });
 
-  it('is not there: the steps are kept as they are', async () => {
-    const { world, folder } = open(SOLUTION);
-    await world.keep(LOST);
+  it.each([
+    ['mine', []],
+    ['reference', DROPS],
+  ])('is not seen in %s: the steps are kept as they are', async (whose, fault) => {
+    const { world, folder } = open(SOLUTION, ...fault);
+    await world.keep(LOST, whose);
     const line = `ann, ben, cleo: ${LOST.join(', ')}\n`;
     expect(readFileSync(join(folder, 'schedules.txt'), 'utf8')).toBe(line);
   });
