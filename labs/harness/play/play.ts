@@ -41,11 +41,12 @@ const untilEnded = async (died: Promise<Error>): Promise<void> => {
 export const play = async (playing: Playing): Promise<number> => {
   const { lab, subject, context, rules } = playing;
   const page = await bundlePage(PAGE);
+  const checkpoint = await lab.checkpoint();
   const world = openWorld({ lab, subject, rules, note: context.note });
   let died = (_reason: Error): void => {};
   const broken = new Promise<Error>((resolve) => (died = resolve));
   const beginning = {
-    ...beginningFor(lab, rules),
+    ...beginningFor(lab, checkpoint, rules),
     commands: {
       play: commandsHere(`npm run lab ${lab.number} play${subject.words}`),
       test: commandsHere(`npm run lab ${lab.number}${subject.words}`),

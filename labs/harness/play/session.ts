@@ -62,7 +62,7 @@ const changeText = (earlier: PlayedSchedule, played: PlayedSchedule): RunOutcome
   const { length } = skippedIn(played.recording);
   const unfit = length > 0 ? `. ${counted(length, 'step does', 'steps do')} not fit this code` : '';
   const lead = 'Played again with your new code';
-  if (before.text === now.text)
+  if (before.text === now.text && earlier.problem?.reason === played.problem?.reason)
     return { tone: 'calm', text: `${lead}: the same comes of it${unfit}` };
   return { tone: now.tone, text: `${lead}: ${now.text}${unfit}` };
 };

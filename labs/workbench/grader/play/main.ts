@@ -46,8 +46,7 @@ serveCalls((setup: Setup): PlayApi => {
       pathOf: (file) => file,
     });
     ({ play } = referee);
-    const lacksReference = Object.keys(checkpoint.reference).length === 0;
-    return { beginning: { ...beginningFor(lab, rules), lacksReference } };
+    return { beginning: beginningFor(lab, checkpoint, rules) };
   };
 
   const openQuestion = (id: string, name: string, job: PlayJob): OpenedPlay => {

@@ -10,13 +10,14 @@ export const PlayRun = ({
   check: { id, verdict, token },
 }: BenchProps & { readonly check: ExplainedCheck }): JSX.Element | null => {
   const { job } = grading.run!;
+  const isGraded = grading.run!.verdict !== undefined;
   const { isRecorded } = lesson.checks.find((each) => each.id === id) ?? lesson.own!.check;
   const hasFailed = verdict === 'fail' && token !== undefined;
   const { value: input } = useAnswer(async () => {
-    if (!lab.play || !isRecorded) return undefined;
+    if (!lab.play || !isRecorded || !isGraded) return undefined;
     const asked = { ...job, check: id, token: hasFailed ? token : undefined };
     return (await grading.grader()).call('inputOf', asked);
-  }, [id, token, job]);
+  }, [id, token, job, isGraded]);
   if (!hasSteps(input)) return null;
   const example = id === lesson.own!.check.id ? 'your last schedule' : 'an example';
   return (
