@@ -15,13 +15,12 @@ import { refuseUndrawn, sceneOf, sceneOfToken, termsOf } from './scene.ts';
 import type { LabRequest } from './request.ts';
 import type { Grading } from './verdict/grader.ts';
 
-/** Returns the last line of the learner's schedules. Throws Fault `usage` if there is none, or the file cannot be read. */
+/** Returns the last of the learner's schedules, which must have been graded. Throws Fault `usage` for a wrong line. */
 const lastSchedule = async (grading: Grading): Promise<OpenedRun> => {
   const checkpoint = await grading.lab.checkpoint();
   const { folder, pathOf } = withFolder(grading.subject, 'play');
-  const found = await ownIn(diskFiles, checkpoint, folder);
-  const { check, file } = checkpoint.own!;
-  if (!found) throw new Fault('usage', `${pathOf(file)} has no schedule`);
+  const found = (await ownIn(diskFiles, checkpoint, folder))!;
+  const { check } = checkpoint.own!;
   if (found.unread) throw new Fault('usage', pathOf(found.unread.reason!));
   return { check, input: found.check.inputs(drawFor(check, grading)).at(-1), hasFailed: false };
 };

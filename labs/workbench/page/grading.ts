@@ -64,16 +64,19 @@ export const jobOf = ({ site: { learner }, lab }: LabContext): Job => {
   return { files: learner.workOf(lab).files, ownSeed, seed: seedFor(ownSeed, lab) };
 };
 
-const passedIn = ({ checks }: Verdict): string[] =>
-  checks.filter(({ verdict }) => verdict === 'pass').map(({ id }) => id);
+/** The check of the learner's own schedules belongs to no step, so it is left out. */
+const passedIn = ({ checks }: Verdict, { own }: Lesson): string[] =>
+  checks
+    .filter(({ id, verdict }) => verdict === 'pass' && id !== own?.check.id)
+    .map(({ id }) => id);
 
 /** Whether all checks pass that a browser can run. */
 export const isFinished = ({ state, shown }: Verdict): boolean =>
   state === 'passed' || shown?.needsTerminal === true;
 
-export const scoreOf = (verdict: Verdict, { isWarmUp, checks }: Lesson): string =>
-  isWarmUp
-    ? `${passedIn(verdict).length} of ${checks.length} checks`
+export const scoreOf = (verdict: Verdict, lesson: Lesson): string =>
+  lesson.isWarmUp
+    ? `${passedIn(verdict, lesson).length} of ${lesson.checks.length} checks`
     : `${verdict.points} of ${verdict.pointsMax} points`;
 
 const runOf = ({ seeds, files, verdict, pictures }: LastRun): Run => ({
@@ -131,7 +134,7 @@ const remember = (
     score: scoreOf(verdict, lesson),
     checked: hashOfTexts(files),
     needsTerminal: verdict.shown?.needsTerminal === true,
-    ...(!verdict.problem && { passed: passedIn(verdict) }),
+    ...(!verdict.problem && { passed: passedIn(verdict, lesson) }),
     ...(best && { best }),
   });
 };
@@ -209,9 +212,9 @@ export const createGrading = (context: LabContext, onChange: () => void): Gradin
         // A failed check shows its own output. Code that never finished loading has no check.
         if (!verdict.problem) run.suspicion = undefined;
         const { passed = [] } = site.learner.progressOf(lab);
-        run.newlyPassed = passedIn(verdict).filter((id) => !passed.includes(id));
+        run.newlyPassed = passedIn(verdict, lesson).filter((id) => !passed.includes(id));
         if (lesson.isWarmUp && !verdict.problem)
-          held = run.newlyPassed.at(-1) ?? passedIn(verdict).find((id) => id === held);
+          held = run.newlyPassed.at(-1) ?? passedIn(verdict, lesson).find((id) => id === held);
         for (const check of verdict.checks) run.checks.set(check.id, check);
         // After a reset or an import, these points are no longer those of the learner's files.
         if (site.learner.workOf(lab).earlier === earlier) {

@@ -10,7 +10,8 @@ import { temporary } from '#test/support/command.ts';
 import { makeSite } from '../../../.docs/site.ts';
 import { makeWorkbench } from '#labs/workbench/workbench.ts';
 import { expectAccessible } from './accessible.ts';
-import { launchBrowser, openBench } from './bench-page.ts';
+import { launchBrowser, openBench, solved } from './bench-page.ts';
+import { playIn } from './play-frame.ts';
 
 const SET_TIMER = "host.setTimer('again', 1000);";
 const STEP = 'article:not([hidden]) > details[open] > summary';
@@ -119,5 +120,17 @@ describe.skipIf(browserMissing)('the warm-up', () => {
     await shows('.detail h2', '00.1 FAIL');
     await bench.picture();
     expect(bench.complaints).toEqual([]);
+  });
+
+  it('plays its first failure by hand, and does not count the kept run among its checks', async () => {
+    const bench = await open();
+    await bench.press('Play this run');
+    const play = await playIn(bench);
+    await play.press('Keep as a test');
+    await play.shows('.kept', 'ask ann spread friday');
+    await bench.write(solved(findLab('00')));
+    await play.shows('.news', 'no law is broken');
+    await bench.control('s');
+    await bench.shows('.play .status', '3 of 3 checks');
   });
 });
