@@ -1,8 +1,8 @@
 /** TypeScript in the editor: errors, types under the pointer, completion, and the way to a definition. */
 import { autocompletion, type CompletionSource } from '@codemirror/autocomplete';
 import { linter } from '@codemirror/lint';
-import type { Extension } from '@codemirror/state';
-import { activateHover, EditorView, hoverTooltip, keymap } from '@codemirror/view';
+import type { EditorState, Extension } from '@codemirror/state';
+import { activateHover, EditorView, hoverTooltip, keymap, type Tooltip } from '@codemirror/view';
 import type { Remote } from '../grader/calls.ts';
 import type { Texts } from '../grader/protocol.ts';
 import type { Cursor, Description, Line, TypesApi } from '../types/protocol.ts';
@@ -42,6 +42,26 @@ export const typescript = (file: string, { ask, files, goTo }: TypesContext): Ex
     return { from: context.matchBefore(/[\w$]*/)!.from, options, validFor: /^[\w$]*$/ };
   };
 
+  const tooltipAt = async (state: EditorState, position: number): Promise<Tooltip | null> => {
+    const word = state.wordAt(position);
+    const found = word && (await ask('describe', cursorAt(word.from)).catch(nothing));
+    return found
+      ? { pos: word.from, end: word.to, create: () => ({ dom: elementOf(found) }) }
+      : null;
+  };
+
+  /** CodeMirror drops an awaited tooltip at any update, such as new type errors. So the key fetches its tooltip first. */
+  let fetched: Tooltip | null = null;
+  const showType = async (view: EditorView): Promise<void> => {
+    const { state } = view;
+    const { head } = state.selection.main;
+    const tooltip = await tooltipAt(state, head);
+    if (view.state.doc !== state.doc || view.state.selection.main.head !== head) return;
+    fetched = tooltip;
+    activateHover(view, head, 1, { until: ({ selection }) => selection !== undefined });
+    fetched = null;
+  };
+
   const goToDefinition = (position: number | null): boolean => {
     if (position === null) return false;
     void ask('findDefinition', cursorAt(position)).then((line) => line && goTo(line), nothing);
@@ -58,25 +78,16 @@ export const typescript = (file: string, { ask, files, goTo }: TypesContext): Ex
       },
       { delay: LINT_DELAY_MS },
     ),
-    hoverTooltip(
-      async ({ state }, position) => {
-        const word = state.wordAt(position);
-        const found = word && (await ask('describe', cursorAt(word.from)).catch(nothing));
-        return found
-          ? { pos: word.from, end: word.to, create: () => ({ dom: elementOf(found) }) }
-          : null;
-      },
-      { hideOnChange: true },
-    ),
+    hoverTooltip(({ state }, position) => fetched ?? tooltipAt(state, position), {
+      hideOnChange: true,
+    }),
     autocompletion({ override: [complete], icons: false }),
     keymap.of([
       { key: 'F12', run: ({ state }) => goToDefinition(state.selection.main.head) },
       {
         key: 'Mod-i',
         run(view) {
-          activateHover(view, view.state.selection.main.head, 1, {
-            until: ({ selection }) => selection !== undefined,
-          });
+          void showType(view);
           return true;
         },
       },
