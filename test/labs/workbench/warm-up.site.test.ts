@@ -132,5 +132,6 @@ describe.skipIf(browserMissing)('the warm-up', () => {
     await play.shows('.news', 'no law is broken');
     await bench.control('s');
     await bench.shows('.play .status', '3 of 3 checks');
+    expect(bench.complaints).toEqual([]);
   });
 });
