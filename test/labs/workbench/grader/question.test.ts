@@ -5,7 +5,16 @@ import { drawFor } from '#labs/harness/grading/target.ts';
 import { beginningOfQuestion, playQuestion } from '#labs/workbench/grader/play/question.ts';
 import { momentsOf } from '#reference/picture/moments.ts';
 
-describe.each(['07', '15', '16', '17', '18'])('in lab %s', async (number) => {
+/** For each lab, a step that changes nothing at the end of an answer. */
+const IDLE_STEPS = {
+  '07': 'wait 0',
+  '15': 'lose s1 s2',
+  '16': 'pass ann ben',
+  '17': 'pass c1 c2',
+  '18': 'pass ann ann',
+};
+
+describe.each(Object.keys(IDLE_STEPS))('in lab %s', async (number) => {
   const lab = findLab(number);
   const check = (await lab.checkpoint()).checks.find(({ verb }) => verb === 'explain');
   const answers = await import(`../../../../solutions/${lab.name}/answers.ts`);
@@ -25,8 +34,8 @@ describe.each(['07', '15', '16', '17', '18'])('in lab %s', async (number) => {
 
     const { answer } = playQuestion(check, input, steps.slice(0, 1), 'mine');
     expect(answer.objection).toBe('The goal is not reached yet');
-    const long = [...steps, ...Array(5).fill(number === '07' ? 'wait 0' : steps.at(-1))];
-    expect(playQuestion(check, input, long, 'mine').answer.objection).toBeDefined();
+    const long = [...steps, ...Array(5).fill(IDLE_STEPS[number])];
+    expect(playQuestion(check, input, long, 'mine').answer.objection).toContain('too many steps');
     expect(() => playQuestion(check, input, ['calm'], 'mine')).toThrow('"calm" is no step of');
   });
 });
