@@ -43,7 +43,9 @@ const openRun = async (
   // Until the checks that it needs pass, its failure shows only what they lack.
   const first = result.checks.find(({ verdict }) => verdict !== 'pass');
   const checks = first?.id === check && first.verdict === 'fail' ? [first] : [];
-  if (checks.length === 0 && check === checkpoint.own?.check.id) return lastSchedule(grading);
+  // A wrong line fails without a token, and so without a run to begin with.
+  if (check === checkpoint.own?.check.id && checks[0]?.token === undefined)
+    return lastSchedule(grading);
   const scene = await sceneOf({ ...result, checks }, { ...grading, check }, 'html');
   return { ...scene, hasFailed: checks.length > 0 };
 };

@@ -1,5 +1,5 @@
 /** `npm run lab 07 play` as it is typed. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { hasDisplay, openPrivately, remoteLines } from '#labs/harness/play/opening.ts';
@@ -24,6 +24,16 @@ it('serves a page until Ctrl-C, and begins with the stub where nothing is writte
   const { code, err } = await within('the end of the command', ended);
   expect({ code, err }).toEqual({ code: 0, err: '' });
   await expect(fetch(address)).rejects.toThrow('fetch failed');
+});
+
+it('names the wrong line of the schedules with which it should begin', async () => {
+  const folder = temporary();
+  cpSync(join(ROOT, 'labs/lab-00-rumor/stub'), folder, { recursive: true });
+  writeFileSync(join(folder, 'schedules.txt'), 'calm\nfly ann\n');
+  const words = ['reference/start/start.mjs', 'labs/cli.ts', '00.4', 'play', 'of', folder];
+  const env = { MURMURATION_LABS: temporary(), MURMURATION_STATE: temporary() };
+  const { err } = await launch(process.execPath, words, { env }).ended;
+  expect(err).toMatch(/schedules\.txt:2\s+"fly\s+ann"\s+is\s+no\s+step/);
 });
 
 it('says how to reach the page where no browser can be seen', () => {
