@@ -14,6 +14,11 @@ export interface TypesContext {
   goTo(line: Line): void;
 }
 
+/** The description of a word, which covers the word from its start to its end. */
+interface WordTooltip extends Tooltip {
+  end: number;
+}
+
 const LINT_DELAY_MS = 500;
 
 const elementOf = ({ signature, comment }: Description): HTMLElement => {
@@ -42,7 +47,7 @@ export const typescript = (file: string, { ask, files, goTo }: TypesContext): Ex
     return { from: context.matchBefore(/[\w$]*/)!.from, options, validFor: /^[\w$]*$/ };
   };
 
-  const tooltipAt = async (state: EditorState, position: number): Promise<Tooltip | null> => {
+  const tooltipAt = async (state: EditorState, position: number): Promise<WordTooltip | null> => {
     const word = state.wordAt(position);
     const found = word && (await ask('describe', cursorAt(word.from)).catch(nothing));
     return found
@@ -51,7 +56,7 @@ export const typescript = (file: string, { ask, files, goTo }: TypesContext): Ex
   };
 
   /** CodeMirror drops an awaited tooltip at any update, such as new type errors. So the key fetches its tooltip first. */
-  let fetched: Tooltip | null = null;
+  let fetched: WordTooltip | null = null;
   const showType = async (view: EditorView): Promise<void> => {
     const { state } = view;
     const { head } = state.selection.main;
