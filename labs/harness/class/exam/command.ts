@@ -9,16 +9,25 @@ import type { Command } from '../command.ts';
 import { checkReportFile, writeReportFile } from '../reports.ts';
 import { minutesOf, pagesOf, pointsOf, type Question } from './content.ts';
 import { drawSheets } from './draw.ts';
-import { EXAM_FILE, EXAM_KIND, EXAM_SCHEMA, PAGE_KIND } from './files.ts';
+import { EXAM_FILE, EXAM_KIND, PAGE_KIND, SCHEMA_1 } from './files.ts';
 import { examPages } from './pages.ts';
+import { PAGES } from './questions/questions.ts';
 import type { ExamRecord } from './record.ts';
-import { anotherExam, labsForPaper, numbersOf, readRequest, type ExamRequest } from './request.ts';
+import {
+  anotherExam,
+  isSecret,
+  labsForPaper,
+  numbersOf,
+  readRequest,
+  type ExamRequest,
+} from './request.ts';
 import { solverIn } from './solver.ts';
 
-const RANDOM_SEED = /^[\da-f]{32}$/;
+/** A sheet about so many labs can be marked in five minutes. */
+const LABS_ADVISED = 3;
 
 const summaryLines = (
-  { labs, owners, earlier, unlisted, seed }: ExamRequest,
+  { labs, owners, earlier, unlisted, schema, seed }: ExamRequest,
   questions: readonly Question[],
 ): string[] => {
   const pages = pagesOf(questions).length;
@@ -36,7 +45,19 @@ const summaryLines = (
     ),
     ...(earlier ? field('added', `${news}. Earlier sheets keep their questions.`) : []),
     ...(unlisted.length > 0 ? field('kept', `although not in the list: ${listed(unlisted)}`) : []),
-    ...(RANDOM_SEED.test(seed)
+    ...(schema === SCHEMA_1
+      ? field(
+          'note',
+          'This exam keeps the questions of an earlier version of the kit, in which nearly half of the points can be learned by heart. For new questions, name a new folder and leave out "seed".',
+        )
+      : []),
+    ...(schema !== SCHEMA_1 && labs.length > LABS_ADVISED
+      ? field(
+          'note',
+          `Each lab adds about 1½ minutes to the marking of a sheet. For a shorter exam, name a new folder and add "labs", with ${LABS_ADVISED} of them.`,
+        )
+      : []),
+    ...(isSecret(seed)
       ? []
       : field(
           'warning',
@@ -70,9 +91,10 @@ export const exam: Command = {
   restMax: 1,
   async run(args, { places, say }) {
     const request = await readRequest(args, places);
-    const { out, seed, labs, owners, earlier } = request;
+    const { out, schema, seed, labs, owners, earlier } = request;
     const solvers = labs.map(async (lab) => ({
       name: lab.name,
+      page: PAGES[schema].get(lab.name)!,
       solve: await solverIn(places.solution(lab)),
     }));
     const sheets = drawSheets(seed, await Promise.all(solvers), owners.length).map(
@@ -85,7 +107,7 @@ export const exam: Command = {
       throw anotherExam(`from another version of the kit, or with an edited ${EXAM_FILE}`);
     }
     const record: ExamRecord = {
-      schema: EXAM_SCHEMA,
+      schema,
       seed,
       labs: labs.map(({ name }) => name),
       sheets: sheets.map(({ code }, place) => ({ code, ...owners[place] })),

@@ -9,6 +9,15 @@ export interface Table {
   readonly rows: Cells;
 }
 
+/** Histories side by side. Each operation is a bar between two of the times 0, 1, 2 and so on. */
+export interface Histories {
+  readonly kind: 'histories';
+  readonly histories: readonly {
+    readonly title: string;
+    readonly bars: readonly { readonly text: string; readonly from: number; readonly to: number }[];
+  }[];
+}
+
 /** A lettered part of a question. Its answer goes into a grid, or into one large box if it has no `columns`. */
 export interface Part {
   readonly ask: string;
@@ -18,14 +27,16 @@ export interface Part {
   readonly rows?: readonly string[] | undefined;
 }
 
-/** Half a page of a sheet. */
+/** One of the two questions on a page. */
 export interface Question {
   readonly title: string;
   /** An estimate of the time for reading and answering. */
   readonly minutes: number;
   readonly paragraphs: readonly string[];
-  /** Stands beside the paragraphs. */
-  readonly figure?: Table | Graph | undefined;
+  /** It takes all the room that the first question of its page leaves. Otherwise each has half of the page. */
+  readonly fillsPage?: boolean | undefined;
+  /** A table or a graph stands beside the paragraphs, and histories below them. */
+  readonly figure?: Table | Graph | Histories | undefined;
   readonly parts: readonly Part[];
 }
 
@@ -35,6 +46,8 @@ export interface SolvedPart extends Part {
   readonly marking: string;
   /** Every right schedule, for a part that asks for one. */
   readonly schedules?: Cells;
+  /** For each column, all its other right answers, each with a text for each row. */
+  readonly alternatives?: readonly Cells[];
 }
 
 /** A question with all that only the key may show. */
@@ -61,12 +74,14 @@ export type ExamContent = { readonly title: string } & (
 export const unsolved = ({
   title,
   minutes,
+  fillsPage,
   paragraphs,
   figure,
   parts,
 }: SolvedQuestion): Question => ({
   title,
   minutes,
+  fillsPage,
   paragraphs,
   figure,
   parts: parts.map(({ ask, points, columns, rows }) => ({ ask, points, columns, rows })),

@@ -2,47 +2,35 @@
 import { createHash } from 'node:crypto';
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import { pointsOf, type Sheet, type SolvedQuestion } from './content.ts';
-import { TEMPLATES } from './questions/questions.ts';
-import type { Template } from './questions/template.ts';
-import type { Solver } from './solver.ts';
+import type { Page } from './questions/questions.ts';
+import type { Drawer, Drawn, Solver } from './questions/template.ts';
 
-/** Lab 07 has the fewest different pages, about three times as many as this. */
+/** In version 1, lab 07 has the fewest different pages, about three times as many as this. */
 export const SHEETS_MAX = 500;
 
 /** A question's first part has another answer than on so many sheets before it, which neighbours may get. */
 const NEIGHBOURS = 3;
 
 export interface ExamLab {
-  /** A key of TEMPLATES. */
   readonly name: string;
+  readonly page: Page;
   readonly solve: Solver;
-}
-
-export interface Drawn {
-  readonly template: Template;
-  readonly input: unknown;
-  readonly question: SolvedQuestion;
 }
 
 const answerOf = ({ question }: Drawn): string => JSON.stringify(question.parts[0]!.answer);
 
-/** One lab's page of each sheet: a trace, and a fault. No two pages are the same. */
+/** One lab's page of each sheet: a trace, and a question about flaws. No two pages are the same. */
 export const drawPages = (
   seed: string,
-  { name, solve }: ExamLab,
+  { name, page: drawersOf, solve }: ExamLab,
   count: number,
 ): readonly (readonly Drawn[])[] => {
   const random = createRandom(seed).fork('exam').fork(name);
-  const { trace, faults } = TEMPLATES.get(name)!;
-  const templates = [trace, random.pick(faults)];
-  const drawOne = (template: Template, own: Random, taken: readonly string[]): Drawn => {
+  const drawers = drawersOf(random);
+  const drawOne = (draw: Drawer, own: Random, taken: readonly string[]): Drawn => {
     for (;;) {
-      const input = template.check
-        .inputs({ random: own, own })
-        .find((each) => template.suits?.(each) ?? true);
-      if (input === undefined) continue;
-      const drawn = { template, input, question: solve(template, input) };
-      if (!taken.includes(answerOf(drawn))) return drawn;
+      const drawn = draw(own, solve);
+      if (drawn && !taken.includes(answerOf(drawn))) return drawn;
     }
   };
   const pages: (readonly Drawn[])[] = [];
@@ -51,7 +39,7 @@ export const drawPages = (
     // Each page has its own stream, so that one sheet does not reveal the next.
     const own = random.fork(`${attempt}`);
     const taken = pages.slice(-NEIGHBOURS).flat().map(answerOf);
-    const page = templates.map((template) => drawOne(template, own, taken));
+    const page = drawers.map((draw) => drawOne(draw, own, taken));
     const text = JSON.stringify(page.map(({ question }) => question));
     if (!seen.has(text)) pages.push(page);
     seen.add(text);

@@ -2,10 +2,12 @@
 import { textKind, type OutputKind } from '#reference/host/output-file.ts';
 
 export const EXAM_FILE = 'exam.json';
-export const EXAM_SCHEMA = 'murmuration/exam/1';
+/** The versions of the record. They have the same fields, but draw different questions from a seed. */
+export const [SCHEMA_1, SCHEMA_2] = ['murmuration/exam/1', 'murmuration/exam/2'] as const;
+export type Schema = typeof SCHEMA_1 | typeof SCHEMA_2;
 export const EXAM_KIND: OutputKind = textKind(
   'the record of an exam',
-  new RegExp(`"schema":\\s*"${EXAM_SCHEMA}"`),
+  /"schema":\s*"murmuration\/exam\/\d+"/,
 );
 
 /** Begins the title of `sheets.html` and of `key.html`. */

@@ -10,7 +10,7 @@ const MAIN = fileURLToPath(new URL('./page/main.tsx', import.meta.url));
 /** The labs write their people in lower case. On paper, that would hide where a sentence begins. */
 const withProperNames = (question: SolvedQuestion): SolvedQuestion =>
   JSON.parse(
-    JSON.stringify(question).replaceAll(/\b(?:ann|ben|cleo|dan|mallory)\b/g, capital),
+    JSON.stringify(question).replaceAll(/\b(?:ann|ben|cleo|dan|dora|eli|mallory)\b/g, capital),
   ) as SolvedQuestion;
 
 export const examPages = async (

@@ -8,7 +8,7 @@ import * as z from 'zod';
 import { Fault } from '#contracts/faults.ts';
 import { readNamedText } from '#reference/terminal/read-input.ts';
 import { normalName } from '../../context/class-file.ts';
-import { EXAM_FILE, EXAM_SCHEMA } from './files.ts';
+import { EXAM_FILE, SCHEMA_1, SCHEMA_2 } from './files.ts';
 
 const BYTES_MAX = 1_048_576;
 
@@ -20,7 +20,7 @@ const OWNER = z.object({
 });
 
 const RECORD = z.object({
-  schema: z.literal(EXAM_SCHEMA),
+  schema: z.enum([SCHEMA_1, SCHEMA_2]),
   seed: z.string().min(1),
   labs: z.array(z.string()).min(1),
   sheets: z.array(OWNER.extend({ code: z.string() })).min(1),
@@ -46,7 +46,7 @@ export const readRecord = async (folder: string): Promise<ExamRecord | undefined
   } catch (cause) {
     throw new Fault(
       'usage',
-      `${file} is damaged, or its format is not ${EXAM_SCHEMA}. Restore it, or name a new folder`,
+      `${file} is damaged, or its format is newer than ${SCHEMA_2}. Restore it, or name a new folder`,
       { cause },
     );
   }

@@ -13,11 +13,13 @@ import { LIST_FILE, readClassList } from '../cohort/list.ts';
 import { above } from '../handout/new-folder.ts';
 import { labsNamed, labsOfClass } from '../labs.ts';
 import { SHEETS_MAX } from './draw.ts';
-import { TEMPLATES } from './questions/questions.ts';
+import { SCHEMA_1, SCHEMA_2, type Schema } from './files.ts';
+import { PAGES } from './questions/questions.ts';
 import { mergeOwners, readRecord, type ExamRecord, type Owner } from './record.ts';
 
 export interface ExamRequest {
   readonly out: string;
+  readonly schema: Schema;
   readonly seed: string;
   readonly labs: readonly Lab[];
   readonly owners: readonly Owner[];
@@ -28,11 +30,18 @@ export interface ExamRequest {
 
 const usage = (message: string): Fault => new Fault('usage', message);
 
-const hasQuestions = ({ name }: Lab): boolean => TEMPLATES.has(name);
+/** A secret seed has 16 bytes in version 1, and 20 in version 2. So the seed alone makes its exam again. */
+const SEED_BYTES = 20;
+const SEED_OF_VERSION_1 = /^[\da-f]{32}$/;
+
+export const isSecret = (seed: string): boolean => /^[\da-f]{32,}$/.test(seed);
+
+const withQuestions = (labs: readonly Lab[], schema: Schema): readonly Lab[] =>
+  labs.filter(({ name }) => PAGES[schema].has(name));
 
 export const numbersOf = (labs: readonly Lab[]): string => listed(labs.map(({ number }) => number));
 
-export const labsForPaper = (): string => numbersOf(allLabs().filter(hasQuestions));
+export const labsForPaper = (): string => numbersOf(withQuestions(allLabs(), SCHEMA_2));
 
 const isInKit = (folder: string): boolean =>
   existsSync(join(folder, 'labs', 'catalog.ts')) ||
@@ -51,11 +60,20 @@ const folderOf = (typed: string | undefined, here: string): string => {
   return out;
 };
 
-const labsOf = (typed: string | undefined, classFile: ClassFile | undefined): readonly Lab[] => {
+const labsOf = (
+  typed: string | undefined,
+  classFile: ClassFile | undefined,
+  schema: Schema,
+): readonly Lab[] => {
   const labs =
-    typed === undefined ? (labsOfClass(classFile) ?? LABS).filter(hasQuestions) : labsNamed(typed);
-  const without = labs.find((lab) => !hasQuestions(lab));
+    typed === undefined ? withQuestions(labsOfClass(classFile) ?? LABS, schema) : labsNamed(typed);
+  const without = labs.find(({ name }) => !PAGES[schema].has(name));
   if (labs.length > 0 && !without) return labs;
+  if (without && PAGES[SCHEMA_2].has(without.name)) {
+    throw usage(
+      `labs: this exam has a seed from an earlier version of the kit, which had no questions on lab ${without.number}. Name a new folder, and leave out "seed"`,
+    );
+  }
   const problem = without ? `lab ${without.number} has no` : 'none of your labs has';
   throw usage(
     `labs: ${problem} questions for paper. Choose among ${labsForPaper()}, as in: labs 05,07`,
@@ -107,14 +125,16 @@ export const readRequest = async (
   const earlier = await readRecord(out);
   const classFile = readClassFile(root);
 
-  const seed = values.get('seed')?.trim() ?? earlier?.seed ?? randomBytes(16).toString('hex');
+  const seed =
+    values.get('seed')?.trim() ?? earlier?.seed ?? randomBytes(SEED_BYTES).toString('hex');
   if (seed === '' || seed.toLowerCase() === classFile?.seed) {
     const problem = seed === '' ? 'it is empty' : 'students have this one in class.json';
     throw usage(`seed: ${problem}. Leave out "seed" to get a secret one`);
   }
   if (earlier && seed !== earlier.seed) throw anotherExam('with another seed');
 
-  const labs = labsOf(values.get('labs') ?? earlier?.labs.join(), classFile);
+  const schema = earlier?.schema ?? (SEED_OF_VERSION_1.test(seed) ? SCHEMA_1 : SCHEMA_2);
+  const labs = labsOf(values.get('labs') ?? earlier?.labs.join(), classFile, schema);
   if (earlier && !isDeepStrictEqual(labs, labsNamed(...earlier.labs)))
     throw anotherExam('about other labs');
 
@@ -129,5 +149,5 @@ export const readRequest = async (
   const unlisted = owners
     .filter((owner) => hasList && !wanted.includes(owner))
     .flatMap(({ name }) => name ?? []);
-  return { out, seed, labs, owners, unlisted, earlier };
+  return { out, schema, seed, labs, owners, unlisted, earlier };
 };

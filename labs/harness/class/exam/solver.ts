@@ -3,10 +3,7 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Parts } from '#checkpoint';
-import type { SolvedQuestion } from './content.ts';
-import type { Template } from './questions/template.ts';
-
-export type Solver = (template: Template, input: unknown) => SolvedQuestion;
+import type { Solver } from './questions/template.ts';
 
 const load = async (file: string): Promise<Parts> => {
   const { outputFiles } = await build({

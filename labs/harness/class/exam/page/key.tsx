@@ -1,7 +1,20 @@
 /** The key: a list of all sheets, and for each its boxes filled in, with the marking and the run. */
 import { TimelineView } from '#reference/picture/page/drawings/timeline.tsx';
-import { pointsOf, type Sheet, type SolvedQuestion } from '../content.ts';
+import { pointsOf, type Sheet, type SolvedPart, type SolvedQuestion } from '../content.ts';
 import { Heading, PartView } from './question.tsx';
+
+/** The other right answers of each column. Slashes separate the boxes of one answer. */
+const Alternatives = ({ columns = [], alternatives = [] }: SolvedPart) => (
+  <>
+    {alternatives.flatMap((answers, column) =>
+      answers.map((boxes) => (
+        <p key={[column, boxes].join()} class="alternative">
+          Also right for {columns[column]}: <b>{boxes.join(' / ')}</b>
+        </p>
+      )),
+    )}
+  </>
+);
 
 interface SolutionProps {
   readonly question: SolvedQuestion;
@@ -14,6 +27,7 @@ const Solution = ({ question, number }: SolutionProps) => (
     {question.parts.map((part) => (
       <div key={part.ask}>
         <PartView part={part} parts={question.parts} answer={part.answer} />
+        {part.alternatives && <Alternatives {...part} />}
         <p class="marking">{part.marking}</p>
         {part.schedules && (
           <ul>

@@ -37,7 +37,10 @@ export const PartView = ({ part, parts, answer = [] }: PartProps) => {
     <>
       <p class="ask">
         {parts.length > 1 && <b>({'abcd'[parts.indexOf(part)]}) </b>}
-        {withBold(ask)} <small>[{points} points]</small>
+        {withBold(ask)}{' '}
+        <small>
+          [{points} {points === 1 ? 'point' : 'points'}]
+        </small>
       </p>
       {columns ? (
         <table class="answer">

@@ -1,6 +1,7 @@
 /** One student's pages. Each has the name and the code, because pages come apart. */
 import { GraphView } from '#reference/picture/page/drawings/graph.tsx';
 import { minutesOf, pagesOf, pointsOf, type Question, type Sheet, type Table } from '../content.ts';
+import { HistoriesView } from './histories.tsx';
 import { Heading, PartView, withBold } from './question.tsx';
 
 const TableView = ({ columns, rows }: Table) => (
@@ -27,9 +28,9 @@ const QuestionView = ({
   readonly question: Question;
   readonly number: number;
 }) => {
-  const { paragraphs, figure, parts } = question;
+  const { fillsPage, paragraphs, figure, parts } = question;
   return (
-    <section class="question">
+    <section class="question" data-fills-page={fillsPage}>
       <Heading question={question} number={number} />
       <div class="given">
         {figure?.kind === 'table' && <TableView {...figure} />}
@@ -39,6 +40,7 @@ const QuestionView = ({
           <p key={text}>{withBold(text)}</p>
         ))}
       </div>
+      {figure?.kind === 'histories' && <HistoriesView {...figure} />}
       {parts.map((part) => (
         <PartView key={part.ask} part={part} parts={parts} />
       ))}

@@ -1,6 +1,7 @@
 /** What turns a question of a lab into one for paper, and the pieces that several such questions share. */
 import type { Check } from '#checkpoint';
 import type { Chip, Timeline, TimelineRow } from '#reference/picture/drawing.ts';
+import type { Random } from '#reference/sim/random.ts';
 import type { Cells, SolvedPart, SolvedQuestion, Table } from '../content.ts';
 
 /** The lab's check draws the input, its solution computes the answer, and the template puts both into words. */
@@ -11,7 +12,28 @@ export interface Template<Input = unknown, Answer = unknown> {
   pose(input: Input, answer: Answer): SolvedQuestion;
 }
 
-/** A lab's page of an exam. Of its faults, an exam asks all students about the same one. */
+/** Answers a template's question with the lab's solution. */
+export type Solver = (template: Template, input: unknown) => SolvedQuestion;
+
+export interface Drawn {
+  /** The data of the question as JSON, from which a sheet's code is computed. */
+  readonly input: unknown;
+  readonly question: SolvedQuestion;
+}
+
+/** Draws a question. It returns undefined if it has drawn unsuitable data, and is then called again. */
+export type Drawer = (random: Random, solve: Solver) => Drawn | undefined;
+
+export const drawerOf =
+  (template: Template): Drawer =>
+  (own, solve) => {
+    const input = template.check
+      .inputs({ random: own, own })
+      .find((each) => template.suits?.(each) ?? true);
+    return input === undefined ? undefined : { input, question: solve(template, input) };
+  };
+
+/** A lab's page in version 1. Of its faults, an exam asks all students about the same one. */
 export interface LabTemplates {
   readonly trace: Template;
   readonly faults: readonly Template[];
@@ -30,6 +52,30 @@ export const numbered = (word: string, count: number): readonly string[] =>
 /** The labs call two rivals `a` and `b`. In a sentence, capitals cannot be taken for a word. */
 export const withCapitals = (text: string): string =>
   text.replaceAll(/\b[ab]\b/g, (letter) => letter.toUpperCase());
+
+/** Every order of the items in which none comes before one that it must follow. */
+export const ordersOf = <Item>(
+  items: readonly Item[],
+  mustFollow: (item: Item, earlier: Item) => boolean,
+): readonly (readonly Item[])[] =>
+  items.length === 0
+    ? [[]]
+    : items.flatMap((first, place) => {
+        const rest = items.toSpliced(place, 1);
+        if (rest.some((other) => mustFollow(first, other))) return [];
+        return ordersOf(rest, mustFollow).map((order) => [first, ...order]);
+      });
+
+/** Every choice of so many items, each in the order of the list. */
+export const subsetsOf = <Item>(
+  items: readonly Item[],
+  size: number,
+): readonly (readonly Item[])[] =>
+  size === 0
+    ? [[]]
+    : items.flatMap((first, place) =>
+        subsetsOf(items.slice(place + 1), size - 1).map((rest) => [first, ...rest]),
+      );
 
 export const table = (columns: readonly string[], rows: Cells): Table => ({
   kind: 'table',

@@ -1,5 +1,6 @@
 /** `npm run grade exam`: its folder over several runs, its pages in print, and what a handout takes of them. */
 import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -48,12 +49,13 @@ const filesIn = (folder: string) =>
 test('the seed is new for each folder, stands in no page, and gives the same exam elsewhere', async () => {
   const said = await make('out');
   expect(said).toContain('2 sheets about lab 12.');
+  expect(recordIn('out').schema).toBe('murmuration/exam/2');
   await make('other');
   const { seed } = recordIn('out');
   expect(recordIn('other').seed).not.toBe(seed);
   expect(said + read('out/key.html') + read('out/sheets.html')).not.toContain(seed);
   expect(read('out/key.html')).toContain('"answer":');
-  expect(read('out/sheets.html')).not.toMatch(/"(?:answer|marking|schedules|run)":/);
+  expect(read('out/sheets.html')).not.toMatch(/"(?:answer|marking|schedules|alternatives|run)":/);
   expect(await make(`elsewhere/out seed ${seed}`)).not.toContain('warning');
   expect(filesIn('elsewhere/out')).toEqual(filesIn('out'));
   expect(await make('weak seed 2027')).toContain('who guesses this seed');
@@ -83,14 +85,44 @@ test('sheets for practice get no names from a list that lies nearby', async () =
   expect(recordIn('out').sheets.map(Object.keys)).toEqual([['code'], ['code'], ['code'], ['code']]);
 });
 
-test('a record of version 1 gives the same sheets on another computer', async () => {
-  const sample = readFileSync(new URL('exam-1.json', import.meta.url), 'utf8');
-  write(here, 'out/exam.json', sample);
-  rmSync(join(here, 'students.csv'));
+const sampleOf = (version: number) =>
+  readFileSync(new URL(`exam-${version}.json`, import.meta.url), 'utf8');
+
+test.each([1, 2])(
+  'a record of version %i gives the same sheets on another computer',
+  async (version) => {
+    const sample = sampleOf(version);
+    write(here, 'out/exam.json', sample);
+    rmSync(join(here, 'students.csv'));
+    expect((await make('out')).includes('learned by heart')).toBe(version === 1);
+    expect(recordIn('out')).toEqual(JSON.parse(sample));
+    for (const { code } of JSON.parse(sample).sheets) expect(read('out/key.html')).toContain(code);
+    expect(isOfExam(Buffer.from(sample))).toBe(true);
+  },
+);
+
+test('with a student who joins later, version 1 has to the letter what a9b2fc60 prints', async () => {
+  write(here, 'out/exam.json', sampleOf(1));
+  write(here, 'students.csv', 'name\nann\nben\ncleo\n');
   await make('out');
-  expect(recordIn('out')).toEqual(JSON.parse(sample));
-  for (const { code } of JSON.parse(sample).sheets) expect(read('out/key.html')).toContain(code);
+  const digestOf = (file: string) =>
+    createHash('sha256')
+      .update(/id="takes">(.*?)<\/script>/.exec(read(file))![1]!)
+      .digest('hex');
+  expect(['out/key.html', 'out/sheets.html'].map(digestOf)).toEqual([
+    '85bd506afc4b2180578dc0b1794dabb817c42c625a069f20e369c85f2a4f1370',
+    '2be612c3834c76f01daceca9b7bcfa2cbc2374341b33019cf76548672514dbcb',
+  ]);
 });
+
+test.each([1, 2])(
+  'the seed of version %i makes its exam again in a new folder',
+  async (version) => {
+    const { schema, seed, labs, sheets } = JSON.parse(sampleOf(version));
+    await make(`out seed ${seed} labs ${labs} variants 1`);
+    expect(recordIn('out')).toMatchObject({ schema, sheets: [{ code: sheets[0].code }] });
+  },
+);
 
 test('no run replaces the key of an earlier exam', async () => {
   await make('out');
@@ -109,6 +141,7 @@ test('no run replaces the key of an earlier exam', async () => {
 
 test.each([
   ['out labs 02', 'lab 02 has no questions for paper'],
+  [`out labs 16 seed ${'0'.repeat(32)}`, 'had no questions on lab 16'],
   ['out variants 0', 'from 1 to 500'],
   ['out variants 499 list students.csv', 'needs 501'],
   [`out seed ${CLASS.seed}`, 'students have this one'],
@@ -147,12 +180,12 @@ const PAPER_INCHES = [
   { paperWidth: 8.5, paperHeight: 11 },
 ];
 
-// Together, the two seeds ask about every fault.
+// The second seed is one of version 1.
 test.skipIf(browserMissing).each([
-  ['05,07,08,09,12,15', 'b', 6, 12],
-  ['05,07,15', 'c', 4, 6],
+  ['05,07,08,09,12,15,16,17,18', 'b', 10, 18],
+  ['05,07,15', 'c'.repeat(32), 4, 6],
 ])(
-  'labs %s print with half a page for each question, on A4 and Letter',
+  'labs %s print with a page for each lab, on A4 and Letter',
   async (labs, seed, pages, questions) => {
     const name = `</script><i>*Zoë* ${'long '.repeat(40)}name`;
     write(here, 'students.csv', `name\n${name}\nben\n`);
@@ -180,9 +213,8 @@ test.skipIf(browserMissing).each([
     expect(await all('.name bdi', 'textContent')).toEqual(
       [name, 'ben'].flatMap((each) => Array(pages).fill(each)),
     );
-    expect(new Set(await all('.question', 'getBoundingClientRect().height.toFixed(1)')).size).toBe(
-      1,
-    );
+    const heights = await all('.sheet:has(.question)', 'getBoundingClientRect().height.toFixed(1)');
+    expect(new Set(heights).size).toBe(1);
     expect(new Set(await all('.answer td, p.answer', 'textContent'))).toEqual(new Set(['']));
     expect(await all('path', 'getAttribute("d").match(/m-4/g).length')).toEqual([6, 6]);
     for (const paper of PAPER_INCHES) {

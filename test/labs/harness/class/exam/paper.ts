@@ -1,16 +1,21 @@
 /** The labs of an exam, and the way back from the boxes of a key to the answers that the labs' judges read. */
 import { allLabs } from '#labs/catalog.ts';
 import type { Cells } from '#labs/harness/class/exam/content.ts';
-import type { Drawn } from '#labs/harness/class/exam/draw.ts';
-import { TEMPLATES } from '#labs/harness/class/exam/questions/questions.ts';
+import type { Schema } from '#labs/harness/class/exam/files.ts';
+import { PAGES } from '#labs/harness/class/exam/questions/questions.ts';
 import { solverIn } from '#labs/harness/class/exam/solver.ts';
 import { placesFor } from '#labs/harness/context/places.ts';
 
-export const EXAM_LABS = await Promise.all(
-  allLabs()
-    .filter(({ name }) => TEMPLATES.has(name))
-    .map(async (lab) => ({ name: lab.name, solve: await solverIn(placesFor({}).solution(lab)) })),
-);
+export const examLabs = (schema: Schema) =>
+  Promise.all(
+    allLabs()
+      .filter(({ name }) => PAGES[schema].has(name))
+      .map(async (lab) => ({
+        name: lab.name,
+        page: PAGES[schema].get(lab.name)!,
+        solve: await solverIn(placesFor({}).solution(lab)),
+      })),
+  );
 
 const PEOPLE = ['ann', 'ben', 'cleo'];
 const numbers = (text: unknown) => String(text).replaceAll('−', '-').match(/-?\d+/g)!.map(Number);
@@ -61,10 +66,27 @@ const READERS: Record<string, (a: Cells, b: Cells, input: { fault?: string }) =>
     log: numbers(boxes![1]),
   }),
   '15.13': schedule,
+  '17.6': (balances) => zip(['ann', 'ben', 'dora', 'eli'], numbers(balances)),
+  '18.5': ([boxes], tags) => ({
+    count: numbers(boxes![2])[0],
+    items: String(tags).match(/(?<=\d )\w+/g),
+  }),
 };
 
-/** What the lab's judge finds wrong with the printed answer, or with these boxes in its first part. */
-export const findingOf = (
-  { template: { check }, input, question: { parts } }: Drawn,
-  boxes = parts[0]!.answer,
-) => check.judge(input, READERS[check.id]!(boxes, parts[1]?.answer ?? [], input as never));
+/** What a lab's check finds wrong with the answer that these boxes of the first two parts stand for. */
+export const findingOf = (check, input, first: Cells, second: Cells = []) =>
+  check.judge(input, READERS[check.id]!(first, second, input));
+
+export const shapeOf = ({ question: { title, minutes, parts, figure } }) => ({
+  title,
+  minutes,
+  parts: parts.map(({ points, columns, rows }) => [points, columns?.length, rows?.length]),
+  size: (
+    figure?.boxes?.flatMap(({ parents }) => parents) ??
+    figure?.histories?.flatMap(({ bars }) => bars) ??
+    figure?.rows
+  )?.length,
+});
+
+/** A sheet must make sense without the kit. */
+export const NAME_FROM_KIT = /npm|\.ts|\.md|\blab\b|\b(?!up-to)\w+-\w+-\w+|forgets-vote|[a-z][A-Z]/;

@@ -1,33 +1,29 @@
-/** The questions of an exam, and their answers as the key prints them. */
+/** The questions of version 1, and their answers as the key prints them. */
 import { describe, expect, test } from 'vitest';
 import { unsolved } from '#labs/harness/class/exam/content.ts';
-import { drawPages, drawSheets, type Drawn } from '#labs/harness/class/exam/draw.ts';
-import { TEMPLATES } from '#labs/harness/class/exam/questions/questions.ts';
+import { drawPages } from '#labs/harness/class/exam/draw.ts';
+import { SCHEMA_1 } from '#labs/harness/class/exam/files.ts';
+import { TEMPLATES_1 } from '#labs/harness/class/exam/questions/questions.ts';
 import { pays } from '#labs/lab-05-mini-ledger/checks/history.ts';
-import { EXAM_LABS, findingOf } from './paper.ts';
+import { examLabs, findingOf, NAME_FROM_KIT, shapeOf } from '../../paper.ts';
 
-const shapeOf = ({ template, question: { minutes, parts, figure } }: Drawn) => ({
-  template,
-  minutes,
-  parts: parts.map(({ points, columns, rows }) => [points, columns?.length, rows?.length]),
-  size:
-    figure?.kind === 'graph'
-      ? figure.boxes.flatMap(({ parents }) => parents).length
-      : figure?.rows.length,
-});
+const EXAM_LABS = await examLabs(SCHEMA_1);
 
 describe.each(EXAM_LABS)('$name', (lab) => {
-  const drawn = Array.from({ length: 50 }, (_, seed) => drawPages(`${seed}`, lab, 1)).flat(2);
+  const { trace, faults } = TEMPLATES_1.get(lab.name)!;
+  const seeded = Array.from({ length: 50 }, (_, seed) => drawPages(`${seed}`, lab, 1)[0]!);
+  const drawn = seeded.flat();
 
   test("for 50 seeds, the lab's judges accept the answers of the key", () => {
-    for (const each of drawn) {
-      expect(findingOf(each)).toBeUndefined();
-      for (const steps of each.question.parts[0]!.schedules ?? [])
-        expect(findingOf(each, [steps])).toBeUndefined();
+    for (const page of seeded) {
+      for (const [kind, { input, question }] of page.entries()) {
+        const { check } = [trace, faults[0]!][kind]!;
+        const [first, second] = question.parts;
+        for (const boxes of [first!.answer, ...(first!.schedules ?? []).map((steps) => [steps])])
+          expect(findingOf(check, input, boxes, second?.answer)).toBeUndefined();
+      }
     }
-    expect(new Set(drawn.map(({ template }) => template)).size).toBe(
-      1 + TEMPLATES.get(lab.name)!.faults.length,
-    );
+    expect(new Set(seeded.map(([, { input }]) => input.fault)).size).toBe(faults.length);
   });
 
   test('no sheet holds its answer, or a name from the kit', () => {
@@ -40,9 +36,7 @@ describe.each(EXAM_LABS)('$name', (lab) => {
         ...answer.flat().filter((box) => /^[([]|\.$/.test(box)),
       ]);
       expect([...secrets, question.run.caption].filter((text) => sheet.includes(text))).toEqual([]);
-      expect(sheet).not.toMatch(
-        /npm|\.ts|\.md|\blab\b|\b(?!up-to)\w+-\w+-\w+|forgets-vote|[a-z][A-Z]/,
-      );
+      expect(sheet).not.toMatch(NAME_FROM_KIT);
       expect(JSON.stringify(question)).not.toMatch(/undefined|NaN/);
     }
   });
@@ -51,6 +45,7 @@ describe.each(EXAM_LABS)('$name', (lab) => {
     const pages = drawPages('class', lab, 12);
     for (const [place, page] of pages.entries()) {
       expect(page.map(shapeOf)).toEqual(pages[0]!.map(shapeOf));
+      expect(page[1]!.input.fault).toBe(pages[0]![1]!.input.fault);
       for (const neighbour of pages.slice(place + 1, place + 4)) {
         for (const kind of [0, 1])
           expect(page[kind]!.question.parts[0]!.answer).not.toEqual(
@@ -58,20 +53,15 @@ describe.each(EXAM_LABS)('$name', (lab) => {
           );
       }
     }
-    expect(findingOf({ ...pages[0]![0]!, question: pages[1]![0]!.question })).toBeDefined();
+    const [first, second] = pages[1]![0]!.question.parts.map(({ answer }) => answer);
+    expect(findingOf(trace.check, pages[0]![0]!.input, first!, second)).toBeDefined();
   });
-});
-
-test('a seed gives the same sheets again, however many follow, and another seed gives others', () => {
-  const sheets = drawSheets('one', EXAM_LABS, 2);
-  expect(drawSheets('one', EXAM_LABS, 3).slice(0, 2)).toEqual(sheets);
-  expect(drawSheets('two', EXAM_LABS, 1)[0]!.code).not.toBe(sheets[0]!.code);
 });
 
 describe('boxes that no judge reads, worked by hand', () => {
   const answersOf = (number: string, kind: 'trace' | 'fault', input: unknown) => {
     const { name, solve } = EXAM_LABS.find((lab) => lab.name.includes(number))!;
-    const { trace, faults } = TEMPLATES.get(name)!;
+    const { trace, faults } = TEMPLATES_1.get(name)!;
     return solve(kind === 'trace' ? trace : faults[0]!, input).parts.map(({ answer }) => answer);
   };
 

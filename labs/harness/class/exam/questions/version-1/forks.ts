@@ -13,7 +13,7 @@ import {
   type LabTemplates,
   type Template,
   type ValueOf,
-} from './template.ts';
+} from '../template.ts';
 
 const PEOPLE = ['mallory', 'ben', 'cleo'];
 /** The lab calls the two nodes by their owners. */

@@ -2,7 +2,7 @@
 import type { Clock, Digest, Name, Tables } from '#given/lab-08-pull-protocol';
 import { explainCheck } from '#labs/lab-08-pull-protocol/checks/explain.ts';
 import { traceCheck } from '#labs/lab-08-pull-protocol/checks/trace.ts';
-import { chip, numbered, table, timeline, type LabTemplates, type Template } from './template.ts';
+import { chip, numbered, table, timeline, type LabTemplates, type Template } from '../template.ts';
 
 const WRITERS = ['ann', 'ben'];
 

@@ -28,7 +28,7 @@ import {
   type LabTemplates,
   type Template,
   type ValueOf,
-} from './template.ts';
+} from '../template.ts';
 
 const PEOPLE = ['ann', 'ben', 'cleo'];
 const FLOOR = signed(-LIMIT);

@@ -8,7 +8,7 @@ import {
   THREE_SERVERS,
 } from '#labs/lab-15-replicated-log/checks/questions/faults.ts';
 import { traceCheck } from '#labs/lab-15-replicated-log/checks/questions/trace.ts';
-import type { Cells } from '../content.ts';
+import type { Cells } from '../../content.ts';
 import {
   chip,
   schedulePart,
@@ -17,7 +17,7 @@ import {
   type LabTemplates,
   type Template,
   type ValueOf,
-} from './template.ts';
+} from '../template.ts';
 
 const logText = (log: Terms): string => `[${log.join(' ')}]`;
 

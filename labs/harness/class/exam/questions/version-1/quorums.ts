@@ -16,7 +16,7 @@ import {
   withCapitals,
   type LabTemplates,
   type Template,
-} from './template.ts';
+} from '../template.ts';
 
 const trace: Template<readonly Swarm[], Readonly<Record<string, Outcome>>> = {
   check: traceCheck,

@@ -1,8 +1,10 @@
-/** The key claims that only its schedules are right. This test gives the labs' judges all that a student can write. */
+/** A key of version 1 claims that only its schedules are right. This test gives the labs' judges all that a student can write. */
 import { expect, test } from 'vitest';
-import { drawPages, SHEETS_MAX } from '#labs/harness/class/exam/draw.ts';
-import { TEMPLATES } from '#labs/harness/class/exam/questions/questions.ts';
-import { EXAM_LABS, findingOf } from './paper.ts';
+import { SCHEMA_1 } from '#labs/harness/class/exam/files.ts';
+import { TEMPLATES_1 } from '#labs/harness/class/exam/questions/questions.ts';
+import { examLabs, findingOf } from '../../paper.ts';
+
+const EXAM_LABS = await examLabs(SCHEMA_1);
 
 const THREE = ['ann', 'ben', 'cleo'];
 const FOUR = [...THREE, 'dan'];
@@ -43,7 +45,7 @@ test.each([
   { timeout: 600_000 },
   (number, fault, names, input) => {
     const { name, solve } = EXAM_LABS.find((lab) => lab.name.includes(number))!;
-    const template = TEMPLATES.get(name)!.faults[fault]!;
+    const template = TEMPLATES_1.get(name)!.faults[fault]!;
     const question = solve(template, input);
     const {
       figure,
@@ -56,22 +58,11 @@ test.each([
       .filter((schedule) => number !== '15' || schedule.at(-1) === 'timeout s2')
       .filter((schedule) => {
         // The sheet does not ask that a schedule spares correct nodes, or those with the other fault.
-        const found = findingOf({ template, input, question }, [schedule]);
+        const found = findingOf(template.check, input, [schedule]);
         return !found || (number === '07' && /two-faults|too-strong/.test(found.diagnosis));
       });
     expect(right.map(String).sort()).toEqual(
       part!.schedules!.map((each) => each.map(ordered).join()).sort(),
-    );
-  },
-);
-
-test.each(EXAM_LABS)(
-  '$name has a different page for each sheet of the largest exam',
-  { timeout: 600_000 },
-  (lab) => {
-    const pages = drawPages('large', lab, SHEETS_MAX);
-    expect(new Set(pages.map((page) => JSON.stringify(page.map(({ input }) => input)))).size).toBe(
-      SHEETS_MAX,
     );
   },
 );

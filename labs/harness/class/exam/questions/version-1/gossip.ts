@@ -13,7 +13,7 @@ import {
   timeline,
   type LabTemplates,
   type Template,
-} from './template.ts';
+} from '../template.ts';
 
 const NODES =
   'The nodes ann, ben and cleo begin without entries, and each has a link to both others. The first entry that X writes is X#1, the second X#2, and so on.';

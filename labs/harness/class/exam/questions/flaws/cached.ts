@@ -1,0 +1,14 @@
+/** The search for a suitable state asks for the same few runs of the general world again and again. */
+
+/** Memoises a function by a key that is JSON. Calls with the same key must have the same result. */
+export const cachedBy = <Arguments extends readonly unknown[], Value>(
+  keyOf: (...all: Arguments) => unknown,
+  compute: (...all: Arguments) => Value,
+): ((...all: Arguments) => Value) => {
+  const known = new Map<string, Value>();
+  return (...all) => {
+    const key = JSON.stringify(keyOf(...all));
+    if (!known.has(key)) known.set(key, compute(...all));
+    return known.get(key)!;
+  };
+};
