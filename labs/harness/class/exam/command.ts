@@ -61,7 +61,7 @@ const summaryLines = (
       ? []
       : field(
           'warning',
-          'A student who guesses this seed can compute the key. For marks, name a new folder and leave out "seed".',
+          `A student who guesses this seed can compute the key. For marks, name a new folder and leave out "seed".${earlier ? '' : ` If you used this seed with an earlier version of the kit, it now gives other questions. For those of before, put that exam's ${EXAM_FILE} into a new folder, and name that.`}`,
         )),
   ];
 };

@@ -90,7 +90,7 @@ const CHANGES: Readonly<Record<string, Variant>> = {
     atTimeout: (isInDoubt) => (isInDoubt ? 'commit' : undefined),
   },
   presumesCommit: {
-    rule: 'After a restart, the coordinator answers commit if its log has nothing about the payment.',
+    rule: 'After it has restarted, the coordinator answers commit if its log has nothing about the payment.',
     whyHarmless:
       'In each payment that is not decided commit, both shards are in doubt, or neither is. So both commit it, or neither does.',
     inGeneral: 'Yes. One shard can be in doubt, while the other has aborted or has got no prepare.',

@@ -132,7 +132,10 @@ export const forkFlaws: Flaws<State, Choice> = {
       return 'By this rule no two entries tie, so the order of arrival never decides.';
     const meetings = meetingsOf(state, change)
       .filter(([one]) => one!.best.length > 1)
-      .map(([one, other]) => `${one!.node} and ${other!.node} both get ${one!.winner} ${tie}`);
+      .map(
+        ([one, other]) =>
+          `${one!.node} and ${other!.node} both get ${one!.winner} ${tie === 'first' ? 'before' : 'after'} the other tied entry`,
+      );
     const pairs = ties.map((pair) => pair.map(({ letter }) => letter).join('–'));
     return `The order of arrival decides only a tie: ${pairs.join(', ')}. If a meeting has such a pair, it also has a better entry${meetings.length > 0 ? `, or else the two nodes agree about the order: ${meetings.join('; ')}` : ''}.`;
   },

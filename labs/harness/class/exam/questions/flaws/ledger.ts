@@ -170,7 +170,7 @@ export const ledgerFlaws: Flaws<State, Counting> = {
     const effect =
       varying.length > 0
         ? `The change can count one only ${listed(varying)}, which does not cross the limit.`
-        : 'Here the change counts none.';
+        : 'No such payment meets the condition of the change.';
     return `A payer’s own entries are not concurrent here, so only a concurrent payment to a payer could matter. ${effect} In every order, ${listed(verdicts)}.`;
   },
 };

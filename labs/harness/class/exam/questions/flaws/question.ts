@@ -42,13 +42,13 @@ export interface Flaws<State extends object, Each extends Change<State>> {
 }
 
 /** What a question about flaws has drawn. It has the answers, so that a sheet's code changes if one of them does. */
-export interface FlawsInput<State> {
+interface FlawsInput<State> {
   readonly state: State;
   readonly changes: readonly string[];
   readonly answers: readonly (readonly (readonly string[])[])[];
 }
 
-export const NONE = 'none';
+const NONE = 'none';
 const COLUMNS = numbered('change', 3);
 
 /** With more right answers, one is found too quickly, and the key is slow to read. */
@@ -105,7 +105,7 @@ const harmsPart = (ask: string, boxes: readonly string[], cases: readonly Case[]
   rows: boxes,
   answer: boxes.map((_, row) => cases.map(({ harms }) => harms[0]?.answer[row] ?? NONE)),
   alternatives: cases.map(({ harms }) => harms.slice(1).map(({ answer }) => answer)),
-  marking: `2 points for each correct column. No other answer is right, but the order within a box does not matter. “${NONE}” counts only if no other column has it.`,
+  marking: `2 points for each correct column. No other answer is right, but a list may have any order. “${NONE}” counts only if no other column has it.`,
 });
 
 const whyPart = (

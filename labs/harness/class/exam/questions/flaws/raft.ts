@@ -49,7 +49,8 @@ const CHANGES: Readonly<Record<string, Restriction>> = {
   },
   either: {
     rule: 'Its own log ends with a higher term, or is longer, whatever its last term.',
-    inGeneral: 'No. It refuses every vote that the correct rule refuses, and only some more.',
+    inGeneral:
+      'No. It refuses every vote that the correct rule refuses, so its winner would also win by that rule.',
     refuses: (termLead, lengthLead) => termLead > 0 || lengthLead > 0,
   },
 };
@@ -134,6 +135,6 @@ export const raftFlaws: Flaws<State, Restriction> = {
     const votes = lacking(state).map(
       (name) => `${name} gets only the votes of ${listed(votersFor(state.logs, change, name))}`,
     );
-    return `Only ${listed(lacking(state))} lack the entry, and neither has a majority: ${votes.join('; ')}.`;
+    return `Only ${listed(lacking(state))} lack the entry, and by this rule neither gets a majority: ${votes.join('; ')}. Last terms and lengths are ${listed(SERVERS.map((name) => `(${lastOf(state.logs[name])}, ${state.logs[name].length})`))}.`;
   },
 };

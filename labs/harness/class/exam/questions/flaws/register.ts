@@ -235,7 +235,7 @@ export const registerFlaws: Flaws<State, Variant> = {
     ),
   }),
   ask: 'choose the replicas of cleo so that *the history is not linearizable.* Give the values that ben and cleo then read.',
-  boxes: ['the replicas of cleo', 'who reads what'],
+  boxes: ['the replicas of cleo', 'ben reads …, cleo reads …'],
   elsewhere: 'with another table, and other replicas for the readers',
   harms: (state, change) =>
     runsOf(state, change)
@@ -250,8 +250,8 @@ export const registerFlaws: Flaws<State, Variant> = {
     const runs = runsOf(state, change);
     const [old, finished, unfinished] = state.writes.map(({ value }) => value);
     const later = [...new Set(runs.map(({ values }) => values[1]))].join(' or ');
-    const reachable = afterBen(state, change).flatMap(({ from, value }) =>
-      from === state.hidden ? [] : `${from} has ${value}`,
+    const reachable = afterBen(state, change).flatMap(({ from, value, count }) =>
+      from === state.hidden ? [] : `${from} has ${value} (timestamp ${count + 1})`,
     );
     return `ben reads ${runs[0]!.values[0]}. After his read, ${listed(reachable)}. From any ${change.repliesMin} of these, the rule gives cleo ${later}. So nobody reads ${old}, and nobody reads ${finished} after ${unfinished}. The write of ${unfinished} may take effect at any time, or never.`;
   },

@@ -121,14 +121,14 @@ const CHANGES: Readonly<Record<string, Design>> = {
   lazyAdd: {
     rule: 'An add does nothing if its replica has the item in the set already.',
     whyHarmless:
-      'Wherever an add must win over a remove, some replica has removed the item itself and then added it. That add does get a new tag.',
+      'A missing tag matters only if its add should win over a concurrent remove. Here no such add is skipped, or the item also has an add after a remove on one replica, which gets a tag.',
     inGeneral: 'Yes. Such an add gets no new tag, so a concurrent remove wins over it.',
     code: tagged({ add: (tags, self) => (liveOf(tags).length > 0 ? tags : add(tags, self)) }),
   },
   ownTags: {
     rule: 'A remove makes tombstones only for the tags that its own replica has created.',
     whyHarmless:
-      'If an item should be gone, each replica that has added it also removes it later. So no tag needs a tombstone from the other replica.',
+      'Fewer tombstones can only keep an item that should be gone. Here there is no such item, or each replica that has added it also removes it later.',
     inGeneral: 'Yes. A replica cannot remove an item that the other one has added.',
     code: tagged({ remove: removing((live, self) => live.filter((tag) => tag.startsWith(self))) }),
   },
