@@ -54,12 +54,31 @@ const historiesFinding = ({ figure, parts: [{ answer, alternatives }] }) =>
     });
   });
 
+/** The peer's row answers the same digests with the roles exchanged. Each request ends at a counter of the merged vector. */
+const digestsFinding = (check, input, [node, peer], [[merged]]) => {
+  const mirrored = Object.entries(input).map(([letter, { held, claimed, fingerprints }]) => [
+    letter,
+    { held: claimed, claimed: held, fingerprints },
+  ]);
+  const column = node.findIndex((box, at) => /\d/.test(box) && /\d/.test(peer[at]));
+  const ends = [node[column], peer[column]]
+    .map(String)
+    .sort()
+    .map((request) => request.split(' ').at(-1));
+  return (
+    findingOf(check, input, [node]) ??
+    findingOf(check, Object.fromEntries(mirrored), [peer]) ??
+    (merged === `(${ends.join(', ')})` ? undefined : merged)
+  );
+};
+
 export const traceFinding = (lab: string, { input, question }) => {
   const [first, second] = question.parts.map(({ answer }) => answer);
   if (lab.includes('16')) return historiesFinding(question);
   if (lab.includes('17')) return findingOf(recoveryCheck, input, first);
   if (lab.includes('18')) return findingOf(mergeCheck, input, first, second);
   const { check } = TEMPLATES_1.get(lab)!.trace;
+  if (lab.includes('08')) return digestsFinding(check, input, first, second);
   if (!lab.includes('05')) return findingOf(check, input, first, second);
   // The sheet asks neither for the first two verdicts nor for the balances, which follow from the verdicts.
   const verdicts = [...verdictsOf(input).slice(0, 2), ...first[1]];

@@ -77,6 +77,14 @@ describe.each(LABS)('$name', (lab) => {
     }
   });
 
+  test('four sheets in a row have four different first answers to each question', () => {
+    const row = drawPages('class', lab, 4);
+    for (const kind of [0, 1])
+      expect(new Set(row.map((page) => String(page[kind]!.question.parts[0]!.answer))).size).toBe(
+        4,
+      );
+  });
+
   test('no sheet holds its reasons, or a name from the kit', () => {
     for (const { question } of pages.flat()) {
       const { fillsPage: _, ...sheet } = unsolved(question);

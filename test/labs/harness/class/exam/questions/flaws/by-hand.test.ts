@@ -1,4 +1,4 @@
-/** The changes of the labs that have no program for them, each worked by hand in one state. */
+/** The changes of the labs that have no program for them, worked by hand in states that tell any two of them apart. */
 import { expect, test } from 'vitest';
 import { forkFlaws } from '#labs/harness/class/exam/questions/flaws/forks.ts';
 import { gossipFlaws } from '#labs/harness/class/exam/questions/flaws/gossip.ts';
@@ -36,6 +36,22 @@ test('ann can pay 4 only if a concurrent payment to her counts', () => {
   );
 });
 
+test('two payments to ann differ in amount, payer and history', () => {
+  const entries = [
+    { number: 1, payer: 'ann', payee: 'cleo', hours: 4, history: [] },
+    { number: 2, payer: 'cleo', payee: 'ann', hours: 5, history: [] },
+    { number: 3, payer: 'ben', payee: 'ann', hours: 6, history: [2] },
+  ];
+  expect(answersIn(ledgerFlaws, { balances: { ann: -8, ben: 9, cleo: -1 }, entries })).toEqual({
+    large: ['1: −2 and −8'],
+    small: [],
+    trusted: ['1: −2 and −8'],
+    first: ['1: −3 and −8'],
+    optimistic: [],
+    refused: [],
+  });
+});
+
 test('a node with the vector (3, 1, 0) gets four entries', () => {
   const entries = [
     { writer: 1, timestamp: [2, 2, 0] },
@@ -52,19 +68,23 @@ test('a node with the vector (3, 1, 0) gets four entries', () => {
     largest: [gap, other],
     anyCounter: [],
   });
+  const large = { stored: [3, 1, 0], entries: [{ writer: 0, timestamp: [4, 0, 1] }] };
+  expect(answersIn(gossipFlaws, large)).toMatchObject({ sum: ['ann#4: cleo#1'], largest: [] });
 });
 
 test('the filters of one stored entry have the bits 0 1, and 2 3', () => {
-  const state = ['A 01 23', 'B 01 45', 'C 06 27', 'D 01 01', 'E 45 67'].map((line, place) => {
-    const [letter, ...pairs] = line.split(' ');
-    return { letter, isStored: place === 0, bits: pairs.map((pair) => Array.from(pair, Number)) };
-  });
+  const state = ['A 01 23', 'B 01 45', 'C 06 27', 'D 01 01', 'E 45 67', 'F 45 23', 'G 01 12'].map(
+    (line, place) => {
+      const [letter, ...pairs] = line.split(' ');
+      return { letter, isStored: place === 0, bits: pairs.map((pair) => Array.from(pair, Number)) };
+    },
+  );
   expect(answersIn(pullFlaws, state)).toEqual({
-    oneSalt: ['B, D'],
-    bothFilters: ['B, D'],
-    bothBits: ['C'],
+    oneSalt: ['B, D, G'],
+    bothFilters: ['B, D, F, G'],
+    bothBits: ['C, G'],
     lowerBit: ['C'],
-    notCleared: ['D'],
+    notCleared: ['D, G'],
     leftOut: [],
   });
 });
@@ -83,6 +103,24 @@ test('A and B tie in their amount, and B and C in their time', () => {
     latest: ['ann C, cleo B', 'ann C, dan B', 'ben C, cleo B', 'ben C, dan B'],
     both: [],
     letter: [],
+  });
+});
+
+test('all entries tie in their time, and A and B also in their amount', () => {
+  const [a, b, c] = [9, 9, 3].map((amount, at) => ({ letter: 'ABC'[at], amount, time: 10 }));
+  const nodes = { ann: [a, b], ben: [b, a], cleo: [c], dan: [c] };
+  expect(answersIn(forkFlaws, { entries: [a, b, c], nodes })).toMatchObject({
+    earliest: ['ann A, ben B', 'ann A, cleo C', 'ann A, dan C', 'ben B, cleo C', 'ben B, dan C'],
+    both: ['ann A, ben B'],
+    letter: [],
+  });
+});
+
+test('16 members, of whom 2 are Byzantine, and 10 have not voted', () => {
+  expect(answersIn(quorumFlaws, { n: 16, f: 2, a: 3, b: 1 })).toMatchObject({
+    textbook: ['0: 2'],
+    halfway: ['4: 6'],
+    threeFifths: [],
   });
 });
 
