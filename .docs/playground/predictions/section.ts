@@ -23,7 +23,7 @@ export interface Section {
   readonly explanation: string;
 }
 
-/** A chapter without a lab can have several predictions, each with a title. */
+/** A chapter can have several predictions. All but one then have a title. */
 const SECTION = /^(Predict Before You (?:Code|Run: [^\n]+))\n(.*)/s;
 const PARTS = /^(.*?)<details>\n<summary>.*?<\/summary>(.*?)<\/details>(.*)/s;
 const QUOTE = /<!-- (?:ran|played).*? -->\s+```text\n(.*?)```/s;
@@ -51,6 +51,8 @@ const explanationOf = (answer: string, rest: string): string => {
 };
 
 const numberOf = ({ path }: Page): string | undefined => /^modules\/(\d\d)-/.exec(path)?.[1];
+
+const rankOf = (part: string): number => (part.startsWith('Predict Before You Code') ? 0 : 1);
 
 const partsOf = (
   chapter: Page,
@@ -81,7 +83,9 @@ export const sectionsIn = (pages: readonly Page[]): Section[] => {
   const sections: Section[] = [];
   for (const chapter of pages) {
     const number = numberOf(chapter);
-    for (const part of chapter.text.split(/^## /m)) {
+    // The prediction of a lab keeps the bare number wherever it stands, because teachers have links to it.
+    const parts = chapter.text.split(/^## /m).sort((a, b) => rankOf(a) - rankOf(b));
+    for (const part of parts) {
       const [, heading, text = ''] = SECTION.exec(part) ?? [];
       if (number === undefined || heading === undefined) continue;
       const earlier = sections.filter((section) => section.number === number).length;
