@@ -32,5 +32,6 @@ export const adviceFor = (platform: NodeJS.Platform): string =>
 ${INSTALL[platform] ?? 'On Debian: sudo apt install chromium\nOn Ubuntu: sudo snap install chromium'}
 If you have one, put the path of its
 program into PUPPETEER_EXECUTABLE_PATH.
-Until then, the diagrams are not checked
-and each reader's browser draws them.`;
+Until then, diagrams and slides are not
+checked. Each reader's browser draws the
+diagrams.`;

@@ -1,6 +1,6 @@
 /** Draws the mermaid blocks of pages, with mermaid-cli in the browser of this machine. */
 import { renderMermaid } from '@mermaid-js/mermaid-cli';
-import puppeteer from 'puppeteer';
+import puppeteer, { type Browser } from 'puppeteer';
 import type { Page } from '../labs/harness/book/contents.ts';
 import { MERMAID, withLeastWidth } from '../labs/harness/book/page/diagram-style.ts';
 import { adviceFor, findBrowser } from './browser.ts';
@@ -13,10 +13,11 @@ export const blocksOf = ({
 }: Page): { readonly path: string; readonly block: string }[] =>
   [...text.matchAll(/^```mermaid\n(.*?)\n```$/gms)].map(([, block = '']) => ({ path, block }));
 
-const openBrowser = async () => {
+/** Prints what to install, and returns undefined, if there is no browser that starts. */
+export const openBrowser = async () => {
   const executablePath = findBrowser(process.env);
   if (executablePath === undefined) {
-    say(`No browser for the diagrams was found.\n${adviceFor(process.platform)}`);
+    say(`No browser for the checks was found.\n${adviceFor(process.platform)}`);
     return undefined;
   }
   // Chromium refuses to run as root inside its sandbox; what it draws here is our own.
@@ -31,10 +32,11 @@ const openBrowser = async () => {
 };
 
 /** Drawings by the text of their block. */
-export const draw = async (pages: readonly Page[]): Promise<Map<string, string>> => {
+export const draw = async (
+  browser: Browser,
+  pages: readonly Page[],
+): Promise<Map<string, string>> => {
   const drawings = new Map<string, string>();
-  const browser = await openBrowser();
-  if (!browser) return drawings;
   for (const { path, block } of pages.flatMap(blocksOf)) {
     const options = {
       mermaidConfig: MERMAID,
@@ -51,6 +53,5 @@ export const draw = async (pages: readonly Page[]): Promise<Map<string, string>>
       process.exitCode = 1;
     }
   }
-  await browser.close();
   return drawings;
 };

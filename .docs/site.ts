@@ -4,6 +4,7 @@ import { makeBook, type ApiPage, type Book, type Files } from '../labs/harness/b
 import { readContents } from '../labs/harness/book/contents.ts';
 import type { Workbench } from '../labs/workbench/workbench.ts';
 import { ROOT } from '../reference/start/bundle.mjs';
+import type { Lecture } from './lectures/lectures.ts';
 import { makePlayground, withPredictionLinks } from './playground/build.ts';
 
 /** Each link to a file or a heading that the site lacks, as `PAGE: TARGET`. */
@@ -38,6 +39,7 @@ export const makeSite = async (
   api: readonly ApiPage[] = [],
   drawings: ReadonlyMap<string, string> = new Map(),
   workbench?: Workbench,
+  lectures: readonly Lecture[] = [],
 ): Promise<Book> => {
   const contents = readContents(ROOT);
   const playground = await makePlayground(contents.flatMap(({ pages }) => pages));
@@ -51,11 +53,13 @@ export const makeSite = async (
   const book = await makeBook(ROOT, parts, {
     api,
     drawings,
+    elsewhere: new Map(lectures.map(({ path, url }) => [path, url])),
     showpiece: playground.showpiece,
     entrance: workbench?.entrance,
     labUrls: workbench?.labUrls,
     sheets: [...(workbench ? [workbench.sheet] : []), ...playground.sheets],
   });
-  const files = { ...book.files, ...playground.files, ...workbench?.files };
+  const decks = Object.fromEntries(lectures.map(({ url, html }) => [url, html]));
+  const files = { ...book.files, ...playground.files, ...workbench?.files, ...decks };
   return { files, broken: [...book.broken, ...lostTargets(files)] };
 };

@@ -8,8 +8,14 @@ const STORES_VOTE = false;
 
 // After `hold`, a message arrives only by a step `pass`.
 const STEPS = [
-  ...['hold', 'timeout s1', 'timeout s3'],
-  ...['pass s1 s2', 'pass s2 s1', 'restart s2', 'pass s3 s2', 'pass s2 s3'],
+  'hold',
+  'timeout s1',
+  'timeout s3',
+  'pass s1 s2',
+  'pass s2 s1',
+  'restart s2',
+  'pass s3 s2',
+  'pass s2 s3',
 ];
 
 const raft: CreateRaft = (options) => {
@@ -25,5 +31,5 @@ world.start();
 for (const step of STEPS) world.play(step);
 
 for (const { text } of linesOf(world.run())) {
-  if (/^s\d.*: (?!waits)/.test(text)) console.log(text);
+  if (/^s\d.*: (?!waits)|restart/.test(text)) console.log(text);
 }

@@ -56,6 +56,16 @@ it.each(KIT_LABS)('$chapter says how long its part before the lab takes', ({ cha
   expect(words.length).toBeLessThanOrEqual(minutes * WORDS_PER_MINUTE);
 });
 
+// A teacher's own chapter needs none.
+it.each([
+  ...KIT_LABS.map(({ chapter }) => chapter),
+  ...chapters.filter((page) => /^modules\/(?:01-environment|15-capstone|\D)/.test(page)),
+])('%s opens with three objectives for each of its lectures', (page) => {
+  const [opening] = textOf(page).split(/^## /m);
+  const [, list] = /^\*\*Objectives\.\*\*.*\n\n((?:- .*\n)+)/m.exec(opening) ?? [];
+  expect([3, 6]).toContain(list?.match(/^- /gm).length);
+});
+
 describe('the name of a chapter', () => {
   const titleOf = (page) => /^# (.+?)(?: — |$)/m.exec(textOf(page))![1];
 

@@ -49,7 +49,9 @@ describe('the glossary', () => {
 
 describe('links to a heading', () => {
   it.each(PAGES)('%s', (page) => {
-    const links = [...textOf(page).matchAll(/\]\((?!https?:)([^)#]+\.md)?#([^)]+)\)/g)];
+    // An example of Markdown has the links of another folder.
+    const text = textOf(page).replaceAll(/^```markdown$.*?^```$/gms, '');
+    const links = [...text.matchAll(/\]\((?!https?:)([^)#]+\.md)?#([^)]+)\)/g)];
     const wrong = links.filter(
       ([, path, anchor = '']) =>
         !anchorsIn(path ? join(dirname(page), path) : page).includes(anchor),

@@ -7,7 +7,7 @@ import { textOf } from '#test/support/text.ts';
 it('the plan of fourteen weeks hands out the labs of its weeks, and has their hours', () => {
   const plan = textOf('modules/teaching.md').split('### Fourteen Weeks')[1].split('\n## ')[0];
   const weeks = [...plan.matchAll(/^\| \d+ .*\|(.+)\|$/gm)];
-  const numbers = [...new Set(weeks.flatMap(([, labs]) => labs.match(/\d\d/g) ?? []))];
+  const numbers = [...new Set(weeks.flatMap(([, labs]) => labs.match(/(?<=\[lab )\d\d/g) ?? []))];
   const labs = numbers.map((number) =>
     [...ELECTIVES, ...LABS].find((lab) => ownNumberOf(lab) === number),
   );

@@ -20,16 +20,15 @@ const withoutLinks = (markdown: string): string =>
     hrefOf: (target) => (target.startsWith('pictures/') ? `../modules/${target}` : undefined),
   });
 
-const commandOf = (experiment: Experiment): Pick<Prediction, 'command' | 'source'> => {
+/** What a reader would type to run the experiment, or the steps of a schedule. */
+export const commandOf = (experiment: Experiment): string => {
   switch (experiment.kind) {
-    case 'program': {
-      const source = readFileSync(join(ROOT, experiment.file), 'utf8');
-      return { command: `npx tsx ${experiment.file}`, source };
-    }
+    case 'program':
+      return `npx tsx ${experiment.file}`;
     case 'schedule':
-      return { command: experiment.steps };
+      return experiment.steps;
     case 'swarm':
-      return { command: `npm run swarm ${experiment.words}` };
+      return `npm run swarm ${experiment.words}`;
   }
 };
 
@@ -44,7 +43,10 @@ export const predictionOf = (section: Section): Prediction => {
     url: `../${chapter.url}#${idOf(heading)}`,
     questionHtml: withoutLinks(question),
     explanationHtml: withoutLinks(explanation),
-    ...commandOf(experiment),
+    command: commandOf(experiment),
+    ...(experiment.kind === 'program' && {
+      source: readFileSync(join(ROOT, experiment.file), 'utf8'),
+    }),
     ...(needs !== undefined && { recorded: { needs, output: quoted } }),
   };
 };

@@ -5,7 +5,7 @@ import { readPlan, optionSpec } from '../../../reference/commands/swarm/plan.ts'
 import { readWords } from '../../../reference/terminal/words.ts';
 import { workerScript } from '../../../labs/workbench/build/worker-script.ts';
 import { ROOT } from '../../../reference/start/bundle.mjs';
-import type { Experiment, Section } from './section.ts';
+import type { Experiment } from './section.ts';
 
 /** The programs that no browser can run, and what each one needs. The page shows the output that the chapter quotes. */
 const NEEDS: Readonly<Record<string, string>> = {
@@ -39,7 +39,13 @@ const programOf = (experiment: Experiment): { program: string; given?: object } 
  *
  * @throws Error if the program cannot be bundled for a browser.
  */
-export const scriptOf = async ({ chapter, experiment }: Section): Promise<string> => {
+export const scriptOf = async ({
+  chapter,
+  experiment,
+}: {
+  readonly chapter: { readonly path: string };
+  readonly experiment: Experiment;
+}): Promise<string> => {
   try {
     const { program, given } = programOf(experiment);
     // `.docs` can have a second `chalk`. An alias is resolved from the root, so the script gets only that of the kit.

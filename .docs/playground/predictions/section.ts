@@ -28,13 +28,14 @@ const SECTION = /^(Predict Before You (?:Code|Run: [^\n]+))\n(.*)/s;
 const PARTS = /^(.*?)<details>\n<summary>.*?<\/summary>(.*?)<\/details>(.*)/s;
 const QUOTE = /<!-- (?:ran|played).*? -->\s+```text\n(.*?)```/s;
 /** A command at the end of a text. The page has a button in its place. */
-const LAST_COMMAND = /:\n\n {4}np[mx] .*\s*$/;
+export const LAST_COMMAND = /:\n\n {4}np[mx] .*\s*$/;
 /** A paragraph about how to run or change the program. A visitor has no copy of the kit. */
 const HOW_TO_RUN = /^(?:Th(?:is|e) program |These commands |To change | {4}np[mx] )/;
 /** The first paragraph of the section that follows, without a remark in brackets at its end. */
 const TRAP = /^\s*### The trap\n\n(.*?)(?:\s\([^)]*\))?\n\n/s;
 
-const experimentOf = (question: string, answer: string): Experiment | undefined => {
+/** What a question and its answer say to run, if anything. */
+export const experimentOf = (question: string, answer: string): Experiment | undefined => {
   const [, file] = /<!-- ran(?:, figures vary)?: (\S+) -->/.exec(answer) ?? [];
   if (file) return { kind: 'program', file };
   const [, names, steps] = /<!-- played: (.+?) \| (.+?) -->/.exec(answer) ?? [];

@@ -4,6 +4,7 @@
  *
  *   contents.ts   the pages, in order
  *   markdown.ts   their text as HTML;  links.ts   where its links lead;  glossary.ts   its terms
+ *   exercises.ts  a sheet of questions for each week;  chapter.ts   finds them in a chapter
  *   layout.ts     what stands around the text;  front.ts   the first page;  embed.ts   a page with a program
  *   page/         what runs in the browser: search, definitions, diagrams, printing and the style
  */
@@ -14,6 +15,7 @@ import { fileURLToPath } from 'node:url';
 import { allLabs } from '#labs/catalog.ts';
 import { bundlePage, escaped } from '#reference/picture/document.ts';
 import { GLOSSARY, labelOf, type Page, type Part } from './contents.ts';
+import { withExercises } from './exercises.ts';
 import { frontSheet, type FrontAdditions } from './front.ts';
 import { createTermMarker, termsOf, type Term, type TermMarker } from './glossary.ts';
 import { documentOf, textSheet, type Sheet } from './layout.ts';
@@ -32,6 +34,8 @@ export interface Additions extends FrontAdditions {
   readonly api?: readonly ApiPage[];
   /** Diagrams as SVG, by their mermaid code. */
   readonly drawings?: ReadonlyMap<string, string>;
+  /** The addresses of pages that the site makes itself, by the path of their source. */
+  readonly elsewhere?: ReadonlyMap<string, string> | undefined;
   /** Each gets a link in the header. */
   readonly sheets?: readonly Sheet[];
 }
@@ -82,25 +86,30 @@ const groupOf = (page: Page, api: readonly ApiPage[]): Part | undefined => {
 const SEARCH = `<h1>Search</h1><noscript><p>The search needs scripts.</p></noscript>
 <div id="_results"></div><script src="search-index.js"></script>`;
 
-/** The script and the style of all pages, and mermaid with its licence. */
+/** mermaid for a browser, with its licence. */
+export const mermaidScript = (): string => {
+  const ofMermaid = (file: string): string =>
+    readFileSync(createRequire(import.meta.url).resolve(`@mermaid-js/tiny/${file}`), 'utf8');
+  return `/* ${ofMermaid('LICENSE')} */\n${ofMermaid('dist/mermaid.tiny.js')}`;
+};
+
+/** The scripts and the style of all pages. */
 const assets = async (): Promise<Files> => {
   const { script, style } = await bundlePage(
     fileURLToPath(new URL('page/main.ts', import.meta.url)),
   );
-  const ofMermaid = (file: string): string =>
-    readFileSync(createRequire(import.meta.url).resolve(`@mermaid-js/tiny/${file}`), 'utf8');
-  const mermaid = `/* ${ofMermaid('LICENSE')} */\n${ofMermaid('dist/mermaid.tiny.js')}`;
-  return { 'book.js': script, 'book.css': style, 'mermaid.js': mermaid };
+  return { 'book.js': script, 'book.css': style, 'mermaid.js': mermaidScript() };
 };
 
 /** @param root The folder of the kit. */
 export const makeBook = async (
   root: string,
-  parts: readonly Part[],
-  { api = [], drawings, sheets: added = [], ...front }: Additions = {},
+  contents: readonly Part[],
+  { api = [], drawings, elsewhere, sheets: added = [], ...front }: Additions = {},
 ): Promise<Book> => {
+  const { parts, ...exercises } = withExercises(contents);
   const listed = parts.flatMap(({ pages }) => pages);
-  const links = createLinks(root, [...listed, ...api]);
+  const links = createLinks(root, [...listed, ...exercises.pages, ...api], elsewhere);
   const terms = listed.filter(({ path }) => path === GLOSSARY).flatMap(termsOf);
   const markTerms = createTermMarker(terms);
   const index = { book: [] as Entry[], api: [] as Entry[] };
@@ -131,7 +140,7 @@ export const makeBook = async (
     // A script, because a page that is opened as a file may not fetch data.
     'search-index.js': `const searchIndex = ${JSON.stringify(index)};\n`,
   };
-  return { files, broken: links.broken };
+  return { files, broken: [...exercises.broken, ...links.broken] };
 };
 
 /** Writes the files into the folder, and makes the folders that are missing. */

@@ -32,6 +32,7 @@ const LABELS = new Map([
 export const labelOf = ({ title }: Part): string => LABELS.get(title) ?? title;
 
 export const GLOSSARY = 'modules/glossary.md';
+export const TEACHING = 'modules/teaching.md';
 
 /** The text of a file of the kit, with the line ends of Unix and without a byte order mark. */
 export const readText = (root: string, path: string): string =>
@@ -98,7 +99,7 @@ export const readContents = (root: string): readonly Part[] => {
       'modules/gossip-without-consensus.md',
       GLOSSARY,
     ]),
-    partOf('Teaching', ['modules/teaching.md', 'labs/README.md']),
+    partOf('Teaching', [TEACHING, 'labs/README.md']),
     partOf('Manual', [...withItsTable('manual.md'), 'README.md']),
     partOf('API', ['reference/library/README.md']),
   ].filter(({ pages }) => pages.length > 0);

@@ -35,12 +35,18 @@ const declarationOf = (label: string, source: string): string => {
   return line ? `#:~:text=${encodeURIComponent(line.trim()).replaceAll('-', '%2D')}` : '';
 };
 
-export const createLinks = (root: string, known: readonly Page[]): Links => {
+/** @param elsewhere The addresses of pages that are not made from `pages`, by the path of their source. */
+export const createLinks = (
+  root: string,
+  known: readonly Page[],
+  elsewhere: ReadonlyMap<string, string> = new Map(),
+): Links => {
   const pages = new Map(known.map((page) => [page.path, page]));
   const copies = new Set<string>();
   const broken: string[] = [];
 
   const urlOf = (path: string): string | undefined => {
+    if (elsewhere.has(path)) return elsewhere.get(path);
     if (pages.has(path)) return pages.get(path)!.url;
     const isFile = statSync(join(root, path), { throwIfNoEntry: false })?.isFile();
     if (path.startsWith('..') || !isFile) return undefined;

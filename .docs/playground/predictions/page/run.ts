@@ -28,7 +28,7 @@ const load = (file: string): Promise<string> => {
 };
 
 /** Resolves when the script reports its end. Rejects if it throws. */
-const work = (script: string, hear: (report: Report) => void): Promise<void> => {
+export const work = (script: string, hear: (report: Report) => void): Promise<void> => {
   const url = URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
   const worker = new Worker(url);
   return new Promise<void>((resolve, reject) => {

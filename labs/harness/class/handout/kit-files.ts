@@ -46,6 +46,7 @@ const WITHOUT = [
   'labs/harness/class/report/',
   'labs/harness/matrix/',
   MINE,
+  'modules/lectures/',
   'modules/manual/benchmarks.md',
   'modules/manual/development.md',
   'modules/teaching.md',

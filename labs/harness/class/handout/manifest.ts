@@ -1,10 +1,11 @@
 /** `package.json` for students: the scripts that work without solutions. */
 import { CLASS_FILE } from '#labs/harness/context/class-file.ts';
 
-/** They need solutions or tests that students do not have. */
+/** They need solutions, tests or decks that students do not have. */
 const SCRIPTS = [
   'bench',
   'ci',
+  'lectures',
   'matrix',
   'pictures',
   'renew',
