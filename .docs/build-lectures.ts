@@ -6,6 +6,7 @@ import { writeFiles } from '../labs/harness/book/book.ts';
 import { readContents } from '../labs/harness/book/contents.ts';
 import { ROOT } from '../reference/start/bundle.mjs';
 import { reportFailure } from '../reference/terminal/exit.ts';
+import { counted } from '../reference/terminal/printable.ts';
 import { openBrowser } from './diagrams.ts';
 import { minutesOf } from './lectures/document.ts';
 import { misfitsIn } from './lectures/fit.ts';
@@ -22,7 +23,9 @@ try {
   rmSync(SITE, { recursive: true, force: true });
   writeFiles(SITE, files);
   for (const { url, slides } of lectures) {
-    say(`site/${url}\n  ${slides.length} slides, ${minutesOf(slides)} minutes`);
+    say(
+      `site/${url}\n  ${counted(slides.length, 'slide')}, ${counted(minutesOf(slides), 'minute')}`,
+    );
   }
 
   const browser = await openBrowser();

@@ -32,7 +32,7 @@ interface Line {
 const HEADING = /^##? +(.*)/;
 const PAUSE = /^\. ?\. ?\.$/;
 const NOTES = /^notes?:\s*(?:(\d+(?:[.,]\d+)?) ?min(?:utes?)?\b\.?)?/i;
-const REFERENCE = /^\[([^\]]*)\]\(([^:)#]+\.md)(?:#([^)]*))?\)$/i;
+const REFERENCE = /^ {0,3}\[([^\]]*)\]\(([^:)#]+\.md)(?:#([^)]*))?\)$/i;
 /** Other tools separate slides by such a line. Here the heading does that. */
 const RULE = /^-{3,}$/;
 
@@ -96,5 +96,8 @@ export const readDeck = (path: string, text: string, pages: readonly Page[]): De
   if (slides.length === 0 || textOf(before).trim() !== '') {
     problems.push(`${path}:1: a deck begins with its title, such as "# Gossip"`);
   }
+  const garbled = lines.find((line) => line.text.includes('\uFFFD'));
+  if (garbled)
+    problems.push(`${path}:${garbled.number}: a letter cannot be read. Save the file as UTF-8`);
   return { path, slides: slides.map(slideOf), problems };
 };

@@ -21,6 +21,9 @@ export interface DeckFile {
 const dataUrlOf = (type: string, content: string | Buffer): string =>
   `data:${type};base64,${Buffer.from(content).toString('base64')}`;
 
+/** A slide shows `Promise<void>` as it is written. An unclosed tag would also swallow the slides after it. */
+const KEPT_HTML = /^ *<(?:!--|\/?(?:br|sub|sup) ?\/?>)/i;
+
 const PICTURE = /\.(?:avif|gif|jpe?g|png|svg|webp)$/i;
 
 const pictureUrlOf = (file: string): string => {
@@ -41,20 +44,30 @@ export const documentOf = async (deck: Deck, bundle: PageBundle): Promise<DeckFi
   /** The script of each program that a slide runs, by its command. */
   const workers = new Map<string, Promise<string | null>>();
 
-  /** A link into the kit becomes its text, because the deck can be copied away from the site. */
-  const textHtml = (markdown: string, path: string, { line }: Slide): string =>
-    htmlOf(markdown, {
-      hrefOf(target, label) {
-        const isLink = label !== undefined;
-        if (isLink) return /^\w+:/.test(target) ? target : undefined;
-        const file = join(ROOT, posix.dirname(path), unescape(target));
-        if (PICTURE.test(file) && existsSync(file)) return pictureUrlOf(file);
-        problems.push(
-          `${deck.path}:${line}: there is no picture ${target}. Save it as PNG, JPEG or SVG, and give its path from ${posix.dirname(path)}/`,
-        );
-        return undefined;
-      },
+  /** The deck can be copied away from the site, so a chapter's link into the kit becomes its text. */
+  const textHtml = (markdown: string, path: string, { line }: Slide): string => {
+    const report = (reason: string): undefined =>
+      void problems.push(`${deck.path}:${line}: ${reason}`);
+    const linkTo = (target: string): string | undefined => {
+      if (/^\w+:/.test(target)) return target;
+      if (path !== deck.path) return undefined;
+      return report(
+        `the link to ${target} is no reference. A reference names a .md file, and stands alone on its line`,
+      );
+    };
+    const pictureAt = (target: string): string | undefined => {
+      const folder = posix.dirname(path);
+      const file = join(ROOT, folder, unescape(target));
+      if (PICTURE.test(file) && existsSync(file)) return pictureUrlOf(file);
+      return report(
+        `there is no picture ${target}. Save it as PNG, JPEG or SVG, and give its path from ${folder}/`,
+      );
+    };
+    return htmlOf(markdown, {
+      keptHtml: KEPT_HTML,
+      hrefOf: (target, label) => (label === undefined ? pictureAt(target) : linkTo(target)),
     });
+  };
 
   /** The page has the output that the chapter quotes, for printing. `page/runs.ts` replaces it by that of a new run. */
   const runHtml = (run: string, { path, lines }: Excerpt): string => {

@@ -9,6 +9,8 @@ export interface Surroundings {
   readonly hrefOf: (target: string, label?: string) => string | undefined;
   /** Diagrams as SVG, by their mermaid code. The reader's browser draws the others. */
   readonly drawings?: ReadonlyMap<string, string> | undefined;
+  /** Matches the start of the HTML that is passed on. Other tags are then shown as text. */
+  readonly keptHtml?: RegExp;
 }
 
 /** A heading and the text up to the next one. */
@@ -77,10 +79,13 @@ const tableHtml = ({ header, rows }: Tokens.Table, inline: (tokens: Token[]) => 
 <thead>${rowOf(header)}</thead><tbody>${rows.map(rowOf).join('')}</tbody></table></div>\n`;
 };
 
-/** HTML in the Markdown is passed on: its author is the author of the kit. */
-export const htmlOf = (markdown: string, { hrefOf, drawings }: Surroundings): string => {
+/** By default, all HTML in the Markdown is passed on: its author is the author of the kit. */
+export const htmlOf = (markdown: string, { hrefOf, drawings, keptHtml }: Surroundings): string => {
   const uses = new Map<string, number>();
+  // For `false`, marked reads the HTML as usual. For `undefined`, it sees none.
+  const ifKept = (source: string) => (keptHtml?.test(source) === false ? undefined : false);
   return new Marked({
+    tokenizer: { html: ifKept, tag: ifKept },
     renderer: {
       heading({ tokens, depth }) {
         const html = this.parser.parseInline(tokens);

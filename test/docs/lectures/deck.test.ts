@@ -91,6 +91,25 @@ describe('a deck', () => {
     expect(deckOf(text).problems).toEqual([expect.stringContaining('d.md:1: a deck begins with')]);
   });
 
+  it('must be saved as Unicode', () => {
+    const text = Buffer.from('# T\nfür', 'latin1').toString();
+    expect(deckOf(text).problems).toEqual([expect.stringMatching(/d.md:2: .* as UTF-8/)]);
+  });
+
+  it('reports a reference that does not stand alone, and keeps a link to the web', async () => {
+    const { html, problems } = await fileOf(
+      '# T\n[run](../a.md#idea).\n\n[Raft](https://raft.github.io)',
+    );
+    expect(problems).toEqual([expect.stringContaining('../a.md#idea is no reference')]);
+    expect(html).toContain('<a href="https://raft.github.io">');
+  });
+
+  it('shows tags as text, but for line breaks, indices and comments', async () => {
+    const { html } = await fileOf('# Set<b>\n<div>\n\ns<sub>1</sub><br>2<!-- draft -->');
+    expect(html).toContain('<h1>Set&lt;b&gt;</h1>');
+    expect(html).toContain('<p>&lt;div&gt;</p>\n<p>s<sub>1</sub><br>2</p>');
+  });
+
   it('shows the chosen lines of a run as text', async () => {
     const { html } = await fileOf('# T\n[run, lines 1 to 1](../a.md#idea)');
     expect(html).toContain('<pre class="fragment"><span># 1 &#60; 2\n</span></pre>');
@@ -112,7 +131,7 @@ describe('a reference', () => {
   it.each([
     ['[objectives](../a.md)', '- Count.\n- Add.'],
     ['[objectives 2](../a.md)', '- Add.'],
-    ['[Figure 2](../a.md#Idea) ', '~~~mermaid\nflowchart TB\n~~~'],
+    [' [Figure 2](../a.md#Idea) ', '~~~mermaid\nflowchart TB\n~~~'],
     ['[table](../a.md#deeper)', '| a |\n| - |'],
     ['[listing](../a.md#predict-before-you-run)', 'npx tsx a.ts'],
     ['[prediction](../a.md#predict-before-you-run)', 'What is printed? Run it.'],

@@ -52,10 +52,7 @@ describe.skipIf(browserMissing)('a deck', () => {
     const slides = [
       ['. . .\n' + 'A line.\n\n'.repeat(14), /overflows by \d+ px/],
       [`    ${'wide '.repeat(20)}`, /overflows by \d+ px/],
-      [
-        '<small><small><small><small>fine print</small></small></small></small>',
-        /"fine print" is 19 px/,
-      ],
+      ['<sub><sub><sub><sub>fine print</sub></sub></sub></sub>', /"fine print" is 19 px/],
       ['![](../pictures/replicated-commit.svg)', /is 13 px/],
       [diagram(`sequenceDiagram\n${'a->>b: m\n'.repeat(30)}`), /is \d px/],
       [diagram('flowchart TB\na -->'), /cannot be drawn/],
