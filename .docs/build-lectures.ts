@@ -10,11 +10,20 @@ import { counted } from '../reference/terminal/printable.ts';
 import { openBrowser } from './diagrams.ts';
 import { minutesOf } from './lectures/document.ts';
 import { misfitsIn } from './lectures/fit.ts';
-import { makeLectures, readDecks } from './lectures/lectures.ts';
+import { makeLectures, readDecks, type Lecture } from './lectures/lectures.ts';
 import { say } from './say.ts';
 import { makeSite } from './site.ts';
 
 const SITE = join(ROOT, 'site');
+
+const measure = async (lectures: readonly Lecture[]): Promise<string[]> => {
+  const browser = await openBrowser();
+  try {
+    return browser ? await misfitsIn(browser, lectures) : [];
+  } finally {
+    await browser?.close();
+  }
+};
 
 try {
   say('Building the decks and the sheets ...');
@@ -28,13 +37,10 @@ try {
     );
   }
 
-  const browser = await openBrowser();
-  const misfits = browser ? await misfitsIn(browser, lectures) : [];
-  await browser?.close();
   const problems = [
     ...broken.map((link) => `broken link in ${link}`),
     ...lectures.flatMap((lecture) => lecture.problems),
-    ...misfits,
+    ...(await measure(lectures)),
   ];
   const plan = pathToFileURL(join(SITE, 'teaching/teaching.html')).href;
   say(`Paste this address into a browser:\n${plan}#fourteen-weeks`);

@@ -35,10 +35,15 @@ const NOTES = /^notes?:\s*(?:(\d+(?:[.,]\d+)?) ?min(?:utes?)?\b\.?)?/i;
 const REFERENCE = /^ {0,3}\[([^\]]*)\]\(([^:)#]+\.md)(?:#([^)]*))?\)$/i;
 /** Other tools separate slides by such a line. Here the heading does that. */
 const RULE = /^-{3,}$/;
+/** A comment of several lines can hide whole slides. */
+const LONG_COMMENT = /(?<=^|\n)<!--(?![^\n]*-->).*?(?:-->|$)/gs;
 
 const linesOf = (text: string): Line[] => {
   let fence: string | undefined;
-  return text.split(/\r\n?|\n/).map((line, index) => {
+  const shown = text
+    .replaceAll(/\r\n?/g, '\n')
+    .replaceAll(LONG_COMMENT, (comment) => comment.replaceAll(/[^\n]/g, ''));
+  return shown.split('\n').map((line, index) => {
     const isCode = fence !== undefined;
     if (fence === undefined) fence = /^\s*(`{3,}(?!.*`)|~{3,})/.exec(line)?.[1];
     else if (line.trimStart().startsWith(fence)) fence = undefined;

@@ -91,6 +91,14 @@ describe('a deck', () => {
     expect(deckOf(text).problems).toEqual([expect.stringContaining('d.md:1: a deck begins with')]);
   });
 
+  it('leaves out the slides in a comment', () => {
+    const { slides } = deckOf('# T\n<!--\n## Old\n[run](none.md)\n-->\n## U\n<!--\n## Unclosed');
+    expect(slides.map((slide) => [slide.title, slide.line, ...textsOf(slide)])).toEqual([
+      ['T', 1, ''],
+      ['U', 6, ''],
+    ]);
+  });
+
   it('must be saved as Unicode', () => {
     const text = Buffer.from('# T\nfür', 'latin1').toString();
     expect(deckOf(text).problems).toEqual([expect.stringMatching(/d.md:2: .* as UTF-8/)]);
