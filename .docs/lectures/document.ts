@@ -4,6 +4,7 @@ import { extname, join, posix } from 'node:path';
 import { unescape } from 'node:querystring';
 import { blocksOf } from '../../labs/harness/book/chapter.ts';
 import { htmlOf } from '../../labs/harness/book/markdown.ts';
+import { messageOf } from '../../reference/contracts/faults.ts';
 import { escaped, type PageBundle } from '../../reference/picture/document.ts';
 import { ROOT } from '../../reference/start/bundle.mjs';
 import { commandOf } from '../playground/predictions/files.ts';
@@ -30,10 +31,6 @@ const pictureUrlOf = (file: string): string => {
   const type = extname(file).slice(1).toLowerCase().replace('svg', 'svg+xml');
   return dataUrlOf(`image/${type}`, readFileSync(file));
 };
-
-/** Returns null for a program that needs more than a browser has. Its slide then says that the output is recorded. */
-const workerOf = async (path: string, experiment: Experiment): Promise<string | null> =>
-  needsOf(experiment) ? null : scriptOf({ chapter: { path }, experiment }).catch(() => null);
 
 export const minutesOf = (slides: readonly Slide[]): number =>
   slides.reduce((sum, { minutes }) => sum + minutes, 0);
@@ -69,11 +66,22 @@ export const documentOf = async (deck: Deck, bundle: PageBundle): Promise<DeckFi
     });
   };
 
+  /** Returns null for a program that needs more than a browser has. Its slide then says that the output is recorded. */
+  const workerOf = async (experiment: Experiment, { line }: Slide): Promise<string | null> => {
+    if (needsOf(experiment)) return null;
+    try {
+      return await scriptOf({ chapter: { path: `${deck.path}:${line}` }, experiment });
+    } catch (error) {
+      problems.push(messageOf(error));
+      return null;
+    }
+  };
+
   /** The page has the output that the chapter quotes, for printing. `page/runs.ts` replaces it by that of a new run. */
-  const runHtml = (run: string, { path, lines }: Excerpt): string => {
+  const runHtml = (run: string, { lines }: Excerpt, slide: Slide): string => {
     const experiment = experimentOf('', run);
     const command = experiment ? commandOf(experiment) : '';
-    if (experiment && !workers.has(command)) workers.set(command, workerOf(path, experiment));
+    if (experiment && !workers.has(command)) workers.set(command, workerOf(experiment, slide));
     const output = outputOf(run).slice(lines && lines[0] - 1, lines?.[1]);
     return `<figure class="run"${lines ? ` data-first="${lines[0]}" data-last="${lines[1]}"` : ''}>
 <figcaption><code>${escaped(command)}</code><output></output></figcaption>
@@ -83,7 +91,9 @@ export const documentOf = async (deck: Deck, bundle: PageBundle): Promise<DeckFi
   const slideHtml = (slide: Slide, index: number): string => {
     const excerptHtml = (excerpt: Excerpt): string[] =>
       blocksOf(excerpt.markdown).map(({ kind, markdown }) =>
-        kind === 'run' ? runHtml(markdown, excerpt) : textHtml(markdown, excerpt.path, slide),
+        kind === 'run'
+          ? runHtml(markdown, excerpt, slide)
+          : textHtml(markdown, excerpt.path, slide),
       );
     const steps = slide.steps.map(
       (step, number) =>

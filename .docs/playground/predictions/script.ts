@@ -10,6 +10,11 @@ import type { Experiment } from './section.ts';
 /** The programs that no browser can run, and what each one needs. The page shows the output that the chapter quotes. */
 const NEEDS: Readonly<Record<string, string>> = {
   'modules/run/03-writes-and-reads.ts': 'a real TCP socket',
+  'modules/run/11-each-step.ts': 'the file system of Node.js',
+  'modules/run/11-killed.ts': 'a process to kill',
+  'modules/run/11-price.ts': 'the file system of Node.js',
+  'modules/run/12-who-answers.ts': 'the sockets of Node.js',
+  'modules/run/15-cut.ts': 'the process object of Node.js',
 };
 
 /** What the experiment needs and a browser lacks, if there is such a thing. */
@@ -53,7 +58,7 @@ export const scriptOf = async ({
     return given ? `const given = ${JSON.stringify(given)};\n${script}` : script;
   } catch (cause) {
     throw new Error(
-      `${chapter.path}: the prediction cannot run in a browser. Add a stand-in to labs/workbench/stand-ins, ` +
+      `${chapter.path}: the program cannot run in a browser. Correct it, add a stand-in to labs/workbench/stand-ins, ` +
         `or add the program to NEEDS in .docs/playground/predictions/script.ts.\n${messageOf(cause)}`,
       { cause },
     );

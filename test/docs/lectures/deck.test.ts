@@ -118,6 +118,14 @@ describe('a deck', () => {
     expect(html).toContain('<p>&lt;div&gt;</p>\n<p>s<sub>1</sub><br>2</p>');
   });
 
+  it.each([
+    ['none.ts', [expect.stringMatching(/d.md:1: the program cannot run.*none.ts/s)]],
+    ['11-killed.ts', []],
+  ])('reports a program unless it is known to need Node.js: %s', async (file, expected) => {
+    const { problems } = await fileOf(`# T\n<!-- ran: modules/run/${file} -->\n\n~~~text\na\n~~~`);
+    expect(problems).toEqual(expected);
+  });
+
   it('shows the chosen lines of a run as text', async () => {
     const { html } = await fileOf('# T\n[run, lines 1 to 1](../a.md#idea)');
     expect(html).toContain('<pre class="fragment"><span># 1 &#60; 2\n</span></pre>');
