@@ -78,5 +78,5 @@ export const draw = (): string =>
     around([110, 270], 9, 'solid'),
     text([125, 270], 'Byzantine', 'start'),
     around([212, 270], 9, 'area'),
-    text([227, 270], `in the certificate of agent ${CUT_OFF}`, 'start'),
+    text([227, 270], `counted by agent ${CUT_OFF}`, 'start'),
   ]);

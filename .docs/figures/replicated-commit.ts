@@ -8,4 +8,5 @@ export const draw = (): string =>
     'Two-phase commit with its decision in Raft',
     ['valley', 'c1', 'c2', 'c3', 'hill'],
     runs.a,
+    runs.a.notes.find(({ text }) => text === 'has both votes')!.atMs,
   );

@@ -1,9 +1,9 @@
 /** Draws a run of two-phase commit. Time runs downwards, by one row for each moment at which something is drawn. */
 import type { DecisionCommand, Packet } from '../../../modules/run/18-protocol.ts';
 import type { Run } from '../../../modules/run/18-world.ts';
-import { arrow, box, figure, line, lost, text, type Point } from './shapes.ts';
+import { arrow, box, figure, HEIGHT_MAX, line, lost, text, type Point } from './shapes.ts';
 
-const [LEFT, RIGHT, TOP, ROW] = [90, 368, 48, 36];
+const [LEFT, RIGHT, TOP, ROW_MAX, LEGEND_HEIGHT] = [90, 368, 48, 36, 80];
 /** The box of a write. It makes its row higher, so that it stands between what arrives and what is then sent. */
 const [WRITE_WIDTH, WRITE_HEIGHT] = [56, 20];
 
@@ -72,17 +72,22 @@ const writesOf = ({ notes }: Run, messages: readonly Sent[]): Write[] => {
   );
 };
 
-const writeAt = ([x, y]: Point, word: string, width = WRITE_WIDTH): string =>
-  box([x - width / 2, y], [x + width / 2, y + WRITE_HEIGHT], 'plate') +
+const writeAt = ([x, y]: Point, word: string): string =>
+  box([x - WRITE_WIDTH / 2, y], [x + WRITE_WIDTH / 2, y + WRITE_HEIGHT], 'plate') +
   text([x, y + WRITE_HEIGHT / 2 - 0.5], word);
 
-/** The figure as SVG. `names` are the nodes from left to right. */
-export const drawCommit = (title: string, names: readonly string[], run: Run): string => {
+/** The figure as SVG, from the time `startMs` on. `names` are the nodes from left to right. */
+export const drawCommit = (
+  title: string,
+  names: readonly string[],
+  run: Run,
+  startMs = 0,
+): string => {
   const timeOf = (node: string, pattern: RegExp): number | undefined =>
     run.notes.find((note) => note.node === node && pattern.test(note.text))?.atMs;
   const endMs = timeOf('hill', /^(?:commits|aborts)/)!;
-  const messages = selected(run, endMs);
-  const writes = writesOf(run, messages);
+  const messages = selected(run, endMs).filter(({ sentMs }) => sentMs >= startMs);
+  const writes = writesOf(run, messages).filter(({ atMs }) => atMs >= startMs);
   const restarts = run.notes.filter((note) => note.text === 'restarts' && note.atMs < endMs);
   const times = [
     ...new Set([
@@ -90,10 +95,15 @@ export const drawCommit = (title: string, names: readonly string[], run: Run): s
       ...restarts.map(({ atMs }) => atMs),
     ]),
   ].toSorted((a, b) => a - b);
+  const writesHeight = new Set(writes.map(({ atMs }) => atMs)).size * WRITE_HEIGHT;
+  const row = Math.min(
+    ROW_MAX,
+    Math.floor((HEIGHT_MAX - TOP - writesHeight - LEGEND_HEIGHT) / (times.length - 1)),
+  );
   const topOf = (atMs: number): number => {
     const earlier = times.filter((each) => each < Math.min(atMs, endMs));
     const higher = earlier.filter((each) => writes.some((write) => write.atMs === each));
-    return TOP + earlier.length * ROW + higher.length * WRITE_HEIGHT;
+    return TOP + earlier.length * row + higher.length * WRITE_HEIGHT;
   };
   const at = (node: string, atMs: number, right = 0, below = 0): Point => [
     LEFT + (names.indexOf(node) * (RIGHT - LEFT)) / (names.length - 1) + right,
@@ -134,13 +144,14 @@ export const drawCommit = (title: string, names: readonly string[], run: Run): s
     text(at(names[0]!, atMs, -WRITE_WIDTH / 2 - 5), `${(atMs / 1_000).toFixed(2)} s`, 'end'),
   );
 
-  const bottom = topOf(endMs) + WRITE_HEIGHT + ROW;
+  const height = topOf(endMs) + WRITE_HEIGHT + LEGEND_HEIGHT;
+  const bottom = height - 44;
   const hasCrash = run.notes.some((note) => note.text === 'crashes');
   const down = [
     box([240, bottom - 8], [250, bottom + 8], 'solid faint', 0),
     text([258, bottom], 'down', 'start'),
   ];
-  return figure(title, bottom + 44, [
+  return figure(title, height, [
     ...clock,
     ...lanes,
     ...writes.map(({ node, atMs, word }) => writeAt(at(node, atMs), word)),
@@ -149,8 +160,8 @@ export const drawCommit = (title: string, names: readonly string[], run: Run): s
     box([25, bottom - 8], [35, bottom + 8], 'area amber', 0),
     text([54, bottom], hasCrash ? 'in doubt, with a lock' : 'holds a lock', 'start'),
     ...(hasCrash ? down : []),
-    writeAt([30, bottom + 26 - WRITE_HEIGHT / 2], 'yes', 32),
-    text([54, bottom + 26], 'writes yes to its log', 'start'),
+    box([16, bottom + 17], [44, bottom + 35], 'plate'),
+    text([54, bottom + 26], 'a write to the log', 'start'),
     text([240, bottom + 26], 'time is not to scale', 'start'),
   ]);
 };

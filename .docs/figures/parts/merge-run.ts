@@ -2,8 +2,8 @@
 import type { Row } from '../../../modules/run/19-replicas.ts';
 import { arrow, box, figure, line, text } from './shapes.ts';
 
-const COLUMNS: Readonly<Record<string, number>> = { ann: 88, ben: 312 };
-const [TOP, HALF_WIDTH] = [40, 78];
+const COLUMNS: Readonly<Record<string, number>> = { ann: 94, ben: 306 };
+const [TOP, HALF_WIDTH] = [40, 86];
 
 /** The figure as SVG. The step in the place `marked` stands out. */
 export const drawMerges = (title: string, rows: readonly Row[], marked: number): string => {

@@ -6,6 +6,8 @@ import { escapeXml, svgDocument, type Frame } from '../../../reference/commands/
 
 /** The width of every figure. A phone shrinks it by a fifth at most, so that its text can still be read. */
 export const WIDTH = 400;
+/** On a slide, the text of a taller figure is too small. */
+export const HEIGHT_MAX = 440;
 /** A wide page shows a figure larger. */
 const ZOOM = 1.3;
 

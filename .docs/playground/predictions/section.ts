@@ -18,7 +18,7 @@ export interface Section {
   readonly heading: string;
   readonly question: string;
   readonly experiment: Experiment;
-  /** The output that the chapter quotes. It is empty for a swarm. */
+  /** The output that the chapter quotes. Of a swarm it has a part at most. */
   readonly quoted: string;
   readonly explanation: string;
 }
@@ -26,7 +26,7 @@ export interface Section {
 /** A chapter can have several predictions. All but one then have a title. */
 const SECTION = /^(Predict Before You (?:Code|Run: [^\n]+))\n(.*)/s;
 const PARTS = /^(.*?)<details>\n<summary>.*?<\/summary>(.*?)<\/details>(.*)/s;
-const QUOTE = /<!-- (?:ran|played).*? -->\s+```text\n(.*?)```/s;
+const QUOTE = /<!-- (?:ran|played|from the code).*? -->\s+```text\n(.*?)```(?:\s+<!-- end -->)?/s;
 /** A command at the end of a text. The page has a button in its place. */
 export const LAST_COMMAND = /:\n\n {4}np[mx] .*\s*$/;
 /** A paragraph about how to run or change the program. A visitor has no copy of the kit. */

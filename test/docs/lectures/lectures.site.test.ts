@@ -1,6 +1,6 @@
 /** The decks in Chromium: whether a hall can read them, and how a lecturer presents and prints them. */
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { readContents } from '#labs/harness/book/contents.ts';
@@ -49,11 +49,17 @@ describe.skipIf(browserMissing)('a deck', () => {
   });
 
   it('is told which slides do not', async () => {
+    const picture = join(folder, 'tall.svg');
+    writeFileSync(
+      picture,
+      '<svg xmlns="http://www.w3.org/2000/svg" width="400" height="680"><text y="20" font-size="13.5">a</text></svg>',
+    );
+    const path = relative(join(ROOT, 'modules/lectures'), picture).replaceAll('\\', '/');
     const slides = [
       ['. . .\n' + 'A line.\n\n'.repeat(14), /overflows by \d+ px/],
       [`    ${'wide '.repeat(20)}`, /overflows by \d+ px/],
       ['<sub><sub><sub><sub>fine print</sub></sub></sub></sub>', /"fine print" is 19 px/],
-      ['![](../pictures/replicated-commit.svg)', /is 13 px/],
+      [`![](${encodeURI(path)})`, /is 13 px/],
       [diagram(`sequenceDiagram\n${'a->>b: m\n'.repeat(30)}`), /is \d px/],
       [diagram('flowchart TB\na -->'), /cannot be drawn/],
       ['![](../pictures/quorums.svg)\n\n![](../pictures/one-vote.svg)', /cover each other/],

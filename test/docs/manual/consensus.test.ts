@@ -106,6 +106,7 @@ it.each([
 });
 
 describe('the course', async () => {
+  const BROADCAST = 'modules/13-swarm-consensus.md';
   const commandsUnder = (heading: string, page: string): string[] =>
     sectionOf(page, heading).match(/(?<=^ {4}npm run swarm ).*/gm)!;
   /** For each command of a section, the paragraphs of its output. */
@@ -115,6 +116,10 @@ describe('the course', async () => {
     );
   const verdictOf = (output: string[]): string => output.at(-1)!.split('\n')[0]!;
 
+  const violationOf = (output: string[]): string =>
+    /AGREEMENT IS BROKEN.*/.exec(output.join('\n'))![0];
+
+  const [forged] = await outputsUnder('Predict Before You Code', BROADCAST);
   const [compared] = await outputsUnder('What a Decision Costs');
   const [equivocated] = await outputsUnder('What if the leader equivocates?');
   const [isolated] = await outputsUnder('What must a new leader know?');
@@ -137,14 +142,20 @@ describe('the course', async () => {
     'cost of a view change': () => partOf('a new leader'),
     'lying leader': () => fenced('text', equivocated![1]!),
     'new leader': () => fenced('text', isolated![1]!),
+    'without protection': () => fenced('text', ...planted.map(violationOf)),
     timeout: () => fenced('text', ...impatient.map(verdictOf)),
   });
 
+  describe('on broadcast', () => {
+    hasTables(BROADCAST, { 'forged state': () => fenced('text', forged![1]!) });
+  });
+
+  it('is right that one forger deceives all others', () => {
+    expect(verdictOf(forged!)).toMatch(/^SAFETY IS BROKEN.*\(999 accepted/);
+  });
+
   it('shows that only relayed votes give totality', async () => {
-    const [direct, relayed] = await outputsUnder(
-      'Certificates Give Totality',
-      'modules/13-swarm-consensus.md',
-    );
+    const [direct, relayed] = await outputsUnder('Certificates Give Totality', BROADCAST);
     expect(direct!.join('\n')).toContain('NOT EVERYBODY: 4 of 7 correct agents');
     expect(relayed!.join('\n')).toContain('all 7 correct agents hold the same state');
   });
