@@ -1,4 +1,7 @@
-/** Network and Gossip: three kinds of clock order the events of the space-time diagram. Add an event, and run it again. */
+/**
+ * Network and Gossip: three kinds of clock order the events of the space-time diagram. Change PAIRS or EVENTS, and run
+ * it again.
+ */
 import {
   compare,
   increment,

@@ -178,6 +178,11 @@ describe('a reference', () => {
 const pages = readContents(ROOT).flatMap((part) => part.pages);
 const planned = linksOf(pages.find(({ path }) => path === TEACHING));
 
+it('the plan has a deck for each of its fourteen weeks', () => {
+  const weeks = planned.flatMap((path) => /^modules\/lectures\/(\d+)-/.exec(path)?.[1] ?? []);
+  expect(weeks.map(Number)).toEqual(Array.from({ length: 14 }, (_, index) => index + 1));
+});
+
 // A teacher's own deck can have any length.
 describe.each(readDecks(pages).filter(({ path }) => planned.includes(path)))('$path', (deck) => {
   it('has 15 to 25 slides for 90 minutes, and no broken reference', () => {

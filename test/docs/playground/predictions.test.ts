@@ -22,6 +22,10 @@ describe('the predictions of the playground', () => {
     expect(sections.filter(({ explanation }) => explanation.trim() === '')).toEqual([]);
   });
 
+  it('does not repeat the output in the explanation', () => {
+    expect(sections.filter(({ explanation }) => explanation.includes('<!--'))).toEqual([]);
+  });
+
   it("gives each its own id, also if a teacher's chapter has a number of the kit", () => {
     const all = sectionsIn([...pages, chapterWith('<!-- ran: modules/run/02-names.ts -->')]);
     const ids = all.map(({ id }) => id);
