@@ -115,8 +115,17 @@ const priceOf = (learners: Parts, slow: Slow): Price => {
     const [yours, other] = programs.map((parts) => allocatedFor(parts, slow));
     return { yours: yours!.bytes, reference: other?.bytes ?? 0, isFound: yours!.isFound };
   }
-  const [yours, other] = heldFor(programs, slow);
-  return { yours: yours!, reference: other ?? 0, isFound: false };
+  const measure = (): Price => {
+    const [yours, other] = heldFor(programs, slow);
+    return { yours: yours!, reference: other ?? 0, isFound: false };
+  };
+  const first = measure();
+  const bytesMax = slow.case === 'announced' ? GOAL_BYTES / 1_000 : MOST[slow.case] * slow.bytes;
+  if (first.yours <= bytesMax) return first;
+  // The engine frees some garbage of earlier code several collections late, and that would count as the decoders'
+  // memory. So a price above the limit is measured again, and the lower one counts.
+  const second = measure();
+  return second.yours < first.yours ? second : first;
 };
 
 /** Whether the frame had to be found, and was not. */
