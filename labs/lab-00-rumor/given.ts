@@ -1,4 +1,4 @@
-/** Given: the type of a node that spreads a rumor. */
+/** Given in lab 00 (rumor): the types of a node that spreads a rumor. */
 import type { ProtocolNode } from '#contracts/protocol.ts';
 
 /** A rumor. Each correction has a higher version than the text that it replaces. */
@@ -7,7 +7,7 @@ export interface Rumor {
   readonly version: number;
 }
 
-/** What a user asks of a node: to spread this text. */
+/** A user's request that a node spread this text. */
 export type Spread = { kind: 'spread'; text: string };
 
 /** The code of a node. The checks see only its view, so its messages may have more fields than a rumor. */
