@@ -1,9 +1,10 @@
 /**
- * Makes the content layer of the node of the learner's three functions.
+ * The adapter of lab 01 (content addressing): builds the node's content layer from the learner's `canonical`, `nameOf`
+ * and `read`.
  *
- * The limits of size, depth and UTF-8 are the reference's, and it looks first: no input from outside can make a
- * function that calls itself run out of stack. Where the learner's function refuses and the reference does not, the
- * reason names the function, because it is read in the log of a node or below a check of another lab.
+ * The reference checks size, depth and UTF-8 first, so that no input from outside can overflow the stack of a recursive
+ * function. If the learner's function refuses an input that the reference accepts, the reason names that function,
+ * because people read it in the log of a node or below a check of another lab.
  */
 import type { Content, ContentStatus } from '#contracts/content.ts';
 import type { Json } from '#contracts/identifiers.ts';
@@ -27,7 +28,10 @@ export const adapter: Adapter = (parts) => {
   const { canonical, nameOf, read } = contentOf(parts);
   const reference = createReference();
 
-  /** What a function gave, if it is a string. */
+  /**
+   * Accepts `gave`, the learner's result, if it is a string. Otherwise refuses, as the reference does if it refuses
+   * too.
+   */
   const orRefused = (
     name: string,
     gave: unknown,

@@ -1,10 +1,10 @@
-/** Given in lab 01: types, and tests on values that take more JavaScript than this lab teaches. */
+/** Given in lab 01 (content addressing): types, and tests on values that need more JavaScript than the lab teaches. */
 
 /** Any value at all. The compiler lets you do everything with it. */
 // oxlint-disable-next-line typescript/no-explicit-any -- types are no subject of the first lab
 export type Anything = any;
 
-/** Whether a value is an object that is only its keys, such as `{ hours: 5 }`. An array, a Map or a Date is not. */
+/** Whether a value is a plain object, such as `{ hours: 5 }`. An array, a Map or a Date is not. */
 export const isPlainObject = (value: unknown): value is { readonly [key: string]: Anything } => {
   if (typeof value !== 'object' || value === null) return false;
   const prototype: unknown = Object.getPrototypeOf(value);
@@ -14,17 +14,17 @@ export const isPlainObject = (value: unknown): value is { readonly [key: string]
 /** Whether a string is free of lone surrogates. A string that was cut inside an emoji ends with one. */
 export const isWholeText = (text: string): boolean => !/\p{Surrogate}/u.test(text);
 
-/** Far deeper than any record. It ends the walk through a value that contains itself. */
+/** The limit is far deeper than any record. It ends the recursion for a value that contains itself. */
 const LEVELS_MAX = 100;
 
 const survivesParsing = (value: unknown, level: number): boolean => {
   if (typeof value === 'string') return isWholeText(value);
-  // Larger integers may have been rounded. NaN is not smaller than anything.
+  // Larger integers may have been rounded. The comparison is also false for NaN.
   if (typeof value === 'number') return Math.abs(value) < 2 ** 53;
   if (value === null || typeof value === 'boolean') return true;
   if (level > LEVELS_MAX) return false;
   const survives = (part: unknown): boolean => survivesParsing(part, level + 1);
-  // The copy has undefined in each hole, which `every` would skip.
+  // `every` would skip the holes of a sparse array. The copy has undefined in each hole.
   if (Array.isArray(value)) return Array.from(value).every(survives);
   return isPlainObject(value) && Object.entries(value).flat().every(survives);
 };
@@ -44,10 +44,10 @@ export interface Pair {
 /** An answer, or a function that returns it. */
 type Answer<Value, Question extends readonly unknown[]> = Value | ((...question: Question) => Value);
 
-/** 01.8: the letters of pairs. */
+/** The answer to question 01.8: the letters of the pairs that share one hash. */
 export type Trace = Answer<readonly string[], [pairs: readonly Pair[]]>;
 
-/** 01.9: two values for each fault, by its name. One of the two has exactly these keys. */
+/** The answer to question 01.9: two values for each fault, by its name. One of the two has exactly these `keys`. */
 export type Explain = Answer<
   { readonly [fault: string]: readonly Anything[] },
   [keys: readonly string[]]
