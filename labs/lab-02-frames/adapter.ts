@@ -1,8 +1,10 @@
 /**
- * The learner's frames around the reference's messages: a whole layer of the node.
+ * The adapter of lab 02 (frames): builds the node's frames layer from the learner's `frame` and `createDecoder`. The
+ * reference encodes and parses the messages inside the frames.
  *
- * The reference reads and writes the same frames beside it. A wrong frame would only make a peer disconnect, and a lost
- * one would look like a slow network; so the first difference ends the node, with both results in its error message.
+ * The reference also reads and writes the same frames, for comparison. A wrong frame would only make a peer disconnect,
+ * and a lost one would look like a slow network. The first difference therefore stops the node, with both results in
+ * the error message.
  */
 import type { Adapter } from '#checkpoint';
 import { FRAME_BYTES_MAX, type CreateFrames, type FrameDecoder } from '#contracts/frames.ts';
@@ -17,9 +19,9 @@ interface Yours {
   createDecoder(bodyBytesMax: number): Decoder;
 }
 
-/** What the learner's code did wrong: the rest of a sentence about the node. */
+/** A difference between the learner's result and the reference's. The message continues a sentence about the node. */
 class Difference extends Error {
-  // Without a name, the message is printed as it is.
+  // An error with an empty name is printed as its message alone.
   override readonly name = '';
 }
 
@@ -38,7 +40,7 @@ const textOf = (found: unknown): string => {
   return `[${[...shown, ...(found.length > SHOWN_MAX ? ['...'] : [])].join(', ')}]`;
 };
 
-/** The length and the first bytes of the body. */
+/** The beginning of a frame in hex: its length prefix and the first bytes of its body. */
 const beginningOf = (frame: unknown): string =>
   frame instanceof Uint8Array
     ? `${Buffer.from(frame.subarray(0, 2 * LENGTH_BYTES)).toString('hex')}...`
@@ -73,7 +75,7 @@ const decoderOf = (
   return {
     push(bytes) {
       const right = reference.push(bytes);
-      // The transport may give a Buffer, whose `slice` is no copy.
+      // The transport may pass a Buffer, whose `slice` does not copy. The learner's code gets a plain Uint8Array.
       const piece = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
       const found = decoder.push(piece);
       checkFound(
@@ -97,7 +99,7 @@ const decoderOf = (
   };
 };
 
-/** Without `pack`: peers send no compressed frames to a node that cannot compress any. */
+/** Makes the layer. It has no `pack`, so peers send this node no compressed frames. */
 const framesOf =
   (yours: Yours): CreateFrames =>
   ({ content, frameBytesMax = FRAME_BYTES_MAX }) => {
