@@ -1,4 +1,7 @@
-/** A whole mailbox of the node: the learner's queue in the shell of the reference. The queue knows messages by number. */
+/**
+ * The adapter of lab 03 (mailbox): builds the node's mailbox from the learner's queue and the reference's shell, which
+ * runs the handler and the timers. The queue gets only a number for each message.
+ */
 import type { Adapter } from '#checkpoint';
 import type { CreateMailboxCore, Effect, MailboxCore } from '#contracts/mailbox-core.ts';
 import type { CreateQueue } from '#given/lab-03-mailbox';
@@ -8,7 +11,7 @@ const numbering =
   (create: CreateQueue): CreateMailboxCore =>
   <Message>(placesMax: number, patienceMs: number): MailboxCore<Message> => {
     const queue = create(placesMax, patienceMs);
-    /** Messages whose callers wait for an answer. */
+    /** The messages whose callers wait for an answer, by number. */
     const open = new Map<number, Message>();
     let posted = 0;
     return {

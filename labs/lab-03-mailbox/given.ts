@@ -1,8 +1,8 @@
-/** Given: the types of lab 03. The lab page explains each function and effect. */
+/** Given in lab 03 (mailbox): the types. The lab page explains each function and effect. */
 import type { Effect as EffectOn, MailboxCore } from '#contracts/mailbox-core.ts';
 
 /**
- * A decision. Decisions are carried out in the order in which `next` returns them.
+ * An action that your queue asks for. Effects are performed in the order in which `next` returns them.
  *
  *   { begin: 3 }                the handler begins message 3
  *   { end: 3, as: 'handled' }   the caller of message 3 gets this answer; it can also be
@@ -10,7 +10,7 @@ import type { Effect as EffectOn, MailboxCore } from '#contracts/mailbox-core.ts
  */
 export type Effect = EffectOn<number>;
 
-/** What `create` returns: the functions `post`, `done`, `close` and `next`. */
+/** The result of `create`: the functions `post`, `done`, `close` and `next`. */
 export type Queue = MailboxCore<number>;
 
 /** Makes an empty mailbox. `capacity` messages can wait in it, and each caller waits at most `timeoutMs`. */
@@ -18,20 +18,20 @@ export type CreateQueue = (capacity: number, timeoutMs: number) => Queue;
 
 type Answer<Question, Value> = Value | ((question: Question) => Value);
 
-/** How a call ends, and how many milliseconds after the start. */
+/** The answer that a caller gets, and its time in milliseconds after the start. */
 export interface Ending {
   readonly as: 'handled' | 'failed' | 'deadline_exceeded' | 'aborted' | 'full';
   readonly atMs: number;
 }
 
-/** 03.8 The endings of three messages. */
+/** The answer to question 03.8: how the call of each of three messages ends. */
 export type Trace = Answer<
   {
     /** The timeout of each caller. */
     readonly patienceMs: number;
-    /** When the first handler posts the second message. */
+    /** The time at which the handler of the first message posts the second one. */
     readonly postsAtMs: number;
-    /** When the third message comes. */
+    /** The time at which the third message arrives. */
     readonly thirdAtMs: number;
   },
   { readonly first: Ending; readonly second: Ending; readonly third: Ending }
@@ -51,13 +51,13 @@ type Schedules = { readonly [fault in Explained]: readonly Step[] };
 
 interface Asked {
   readonly message: number;
-  /** `counts-from-the-begin` only: how long the caller of this message must wait. */
+  /** How long the caller of this message must wait. It is set only for the fault `counts-from-the-begin`. */
   readonly waitsMs?: number;
 }
 
 /**
- * 03.9 For each of two faults at most five steps that show it. The question says which message must show it. A
- * function is called once for each fault.
+ * The answer to question 03.9: for each of two faults, at most five steps that show it. The question says which message
+ * must show it. If the answer is a function, it is called once for each fault.
  */
 export type Explain =
   | Schedules
