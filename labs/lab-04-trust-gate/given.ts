@@ -1,23 +1,23 @@
-/** Given: the types of lab 04, and how much each class may send. The lab page explains the words. */
+/** Given in lab 04 (trust gate): the types, and the rate limit of each trust class. The lab page explains the terms. */
 import { BUDGETS, TRUST_CLASSES, type TrustClass } from '#contracts/trust.ts';
 
-/** The four classes, the lowest first: Isolated, Known, Partner, Federated. */
+/** The four trust classes, the lowest first: Isolated, Known, Partner, Federated. */
 export { TRUST_CLASSES, type TrustClass };
 
-/** Another node, by its key. One person can have many keys. */
+/** Another node, identified by its key. One person can have many keys. */
 export type Peer = string;
 
-/** Who may take part in a topic. */
+/** The access rule of a topic: which peers may take part in it. */
 export type Rule =
   | { readonly access: 'Public' }
-  /** Only these peers, whatever their class is. */
+  /** Only the `allowed` peers may take part, whatever their class is. */
   | { readonly access: 'Private'; readonly allowed: readonly Peer[] }
-  /** Peers of this class or a higher one. */
+  /** Peers of the class `minTrust` or a higher one may take part. */
   | { readonly access: 'TrustGated'; readonly minTrust: TrustClass };
 
 /** The token bucket of one peer. */
 export interface Rate {
-  /** The refill rate, in tokens. */
+  /** The refill rate, in tokens per second. */
   readonly perSecond: number;
   /** The capacity, in tokens. */
   readonly burst: number;
@@ -28,7 +28,7 @@ const rateOf = (trust: TrustClass): Rate => ({
   burst: BUDGETS[trust].messagesBurstMax,
 });
 
-/** The rate of each class, as the node has it: `RATES.Known.burst`, `RATES[trust].perSecond`. */
+/** The rate of each class, the same as in a real node. Examples: `RATES.Known.burst`, `RATES[trust].perSecond`. */
 export const RATES: { readonly [trust in TrustClass]: Rate } = {
   Isolated: rateOf('Isolated'),
   Known: rateOf('Known'),
@@ -39,12 +39,12 @@ export const RATES: { readonly [trust in TrustClass]: Rate } = {
 /** A limiter is called with each message, and returns whether it is admitted. `now` is in milliseconds. */
 export type Limiter = (now: number, peer: Peer, trust: TrustClass) => boolean;
 
-/** Makes a limiter that remembers something about `peersMax` peers at most. */
+/** Makes a limiter that keeps state for at most `peersMax` peers. */
 export type CreateLimiter = (peersMax: number) => Limiter;
 
 type Answer<Question, Value> = Value | ((question: Question) => Value);
 
-/** 04.8 The numbers of the messages that are admitted. */
+/** The answer to question 04.8: the numbers of the messages that are admitted. */
 export type Trace = Answer<
   { readonly trust: TrustClass; readonly sentAtMs: readonly number[] },
   readonly number[]
@@ -66,8 +66,8 @@ type Explained = 'new-class-new-burst' | 'forgets-the-silent';
 type Schedules = { readonly [fault in Explained]: readonly Step[] };
 
 /**
- * 04.9 For each of two faults at most five steps that show it. The question says which peer must be admitted too often. A
- * function is called once for each fault.
+ * The answer to question 04.9: for each of two faults, at most five steps that show it. The question says which peer
+ * must be admitted too often. If the answer is a function, it is called once for each fault.
  */
 export type Explain =
   | Schedules
