@@ -1,9 +1,11 @@
 /**
- * A whole ledger of the node: the learner's rules inside the ledger of the reference.
+ * The adapter of lab 05 (mini-ledger): builds the node's ledger by putting the learner's rules inside the reference's
+ * ledger.
  *
- * The reference keeps chains, certificates and disputes, and refuses what does not continue a chain. The learner's code
- * gives all other verdicts and the balances. This holds for a topic as long as nobody has signed two entries with one
- * number and the council has not changed a balance. Lab 05 has no rules for these, so the reference takes over.
+ * The reference keeps chains, certificates and disputes, and refuses a record that does not continue a chain. The
+ * learner's code gives all other verdicts and the balances. This holds for a topic as long as nobody has signed two
+ * entries with one sequence number (a fork), and the council has not changed a balance. Lab 05 has no rules for these
+ * cases, so the reference takes over.
  */
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { Ledger, LedgerChange, LedgerOptions, Verdict } from '#contracts/ledger.ts';
@@ -17,7 +19,7 @@ import type { Adapter } from '../checkpoint.ts';
 /** Verdicts that the learner's code gives. */
 const RULED = ['unbalanced', 'unauthorised', 'over_limit', 'accepted'];
 
-/** A record as the learner's code gets it. */
+/** Converts a record into the entry that the learner's code gets. */
 export const entryOf = (record: SignedRecord): Entry => ({
   id: record.id,
   author: record.author,
@@ -35,24 +37,24 @@ type Balances = ReadonlyMap<Did, bigint>;
 
 export interface AdapterOptions extends LedgerOptions {
   /**
-   * The caller asks `balances` when it needs the learner's balances, and ignores those in a change. Otherwise each change
-   * costs a call of the learner's `balances`, which may add up all entries.
+   * Whether the caller ignores the balances in a change, and calls `balances` when it needs the learner's. Otherwise
+   * each change costs a call of the learner's `balances`, which may add up all entries.
    */
   readonly asksForBalances?: boolean;
 }
 
-/** Makes ledgers of the node with these two functions of a learner. */
+/** Makes the node's ledger from the learner's `create` and `createPast`. */
 const ledgerBy =
   (create: CreateLedger, createPast: () => Past) =>
   (options: AdapterOptions): Ledger => {
     const rules = new Map<Topic, Rules>();
     const ruledByCouncil = new Set<Topic>();
-    /** Records that no other one has as its `previous`. To continue one of them makes no fork. */
+    /** The ids of the records that no other record has as its `previous`. Continuing one of them makes no fork. */
     const ends = new Set<string>();
     let mayBeForked = false;
     /** The balances of each topic after the last change. */
     const shown = new Map<Topic, Balances>();
-    /** The limit of the entry that is being judged. */
+    /** The credit limit for the entry that is being judged. */
     let limit = 0n;
 
     const rulesOf = (topic: Topic): Rules => {
@@ -61,16 +63,16 @@ const ledgerBy =
       return found;
     };
 
-    /** Whether no author has signed two entries with one number, this one included. */
+    /** Whether no author has signed two entries with one sequence number, counting this record too. */
     const hasNoFork = ({ topic, author, previous }: SignedRecord): boolean => {
-      // A search for forks visits every author.
+      // This shortcut avoids the search for forks, which visits every author.
       if (!mayBeForked && previous !== null && ends.has(previous)) return true;
       const [last = null] = whole.tips(topic, new Set([author])).get(author) ?? [];
       mayBeForked ||= last !== previous;
       return last === previous && !(mayBeForked && whole.conflicts(topic).length > 0);
     };
 
-    /** Asks the learner's code, unless the reference refuses a record for a reason that lab 05 does not know. */
+    /** Takes the verdict from the learner's code, unless the record is a case for which lab 05 has no rules. */
     const judgeBy =
       (ask: (own: Rules, entry: Entry) => string | undefined) =>
       (context: ValidationContext): Verdict => {
@@ -80,10 +82,11 @@ const ledgerBy =
         const isRuled =
           hasNoFork(record) && RULED.includes(given.status) && record.kind === 'icn/entry/1';
         const { balance, limit: most } = context.credit();
-        // If a grant has ended, an author may owe more than its limit. It can still sign what takes nothing from it.
+        // After a grant has ended, an author may owe more than its limit. It can still sign an entry that does not
+        // lower its balance.
         limit = most > -balance ? most : -balance;
         const entry = entryOf(record);
-        // Others may link to a record that the reference decides, so the learner's code gets it without lines.
+        // A record that the reference judges can be a parent of others, so the learner's code gets it without lines.
         const status = ask(rulesOf(record.topic), isRuled ? entry : { ...entry, lines: [] });
         if (!isRuled || status === given.status) return given;
         if (status !== undefined && RULED.includes(status)) {
@@ -105,7 +108,7 @@ const ledgerBy =
       },
     })(options);
 
-    /** Balances by the learner's code; undefined where the reference has taken over. */
+    /** The balances that the learner's code computes. Undefined for a topic in which the reference has taken over. */
     const ownBalances = (topic: Topic): Balances | undefined => {
       if (whole.conflicts(topic).length > 0 || ruledByCouncil.has(topic)) return undefined;
       // An account whose balance is 0 may be missing in the learner's map.
@@ -116,7 +119,7 @@ const ledgerBy =
     };
     const balances = (topic: Topic): Balances => ownBalances(topic) ?? whole.balances(topic);
 
-    /** The same change with the balances that are shown. */
+    /** Replaces the balances in a change by those results of `balances` that differ from the last ones reported. */
     const withBalances = (change: LedgerChange): LedgerChange => {
       if (options.asksForBalances) return change;
       const changed = [...rules.keys()].flatMap((topic) => {

@@ -1,16 +1,16 @@
-/** Given: the types of lab 05. The lab page explains each of them. */
+/** Given in lab 05 (mini-ledger): the types. The lab page explains each of them. */
 
-/** One line of an entry. It has an amount above 0 on one of two sides. */
+/** One line of an entry. It has either a debit or a credit, and the amount is above 0. */
 export interface Line {
   readonly account: string;
-  /** The account has worked so many hours for others. Its balance rises. */
+  /** The hours that the account has worked for others. They raise its balance. */
   readonly debit?: bigint;
-  /** Others have worked so many hours for the account. Its balance falls. */
+  /** The hours that others have worked for the account. They lower its balance. */
   readonly credit?: bigint;
 }
 
 export interface Entry {
-  /** A hash in a node and in some checks. Messages write `ann#2` for the second entry of ann. */
+  /** The id is a hash in a real node and in some checks. Feedback writes `ann#2` for the second entry of ann. */
   readonly id: string;
   /** The account that signed the entry. */
   readonly author: string;
@@ -19,25 +19,25 @@ export interface Entry {
   readonly lines: readonly Line[];
 }
 
-/** A reason to refuse an entry that its lines show by themselves. */
+/** A reason to refuse an entry that can be found without looking at other entries. */
 export type Objection = 'unbalanced' | 'unauthorised';
 export type Verdict = Objection | 'over_limit' | 'accepted';
 
-/** An entry got its verdict. */
+/** The verdict of one entry. */
 export interface Decision {
   readonly id: string;
   readonly verdict: Verdict;
 }
 
-/** What `createPast` returns: it stores entries, and gives balances in their causal histories. */
+/** The result of `createPast`: it stores entries, and computes balances in their causal histories. */
 export interface Past {
-  /** Takes an entry, after its parents. It `counts` if it was accepted. */
+  /** Stores an entry. The caller must have stored its parents first. `counts` is true if the entry was accepted. */
   keep(entry: Entry, counts: boolean): void;
   /** The balance of an account, in the causal history of an entry with these parents. */
   balance(links: readonly string[], account: string): bigint;
 }
 
-/** What `create` returns. */
+/** The result of `create`. */
 export interface Ledger {
   verdictOf(entry: Entry): Verdict;
   add(entry: Entry): readonly Decision[];
@@ -45,8 +45,8 @@ export interface Ledger {
 }
 
 /**
- * `limitOf` gives the credit limit: how many hours the author of an entry may owe after it. Before it, the author never
- * owes more than that. `past` is new and empty.
+ * Makes a ledger. `limitOf` gives the credit limit: how many hours the author of an entry may owe after that entry.
+ * Before the entry, the author never owes more than that. `past` is new and empty.
  */
 export type CreateLedger = (limitOf: (entry: Entry) => bigint, past: Past) => Ledger;
 
@@ -58,28 +58,28 @@ export interface Payment {
   readonly author: string;
   readonly to: string;
   readonly hours: number;
-  /** Numbers of its parents, counted from 1. */
+  /** The numbers of its parents, counted from 1. */
   readonly links: readonly number[];
 }
 
-/** 05.9 The accepted entries, and the balances after them. */
+/** The answer to question 05.9: the accepted entries, and the balances after them. */
 export type Trace = Answer<
   [payments: readonly Payment[]],
   {
-    /** Numbers of the accepted entries, counted from 1. */
+    /** The numbers of the accepted entries, counted from 1. */
     readonly accepted: readonly number[];
-    /** By name, in hours. */
+    /** The balance of each member in hours, by name. */
     readonly balances: { readonly [name: string]: number };
   }
 >;
 
-/** 05.10 Some entries, and the orders in which they come to two nodes. */
+/** The answer to question 05.10: some entries, and the orders in which they arrive at two nodes. */
 export type Explain = Answer<
   [disputed: Pick<Payment, 'author' | 'to' | 'hours'>],
   {
-    /** Such as `'ann pays ben 5'`. */
+    /** Each entry is a string such as `'ann pays ben 5'`. */
     readonly entries: readonly string[];
-    /** Numbers of the entries, counted from 1: `[1, 2, 3]`. */
+    /** The order of arrival at the first node, as numbers of entries counted from 1: `[1, 2, 3]`. */
     readonly first: readonly number[];
     readonly second: readonly number[];
   }
