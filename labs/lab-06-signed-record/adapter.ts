@@ -1,11 +1,12 @@
 /**
- * Makes the records layer of the node of the learner's functions.
+ * The adapter of lab 06 (signed records): builds the node's records layer from the learner's functions.
  *
- * The reference looks first at the shape of a record, and at handshakes that make no sense, such as one of a node with
- * itself. Signing needs a secret, and stays with the reference too.
+ * The reference first checks the shape of a record, and refuses handshakes that make no sense, such as that of a node
+ * with itself. The reference also signs, because signing needs the secret key.
  *
- * Two nodes connect only if both sign the same message. Learners choose their own, and a peer may run the reference. It
- * refuses the first Hello, but its own has shown which message it signs. So their next connection gets that message.
+ * Two nodes connect only if both use the same format for the message that they sign in the handshake. Learners choose
+ * their own format, but a peer may run the reference. Such a peer refuses the first Hello. Its own signature shows that
+ * it uses the reference's format, so this node uses that format for their next connection.
  */
 import { accepted, refused } from '#contracts/outcome.ts';
 import type { CreateRecords, HelloFacts, Records, SignedRecord } from '#contracts/records.ts';
@@ -27,14 +28,14 @@ export const adapter: Adapter = (parts) => {
     const isProof = (did: string, message: Uint8Array, signature: string): boolean =>
       isSignedBy(tools, did, textOf(message), signature) === true;
 
-    /** The message of the learner's Hello, as bytes. */
+    /** The bytes to sign for a Hello, in the learner's format. */
     const ownMessage = (signer: HelloFacts, peer: HelloFacts, binding: string): Uint8Array => {
       const text = content.canonicalize(helloText(signer, peer, binding));
       if (!text.ok) throw new Error(`helloText of lab 06 gives no JSON: ${text.reason}`);
       return new TextEncoder().encode(text.value);
     };
 
-    /** Peers that have signed the message of the reference: they understand no other one. */
+    /** The peers that have signed a Hello in the reference's format. They accept no other format. */
     const ofReference = new Set<string>();
 
     return {
@@ -60,7 +61,7 @@ export const adapter: Adapter = (parts) => {
             );
       },
       proveHello(transcript, signer) {
-        const proof = reference.proveHello(transcript, signer); // Throws if the two must not connect.
+        const proof = reference.proveHello(transcript, signer); // This throws if the two must not connect.
         const { mine, theirs, binding } = transcript;
         if (ofReference.has(theirs.did)) return proof;
         return encodeSignature(signer.sign(ownMessage(mine, theirs, binding)));

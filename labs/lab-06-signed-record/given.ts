@@ -1,11 +1,11 @@
-/** Given: the tools and types of lab 06. The lab page explains them. */
+/** Given in lab 06 (signed records): the tools and the types. The lab page explains them. */
 import type { SignedRecord } from '#contracts/records.ts';
 
 export { decodeBase58 as fromBase58, encodeBase58 as toBase58 } from '#reference/layers/records/base58.ts';
 
-/** Hashing and verification come to your functions as an argument. */
+/** The functions for hashing and verification, which your functions get as an argument. */
 export interface Tools {
-  /** The hash of everything that you give it. The order of keys does not matter. */
+  /** The hash of the whole object, with no field left out. The order of keys does not matter. */
   readonly idOf: (content: object) => string;
   /** Whether the verification equation holds; `false` for a malformed signature. A call takes milliseconds. */
   readonly fits: (key: Uint8Array, text: string, signature: string) => boolean;
@@ -23,7 +23,7 @@ export interface Member {
   sign(message: string): string;
 }
 
-/** What it takes to try each function. */
+/** Example values with which you can try each of your functions. */
 export interface Examples {
   readonly tools: Tools;
   readonly ann: Member;
@@ -34,13 +34,13 @@ export interface Examples {
 /** The path is a variable, so that the grader does not bundle the cryptography with your code. */
 const EXAMPLES = './examples.ts';
 
-/** For your own tests only: the tools, and members with keys, records and Hellos. */
+/** Loads the tools, and members with keys, records and Hellos. Use it only in your own tests. */
 export const loadExamples = (): Promise<Examples> => import(EXAMPLES);
 
-/** How `open` judges a record. */
+/** The verdict of `open` about a record. */
 export type Verdict = 'accepted' | 'id_mismatch' | 'signature_invalid';
 
-/** What a node says of itself in its Hello. */
+/** The facts that a node sends about itself in its Hello. */
 export type Facts = {
   readonly did: string;
   /** The id of its cooperative. */
@@ -53,11 +53,14 @@ export type Facts = {
 
 type Answer<Question, Value> = Value | ((question: Question) => Value);
 
-/** What ben does with a record of ann, in this order. */
+/** One thing that ben does to a record of ann. A list has them in the order in which he does them. */
 export type Deed =
   'changes the hours' | 'names himself as the author' | 'computes the id again' | 'signs the id';
 
-/** 06.8 The verdict of `open` about each record, by its letter. A function is called with what ben did. */
+/**
+ * The answer to question 06.8: the verdict of `open` about each record, by its letter. If the answer is a function, it
+ * gets what ben did to each record.
+ */
 export type Trace = Answer<
   { readonly [letter: string]: readonly Deed[] },
   { readonly [letter: string]: Verdict }
@@ -69,7 +72,7 @@ export interface Said {
   readonly nonce: string;
 }
 
-/** 06.9 The Hellos that cleo sends. A function is called with the nonces of the question. */
+/** The answer to question 06.9: the Hellos that cleo sends. If it is a function, it gets the question's nonces. */
 export type Explain = Answer<
   {
     readonly 'no-binding': { readonly ann: string; readonly ben: string };
