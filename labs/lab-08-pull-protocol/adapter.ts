@@ -1,9 +1,9 @@
 /**
- * Makes the reconciliation layer of the node of the learner's functions.
+ * The adapter of lab 08 (pull protocol): builds the node's reconciliation layer from the learner's functions.
  *
- * The reference computes fingerprints and offers the ends of forked chains. It also compares ranges of ids, where a node
- * has more entries than a filter can hold. The learner's code decides everything else: which ranges a node asks for, the
- * filter that it sends, and the entries of each answer.
+ * The reference computes fingerprints and offers the ends of forked chains. It also compares ranges of ids if a node
+ * has more entries than a Bloom filter can hold. The learner's code decides everything else: which ranges a node asks
+ * for, the filter that it sends, and the entries of each answer.
  */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
@@ -26,7 +26,7 @@ import { functionsOf, type Functions } from './parts.ts';
 
 type Read = Parameters<Reconciliation['serve']>[3];
 
-/** An entry of the learner's for a record. Only the entries that an answer may hold are read. */
+/** Makes the learner's `Entry` for an id. `bytes` is lazy, so that only records which an answer may hold are read. */
 const entryIn =
   (knowledge: Knowledge, read: Read) =>
   (id: RecordId): Entry => ({
@@ -34,12 +34,15 @@ const entryIn =
     links: knowledge.links?.(id) ?? [],
     get bytes() {
       const record = read(id);
-      // Of a record that cannot be read, an answer has only the id.
+      // If a record cannot be read, an answer contains only its id.
       return sizeOf(record ? asJson(record) : id);
     },
   });
 
-/** The first entries that a pull asks for: as many as an answer can have, and one more. */
+/**
+ * The entries that a pull asks for. For a pull of ranges, the list ends one entry after the most that an answer can
+ * have.
+ */
 const askedFor = (
   { unseen }: Functions,
   knowledge: Knowledge,
@@ -76,7 +79,7 @@ export const adapter: Adapter = (parts) => {
 
     return {
       ...reference,
-      // A digest without an audience has no filter. The learner's filters are sent in pull requests.
+      // Without an `audience`, the digest has no filter. The learner's filters are sent in pull requests.
       summarise: (knowledge) => reference.summarise(knowledge),
       compare: (knowledge, digest) => ({
         ...reference.compare(knowledge, digest),
@@ -111,7 +114,7 @@ export const adapter: Adapter = (parts) => {
         return {
           records: records.map(asJson),
           truncated,
-          // A node of the reference goes on only if it is told where this answer ended.
+          // A peer that runs the reference continues the pull only if a cursor marks where this answer ended.
           ...(truncated && last && { cursor: cursorOf(positionIn(knowledge)(last)) }),
           ...(skipped.length > 0 && { skipped }),
         };

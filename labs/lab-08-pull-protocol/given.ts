@@ -1,11 +1,14 @@
-/** Given: the types of lab 08, the bit positions of an id, and ids, salts and entries for your own tests. */
+/**
+ * Given in lab 08 (pull protocol): the types, the bit positions of an id in a Bloom filter, and ids, salts and entries
+ * for your own tests.
+ */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { keyOf, saltedHash } from '#reference/layers/reconciliation/salted.ts';
 
 /** A version vector: how many entries of each author a node has, as in `{ ann: 4, ben: 2 }`. Other authors have 0. */
 export type Clock = { readonly [author: string]: number };
 
-/** A range: entries of one author, from one number to another. Both ends belong to it. */
+/** A range: the entries of one author from one sequence number to another, both included. */
 export interface Run {
   readonly author: string;
   readonly from: number;
@@ -31,16 +34,16 @@ export interface Entry {
   readonly id: string;
   /** The ids of its parents. A node can store it only if it has all of them. */
   readonly links: readonly string[];
-  /** Its size in a message. */
+  /** Its size in a message, in bytes. */
   readonly bytes: number;
 }
 
-/** The key of the last salt: most filters are asked about many ids, one after the other. */
+/** Caches the hash key of the last salt, because most filters are queried for many ids in a row. */
 let last = { salt: '', key: keyOf('') };
 
 /**
- * The bit positions of an id in a filter: as many as `hashes`, each a number from 0 to `bits - 1`.
- * The id must be a hash in hex digits. A name such as `ann#1` is none: use `idOf('ann#1')`.
+ * The bit positions of an id in a filter: as many as `hashes`, each a number from 0 to `bits - 1`. The caller must pass
+ * an id that is a hash in hex digits. For a name such as `ann#1`, pass `idOf('ann#1')`.
  */
 export const places = (
   { salt, bits, hashes }: Omit<Filter, 'data'>,
@@ -57,13 +60,13 @@ export const places = (
 
 const hashOf = (text: string): Buffer => Buffer.from(sha256(new TextEncoder().encode(text)));
 
-/** For your tests: an id of 64 hex digits, as in a real node. The same name gives the same id. */
+/** Makes an id for your tests: 64 hex digits, as in a real node. The same name gives the same id. */
 export const idOf = (name: string): string => hashOf(name).toString('hex');
 
-/** For your tests: a salt as a node draws it. The same name gives the same salt. */
+/** Makes a salt for your tests, in the format of a real node. The same name gives the same salt. */
 export const saltOf = (name: string): string => hashOf(name).toString('base64url', 0, 8);
 
-/** For your tests: the entry with the id `idOf(name)`. Its parents are given by their names too. */
+/** Makes an entry for your tests, with the id `idOf(name)`. Its parents are given by their names too. */
 export const entryOf = (name: string, parents: readonly string[], bytes: number): Entry => ({
   id: idOf(name),
   links: parents.map(idOf),
@@ -76,11 +79,14 @@ type Answer<Question, Value> = Value | ((question: Question) => Value);
 export interface Digest {
   readonly held: Clock;
   readonly claimed: Clock;
-  /** Yours, and the one in the digest. */
+  /** The fingerprint of your node, and the one in the digest. */
   readonly fingerprints: readonly [string, string];
 }
 
-/** 08.9 What the node asks for after each digest, by its letter: `'nothing'`, `'filter'` or `'ann 2..5'`. */
+/**
+ * The answer to question 08.9: the node's request after each digest, by the digest's letter. A request is `'nothing'`,
+ * `'filter'` or a range such as `'ann 2..5'`.
+ */
 export type Trace = Answer<
   { readonly [letter: string]: Digest },
   { readonly [letter: string]: string }
@@ -92,11 +98,11 @@ export type Name = 'ann' | 'ben' | 'cleo' | 'dora' | 'eve' | 'finn';
 /** The two bit positions of each entry. */
 export type Places = { readonly [name in Name]: readonly number[] };
 
-/** The positions with two salts. */
+/** The bit positions under the first salt and under the second. */
 export interface Tables {
   readonly first: Places;
   readonly second: Places;
 }
 
-/** 08.10 The entries that the node has, and the one that never comes. */
+/** The answer to question 08.10: the entries that the node has, and the one that never arrives. */
 export type Explain = Answer<Tables, { readonly has: readonly Name[]; readonly lacks: Name }>;
