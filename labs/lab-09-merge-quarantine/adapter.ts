@@ -1,11 +1,14 @@
 /**
- * Two layers of the node with the learner's functions: the ledger and quarantine.
+ * The adapter of lab 09 (merge and quarantine): builds two layers of the node from the learner's functions, the ledger
+ * and the quarantine.
  *
- * `standing` decides which entries count once an author has equivocated. The ledger of lab 05 goes on giving
- * verdicts, and so does that of the reference if lab 05 is not there. A verdict depends on the causal history of an entry, so it
- * does not change with this rule. Entries that a council has settled are decided before the rule is asked.
+ * The learner's `standing` is the fork choice rule: it decides which entries count once an author has equivocated. The
+ * verdicts still come from the learner's ledger of lab 05, or from the reference's if lab 05 is not used. A verdict
+ * depends on the causal history of an entry, so this rule does not change it. Entries that the council has settled are
+ * decided before the rule is called.
  *
- * The inbox keeps what the node puts into quarantine. The node also removes items, and asks how many were lost.
+ * The learner's inbox keeps the items that the node puts into quarantine. The node also needs to remove items and to
+ * count evicted ones, so the adapter adds that.
  */
 import type { Json } from '#contracts/identifiers.ts';
 import type { CreateQuarantine, QuarantineLimits, QuarantineRecord } from '#contracts/quarantine.ts';
@@ -16,10 +19,12 @@ import { createWith } from '#reference/layers/quarantine/quarantine.ts';
 import type { Adapter } from '../checkpoint.ts';
 import { ledgerBy } from './ledger.ts';
 
-/** Where the store keeps the whole inbox. */
+/** The key under which the store keeps the whole inbox. */
 const KEY = 'quarantine/inbox';
 
-/** Items in an inbox. The `claim` of each is a whole record of quarantine. */
+/**
+ * Implements the quarantine's `Items` with the learner's inbox. The `claim` of an item is a whole `QuarantineRecord`.
+ */
 const itemsIn = (
   createInbox: CreateInbox,
   limits: QuarantineLimits,
@@ -48,7 +53,7 @@ const itemsIn = (
       evicted += before.filter(({ key }) => !after.has(key)).length;
       return saving();
     },
-    /** Left by a node with another inbox: it moves into this one. */
+    /** Moves an item into this inbox that was stored while the node ran with another one. */
     restore(number, record) {
       put(record);
       return saving();
@@ -60,7 +65,7 @@ const itemsIn = (
       for (const record of items.toReversed()) if (record.key !== key) put(record);
       return saving();
     },
-    /** The inbox itself lets them go. */
+    /** Does nothing, because the learner's inbox drops expired items itself. */
     purgeExpired: () => [],
     get evicted() {
       return evicted;
