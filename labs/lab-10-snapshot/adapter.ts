@@ -1,8 +1,8 @@
 /**
- * Makes the snapshot layer of the node of the learner's functions.
+ * The adapter of lab 10 (snapshots): builds the node's snapshot layer from the learner's `save` and `load`.
  *
- * The reference serializes the node's state. The learner's `save` and `load` store this string in a folder of their own
- * beside the node's snapshot. They decide the files in it, so nobody else knows which one is an older generation.
+ * The reference serializes the node's state. `save` and `load` keep this string in a folder of their own, beside the
+ * node's snapshot. They choose the files in that folder, so no other code knows which file is an older generation.
  */
 import { readdirSync } from 'node:fs';
 import { Fault, messageOf } from '#contracts/faults.ts';
@@ -21,7 +21,7 @@ import { openFolder } from './folder.ts';
 import { killerOf } from './killing.ts';
 import { functionsOf, wordsOf, type Functions } from './parts.ts';
 
-/** Whether the system refused something: a full disk, a folder that cannot be written. */
+/** Whether an error comes from the operating system, as for a full disk or a folder that cannot be written. */
 const isOfSystem = (error: unknown): boolean =>
   error instanceof Error && 'code' in error && 'syscall' in error;
 
@@ -50,7 +50,8 @@ const createStore = (
       const found = read();
       return found.ok ? accepted({ state: found.value, generation: 'current' }) : found;
     },
-    // Not async: an error in the learner's code ends the node of a graft, and a full disk does not.
+    // This method is not async, so that an error in the learner's code is thrown at once and stops the node. An error
+    // of the system, such as a full disk, only rejects the promise.
     save(state) {
       const found = read();
       if (found.ok && found.value.owner !== state.owner) {

@@ -1,4 +1,4 @@
-/** Given: the disk of lab 10, a hash, and the types of the answers. The lab page explains them. */
+/** Given in lab 10 (snapshots): the disk, a hash function, and the types of the answers. The lab page explains them. */
 import type { Disk } from './disk.ts';
 import { sha256 } from './sha256.ts';
 
@@ -8,14 +8,14 @@ export type { Disk } from './disk.ts';
 export interface TestDisk extends Disk {
   /** The calls that have changed the disk so far, such as `write state`. */
   readonly steps: readonly string[];
-  /** Every disk that a power cut can leave after the first `count` steps; after all of them by default. */
+  /** Every disk that a power cut can leave after the first `count` steps. The default is all steps. */
   afterPowerCut(count?: number): readonly Disk[];
 }
 
 /**
- * An empty disk for your own tests. With `failing`, the call of this number, counted from 0, is refused.
+ * Makes an empty disk for your own tests. If `failing` is set, the call with this number, counted from 0, fails.
  *
- * It is async because it loads the simulator, which the grader does not give to your code.
+ * The function is async because it loads the simulator, which the grader does not give to your code.
  */
 export const openDisk = async (options: { readonly failing?: number } = {}): Promise<TestDisk> => {
   const { createDisk } = await import('./disk.ts');
@@ -32,13 +32,13 @@ export const hash = (data: string | Uint8Array): string => {
 
 type Answer<Question, Value> = Value | ((question: Question) => Value);
 
-/** What a program does to the disk, such as `write new`, `sync new`, `rename new state` or `sync folder`. */
+/** One disk operation of a program, such as `write new`, `sync new`, `rename new state` or `sync folder`. */
 export type Step = string;
 
-/** What is in the file `state`. Question 10.7 explains the words. */
+/** The content of the file `state`. Question 10.7 explains the words. */
 export type Content = 'old' | 'new' | 'part' | 'zeros' | 'empty';
 
-/** 10.7 What `state` can contain after a power cut, for each program by its letter. */
+/** The answer to question 10.7: the possible contents of `state` after a power cut, for each program by its letter. */
 export type Trace = Answer<
   { readonly [letter: string]: readonly Step[] },
   { readonly [letter: string]: readonly Content[] }
@@ -50,7 +50,9 @@ export interface Ends {
   readonly last: Step;
 }
 
-/** 10.8 Two programs. */
+/**
+ * The answer to question 10.8: two programs. A power cut can leave `state` damaged in one, and missing in the other.
+ */
 export type Explain = Answer<
   { readonly damaged: Ends; readonly missing: Ends },
   { readonly damaged: readonly Step[]; readonly missing: readonly Step[] }
