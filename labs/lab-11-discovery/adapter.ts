@@ -1,8 +1,8 @@
 /**
- * Layer 11 of the node with the learner's table.
+ * The adapter of lab 11 (discovery): builds the node's discovery layer from the learner's table of addresses.
  *
- * The rest is given: own announcements, malformed DIDs and addresses that cannot be dialled never reach the table, and
- * the node is told what has changed in it.
+ * The reference does the rest. It filters out the node's own announcements, malformed DIDs and addresses that cannot be
+ * dialled, and it reports the changes of the table to the node.
  */
 import { discoveryWith, type TableRules } from '#reference/layers/discovery/discovery.ts';
 import type { Adapter } from '../checkpoint.ts';
