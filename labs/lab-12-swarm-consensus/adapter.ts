@@ -1,6 +1,7 @@
 /**
- * The swarm layer of a node with the learner's quorum. It decides how many stewards a certificate takes. The tally, the
- * Merkle tree and the names of states are those of the reference.
+ * The adapter of lab 12 (swarm consensus): builds the node's swarm layer with the learner's `votesMin`, the size of a
+ * quorum. It decides how many stewards must vote for a certificate. The tally, the Merkle tree and the ids of states
+ * come from the reference.
  */
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { create as createReference } from '#reference/layers/swarm/swarm.ts';

@@ -1,4 +1,4 @@
-/** Given: the types of lab 12, and one helper. The lab page explains them. */
+/** Given in lab 12 (swarm consensus): the types, and one helper. The lab page explains them. */
 import type { AgentNumber } from '#contracts/swarm.ts';
 
 export type { AgentNumber };
@@ -8,18 +8,20 @@ export type StateId = string;
 
 /** A vote. Its signature has been verified: `voter` has voted for `state`. */
 export interface Vote {
-  /** A whole number. The members have the numbers from 0 on, and all others have larger ones. */
+  /** The number of the agent. The members are numbered from 0, and all other agents have larger numbers. */
   readonly voter: AgentNumber;
   readonly state: StateId;
 }
 
-/** What one agent has received about the next version. It is frozen. */
+/**
+ * The states and votes that one agent has received for the next version. The object is frozen, so you cannot change it.
+ */
 export interface Memory {
-  /** At most two, oldest first. Each has a correct hash and the signature of the writer. */
+  /** At most two states, oldest first. Each has a correct hash and the signature of the writer. */
   readonly states: readonly StateId[];
   /**
-   * In the order in which they came, with the vote of this agent. Each is by a member and for one of `states`, and
-   * none is there twice.
+   * The votes in the order of their arrival, including this agent's own. Each is by a member and for one of `states`,
+   * and none is there twice.
    */
   readonly votes: readonly Vote[];
   /** The state for which this agent has voted, if there is one. */
@@ -41,25 +43,25 @@ export interface Swarm {
   readonly members: number;
   /** The size of a quorum. */
   readonly votesMin: number;
-  /** The Byzantine members, which vote for both states. */
+  /** The number of Byzantine members, which vote for both states. */
   readonly liars: number;
-  /** Honest agents that received a first. */
+  /** The number of honest agents that received the state `a` first. */
   readonly a: number;
-  /** Honest agents that received b first. */
+  /** The number of honest agents that received the state `b` first. */
   readonly b: number;
 }
 
 export const OUTCOMES = ['one', 'none', 'both'] as const;
-/** The states that get a quorum. */
+/** How many of the two states get a quorum. */
 export type Outcome = (typeof OUTCOMES)[number];
 
-/** 12.8 The outcome of each swarm, by its name. */
+/** The answer to question 12.8: the outcome of each swarm, by its name. */
 export type Trace = Answer<[swarms: readonly Swarm[]], { readonly [name: string]: Outcome }>;
 
 /** The two agents that must decide on a state. Only the first one may get it from mallory. */
 type Accepting = readonly [first: string, second: string];
 
-/** 12.9 Such as `'show a ann'` and `'meet ann ben'`. */
+/** The answer to question 12.9: steps such as `'show a ann'` and `'meet ann ben'`. */
 export type Explain = Answer<
   [asked: { readonly a: Accepting; readonly b: Accepting }],
   readonly string[]
@@ -73,7 +75,7 @@ export interface Heard {
   readonly state: string;
 }
 
-/** 12.10 The agent that equivocates, and the two lines that prove it. */
+/** The answer to question 12.10: the agent that equivocates, and the two lines that prove it. */
 export type Debug = Answer<
   [heard: readonly Heard[]],
   { readonly agent: string; readonly lines: readonly number[] }
