@@ -1,6 +1,7 @@
 /**
- * Makes the hierarchy of the swarm of the learner's functions: lists of agents become an overlay, which both engines
- * play. The reference computes what an overlay costs.
+ * The adapter of lab 13 (hierarchical swarm): builds the hierarchy layer from the learner's `levels`. Its lists of
+ * agents become an overlay, on which both engines of the swarm simulator can run. The reference computes the traffic of
+ * an overlay.
  */
 import { create as createReference } from '#reference/layers/hierarchy/hierarchy.ts';
 import type { Adapter } from '../checkpoint.ts';

@@ -1,7 +1,7 @@
-/** Given: the types of lab 13, and ranks for your own tests. The lab page explains them. */
+/** Given in lab 13 (hierarchical swarm): the types, and ranks for your own tests. The lab page explains them. */
 import { streamOf } from '#reference/swarm/engines/draws.ts';
 
-/** Agents are numbers: 0, 1, 2 and so on, up to 999 999. */
+/** The members of a group. Agents are numbers: 0, 1, 2 and so on, up to 999 999. */
 export type Group = readonly number[];
 
 /** A random whole number below 2 ** 32 for each agent. The seed determines it. */
@@ -32,12 +32,12 @@ export interface Swarm {
   readonly ambassadors: { readonly [letter in Letter]: Group };
   /** The agents that have crashed. */
   readonly silent: Group;
-  /** The agents with which the two updates begin. */
+  /** `first` and `second` are the agents at which the two updates begin. */
   readonly first: number;
   readonly second: number;
 }
 
-/** 13.8 The groups in which nobody ever gets the first update, and the second. */
+/** The answer to question 13.8: for each of the two updates, the groups in which nobody ever gets it. */
 export type Trace = Answer<
   Swarm,
   { readonly first: readonly Letter[]; readonly second: readonly Letter[] }
