@@ -1,7 +1,7 @@
-/** Given: the types of your two roles, and of the answers in `answers.ts`. */
+/** Given in lab 16 (register): the types of your replica and your client, and of the answers in `answers.ts`. */
 import type { ProtocolNode } from '#contracts/protocol.ts';
 
-/** What a user asks of a client. A value is any whole number. */
+/** A user's request to a client. A value is any whole number. */
 export type Operation = { kind: 'read' } | { kind: 'write'; value: number };
 
 /** The answer to a read is the value, and the answer to a write is `ok`. */
@@ -25,7 +25,7 @@ export interface Version {
   readonly writer: string;
 }
 
-/** 16.6 What five replicas have, and the quorums of a read, a write and another read. */
+/** Question 16.6: the versions on five replicas, and the quorums of a read, a write and another read. */
 export interface TraceQuestion {
   readonly versions: { readonly [replica: string]: Version };
   readonly quorums: readonly (readonly string[])[];
@@ -37,13 +37,13 @@ interface Traced {
   readonly second: number;
 }
 
-/** 16.6 What the two reads return, and the count that the write uses. */
+/** The answer to question 16.6: the values that the two reads return, and the count that the write uses. */
 export type Trace = Traced | ((question: TraceQuestion) => Traced);
 
-/** The faults of 16.7. */
+/** The faults of question 16.7. */
 export type Explained = 'counts-replies' | 'acknowledges-first';
 
-/** The client that must read 0 in a schedule of 16.7, and the only replica that may store the 5. */
+/** The conditions of question 16.7: the client that must read 0, and the only replica that may store the written 5. */
 export interface Wish {
   readonly reader: string;
   readonly holder: string;
@@ -51,5 +51,8 @@ export interface Wish {
 
 type Schedules = { readonly [fault in Explained]: readonly string[] };
 
-/** 16.7 At most five steps for each fault. A function is called once for each, and returns its steps, or both by name. */
+/**
+ * The answer to question 16.7: at most five steps for each fault. If the answer is a function, it is called once for
+ * each fault. It returns the steps for this fault, or the steps for both by name.
+ */
 export type Explain = Schedules | ((fault: Explained, wish: Wish) => readonly string[] | Schedules);
