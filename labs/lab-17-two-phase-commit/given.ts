@@ -1,8 +1,11 @@
-/** Given: the accounts and their shards, the bank that they stand for, and the types of your roles and your answers. */
+/**
+ * Given in lab 17 (two-phase commit): the accounts and their shards, and a model of the bank that the shards implement
+ * together. It also has the types of your coordinator, your shard and your answers.
+ */
 import type { ProtocolNode } from '#contracts/protocol.ts';
 import type { Model } from '#reference/sim/linearizability/check.ts';
 
-/** A balance begins at 0, and may go down to minus so many hours. */
+/** The hours that an account may owe. A balance begins at 0, and may go down to `-CREDIT_LIMIT`. */
 export const CREDIT_LIMIT = 10;
 
 /** The accounts that each shard keeps. */
@@ -15,13 +18,13 @@ export const ACCOUNTS: { readonly [shard: string]: readonly string[] } = {
 export const shardOf = (account: string): string =>
   Object.keys(ACCOUNTS).find((shard) => ACCOUNTS[shard]!.includes(account))!;
 
-/** What a user asks of a coordinator. The two accounts differ, and the amount is a whole number above 0. */
+/** A user's request to a coordinator. The two accounts differ, and the amount is a whole number above 0. */
 export type Payment = { kind: 'pay'; from: string; to: string; amount: number };
 
 /** The answer to a payment. */
 export type Decision = 'commit' | 'abort';
 
-/** What a user asks of the shard that keeps the account. The answer is the balance. */
+/** A user's request to the shard that keeps the account. The answer is the balance. */
 export type Read = { kind: 'read'; account: string };
 
 /** The code of a coordinator, with your types for what it sends and what it stores. */
@@ -43,7 +46,10 @@ export type Shard<Message, Stored> = ProtocolNode<{
 /** The hours of each account. */
 export type Balances = { [account: string]: number };
 
-/** What the checks compare your answers with: all accounts are in one place, and one operation runs at a time. */
+/**
+ * The model with which the checks compare your nodes' answers: all accounts are in one place, and one operation runs at
+ * a time.
+ */
 export const BANK: Model<Balances, Payment | Read, Decision | number> = {
   initial: { ann: 0, ben: 0, dora: 0, eli: 0 },
   step(state, operation) {
@@ -55,26 +61,28 @@ export const BANK: Model<Balances, Payment | Read, Decision | number> = {
   },
 };
 
-/** 17.6 A payment, with what each disk has of it. A node that is missing has nothing. */
+/** A payment in question 17.6, with what each node has logged about it. A node that is not in `logs` has nothing. */
 export interface Logged {
   readonly payment: Payment;
   readonly coordinator: string;
   readonly logs: { readonly [node: string]: 'yes' | 'commit' };
 }
 
-/** 17.6 What the disks have after a power cut. */
+/** Question 17.6: the contents of the disks after a power cut. */
 export interface TraceQuestion {
   readonly balances: Readonly<Balances>;
   readonly payments: readonly Logged[];
 }
 
-/** 17.6 The four balances after the recovery. */
+/** The answer to question 17.6: the four balances after the recovery. */
 export type Trace = Balances | ((question: TraceQuestion) => Balances);
 
-/** The faults of 17.7. */
+/** The faults of question 17.7. */
 export type Explained = 'sends-first' | 'forgets-ids';
 
-/** The coordinator of the payment in a schedule of 17.7, and the shard that must move more hours than the other. */
+/**
+ * The conditions of question 17.7: the payment's coordinator, and the shard that must move more hours than the other.
+ */
 export interface Wish {
   readonly coordinator: string;
   readonly shard: string;
@@ -82,5 +90,8 @@ export interface Wish {
 
 type Schedules = { readonly [fault in Explained]: readonly string[] };
 
-/** 17.7 At most five steps for each fault. A function is called once for each, and returns its steps, or both by name. */
+/**
+ * The answer to question 17.7: at most five steps for each fault. If the answer is a function, it is called once for
+ * each fault. It returns the steps for this fault, or the steps for both by name.
+ */
 export type Explain = Schedules | ((fault: Explained, wish: Wish) => readonly string[] | Schedules);
