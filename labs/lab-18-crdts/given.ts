@@ -1,7 +1,7 @@
-/** Given: the types of your two replicas, and of the answers in `answers.ts`. */
+/** Given in lab 18 (CRDTs): the types of your counter's and your set's replicas, and of the answers in `answers.ts`. */
 import type { ProtocolNode } from '#contracts/protocol.ts';
 
-/** What a user asks of a counter. An amount is a whole number of either sign. */
+/** A user's request to a counter. An amount is a whole number of either sign. */
 export type CounterOperation = { kind: 'read' } | { kind: 'add'; amount: number };
 
 /** The code of a counter's replica, with your types for what it sends and what it stores. */
@@ -12,7 +12,7 @@ export type CounterReplica<Message, Stored> = ProtocolNode<{
   result: number | 'ok';
 }>;
 
-/** What a user asks of a set. An item is a word. */
+/** A user's request to a set. An item is a word. */
 export type SetOperation = { kind: 'read' } | { kind: 'add' | 'remove'; item: string };
 
 /** The code of a set's replica. It answers a read with a list of the items, in any order. */
@@ -23,22 +23,25 @@ export type SetReplica<Message, Stored> = ProtocolNode<{
   result: readonly string[] | 'ok';
 }>;
 
-/** A number for each replica. One that is missing has 0. */
+/** A number for each replica. A missing replica has 0. */
 export type Vector = { readonly [replica: string]: number };
 
-/** 18.5 A PN-counter: how much each replica has added, and how much it has subtracted. */
+/** A PN-counter in question 18.5: how much each replica has added, and how much it has subtracted. */
 export interface CounterState {
   readonly plus: Vector;
   readonly minus: Vector;
 }
 
-/** 18.5 A set without tombstones: the item of each live tag, such as `ann.2`, and the number of adds seen of each replica. */
+/**
+ * A set without tombstones in question 18.5. `live` has the item of each live tag, such as `ann.2`. `seen` has the
+ * number of adds that this state has seen from each replica.
+ */
 export interface SetState {
   readonly live: { readonly [tag: string]: string };
   readonly seen: Vector;
 }
 
-/** 18.5 The states of ann and of ben. */
+/** Question 18.5: the states of ann and of ben. */
 export interface TraceQuestion {
   readonly counters: readonly [CounterState, CounterState];
   readonly sets: readonly [SetState, SetState];
@@ -49,13 +52,13 @@ interface Traced {
   readonly items: readonly string[];
 }
 
-/** 18.5 What the counter and the set read after the merge. */
+/** The answer to question 18.5: the value of the counter and the items of the set after the merge. */
 export type Trace = Traced | ((question: TraceQuestion) => Traced);
 
-/** The faults of 18.6. */
+/** The faults of question 18.6. */
 export type Explained = 'applies-twice' | 'order-per-sender';
 
-/** The replica that adds milk in a schedule of 18.6, and the only one that may have it in the end. */
+/** The conditions of question 18.6: the replica that adds milk, and the only one that may have it in the end. */
 export interface Wish {
   readonly adder: string;
   readonly keeper: string;
@@ -63,5 +66,8 @@ export interface Wish {
 
 type Schedules = { readonly [fault in Explained]: readonly string[] };
 
-/** 18.6 At most five steps for each fault. A function is called once for each, and returns its steps, or both by name. */
+/**
+ * The answer to question 18.6: at most five steps for each fault. If the answer is a function, it is called once for
+ * each fault. It returns the steps for this fault, or the steps for both by name.
+ */
 export type Explain = Schedules | ((fault: Explained, wish: Wish) => readonly string[] | Schedules);
