@@ -1,6 +1,6 @@
 /**
- * The note that a node keeps next to its store, in its data directory. Names in the code call that directory the
- * _home_.
+ * The types for the _note_: a small file that a node keeps next to its store, in its data directory. Names in the code
+ * call that directory the _home_.
  *
  * The note records what the node has acknowledged, and where the directory was at that time. With it, the node detects
  * a store that has lost records, and a directory that was copied or restored from a backup.
@@ -13,7 +13,7 @@ import type { Did, Json } from './identifiers.ts';
  * - `key_elsewhere`: another machine signs with the same key.
  * - `records_missing`: the last record that this node signed is missing from the store.
  * - `home_copied`: the data directory was copied or restored, or the key was copied into it. No peer has reported
- *   which records it lacks.
+ *   which records this directory lacks.
  */
 export const HOME_STATUSES = ['key_elsewhere', 'records_missing', 'home_copied'] as const;
 /** One of `HOME_STATUSES`. */
@@ -25,7 +25,7 @@ export interface CouncilWait {
   readonly stewards: readonly Did[];
   /** How many of them must answer. */
   readonly answersMissing: number;
-  /** The same for people: with names, and with the commands that help. */
+  /** A message for the operator, with the names of these stewards and the commands that help. */
   readonly reason: string;
 }
 
@@ -35,9 +35,9 @@ export interface HomeView {
   readonly loss: { readonly records: number; readonly reason: string } | undefined;
   /** Why the node does not sign. Undefined if it signs. */
   readonly objection: { readonly status: HomeStatus; readonly reason: string } | undefined;
-  /** Set while this steward signs nothing in the council's topic, because no peer has answered since the start. */
+  /** True while this steward signs nothing in the council's topic, because no peer has answered since the start. */
   readonly isCouncilUnheard?: true;
-  /** Set while this steward signs nothing in the council's topic, because the directory may lack its votes. */
+  /** Defined while this steward signs nothing in the council's topic, because the directory may lack its votes. */
   readonly councilWait?: CouncilWait;
 }
 

@@ -27,7 +27,7 @@ export interface EntryLine {
 /** The amount of a line, in minor units. */
 export const amountOf = ({ debit, credit }: EntryLine): bigint => BigInt(debit ?? credit ?? '0');
 
-/** Debits minus credits of each account that these lines name, in minor units. */
+/** The debits minus the credits of each account in these lines, in minor units. */
 export const netsOf = (
   lines: readonly EntryLine[],
   amounts = lines.map(amountOf),
@@ -53,16 +53,16 @@ export interface EntryBody {
 /** The body of a record of kind `icn/dispute/1`: a party of an entry objects to it. */
 export interface DisputeBody {
   readonly entry: RecordId;
-  /** At most `MEMO_BYTES_MAX` bytes. */
+  /** The reason has at most `MEMO_BYTES_MAX` bytes. */
   readonly reason: string;
 }
 
 /** The body of a record of kind `icn/trust/1`: how far the author trusts `subject`, until `expiresAt`. */
 export interface TrustBody {
   readonly subject: Did;
-  /** 0 to 1. */
+  /** The trust score, from 0 to 1. */
   readonly score: number;
-  /** Milliseconds since 1970. */
+  /** The time of expiry, in milliseconds since 1970. */
   readonly expiresAt: number;
 }
 
@@ -74,7 +74,7 @@ export interface NoteBody {
 /**
  * A state of the ledger: all chains up to the heads, and the Merkle roots of their entries and balances.
  *
- * A node that holds the heads also holds their ancestors. So it can compute both roots itself. A steward votes for a
+ * A node that holds the heads also holds their ancestors, so it can compute both roots itself. A steward votes for a
  * checkpoint only if the computed roots equal the proposed ones.
  */
 export interface Checkpoint {
@@ -96,7 +96,7 @@ export interface Checkpoint {
   readonly balancesRoot: string;
 }
 
-/** Credit that stewards grant in addition to the genesis. */
+/** Credit that the stewards grant in addition to the grants in the genesis (the founding document). */
 export interface GrantDecision {
   readonly kind: 'grant';
   readonly grants: readonly Grant[];
@@ -127,7 +127,7 @@ export interface StewardsDecision {
  */
 export type Decision = Checkpoint | GrantDecision | Ruling | StewardsDecision;
 
-/** The body of a record of kind `icn/proposal/1`. If it is certified, the id of the record names the certificate. */
+/** The body of a record of kind `icn/proposal/1`. If it is certified, the record's id becomes the certificate's id. */
 export interface ProposalBody {
   readonly epoch: number;
   /** The number of the last certificate plus 1. The first certificate has the number 1. */

@@ -1,15 +1,16 @@
 /**
- * Certificates: the decisions of the stewards of a cooperative. They form one numbered chain that starts at the
- * genesis.
+ * The types of certificates: the decisions of the stewards, who are the members that decide for a cooperative.
+ * Certificates form one numbered chain that starts at the genesis (the founding document).
  *
  * Proposals and votes are signed records. Gossip spreads them like all other records, in one topic that keeps every
  * record.
  *
  * A certificate is not a separate message. It is a proposal together with enough votes of the stewards who were in
- * office. So every node that holds these records has the certificate, and can check it.
+ * office. Every node that holds these records therefore has the certificate, and can check it.
  *
- * An honest steward votes once for each number. Unless too many stewards lie, any two quorums share an honest steward.
- * So no number has two certificates. `ordering.ts` keeps these votes from splitting.
+ * An honest steward votes once for each number. Unless too many stewards are Byzantine, any two quorums share an honest
+ * steward, so no number has two certificates. To keep these votes from splitting, the stewards first agree on one
+ * proposal by _ordering_, a consensus protocol (`ordering.ts`).
  */
 import type { HomeStatus } from './acknowledged.ts';
 import type { Checkpoint, Decision, GrantDecision } from './bodies.ts';
@@ -104,16 +105,19 @@ export type ProposalState = (typeof PROPOSAL_STATES)[number];
 export interface ProposalView {
   readonly record: SignedRecord<'icn/proposal/1'>;
   readonly state: ProposalState;
-  /** The stewards who voted for it, sorted. For an open proposal with ordering: those who approve its decision. */
+  /** The stewards who voted for it, sorted. For an open proposal under ordering, those who approve its decision. */
   readonly voters: readonly Did[];
 }
 
 /**
- * The chain of certificates. It only grows. Unless more stewards lie than the quorum tolerates, the chain depends only
- * on the set of added records.
+ * The chain of certificates. It only grows. Unless more stewards are Byzantine than the quorum tolerates, the chain
+ * depends only on the set of added records.
  */
 export interface Council {
-  /** Adds a record whose id and signature were checked. Records may come in any order, and more than once. */
+  /**
+   * Adds a record. The caller must have checked its id and signature. Records may come in any order, and more than
+   * once.
+   */
   add(record: SignedRecord): CouncilStatus;
   /** The certificates whose number is above `after`. By default, all certificates. */
   certificates(after?: number): readonly Certificate[];
@@ -124,8 +128,8 @@ export interface Council {
   /** The number of the next certificate, and the id of the certificate that it must follow. */
   readonly next: { readonly number: number; readonly certificate: RecordId | null };
   /**
-   * Defined if two proposals with one number both have a quorum. Then too many stewards have voted twice. The
-   * certificate that this node had first stays valid, like all earlier ones. No further proposal is certified.
+   * The number for which two proposals both have a quorum, if there is one. Then too many stewards have voted twice.
+   * The certificate that this node had first stays valid, like all earlier ones. No further proposal is certified.
    */
   readonly broken: { readonly number: number; readonly proposals: readonly RecordId[] } | undefined;
   /** Whether a DID is or was a steward. Once true, the answer never changes. */
@@ -169,13 +173,16 @@ export interface Replacement extends Replaced {
   readonly number: number;
 }
 
-/** A proposal to replace a key that a list of stewards has. */
+/** An open proposal to replace a key that is in a proposed list of stewards. */
 export interface OpenReplacement extends Replaced {
   /** The id of the proposal. */
   readonly id: RecordId;
   /** Its proposer, and the stewards who approve it. */
   readonly supporters: readonly Did[];
-  /** Whether the list removes all supporters, and the other stewards, this one among them, are a quorum. */
+  /**
+   * Whether this replacement does not hold up the list. That is so if no supporter is in the list or is this steward,
+   * and the stewards who do not support the replacement are a quorum.
+   */
   readonly isOverruled: boolean;
 }
 
@@ -185,14 +192,14 @@ export interface OpenReplacement extends Replaced {
  */
 export interface PromisedCredit {
   readonly currency: string;
-  /** Minor units, as in a grant. */
+  /** `baseline` and `cap` are in minor units, as in a grant. */
   readonly baseline: number;
   readonly cap: number;
 }
 
 /**
- * The name of an account. Names that people would confuse have the same `look` (see `lookOf` in `layers/shared/names/names.ts`). Each
- * look belongs to one account.
+ * The name of an account. Names that people would confuse have the same `look` (see `lookOf` in
+ * `layers/shared/names/names.ts`). Each `look` belongs to one account.
  */
 export interface GivenName {
   readonly account: Did;
@@ -218,7 +225,7 @@ export interface CurrencyAdded {
 /** The content of a notice. */
 export type Fact = Replaced | Named | CurrencyAdded;
 
-/** A fact as a person enters it: without the looks, which the node computes from the names. */
+/** A fact as a person enters it. It has no `look` fields, because the node computes them from the names. */
 export type Statement =
   | Replaced
   | CurrencyAdded
@@ -263,10 +270,13 @@ export interface OpenProposal extends ProposalView {
   readonly abstention: { readonly why: Abstention; readonly reason: string } | undefined;
 }
 
-/** A proposal that outlived its number, and can no longer be certified. */
+/** A proposal that can no longer be certified, with the reason. */
 export interface PassedOver extends ProposalView {
   readonly reason: string;
-  /** Whether somebody proposed or approved it at one of the last numbers. */
+  /**
+   * Whether somebody proposed, approved or withdrew it at one of the last few certificate numbers. False for a
+   * checkpoint that a newer one covers.
+   */
   readonly isRecent: boolean;
 }
 
@@ -274,7 +284,7 @@ export interface PassedOver extends ProposalView {
 export interface CouncilView {
   readonly office: Office;
   readonly obstacle: string | undefined;
-  /** The number of certificates that have their votes. */
+  /** The number of certificates that have a quorum of votes. */
   readonly certified: number;
   /** The number of certificates that this node has checked against its own ledger and accepted. */
   readonly accepted: number;
@@ -294,13 +304,16 @@ export interface CouncilView {
   readonly open: readonly OpenProposal[];
   /** This steward's recent proposals that will not be certified. */
   readonly passedOver: readonly ProposalView[];
-  /** The proposals of all stewards that ordering has passed over, the oldest first. */
+  /** The proposals of all stewards that ordering will not certify, the oldest first. */
   readonly dropped: readonly PassedOver[];
-  /** The proposals that their proposers have taken back, the oldest first. */
+  /** The proposals that their proposers have withdrawn, the oldest first. */
   readonly withdrawn: readonly PassedOver[];
-  /** Open checkpoints for which a newer one stands. Nodes skip them, but a person can still vote for one. */
+  /** Open checkpoints that a newer checkpoint covers. Nodes skip them, but a person can still vote for one. */
   readonly covered: readonly ProposalView[];
-  /** Proposals from before the stewards began to vote directly. They keep their approvals, but can get no more now. */
+  /**
+   * Proposals that were made under ordering, before the stewards began to vote directly. They keep their approvals, but
+   * get no more while the stewards vote directly.
+   */
   readonly suspended: readonly ProposalView[];
   /** The id of the newest open proposal that this steward has voted for. */
   readonly voted: RecordId | undefined;
@@ -322,26 +335,32 @@ export interface NodeCouncil {
   certificates(): readonly Certificate[];
   /**
    * The checkpoint that this node would propose. It covers each chain up to its end, or up to its fork. To cover a
-   * branch after a fork, name an entry of that branch in `decided`.
+   * branch after a fork, pass an entry of that branch in `decided`.
    */
   checkpoint(decided: readonly RecordId[]): Outcome<Checkpoint, ProposeStatus>;
-  /** Resolves with the id to vote for. With ordering, that is the id of an equal open proposal if there is one. */
+  /**
+   * Proposes a decision, and resolves with the id to vote for. Under ordering, that is the id of an equal open proposal
+   * if there is one.
+   */
   propose(decision: Decision): Promise<Outcome<RecordId, ProposeStatus | HomeStatus>>;
   /**
-   * Says yes to an open proposal: an approval, or the binding vote if the stewards vote directly. An approval that
-   * completes the quorum waits a few seconds for the certificate. If a change of stewards has ended this steward's own
-   * equal proposal, an approval renews it.
+   * Votes for an open proposal: signs an approval, or the binding vote if the stewards vote directly. If an approval
+   * completes the quorum, the call waits a few seconds for the certificate. If a change of stewards has ended an equal
+   * proposal of this steward, an approval renews that proposal.
    */
   vote(proposal: RecordId): Promise<Outcome<RecordId, VoteStatus | HomeStatus>>;
-  /** Takes back an own proposal. Only a quorum of nodes that lack the withdrawal can still certify it. */
+  /** Withdraws a proposal of this steward. Only a quorum of nodes that lack the withdrawal can still certify it. */
   withdraw(proposal: RecordId): Promise<Outcome<RecordId, WithdrawStatus | HomeStatus>>;
-  /** The stewards whose nodes may be of a version that does not show this open decision. */
+  /** The stewards whose nodes may run an earlier version, which does not show this open decision. */
   hiddenFrom(decision: Decision): readonly Did[];
-  /** For a list of stewards: the open proposals that replace one of its keys. */
+  /** The open proposals that replace a key in a decision's list of stewards. Empty for other kinds of decision. */
   openReplacements(decision: Decision): readonly OpenReplacement[];
-  /** Agrees to vote on the next number a second time, as soon as so many stewards have agreed: a quorum at least. */
+  /**
+   * Signs this steward's agreement to vote on the next number a second time. The agreement takes effect when
+   * `stewardsNeeded` stewards, and at least a quorum, have agreed.
+   */
   reopen(stewardsNeeded: number): Promise<Outcome<RecordId, ReopenStatus | HomeStatus>>;
-  /** The ids that `propose` gave for the decision of a certificate, other than the id of the certificate. */
+  /** The ids that `propose` returned for the decision of a certificate, other than the id of the certificate. */
   motionsOf(certificate: RecordId): readonly RecordId[];
   /**
    * Proposes a notice and votes for it. Resolves with the id of the proposal and the fact in it.
@@ -372,8 +391,8 @@ export interface NodeCouncil {
   /** Every replaced key, in the order of the certificates. */
   replacements(): readonly ReplacementView[];
   /**
-   * The key under which the member of a replaced key goes on; undefined for any other key. The answer does not wait
-   * until this node has accepted the certificate.
+   * The key that the member uses in place of a replaced key. Undefined for any other key. A replacement counts here
+   * even before this node has accepted its certificate.
    */
   successorOf(account: Did): Did | undefined;
   /** An account and the keys that it replaces, the newest first. */

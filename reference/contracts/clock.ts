@@ -1,5 +1,6 @@
 /**
- * Vector clocks: how many records of each author a node has seen (Lamport 1978, Fidge and Mattern 1988).
+ * Version vectors: how many records of each author a node has seen. Names in the code call them vector clocks (Lamport
+ * 1978, Fidge and Mattern 1988).
  *
  * A component of a clock counts the records of one author. A missing component means 0. A clock never contains a
  * component of 0, so equal clocks have the same representation.
@@ -25,8 +26,8 @@ export interface VectorClocks {
   /** The component-wise maximum. */
   merge(left: VectorClock, right: VectorClock): VectorClock;
   /**
-   * The clock of a record: the merge of the clocks of its links, with `clock[author] = sequence`. Only records that are
-   * held with all their ancestors have a clock.
+   * The clock of a record: the merge of the clocks of its parents (`links`), with `clock[author] = sequence`. Only
+   * records that are held with all their ancestors have a clock.
    */
   ofRecord(author: Did, sequence: number, links: readonly VectorClock[]): VectorClock;
 }

@@ -1,8 +1,8 @@
 /**
- * Layer 1, content addressing: each value has one canonical text, and the hash of that text is its name.
+ * Layer 1, content addressing: each value has one canonical text, and the hash of that text is its id.
  *
- * Two nodes that have the same value must hash the same bytes. So every value has exactly one canonical form, that of
- * RFC 8785 (JCS). The layer refuses any input that two JSON parsers could read differently.
+ * Two nodes that have the same value must hash the same bytes. Every value therefore has exactly one canonical form,
+ * that of RFC 8785 (JCS). The layer refuses any input that two JSON parsers could read differently.
  */
 import type { Json } from './identifiers.ts';
 import type { Outcome } from './outcome.ts';

@@ -145,7 +145,7 @@ export interface Call {
   /** One value for each parameter of the rule, by name. Other names are not allowed. */
   readonly arguments: { readonly [name: string]: Json };
   readonly caller: Did;
-  /** Milliseconds since 1970. The rule has no other source of time. */
+  /** The time of the call, in milliseconds since 1970. The rule has no other source of time. */
   readonly time: number;
   readonly capabilities: readonly Capability[];
   /** The fuel for this run. `FUEL_MAX` is the default and the maximum. */
@@ -175,8 +175,8 @@ export interface Contract {
   /** The state before the first run. */
   readonly initial: ContractState;
   /**
-   * Runs one rule. Does not change its arguments. Throws if `state` is not a state of this contract, because that is a
-   * bug of the caller.
+   * Runs one rule, and does not change its arguments. The caller must pass a state of this contract. Any other `state`
+   * is a bug of the caller, so `run` throws.
    */
   run(state: ContractState, call: Call): Outcome<Effects, RunStatus>;
 }

@@ -1,4 +1,7 @@
-/** Why a steward's node does not sign what a person asks for, or does not vote by itself. */
+/**
+ * The statuses of the council: the reasons why a steward's node refuses to propose, vote, reopen or withdraw, and why
+ * it does not vote automatically. Stewards are the members who decide for a cooperative.
+ */
 
 /** Why a proposal was not signed. The first five are checked first, in this order. */
 export const PROPOSE_STATUSES = [
@@ -10,8 +13,8 @@ export const PROPOSE_STATUSES = [
   /** This node has not accepted the newest certificates, because it lacks some of their entries. */
   'council_behind',
   /**
-   * Since the start, no peer has reported which records of this steward it holds, or some of those records are still
-   * missing. Without this check, a node that was restored from a backup could vote twice.
+   * Since the start, no peer has reported which records of this steward it stores, or some of those records are still
+   * missing here. Without this check, a node that was restored from a backup could vote twice.
    */
   'council_unheard',
   'already_proposed',
@@ -44,14 +47,14 @@ export const VOTE_STATUSES = [
 /** One of `VOTE_STATUSES`. */
 export type VoteStatus = (typeof VOTE_STATUSES)[number];
 
-/** Why a number was not reopened. The first five are checked first, in this order. */
+/** Why a certificate number was not reopened for a second vote. The first five are checked first, in this order. */
 export const REOPEN_STATUSES = [
   'council_impossible',
   'not_a_steward',
   'council_stopped',
   'council_behind',
   'council_unheard',
-  /** No binding vote is in the way of a decision. */
+  /** No binding vote blocks a decision. */
   'council_not_blocked',
   'already_reopened',
 ] as const;
@@ -66,7 +69,7 @@ export const WITHDRAW_STATUSES = [
   'council_behind',
   'council_unheard',
   'proposal_unknown',
-  /** The proposal is certified or passed over, or it has votes that nobody can take back. */
+  /** The proposal is certified or can no longer be certified, or it has votes that nobody can take back. */
   'proposal_not_open',
   'not_the_proposer',
 ] as const;

@@ -1,11 +1,12 @@
 /**
- * The council layer: the stewards decide together. The layer receives their proposals and votes as records, and passes
- * certificates to the ledger.
+ * The contract of the council layer, in which the stewards of a cooperative decide together. The layer receives their
+ * proposals and votes as records, and passes certificates to the ledger.
  *
- * A _notice_ is a ruling that changes no balance and carries a fact, such as the name of a new member.
+ * A _notice_ is a ruling that changes no balance and carries a fact, such as the name of a new member. _Ordering_ is
+ * the consensus protocol in which the stewards agree on the next certificate (`ordering.ts`).
  *
- * The layer has no lab, but labs 05 and 12 teach its parts. It has no clock and no key: the timers and the signing of a
- * steward are in `node/steward/`.
+ * The layer has no lab, but labs 05 (ledger) and 12 (quorums) teach its parts. It has no clock and no key: the timers
+ * and the signing of a steward are in `node/steward/`.
  */
 import type {
   Certified,
@@ -71,7 +72,7 @@ export interface AddedCurrencies {
    * node has no ledger for the currency.
    */
   decided(topic: Topic): readonly Certified[] | undefined;
-  /** Recomputes a checkpoint from the chains that it names, and compares the result with it. */
+  /** Recomputes a checkpoint from the chains that it covers, and compares the result with the checkpoint. */
   examine(topic: Topic, checkpoint: Checkpoint): Finding;
   /** Like `CouncilLayer.decides`, for a checkpoint of an added currency. */
   decides(topic: Topic, checkpoint: Checkpoint): readonly RecordId[];
@@ -80,8 +81,8 @@ export interface AddedCurrencies {
 }
 
 /**
- * The rules of the council for added currencies. The node has their ledgers, so it passes the ledger that a rule is
- * applied to.
+ * The rules of the council for added currencies. The node owns the ledgers of these currencies, so it passes in the
+ * ledger to which a rule is applied.
  */
 export interface AddedCurrencyRules extends Pick<AddedCurrencies, 'carriedBy'> {
   /** The notice that carries a decision. Refuses a decision that does not fit into one. */
@@ -95,7 +96,7 @@ export interface AddedCurrencyRules extends Pick<AddedCurrencies, 'carriedBy'> {
     decides(checkpoint: Checkpoint): readonly RecordId[];
     checkpoint(chosen: readonly RecordId[]): ReturnType<NodeCouncil['checkpoint']>;
   };
-  /** By the name of each added currency, the number of the certificate that added it. */
+  /** The number of the certificate that added each currency, by the name of the currency. */
   since(): ReadonlyMap<string, number>;
 }
 
@@ -122,8 +123,8 @@ export interface Succession {
    */
   notice(statement: Statement): Outcome<Ruling, 'decision_invalid'>;
   /**
-   * The next decision that results from a notice. Without ordering, only if this steward voted for the notice, or fewer
-   * than a quorum of its voters are still in office.
+   * The next decision that results from a notice. Without ordering, it is returned only if this steward voted for the
+   * notice, or if fewer than a quorum of the notice's voters are still in office.
    */
   due(): Decision | undefined;
   /**
@@ -144,15 +145,15 @@ export interface Succession {
   isOutdated(ruling: Ruling): boolean;
 }
 
-/** What a node has found out about decisions, for the next number. */
+/** A node's checks of whether a decision can be the next certificate. */
 export interface Validity {
   /** Whether a decision may be the next certificate. False also if this node lacks what it needs for the check. */
   isValid(decision: Decision): boolean;
   /** Why a decision cannot be the next certificate, whatever records arrive. Otherwise undefined. */
   faultOf(decision: Decision): string | undefined;
-  /** The same, or why stewards cannot approve a decision until another one is made. */
+  /** The result of `faultOf`, or else why stewards cannot approve a decision until another decision is made. */
   objectionTo?(decision: Decision): string | undefined;
-  /** The checkpoints of the agenda for which a newer one stands, open or certified. */
+  /** The ids of the open checkpoints that a newer checkpoint covers. The newer one may be open or certified. */
   covered?(): ReadonlySet<RecordId>;
 }
 
@@ -165,7 +166,10 @@ export interface CouncilLayer {
   readonly succession: Succession;
   readonly addedCurrencies: AddedCurrencyRules;
 
-  /** Sets how many certificates this node accepted in earlier runs. Call it at start, before any record is added. */
+  /**
+   * Sets how many certificates this node accepted in earlier runs. The caller must call it at start, before it adds any
+   * record.
+   */
   resume(count: number): void;
   /** Adds a proposal or a vote that gossip has delivered. */
   add(record: SignedRecord): CouncilStep;
@@ -176,31 +180,33 @@ export interface CouncilLayer {
 
   /** Whether this node holds a quorum of votes for the proposal with this id. */
   isCertified(id: RecordId): boolean;
-  /** Whether a proposed checkpoint or ruling names this record. */
+  /** Whether a proposed checkpoint or ruling refers to this record. */
   isNamed(id: RecordId): boolean;
   /** The certificates that this node has checked against its own ledger and accepted, in order. */
   readonly accepted: readonly Certified[];
   /** Why the next certificate is not accepted. */
   readonly hindrance: CouncilView['hindrance'];
-  /** The evidence of the chain, without the second records that ordering allows. */
+  /** The result of `chain.evidence`, without the pairs of records that ordering allows an honest steward to sign. */
   evidence(): readonly CouncilEvidence[];
 
   /** Why this node may neither propose nor vote now; undefined if it may. */
   objection(): Refused<CouncilObjection> | undefined;
-  /** The proposals to which a steward can say yes: the agenda, or in the mode `direct` those for the next number. */
+  /**
+   * The proposals that a steward can vote for: the agenda of ordering, or in mode `direct` those for the next number.
+   */
   open(): readonly ProposalView[];
   /**
    * How many turns a steward waits for the next number: 0 for the steward who proposes first, 1 for the next, and so
    * on.
    */
   turnOf(steward: Did): number;
-  /** How many of the stewards in office may lie. */
+  /** The number of Byzantine stewards that the council in office tolerates. */
   faultsMax(): number;
   /** Why a decision can never be certified; undefined if it can. */
   faultOf(decision: Decision): string | undefined;
   /**
-   * Recomputes a checkpoint from the chains that it names, and compares the result with it. Also checks a checkpoint
-   * inside a notice, if this node follows the currency. Returns undefined for any other decision.
+   * Recomputes a checkpoint from the chains that it covers, and compares the result with the checkpoint. Also checks a
+   * checkpoint inside a notice, if this node follows the currency. Returns undefined for any other decision.
    */
   examine(decision: Decision): Finding | undefined;
   /** The checkpoint that this node would propose. */
@@ -224,7 +230,7 @@ export interface CouncilLayerOptions {
   readonly swarm: Swarm;
   /** Whether a text is a valid DID. */
   readonly isDid: (text: string) => boolean;
-  /** The entries that name an account, oldest first. */
+  /** The entries that involve an account, oldest first. */
   readonly history: (topic: Topic, account: Did) => readonly HistoryRow[];
   /**
    * The currencies that the stewards added. Without this option, notices about their entries are certified but not

@@ -1,4 +1,7 @@
-/** The currencies of a network, as one node sees them. The stewards may add currencies after the founding. */
+/**
+ * The currencies of a network, as one node sees them. The stewards may add currencies after the founding. A node
+ * chooses which currencies it _follows_, and keeps a ledger for an added currency only if it follows it.
+ */
 import type { Checkpoint, Decision, ProposeStatus, Ruling } from './certificates.ts';
 import type { Currency } from './genesis.ts';
 import type { RecordId } from './identifiers.ts';

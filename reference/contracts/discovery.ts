@@ -1,17 +1,17 @@
 /**
  * Layer 11, discovery: turns announcements on the local network into the events `found` and `lost`.
  *
- * An mDNS answer is only a claim. The node believes the DID in it after the handshake has proved that DID. So discovery
+ * An mDNS answer is only a claim. The node trusts the DID in it after the handshake has proved that DID, so discovery
  * only proposes peers to dial. It forgets a peer when the DNS records of that peer expire.
  */
 import type { Did } from './identifiers.ts';
 
-/** One instance of the service `_icn._tcp.local`, as its DNS records describe it. */
+/** An announcement: one instance of the service `_icn._tcp.local`, as its DNS records describe it. */
 export interface Sighting {
   readonly did: Did;
   /** The protocol version, from the TXT record. */
   readonly version: string;
-  /** `host:port`. */
+  /** The advertised address, as `host:port`. */
   readonly address: string;
   /**
    * For how many seconds the announcement is valid. 0 means goodbye, and ends the address at once. RFC 6762, section 10.1,
@@ -39,7 +39,7 @@ export const CANDIDATES_MAX = 256;
  * the identity of the peer. Times are monotonic milliseconds.
  */
 export interface Discovery {
-  /** Adds a sighting. Ignores this node's own announcements. A changed address causes a new `found` event. */
+  /** Adds an announcement. Ignores this node's own announcements. A changed address causes a new `found` event. */
   sighted(now: number, sighting: Sighting): readonly DiscoveryEvent[];
   /** Removes the announcements that have expired. */
   tick(now: number): readonly DiscoveryEvent[];

@@ -30,7 +30,7 @@ export type Effect =
   | { readonly effect: 'broadcast'; readonly peers: readonly Did[]; readonly message: TopicMessage }
   /** Call `elapsed(timer)` after `delayMs`. A timer replaces an earlier timer with the same name. */
   | { readonly effect: 'schedule'; readonly timer: string; readonly delayMs: number }
-  /** Count an event, such as a refusal or a time-out. `event` is one of `GOSSIP_EVENTS`. */
+  /** Count an event, such as a refusal or a timeout. `event` is one of `GOSSIP_EVENTS`. */
   | {
       readonly effect: 'log';
       readonly event: GossipEvent;

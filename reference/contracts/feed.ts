@@ -1,9 +1,9 @@
 /**
  * The change feed of an account: its entries and rulings, in the order in which this node learned of them.
  *
- * The history is in the order of signing, so a payment that arrives late appears among the old ones. In the feed it
- * comes last. An item is the present state of an entry, and comes again if that state may have changed. A reader who
- * keeps the newest item for each id therefore ends with the balance that the node has.
+ * An account's history is in the order of signing, so a payment that arrives late appears among the old ones. In the
+ * feed it comes last. An item is the present state of an entry, and is repeated if that state may have changed. A
+ * reader who keeps the newest item for each id therefore ends with the balance that the node has.
  */
 import type { Ruling } from './certificates.ts';
 import type { Did, RecordId, Topic } from './identifiers.ts';
@@ -14,11 +14,14 @@ import type { SignedRecord } from './records.ts';
 /** Which feed to read, and from where. */
 export interface FeedQuery {
   readonly topic: Topic;
-  /** The feed has what names one of these keys. */
+  /** The feed has the entries and rulings that involve one of these accounts. */
   readonly accounts: readonly Did[];
   /** The cursor of an earlier page. Without it, the feed begins with the first record. */
   readonly after: string | undefined;
-  /** Bounds the work of the call. A step reads one arrival, one part of a certificate, or one sequence of a chain. */
+  /**
+   * Bounds the work of the call. A step reads one stored record, one part of a certificate, or the records at one
+   * sequence number of a chain.
+   */
   readonly stepsMax: number;
 }
 
@@ -26,21 +29,24 @@ export interface FeedQuery {
 export type FeedItem =
   Omit<HistoryRow, 'change'> | { readonly record: SignedRecord; readonly ruling: Ruling };
 
-/** A part of the feed. All that it reports is durable. */
+/** A part of the feed. Everything that it reports is durable. */
 export interface FeedPage {
   /** Each id comes at most once on a page. */
   readonly items: readonly FeedItem[];
   /**
-   * Surplus branches of forks that the node has deleted. They count no more, even if `items` has them. The node does not
-   * know whom they named, so every account's feed lists them.
+   * The records that the node has deleted as surplus branches of forks. They do not count, even if `items` has them.
+   * The node does not know which accounts they involved, so every account's feed lists them.
    */
   readonly removed: readonly RecordId[];
   readonly cursor: string;
-  /** Whether the next page may have something already. A page without items can have a next one. */
+  /** Whether more items may be available at once. Even a page without items can have a next page. */
   readonly more: boolean;
 }
 
-/** `cursor_unknown`: the cursor is damaged or of another feed, or the store is not the one that it was made for. */
+/**
+ * Why a page was refused. `cursor_unknown`: the cursor is damaged, belongs to another feed, or was made for another
+ * store.
+ */
 export type FeedStatus = 'cursor_unknown' | 'currency_unknown';
 
 /** Reads one page. Rejects with a `Fault` if the store has failed or the node has stopped. */

@@ -1,6 +1,6 @@
 /**
  * The file operations for data that must survive a power cut. The real file system and the simulated one both implement
- * this interface. So a test can crash code that uses it at every step.
+ * this interface, so a test can crash code that uses it at every step.
  *
  * A failed operation rejects with an error that has the system's `code`, such as `ENOENT`, `EEXIST`, `ENOSPC` or `EIO`.
  */
@@ -12,9 +12,12 @@ export interface Files {
   read(path: string, bytesMax: number): Promise<Uint8Array>;
   /** The names in a folder. */
   list(folder: string): Promise<readonly string[]>;
-  /** Creates a file with these permission bits. Rejects with `EEXIST` if the name exists. */
+  /**
+   * Creates a file with these permission bits. Rejects with `EEXIST` if the name exists. The caller must close the
+   * file.
+   */
   create(path: string, mode: number): Promise<NewFile>;
-  /** Opens an existing file, to overwrite it in place. */
+  /** Opens an existing file, to overwrite it in place. The caller must close the file. */
   reopen(path: string): Promise<OldFile>;
   /** Returns the values that distinguish a file from its copies. */
   stamp(path: string): Promise<FileStamp>;
@@ -38,7 +41,7 @@ export interface NewFile {
 
 /** A file that is overwritten in place. Its length does not change, so a write moves no other data on the disk. */
 export interface OldFile {
-  /** Resolves when all these bytes are durable. After an earlier crash, only some of them may be written. */
+  /** Resolves when all these bytes are durable. A crash before that may leave only some of them written. */
   writeDurably(bytes: Uint8Array, position: number): Promise<void>;
   close(): Promise<void>;
 }

@@ -1,7 +1,7 @@
 /**
  * Layer 2, frames and messages: marks where each message begins and ends in a byte stream.
  *
- * A frame is a 4-byte big-endian length, followed by a body of canonical JSON. A stream can arrive in pieces of any
+ * A frame is a 4-byte big-endian length, followed by a body of canonical JSON. A stream can arrive in chunks of any
  * size. The decoder returns the same messages, however the stream is split.
  */
 import type { Content } from './content.ts';
@@ -47,7 +47,7 @@ export interface FrameDecoder {
 
 /** Layer 2: encodes messages as frames, and decodes frames. */
 export interface Frames {
-  /** Encodes one frame. Throws if the message has no canonical form or is too large: that is a bug of the caller. */
+  /** Encodes one frame. The caller must pass a message that has a canonical form and is not too large, or it throws. */
   encode(message: Message): Uint8Array;
   decoder(): FrameDecoder;
   /**
@@ -58,8 +58,8 @@ export interface Frames {
    */
   pack?(frame: Uint8Array): Uint8Array;
   /**
-   * The layer encodes and decodes the fields `base` of a digest and `baseUnknown` of a Ping. Without this, the node
-   * sends and receives only whole digests.
+   * Whether the layer encodes and decodes the fields `base` of a digest and `baseUnknown` of a Ping. If it does not,
+   * the node sends and receives only whole digests.
    */
   readonly deltas?: true;
 }

@@ -1,7 +1,7 @@
 /**
  * The genesis: the founding document of a cooperative, in the file `network.json`.
  *
- * The hash of the genesis is the id of the network. Every record and every Hello contains this id. So all of them refer
+ * The hash of the genesis is the id of the network. Every record and every Hello contains this id, so all of them refer
  * to the same agreement, and none of them is valid in another network.
  */
 import type { Did } from './identifiers.ts';
@@ -28,7 +28,7 @@ export interface Grant {
   readonly baseline: number;
   /** The highest limit that the account can reach, in minor units. */
   readonly cap: number;
-  /** The grant counts for the account's own records up to and including this sequence. */
+  /** The grant applies to the account's own records up to and including this sequence number. */
   readonly untilSequence: number;
 }
 

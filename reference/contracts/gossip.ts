@@ -29,7 +29,7 @@ export interface GossipSettings {
   readonly digestIntervalMsMax: number;
   /** A peer gets at most one digest of a topic in this time, with a burst of two. Default: 5 000. */
   readonly digestSpacingMs: number;
-  /** The time-out of a pull. Default: 5 000. */
+  /** The timeout of a pull. Default: 5 000. */
   readonly pullTimeoutMs: number;
   /** If a request by id has no answer after this time, the next peer is asked. Default: 1 000. */
   readonly requestRetryMs: number;
@@ -44,8 +44,8 @@ export interface GossipSettings {
 }
 
 /**
- * In a topic with a retention: the last removed record of an author's chain, and the `floor` of that chain (see
- * `Draft.floor`).
+ * The last removed record of an author's chain, and the `floor` of that chain (see `Draft.floor`). Only a topic with a
+ * retention, which removes old records, has marks.
  */
 export interface ChainMark extends Tip {
   readonly floor: number;
@@ -65,32 +65,36 @@ export interface Gossip {
      */
     readonly own?: number;
   };
-  /** The records that wait, oldest first. Without it, `compare` cannot name them. */
+  /** The waiting records, oldest first. Without this method, the node cannot list them (see `replicas.ts`). */
   waitingRecords?(): readonly SignedRecord[];
 
   /**
-   * Adds a record from the store. Call it at start, in causal order, before any other input.
+   * Adds a record from the store. The caller must restore the records at start, in causal order, before any other
+   * input.
    *
-   * Throws if the record names a missing record or does not fit its chain, because then the store is damaged.
+   * Throws if the record refers to a missing record or does not continue its chain, because then the store is damaged.
    *
-   * In a topic with a retention, the record may name removed records. There, `depth` is the depth that the record had
-   * before the node stopped.
+   * In a topic with a retention, the record may refer to removed records. There, `depth` is the depth that the record
+   * had before the node stopped.
    */
   restore(record: SignedRecord, depth?: number): void;
 
-  /** Stores and reads back the links of the held records. Without it, `restore` gets every record at start. */
+  /** Saves and reloads the layer's index of the held records. Without it, `restore` gets every record at start. */
   readonly packing?: Packing;
 
-  /** In a topic with a retention: restores a mark that `marks` returned before the stop. Call it before `restore`. */
+  /**
+   * Restores a mark that `marks` returned before the node stopped, in a topic with a retention. The caller must call it
+   * before `restore`.
+   */
   restoreMark?(mark: ChainMark): void;
 
   /**
-   * In a topic with a retention: the marks that changed since the last call. A deleted mark is undefined. The node
-   * stores the marks in the same commit as the change, so that peers do not resend removed records after a restart.
+   * The marks that changed since the last call, in a topic with a retention. A deleted mark is undefined. The caller
+   * must store the marks in the same commit as the change, so that peers do not resend removed records after a restart.
    */
   marks?(): ReadonlyMap<Did, ChainMark | undefined>;
 
-  /** Starts the timers. Call it after all records are restored. */
+  /** Starts the timers. The caller must have restored all records first. */
   start(now: number): readonly Effect[];
 
   /** Stores, delivers and pushes a new record that this node has signed. */
@@ -108,8 +112,8 @@ export interface Gossip {
   /**
    * Handles a message from a peer, whether or not the peer has joined.
    *
-   * If the message asks for records, the node has already checked that the peer may read the topic. It has also reduced
-   * the requested bytes to the budget of the peer's class.
+   * If the message asks for records, the caller must have checked that the peer may read the topic. It must also have
+   * reduced the requested bytes to the budget of the peer's trust class.
    */
   receive(now: number, peer: Did, message: TopicMessage): readonly Effect[];
 
@@ -145,14 +149,14 @@ export interface GossipOptions {
   readonly random: () => number;
   readonly settings: GossipSettings;
   /**
-   * Whether something outside the topic names a record. Gossip keeps a named record as if a record of another author
-   * linked to it, however many children its `previous` has. By default, no record is named.
+   * Whether something outside the topic refers to a record. Gossip keeps such a record as if it were the parent of
+   * another author's record, however many children its `previous` has. By default, false for every record.
    */
   readonly isNamed?: (id: RecordId) => boolean;
   /**
    * Whether this node holds a quorum of votes for a certificate. By default, true for every certificate.
    *
-   * If a record names a certificate without a quorum, the record waits as it would for an ancestor, within the same
+   * If a record refers to a certificate without a quorum, the record waits as it would for an ancestor, within the same
    * limits. Gossip does not request the certificate, because certificates arrive in their own topic.
    */
   readonly isCertified?: (certificate: RecordId) => boolean;

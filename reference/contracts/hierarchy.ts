@@ -1,8 +1,9 @@
 /**
- * Layer 13, hierarchy: divides a swarm into groups, which ambassadors connect.
+ * Layer 13, hierarchy: divides a swarm into groups, which super-peers connect. Names in the code call a super-peer an
+ * _ambassador_.
  *
  * A hierarchy does not save rounds: it needs about twice as many. It reduces the traffic between groups. With groups of
- * 100 agents, about 1 contact in 100 crosses between groups for each ambassador that a group has.
+ * 100 agents, about 1 contact in 100 crosses between groups for each super-peer that a group has.
  */
 import type { AgentNumber } from './swarm.ts';
 
@@ -11,8 +12,8 @@ export const GROUP_SIZE_DEFAULT = 100;
 /** Maximum number of levels, including level 0, which has all agents. */
 export const LEVELS_MAX = 3;
 /**
- * The default number of ambassadors of a group. If 10 % of the agents are silent, one ambassador leaves about a fifth
- * of the swarm uninformed, and five leave nobody uninformed.
+ * The default number of super-peers of a group. If 10 % of the agents have crashed, an update misses about a fifth of
+ * the swarm with one super-peer for each group, and no running agent with five.
  */
 export const AMBASSADORS_DEFAULT = 5;
 
@@ -34,16 +35,16 @@ export interface Overlay {
   readonly levels: readonly Level[];
 }
 
-/** The size of an overlay, and the seed that chooses its ambassadors. */
+/** The size of an overlay, and the seed that chooses its super-peers. */
 export interface HierarchyOptions {
   readonly agents: number;
   readonly groupSize: number;
-  /** The number of ambassadors that each group has in the level above. */
+  /** The number of super-peers that each group has in the level above. */
   readonly ambassadors: number;
   readonly seed: number;
 }
 
-/** The traffic of an overlay. It does not depend on which agents are silent. */
+/** The traffic of an overlay. It does not depend on which agents have crashed. */
 export interface Traffic {
   /** The average number of contacts that an agent makes in a round. */
   readonly contactsPerAgent: number;
@@ -58,7 +59,7 @@ export interface Traffic {
 /** Layer 13: builds overlays and computes their traffic. The same options give the same overlay. */
 export interface Hierarchy {
   /**
-   * Builds an overlay. A group has `groupSize` agents with consecutive numbers. Its ambassadors are the members with
+   * Builds an overlay. A group has `groupSize` agents with consecutive numbers. Its super-peers are the members with
    * the smallest hashes of `(seed, level, agent)`.
    */
   overlay(options: HierarchyOptions): Overlay;

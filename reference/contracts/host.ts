@@ -15,7 +15,7 @@ export type Cancel = () => void;
 /** One change of a store. */
 export interface Write {
   readonly key: string;
-  /** Undefined deletes the key. */
+  /** The new value. Undefined deletes the key. */
   readonly value: string | undefined;
 }
 
@@ -46,7 +46,8 @@ export interface Host {
   /** The wall clock, in milliseconds since 1970. Use it for timestamps. It may jump. */
   now(): number;
   /**
-   * If `now` is earlier than this time, the clock is wrong. Default: the time when this version of the kit was made.
+   * The earliest plausible time: if `now` is before it, the clock is wrong. The default is the time when this version
+   * of the kit was made.
    */
   readonly nowMsMin?: number;
   /** Milliseconds from an arbitrary start. The value never decreases. Use it for intervals. */
@@ -58,7 +59,7 @@ export interface Host {
   readonly store: DurableStore;
   readonly transport: Transport;
   readonly telemetry: Telemetry;
-  /** Checks signatures on other cores. The simulated host has none, and neither has a machine with one core. */
+  /** Checks signatures on other cores. Undefined in the simulated host, and on a machine with one core. */
   readonly checkAhead?: CheckAhead | undefined;
   log(level: LogLevel, event: string, fields?: { readonly [name: string]: unknown }): void;
 }

@@ -7,8 +7,8 @@ declare const brand: unique symbol;
 type Branded<Name extends string> = string & { readonly [brand]: Name };
 
 /**
- * The name of an account, an author or a peer: `did:key:z6Mk...`. It is the only valid spelling of an Ed25519 public
- * key (W3C did:key, multicodec 0xed01, base58btc).
+ * The identifier of an account, an author or a peer: `did:key:z6Mk...`. It is the only valid spelling of an Ed25519
+ * public key (W3C did:key, multicodec 0xed01, base58btc).
  */
 export type Did = Branded<'Did'>;
 
@@ -30,7 +30,7 @@ export type Topic = string;
 /** The code of a currency: 1 to 32 letters from A to Z, digits, `_` or `-`. */
 export const CURRENCY_PATTERN = /^[A-Za-z0-9_-]{1,32}$/;
 
-/** `ledger:` and the code of a currency. */
+/** The shape of a ledger's topic: `ledger:` and the code of a currency. */
 export const LEDGER_TOPIC_PATTERN = /^ledger:[A-Za-z0-9_-]{1,32}$/;
 
 /** The topic that carries a currency. */
