@@ -1,20 +1,28 @@
 /**
- * Requests to join. A newcomer publishes a note in a public topic, and its text is the wished name. The note gives no
- * rights: a steward reads it, and proposes the key that signed it.
+ * The topic and the limits for requests to join a cooperative.
+ *
+ * A newcomer publishes a note in a public topic, and the text of the note is the name that the newcomer wants. The note
+ * gives no rights: a steward reads it, and proposes to admit the key that signed it.
  */
 import type { Topic } from './identifiers.ts';
 import type { TopicPolicy } from './topics.ts';
 
-/** The topic of the requests. A node opens it as soon as a peer subscribes to it, so it spreads from the newcomer. */
+/**
+ * The topic of the requests. A node opens it as soon as a peer subscribes to it, so the topic spreads from the
+ * newcomer's node to the others.
+ */
 export const WAITING_TOPIC: Topic = 'waiting:members';
 
-/** Maximum number of kept requests. Anybody can make keys, so a further one evicts an earlier one. */
+/** Maximum number of kept requests. Anybody can make keys, so at this limit a new request evicts an earlier one. */
 export const REQUESTS_MAX = 256;
 
-/** A request is listed for so many days. */
+/** The number of days for which a request is listed. */
 export const REQUEST_DAYS = 30;
 
-/** Only their number limits the records. If they expired, each node that was off would warn about its clock. */
+/**
+ * The policy of the topic. In practice it limits only the number of records. If records expired, each node that had
+ * been switched off would find overdue records, and would warn that its clock may be wrong.
+ */
 export const WAITING_POLICY: TopicPolicy = {
   topic: WAITING_TOPIC,
   access: { access: 'Public' },

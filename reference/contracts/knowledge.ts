@@ -1,7 +1,8 @@
 /**
- * The records that a node holds of one topic, as gossip and reconciliation see them.
+ * The index of the records that a node holds in one topic, which the gossip and reconciliation layers use.
  *
- * Knowledge is computed only from records that the node has. A claim of a peer never changes it.
+ * `Knowledge` is computed only from records that the node has. A peer's digest or other unverified data never changes
+ * it.
  */
 import type { VectorClock } from './clock.ts';
 import type { Did, RecordId, Topic } from './identifiers.ts';
@@ -28,7 +29,7 @@ export interface IdIndex {
   fingerprint(prefix: string): string;
   /** The ids with this prefix, sorted. */
   ids(prefix: string): readonly RecordId[];
-  /** Call `add` exactly once for each new id, and `remove` exactly once for each removed id. */
+  /** The caller must call `add` exactly once for each new id, and `remove` exactly once for each removed id. */
   add(id: RecordId): void;
   remove(id: RecordId): void;
 }
@@ -38,20 +39,20 @@ export interface Knowledge {
   readonly topic: Topic;
   /** The number of held records. */
   readonly count: number;
-  /** For each author, the highest n for which the records 1 to n are all held. */
+  /** The version vector: for each author, the highest n for which the records 1 to n are all held. */
   clock(): VectorClock;
   has(id: RecordId): boolean;
   /** The tips of all chains, sorted by author, then by sequence, then by id. */
   tips(): readonly Tip[];
-  /** The ids of the records that no other record names, sorted. */
+  /** The ids of the records that no other record refers to, sorted. */
   heads(): readonly RecordId[];
   /** The ids of an author's records with the sequences `from` to `to`, on all branches of a fork. */
   run(author: Did, from: number, to: number): readonly RecordId[];
-  /** The length of the longest path from a first record to this record. Its links always have a smaller depth. */
+  /** The length of the longest path from a first record to this record. Its ancestors always have a smaller depth. */
   depth(id: RecordId): number;
-  /** The ids that a held record names: its `previous` and its parents. */
+  /** The ids that a held record refers to: its `previous` and its parents. */
   links?(id: RecordId): readonly RecordId[];
-  /** The clock of a record. It counts the record itself and all records in its past. */
+  /** The version vector of a record. It counts the record itself and all its ancestors. */
   clockOf(id: RecordId): VectorClock | undefined;
   /** The authors who signed two children of one record, sorted. */
   forked(): readonly Did[];
@@ -64,15 +65,15 @@ export interface Knowledge {
   readonly index?: Pick<IdIndex, 'count' | 'fingerprint' | 'ids'>;
 }
 
-/** The log behind `Knowledge`. It accepts a record only if it holds every record that the record names. */
+/** The log behind `Knowledge`. It accepts a record only if it holds every record that the new one refers to. */
 export interface TopicLog extends Knowledge {
-  /** The ids that a record names and that the log does not hold, without duplicates. */
+  /** The ids that a record refers to and that the log does not hold, without duplicates. */
   missing(record: SignedRecord): readonly RecordId[];
   /**
    * Adds the next record of a chain. Returns false and changes nothing in these cases:
    *
    * - The log already holds the record.
-   * - The log lacks a record that the record names.
+   * - The record refers to a record that the log lacks.
    * - Its `previous` has another author, or `sequence` is not the sequence of `previous` plus 1.
    * - It has no `previous`, and `sequence` is not 1.
    * - One of its parents is a record of its own author.

@@ -36,7 +36,7 @@ export interface Layers {
   readonly hierarchy: CreateHierarchy; // lab 13
 }
 
-/** The name of a layer, as `npm run lab` and grafts use it. */
+/** The name of a layer, as `npm run lab` uses it, for example to run a learner's layer inside a node (a graft). */
 export type LayerName = keyof Layers;
 
 /** The layers of a node: the council, which has no lab, and all layers of the course except hierarchy. */
@@ -60,6 +60,6 @@ export type NodeLayers = Pick<
 export type LayerReport = {
   readonly yours: readonly string[];
   readonly reference: readonly string[];
-  /** Where the learner's layers have differed from the reference since the start, for people. */
+  /** Warnings for people about where the learner's layers have differed from the reference since the start. */
   readonly warnings: readonly string[];
 };

@@ -4,23 +4,23 @@
  * A **debit** raises the balance of an account that provided a service. A **credit** lowers the balance of an account
  * that received a service.
  *
- * The receiver signs the entry, so nobody can create a debt for another account. Each author numbers its own records,
- * so payments need no consensus (Guerraoui et al., PODC 2019). To prevent a double spend would still need a quorum.
- * This ledger waits for none, and only detects it.
+ * The receiver of the service signs the entry, so nobody can create a debt for another account. Each author numbers its
+ * own records, so payments need no consensus (Guerraoui et al., PODC 2019). Preventing a double spend would still need
+ * a quorum. This ledger waits for no quorum, and only detects a double spend.
  *
- * One function, the fold `F`, takes a set of records that includes all their ancestors. It computes standings,
- * balances, tips and conflicts. The ledger uses `F` in two ways:
+ * One function, the fold `F`, takes a set of records that includes all their ancestors. It computes standings (whether
+ * a fork excludes a record), balances, tips and conflicts. The ledger uses `F` in two ways:
  *
  * ```text
- * verdict of record e = check(e, F(past of e))
+ * verdict of record e = check(e, F(causal history of e))
  * state of a node     = F(all records that the node holds)
  * ```
  *
  * A verdict is final, and is the same on every node. The state depends only on the set of records, never on the order
  * of their arrival.
  *
- * The past of `e` contains all records that `e` reaches through `previous` and `parents`. It also contains the newest
- * certificate that `e` or one of these records names, and all earlier certificates.
+ * The causal history of `e` contains all records that `e` reaches through `previous` and `parents`. It also contains
+ * the newest certificate that `e` or one of these records refers to, and all earlier certificates.
  *
  * From these certificates, a verdict uses only the grants. A grant adds credit and never removes any. Checkpoints
  * decide forks, and rulings change balances, but both affect only the state of a node. So no verdict ever changes.
@@ -46,13 +46,15 @@ export const LEDGER_STATUSES = [
   'unbalanced',
   /** The balance of an account other than the author's would fall. */
   'unauthorised',
-  /** An ancestor or the named certificate is missing. The record does not count until that arrives. */
+  /**
+   * An ancestor or the certificate that the record refers to is missing. The record does not count until that arrives.
+   */
   'pending',
   /** `previous` is not the author's record with the number `sequence - 1`, or is itself `unlinked`. */
   'sequence_conflict',
   /** The timestamp is earlier than the timestamp of `previous`. */
   'timestamp_conflict',
-  /** The author would owe more than its limit. */
+  /** The author would owe more than its credit limit. */
   'over_limit',
   'accepted',
 ] as const;
@@ -89,7 +91,7 @@ export interface Conflict {
   readonly topic: Topic;
   readonly author: Did;
   readonly previous: RecordId | null;
-  /** Sorted; at least two. */
+  /** The ids of the conflicting records, sorted. There are at least two. */
   readonly children: readonly RecordId[];
 }
 
@@ -110,7 +112,7 @@ export type DisputeState = (typeof DISPUTE_STATES)[number];
  *
  * The ledger accepts a dispute if both conditions are true. Otherwise the verdict is `unauthorised`.
  *
- * - In the past of the dispute, the disputed entry is accepted and no fork excludes it.
+ * - In the causal history of the dispute, the disputed entry is accepted and no fork excludes it.
  * - The filer is a party of that entry: its author, or an account that it names.
  *
  * A refund is an entry of another party that names the disputed entry in `refunds`. Only refunds that count are added
@@ -147,9 +149,9 @@ export interface LedgerChange {
 
 /** The entries that a checkpoint covers, and their balances: all chains up to its heads. */
 export interface Cut {
-  /** Sorted. */
+  /** The ids of the covered entries, sorted. */
   readonly ids: readonly RecordId[];
-  /** Sorted by topic, then account. Certified rulings are included. */
+  /** The balances, sorted by topic, then by account. They include the effects of certified rulings. */
   readonly balances: readonly {
     readonly topic: Topic;
     readonly account: Did;
@@ -178,7 +180,10 @@ export const CUT_STATUSES = [
 /** One of `CUT_STATUSES`. */
 export type CutStatus = (typeof CUT_STATUSES)[number];
 
-/** The balance and limit for the next record of an account, if all held records are in the past of that record. */
+/**
+ * The balance and the credit limit for the next record of an account, if all held records are in the causal history of
+ * that record.
+ */
 export interface Credit {
   readonly balance: bigint;
   /** How much the account may owe, in minor units: a payment must leave `balance >= -limit`. */
@@ -188,38 +193,46 @@ export interface Credit {
 /** Layer 5: takes records, and returns verdicts, balances and forks. Each result depends only on the set of records. */
 export interface Ledger {
   /**
-   * Adds a record whose id and signature the records layer has checked. If ancestors are missing, the record is
-   * `pending` until they arrive. Adding a record twice changes nothing.
+   * Adds a record. The caller must have checked its id and signature with the records layer. If ancestors are missing,
+   * the record is `pending` until they arrive. Adding a record twice changes nothing.
    */
   add(record: SignedRecord): LedgerChange;
 
   /** Returns the verdict that `add` would give, and changes nothing. An author calls it before publishing a record. */
   judge(record: SignedRecord): Verdict;
 
-  /** Removes a surplus child of a fork (see the effect `forget`). No other record names it, so no verdict changes. */
+  /**
+   * Removes a surplus child of a fork: gossip keeps only a few children of one record (see the effect `forget`). No
+   * other record refers to it, so no verdict changes.
+   */
   forget(id: RecordId): void;
 
-  /** Stores and reads back the judged records. A ledger without it gets every record again at start. */
+  /**
+   * Saves and restores what the ledger has computed from its records. A ledger without `packing` gets every record
+   * again at start.
+   */
   readonly packing?: Packing;
 
   /**
-   * Registers a certificate of any kind that has reached its quorum. From now on, records may name it. Records that
-   * waited for it are judged.
+   * Registers a certificate of any kind that has reached its quorum. From then on, records may refer to it. Records
+   * that waited for it are judged.
    *
-   * Call this once for each certificate, in the order of the numbers. Call it before `certify`, because an entry that a
-   * checkpoint covers may need a later grant.
+   * The caller must call this once for each certificate, in the order of their numbers. It must do so before `certify`,
+   * because an entry that a checkpoint covers may need a later grant.
    */
   learn(certificate: Certified): LedgerChange;
   /**
-   * The certificate that an author's next record must name, so that all the author's grants count. Undefined if no
-   * certificate grants credit to the author, or if the newest such certificate is already in the past of `links`.
+   * The certificate that an author's next record must refer to, so that all the author's grants count. `links` are the
+   * `previous` and the parents of that record. Undefined if no certificate grants credit to the author, or if the
+   * newest such certificate is already in the causal history of `links`.
    */
   certificateFor(topic: Topic, author: Did, links: readonly RecordId[]): RecordId | undefined;
 
   /**
-   * Applies a certificate that this node has checked against its own ledger. Call this once for each certificate.
+   * Applies a certificate. The caller must have checked it against this node's own ledger, and must call this once for
+   * each certificate.
    *
-   * The entries that a checkpoint covers are settled now, or when they arrive. No fork can exclude a settled entry,
+   * The entries that a checkpoint covers are settled at once, or when they arrive. No fork can exclude a settled entry,
    * whatever else its author signs.
    */
   certify(certificate: Certified): LedgerChange;
@@ -237,15 +250,15 @@ export interface Ledger {
   balance(topic: Topic, account: Did): bigint;
   /** The balance of every account that a counting record has ever named, sorted by DID. */
   balances(topic: Topic): ReadonlyMap<Did, bigint>;
-  /** What people see in place of `balances`, if a learner's ledger runs beside this one. */
+  /** The balances that people see in place of `balances`, if a learner's ledger runs beside this one. */
   shownBalances?(topic: Topic): ReadonlyMap<Did, bigint> | undefined;
   credit(topic: Topic, account: Did): Credit;
-  /** What others have paid to an account, as `credit` counts it, in minor units. */
+  /** The total that others have paid to an account, as `credit` counts it, in minor units. */
   provided?(topic: Topic, account: Did): bigint;
 
   /**
-   * The tips of all chains, or of the chains of `authors`, sorted. A tip is a linked record without a linked child by
-   * the same author. A forked chain has several tips.
+   * The tips of all chains, or of the chains of `authors`, sorted. A tip is a record of a chain without a child in that
+   * chain. An `unlinked` record belongs to no chain. A forked chain has several tips.
    */
   tips(topic: Topic, authors?: ReadonlySet<Did>): ReadonlyMap<Did, readonly RecordId[]>;
   /** All forks, or the forks of `authors`, sorted by author, then by `previous`. */
@@ -262,10 +275,10 @@ export interface Ledger {
 }
 
 /**
- * Decides which records stand in a forked chain of one author in one topic.
+ * A fork choice rule: decides which records stand in a forked chain of one author in one topic.
  *
- * The function gets the ids of all linked records of the chain, in the order of their arrival. It returns the ids of
- * the records that stand.
+ * The function gets the ids of all records of the chain (none of them is `unlinked`), in the order of their arrival. It
+ * returns the ids of the records that stand.
  *
  * Nodes agree only if they all use the same rule, and if the result does not depend on the order of the ids.
  */
@@ -273,14 +286,14 @@ export type StandingRule = (ids: readonly RecordId[]) => ReadonlySet<RecordId>;
 
 /** The options of layer 5: the genesis of the network, and optionally another rule for forks. */
 export interface LedgerOptions {
-  /** The genesis, which has the first grants. */
+  /** The founding document of the network, which has the first grants. */
   readonly genesis: Genesis;
   /**
-   * The rule for forks. By default, the records before the first fork stand, and so does the child with the smallest id
-   * at that fork.
+   * The fork choice rule. By default, the records before the first fork stand, and so does the child with the smallest
+   * id at that fork.
    *
-   * Standings, balances and disputes follow this rule. Verdicts and `credit` always apply the default rule to the past
-   * of a record.
+   * Standings, balances and disputes follow this rule. Verdicts and `credit` always apply the default rule to the
+   * causal history of a record.
    */
   readonly standing?: StandingRule;
 }

@@ -1,5 +1,5 @@
 /**
- * The core of a mailbox: a queue that only makes decisions.
+ * The core of the mailbox (layer 3): a bounded queue that only makes decisions.
  *
  * The core gets the time as an argument, and returns its decisions as values. It never reads the content of a message.
  * The shell around the core runs the handler and the timers.
@@ -22,8 +22,8 @@ export interface MailboxCore<Message> {
   /** Accepts no more messages. With `finish`, waiting messages are still handled. With `give up`, none is started. */
   close(how: 'finish' | 'give up'): void;
   /**
-   * Returns the decisions that are due now. The shell calls it after each of the other methods, and when the patience
-   * of a caller ends. After several posts in a row, the shell calls it only once.
+   * Returns the decisions that are due now. The shell calls it after each of the other methods, and when the timeout of
+   * a caller expires. After several posts in a row, the shell calls it only once.
    */
   next(now: number): readonly Effect<Message>[];
 }

@@ -44,7 +44,10 @@ export interface Mailbox<Message> {
 
 /** The context that a handler gets with a message. */
 export interface Handling {
-  /** Aborted when the caller no longer waits for the message. Its `reason` is the ending. Created on first access. */
+  /**
+   * A signal that is aborted when the caller no longer waits for the message. Its `reason` is the `MessageEnding`. The
+   * signal is created on first access.
+   */
   readonly signal: AbortSignal;
 }
 

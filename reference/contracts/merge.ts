@@ -1,17 +1,17 @@
 /**
- * The merge report: shows people what happened to each entry of a batch.
+ * The merge report of layer 9 (quarantine): shows people what happened to each entry of a batch.
  *
- * A batch has the entries of one step. If the same entries arrive in different batches, the reports differ. The ledger
- * is still the same, because its state depends only on the set of entries.
+ * A batch has the entries that a node receives in one step. If the same entries arrive in different batches, the
+ * reports differ. The ledger is still the same, because its state depends only on the set of entries.
  */
 import type { Did, RecordId, Topic } from './identifiers.ts';
 import type { QuarantineItem } from './quarantine-item.ts';
 
-/** Why a claim was discarded: it is neither in the ledger nor in quarantine. */
+/** Why a received value was discarded, so that it is neither in the ledger nor in quarantine. */
 export const DISCARD_STATUSES = [
   /** The node already holds the record, or the batch has it twice. */
   'duplicate',
-  /** The claim does not have the shape of a record. */
+  /** The value does not have the shape of a record. */
   'malformed',
   /** The record belongs to another network. */
   'network_mismatch',
@@ -23,9 +23,9 @@ export const DISCARD_STATUSES = [
 /** One of `DISCARD_STATUSES`. */
 export type DiscardStatus = (typeof DISCARD_STATUSES)[number];
 
-/** A claim that was not kept, and why. */
+/** A received value that was not kept, and why. */
 export interface Discard {
-  /** The id that the claim contains. Null if it contains none. */
+  /** The id that the value contains. Null if it contains none. */
   readonly id: RecordId | null;
   readonly status: DiscardStatus;
 }
@@ -73,7 +73,7 @@ export interface MergeFacts {
   readonly conflicts: readonly ConflictPair[];
   /** Earlier entries whose standing the batch changed, sorted. */
   readonly displaced: readonly RecordId[];
-  /** Milliseconds since 1970, by this node's clock. */
+  /** The time of the report, in milliseconds since 1970, by this node's clock. */
   readonly timestamp: number;
 }
 

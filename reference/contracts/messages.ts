@@ -3,31 +3,36 @@
  *
  * Every message is one frame. This file lists every field, and a node refuses a message with any other field.
  *
- * Messages carry records as unchecked claims (`Json`). The receiver checks each claim separately, so one bad record
- * does not affect the other records of the message.
+ * Messages carry records as unverified `Json` values. The receiver checks each value separately, so one bad record does
+ * not affect the other records of the message.
  */
 import type { Did, Json, RecordId, Topic } from './identifiers.ts';
 import type { HelloFacts } from './records.ts';
 
-/** The name of the protocol. Both Hellos of a link must contain it. */
+/** The name of the protocol. Both Hellos of a connection must contain it. */
 export const PROTOCOL = 'icn/gossip/1';
 /** Maximum number of records in one Announce, Response or PullResponse, and of ids in one Request. */
 export const BATCH_MAX = 256;
-/** Maximum number of authors in a clock in a message. */
+/** Maximum number of authors in a version vector (`clock`) in a message. */
 export const CLOCK_COMPONENTS_MAX = 1_024;
 /** Maximum number of topics in one Subscribe, Unsubscribe or SubscribeAck. */
 export const TOPICS_MAX = 256;
-/** The last characters of a Ping's nonce that ask for deltas. Earlier versions would refuse a new field for this. */
+/**
+ * The suffix of a Ping's nonce with which the sender asks for deltas (see `DigestOnLink`). The request is not a field
+ * of its own, because earlier versions would refuse a new field.
+ */
 export const READS_DELTAS = '-deltasA';
 
-/** The first message that each side sends on a link. */
+/** The first message that each side sends on a connection. */
 export interface Hello extends HelloFacts {
   readonly type: 'hello';
-  /** The sender can inflate frames, so the peer may compress long ones. This field is a request, and is not signed. */
+  /**
+   * The sender can decompress frames, so the peer may compress long ones. This field is a request, and is not signed.
+   */
   readonly inflates?: true;
 }
 
-/** The second message that each side sends on a link: a signature over both Hellos and the binding of the link. */
+/** The second message that each side sends on a connection: a signature over both Hellos and the channel binding. */
 export interface HelloProof {
   readonly type: 'hello-proof';
   /** The nonce of the Hello that this message answers. */
@@ -44,10 +49,10 @@ export interface Ping {
    * In a Hello and in a Ping, the bytes have the layout of a UUID of version 7: the sender's time in milliseconds since
    * 1970, then random bits. Nodes of earlier versions send only random bytes. A receiver accepts any 16 bytes.
    *
-   * If the nonce of a Ping ends with `READS_DELTAS`, the sender reads deltas (`DigestOnLink`).
+   * If the nonce of a Ping ends with `READS_DELTAS`, the sender accepts deltas (`DigestOnLink`).
    */
   readonly nonce: string;
-  /** The answer to a delta of this topic whose base the sender does not have. */
+  /** Reports that the sender has received a delta in this topic, but does not have the `base` of that delta. */
   readonly baseUnknown?: Topic;
 }
 
@@ -117,7 +122,7 @@ export const PREFIXES_MAX = 4_096;
 
 /**
  * A Bloom filter of the ids that the sender holds. It also matches a few other ids (false positives). The false
- * positives depend on the salt. The sender draws a new salt each time, so no id stays hidden.
+ * positives depend on the salt. The sender chooses a new salt each time, so no id remains a false positive for ever.
  */
 export interface Filter {
   /** 8 random bytes, base64url. */
@@ -154,23 +159,29 @@ export interface RangeClaims {
 export interface Digest {
   readonly type: 'digest';
   readonly topic: Topic;
-  /** For each author, the highest n for which the sender holds all records from 1 to n. */
+  /** The version vector: for each author, the highest n for which the sender holds all records from 1 to n. */
   readonly clock: { readonly [author: Did]: number };
   readonly count: number;
   /** The SHA-256 of the sorted list of `(author, sequence, tip id)`, in 64 hex digits. */
   readonly fingerprint: string;
-  /** Shows the receiver which records the sender lacks, if the clocks do not show the difference. */
+  /** Shows the receiver which records the sender lacks, if the version vectors do not show the difference. */
   readonly filter?: Filter;
   readonly nonce: string;
 }
 
-/** A digest in a frame. With `base`, it is a *delta*. The node makes a delta whole before gossip gets it. */
+/**
+ * A digest as it is sent in a frame. With `base`, it is a *delta*, which has only a part of the version vector. The
+ * node restores the whole digest before it passes it to gossip.
+ */
 export interface DigestOnLink extends Digest {
-  /** The hash of a clock that the receiver has sent on this link. `clock` has only the counts that differ from it. */
+  /**
+   * The hash of a version vector that the receiver has sent on this connection. `clock` has only the counters that
+   * differ from that vector.
+   */
   readonly base?: string;
 }
 
-/** A run of one author's sequences, both ends included. */
+/** A range of sequence numbers of one author, both ends included. */
 export interface SequenceRange {
   readonly author: Did;
   readonly from: number;
@@ -180,9 +191,9 @@ export interface SequenceRange {
 /**
  * Asks for at most `maxBytes` of the records that the sender lacks. The request selects them in one of three ways:
  *
- * - `ranges`: the records in these runs.
+ * - `ranges`: the records in these ranges of sequence numbers.
  * - `filter`: all records that are not in the filter.
- * - `claims`: all records that the leaves do not name. For branches, the answer lists the ranges that differ.
+ * - `claims`: all records that the leaves do not list. For branches, the answer lists the ranges of ids that differ.
  *
  * A node that implements only `ranges` answers the other two ways without any records.
  */
@@ -211,7 +222,7 @@ export interface PullResponse {
   readonly cursor?: string;
   /** The requested records that the sender holds but cannot read at this moment. */
   readonly skipped?: readonly RecordId[];
-  /** The answer to branches: the prefixes under which the two nodes hold different ids. */
+  /** The answer to the `branches` of a request: the prefixes under which the two nodes hold different ids. */
   readonly differing?: readonly string[];
   /** The receiver has used up its budget, and gets no records now. It should ask again after this many milliseconds. */
   readonly waitMs?: number;
@@ -221,7 +232,7 @@ export interface PullResponse {
 /** The size of a record in a message, in bytes. */
 export const sizeOf = (record: Json): number => Buffer.byteLength(JSON.stringify(record));
 
-/** The messages that open a link and keep it alive. */
+/** The messages that open a connection and keep it alive. */
 export type SessionMessage = Hello | HelloProof | Ping | Pong;
 
 /** The messages about subscriptions. */

@@ -36,13 +36,13 @@ import type { Telemetry } from './telemetry.ts';
 
 export type { HistoryRow };
 
-/** A genesis and its hash. */
+/** The founding document (genesis) of a network, and its hash. */
 export interface Network {
   readonly genesis: Genesis;
   readonly id: NetworkId;
 }
 
-/** The events that a session counts. */
+/** The events that a node counts on its connections to peers. */
 export const SESSION_EVENTS = [
   'frame_refused',
   'message_before_hello',
@@ -77,10 +77,10 @@ export type KeeperEvent = (typeof KEEPER_EVENTS)[number];
 /** Any event that a node counts. `modules/manual/refusals.md` explains each event. */
 export type NodeCount = GossipEvent | TopicEvent | SessionEvent | KeeperEvent;
 
-/** The records of ledgers that a link has carried in one direction, duplicates included. */
+/** The ledger records that a connection has carried in one direction, duplicates included. */
 export interface Traffic {
   readonly count: number;
-  /** The last record. For a received record, this is only the claim of the peer. */
+  /** The last record. For a received record, these values come from the peer and are not verified. */
   readonly last?: Pick<SignedRecord, 'author' | 'sequence'>;
 }
 
@@ -90,7 +90,7 @@ export interface PeerView {
   readonly address: string;
   readonly side: 'dialler' | 'listener';
   readonly roundTripMs: number | undefined;
-  /** Counted since the link opened. */
+  /** The records that the connection has carried since it opened. */
   readonly traffic?: { readonly sent: Traffic; readonly received: Traffic };
 }
 
@@ -103,7 +103,7 @@ export interface TrustView {
   readonly conduct: Conduct;
 }
 
-/** Maximum lifetime of an attestation, in days. */
+/** Maximum lifetime of an attestation (a signed statement of trust in a peer), in days. */
 export const ATTESTATION_DAYS_MAX = 3_650;
 /** The default lifetime of an attestation, in days. */
 export const ATTESTATION_DAYS_DEFAULT = 365;
@@ -134,11 +134,13 @@ export interface Payment {
    * it holds all its own records. It reports the refusal when they are durable.
    */
   readonly objection?: () => Refused<'paid_already'> | undefined;
-  /** The first of its `NodeTags`. If the payment survives a crash, so does the tag. */
+  /** The first tag of the payment (see `NodeTags`). If the payment survives a crash, so does the tag. */
   readonly tag?: string;
 }
 
-/** Texts without spaces that a node stores beside its own payments. They are not signed, and no peer gets them. */
+/**
+ * Tags: strings without spaces that a node stores beside its own payments. They are not signed, and no peer gets them.
+ */
 export interface NodeTags {
   get(entry: RecordId): readonly string[];
   /** Replaces the tags of an entry, and resolves when that is durable. Rejects as `pay` does. */
@@ -203,7 +205,7 @@ export interface DisputeView {
 
 /** The records of a topic in reading order. Nodes that hold the same records compute the same chronicle. */
 export interface Chronicle {
-  /** The ids of all held records. Each record comes after the records that it names. Otherwise the order is by date. */
+  /** The ids of all held records. Each record comes after those that it refers to. Otherwise the order is by date. */
   readonly ids: readonly RecordId[];
   /** The estimated signing time of each record whose timestamp is wrong, judging by the records of other authors. */
   readonly estimates: ReadonlyMap<RecordId, number>;
@@ -233,7 +235,7 @@ export type NodeEvent =
   | { readonly event: 'searching'; readonly search: Search }
   /** This node met another node that cannot be a peer. Reported once for each node and network. */
   | { readonly event: 'foreign'; readonly foreigner: Foreigner }
-  /** Dials of an address that a person gave have failed for some seconds. Reported once for each address. */
+  /** Dials to an address that a person gave have failed for some seconds. Reported once for each address. */
   | { readonly event: 'unanswered'; readonly address: string; readonly reason: string }
   /** The clock of this computer differs from the clocks of peers, or agrees with them again. */
   | { readonly event: 'clock'; readonly clock: ClockView }
@@ -243,7 +245,7 @@ export type NodeEvent =
 export interface TopicView extends TopicPolicy {
   /** For a private topic: the node that decides who may read it. Topics of different openers may have the same name. */
   readonly opener?: Did;
-  /** Linked readers whose program is too old for private topics. */
+  /** The connected readers whose program is too old for private topics. */
   readonly outdated?: readonly Did[];
   readonly records: number;
   readonly authors: number;
@@ -251,7 +253,7 @@ export interface TopicView extends TopicPolicy {
   readonly waiting: number;
   readonly missing: number;
   readonly forked: readonly Did[];
-  /** Equal on two nodes if and only if they hold the same records. */
+  /** A hash that is equal on two nodes if and only if they hold the same records of this topic. */
   readonly fingerprint: string;
 }
 
@@ -265,7 +267,7 @@ export interface Node extends NodeCurrencies, NodeDelivery, NodeReplicas {
   readonly network: Network;
   /** Listens on the address `listen`, dials the `known` peers, and starts gossip. Rejects with a `Fault`. */
   start(listen: string, known: readonly Candidate[]): Promise<string>;
-  /** Closes every link, and waits for the commits in progress. Safe to call twice. */
+  /** Closes every connection, and waits for the commits in progress. Safe to call twice. */
   stop(): Promise<void>;
   readonly address: string | undefined;
   /** Whether a text is a valid DID. Use this function for every check of a DID. */
@@ -277,7 +279,7 @@ export interface Node extends NodeCurrencies, NodeDelivery, NodeReplicas {
    */
   pay(payment: Payment): Promise<Outcome<RecordId, PaymentStatus | 'paid_already' | HomeStatus>>;
   readonly tags: NodeTags;
-  /** Like `pay`, for an entry whose lines the caller has computed, such as the result of a contract. */
+  /** Works like `pay`, for an entry whose lines the caller has computed, such as the result of a contract. */
   enter(currency: string, body: EntryBody): Promise<Outcome<RecordId, PaymentStatus | HomeStatus>>;
 
   /**
@@ -302,7 +304,7 @@ export interface Node extends NodeCurrencies, NodeDelivery, NodeReplicas {
   said(topic: Topic): readonly SignedRecord[];
   /** The state that a snapshot saves. */
   coordination(): CoordinationState;
-  /** Signs, commits and pushes a dispute, as `pay` does a payment. */
+  /** Signs, commits and pushes a dispute, in the same way as `pay` does for a payment. */
   dispute(
     topic: Topic,
     entry: RecordId,
@@ -331,14 +333,20 @@ export interface Node extends NodeCurrencies, NodeDelivery, NodeReplicas {
   readonly snapshots: SnapshotStore | undefined;
 
   balances(topic: Topic): ReadonlyMap<Did, bigint>;
-  /** The balances by a learner's ledger, if one runs. They are only for people to see. */
+  /** The balances that a learner's ledger has computed, if one runs. They are only for display. */
   shownBalances?(topic: Topic): ReadonlyMap<Did, bigint> | undefined;
   credit(topic: Topic, account: Did): Credit;
-  /** What others have paid to an account, as `credit` counts it. 0 if the ledger does not report that. */
+  /** The total that others have paid to an account, as `credit` counts it. 0 if the ledger does not report that. */
   provided(topic: Topic, account: Did): bigint;
-  /** The entries that name an account, oldest first: those dated at or after `since`, and of them the last `count`. */
+  /**
+   * The entries that name an account, oldest first. `since` is the earliest timestamp, and `count` keeps only the last
+   * entries of that list.
+   */
   history(topic: Topic, account: Did, since?: number, count?: number): readonly HistoryRow[];
-  /** What is new or changed for an account, in the order of arrival. The cost does not grow with the ledger. */
+  /**
+   * Reads the change feed of an account: its new and changed entries and rulings, in the order of arrival. The cost
+   * does not grow with the ledger.
+   */
   readonly feed: ReadFeed;
   /** The entries, disputes and notes of a topic in reading order. The cost grows with the size of the topic. */
   chronicle(topic: Topic): Chronicle;
@@ -367,7 +375,7 @@ export interface Node extends NodeCurrencies, NodeDelivery, NodeReplicas {
    * The metrics and spans of the node. If the node runs in a real process, they include the metrics of that process.
    */
   readonly telemetry: Telemetry;
-  /** Undefined if all layers are the reference's. */
+  /** Reports which layers a learner wrote. Undefined if all layers are the reference's. */
   readonly layerReport?: (() => LayerReport) | undefined;
   /** How often each counted event has occurred since the start. */
   counters(): ReadonlyMap<NodeCount, number>;
@@ -388,8 +396,8 @@ export interface Node extends NodeCurrencies, NodeDelivery, NodeReplicas {
     readonly taken: number;
     readonly refused: number;
     /**
-     * The gossip events that refused records, without duplicates. `currency_not_followed` if this node does not follow
-     * the currency of the records.
+     * The gossip events with which records were refused, without duplicates. `currency_not_followed` if this node does
+     * not follow the currency of the records.
      */
     readonly reasons: readonly string[];
     /** The records that are not held after the import, each with its index in `records` and the reason. */
@@ -406,25 +414,31 @@ export interface Node extends NodeCurrencies, NodeDelivery, NodeReplicas {
 
   /** Whether the data directory has lost records, and whether the node signs. */
   home(): HomeView;
-  /** Whether the start skipped older records that are not checked yet. So long, `home` may not show a loss. */
+  /**
+   * Whether the node skipped older records at its start, and has not checked them yet. While this is true, `home` may
+   * not show a loss of records.
+   */
   isChecking(): boolean;
-  /** Waits for that check. False if it found damage: the node has then ended, and its next start reads all records. */
+  /**
+   * Waits for the check of the skipped records. Resolves with false if the check found damage. The node has then ended,
+   * and its next start reads all records.
+   */
   check(): Promise<boolean>;
   /**
    * Lets the node sign again from this data directory. The node stops waiting for missing records, and ignores other
-   * copies of the directory. If another copy also signs, the account forks. Until the node stops, a steward needs no
-   * answer of a peer to vote. Resolves when the decision is durable.
+   * copies of the directory. If another copy also signs, the account forks. Until the node stops, its steward can vote
+   * without an answer from a peer. Resolves when the decision is durable.
    */
   claim(): Promise<void>;
 
-  /** Undefined if the program that starts the node gives it all addresses each time. */
+  /** The saved addresses to dial. Undefined if the program that starts the node gives it all addresses each time. */
   readonly addressBook?: AddressBook | undefined;
   /** The addresses that members learn from each other. */
   readonly peerExchange: PeerExchange;
   /** Adds an address to dial. */
   meet(candidate: Candidate): void;
   /**
-   * Stops dialling an address. An open link stays open.
+   * Stops dialling an address. An open connection stays open.
    *
    * - With `peer` and `address`: discovery lost this address of the peer.
    * - With only `peer`: discovery lost all addresses that the peer announced.
@@ -438,7 +452,7 @@ export interface Node extends NodeCurrencies, NodeDelivery, NodeReplicas {
   /** The clock of this computer, compared with the clocks of peers. */
   clock(): ClockView;
   /**
-   * The timestamp for an entry signed now, in milliseconds since 1970. An entry that names a record with a later
+   * The timestamp for an entry signed now, in milliseconds since 1970. An entry that refers to a record with a later
    * timestamp can get that later timestamp.
    */
   now(): number;
@@ -450,7 +464,10 @@ export interface Node extends NodeCurrencies, NodeDelivery, NodeReplicas {
   foreigners(): readonly Foreigner[];
   /** Every address that a person gave to dial. */
   dials(): readonly DialView[];
-  /** Closes the links to these peers, and allows no new ones until `heal` is called. For demonstrations. */
+  /**
+   * Simulates a partition for demonstrations: closes the connections to these peers, and allows no new ones until
+   * `heal` is called.
+   */
   cut(peers: readonly Did[]): void;
   heal(): void;
   readonly cutPeers: readonly Did[];

@@ -1,21 +1,21 @@
 /**
- * Any protocol, as `explore` and the labs take it: the code of nodes, the faults that they survive, and the laws that they
- * keep. The node does not use it.
+ * The types that describe any protocol to `explore` and to the labs: the code of its nodes, the faults that they
+ * tolerate, and the properties (`Laws`) that must hold. The reference node does not use these types.
  */
 
-/** The data of one kind of node. Declare those that it uses. All of them are copied as JSON. */
+/** The data types of one kind of node. Declare only those that the node uses. All values are copied as JSON. */
 export interface ProtocolTypes {
-  /** What it sends and receives. */
+  /** The messages that the node sends and receives. */
   message?: unknown;
-  /** What it keeps on its disk. */
+  /** The state that the node keeps on its disk. */
   stored?: unknown;
-  /** What a user asks of it. */
+  /** The requests that a user makes to the node. */
   operation?: unknown;
-  /** What it answers. */
+  /** The node's answers to requests. */
   result?: unknown;
-  /** What it emits. */
+  /** The values that the node passes to `emit`. */
   output?: unknown;
-  /** What it shows of its state. */
+  /** The part of its state that the node returns from `view`. */
   view?: unknown;
 }
 
@@ -26,33 +26,39 @@ export interface ProtocolTypes {
 export interface ProtocolHost<Types extends ProtocolTypes = ProtocolTypes> {
   /** The name of this node. */
   readonly self: string;
-  /** The names of all nodes, this one too, or those of one role. */
+  /** The names of all nodes, including this one, or the names of the nodes with one role. */
   nodes(role?: string): string[];
-  /** What the node had stored last when it started. At the first start it is undefined. */
+  /** The last state that the node stored before this start. At the first start it is undefined. */
   readonly stored: Types['stored'] | undefined;
-  /** Replaces what is on the disk, at once and whole. Nothing else survives a crash. */
+  /** Replaces the state on the disk, immediately and atomically. Nothing else survives a crash. */
   store(state: Types['stored']): void;
-  /** Sends a copy, which can be late by any time. A message to the node itself crosses the network too. */
+  /**
+   * Sends a copy of the message, which can be delayed by any time. A message to the node itself crosses the network
+   * too.
+   */
   send(to: string, message: Types['message']): void;
   /** Calls `elapsed(name)` once after the delay. It replaces a timer of the same name. */
   setTimer(name: string, delayMs: number): void;
   cancelTimer(name: string): void;
-  /** Reports something that answers no request, such as "decided" or "delivered". Laws find it in `outputs`. */
+  /** Reports an event that answers no request, such as "decided" or "delivered". Properties find it in `outputs`. */
   emit(output: Types['output']): void;
   /** The node's own clock, in milliseconds. */
   now(): number;
-  /** At least 0 and below 1. Each start of each node has a sequence of its own. */
+  /** A random number, at least 0 and below 1. Each start of each node has a random sequence of its own. */
   random(): number;
 }
 
 /** How a running node reacts. All handlers are synchronous. */
 export interface ProtocolHandlers<Types extends ProtocolTypes = ProtocolTypes> {
   receive(from: string, message: Types['message']): void;
-  /** A user asks for something. Call `answer` at most once, now or in a later handler. */
+  /** Handles a user's request. The node may call `answer` at most once, in this handler or in a later one. */
   request?(operation: Types['operation'], answer: (result: Types['result']) => void): void;
-  /** A timer has run out. */
+  /** Handles a timer that has expired. */
   elapsed?(timer: string): void;
-  /** The state that laws see in `views`, and the picture on the node's card. It must change nothing. */
+  /**
+   * Returns the state that properties see in `views`, and that the picture of a run shows on the node's card. It must
+   * change nothing.
+   */
   view?(): Types['view'];
 }
 
@@ -63,31 +69,31 @@ export type ProtocolNode<Types extends ProtocolTypes = ProtocolTypes> = (
 
 /** Random choices for a request. */
 export interface Draw {
-  /** At least 0 and below 1. */
+  /** A random number, at least 0 and below 1. */
   next(): number;
-  /** One item of a list that is not empty. */
+  /** A random item of the list, which must not be empty. */
   pick<const Item>(list: readonly Item[]): Item;
-  /** 1, 2, 3, and so on in each run. Unique values show which write a read has seen. */
+  /** Returns 1, 2, 3, and so on in each run. Unique values show which write a read has seen. */
   unique(): number;
 }
 
 /** Nodes that run the same code. */
 export interface ProtocolRole<Types extends ProtocolTypes = ProtocolTypes> {
   readonly code: ProtocolNode<Types>;
-  /** A name has no space and no semicolon. */
+  /** The names of the nodes. A name must have no space and no semicolon. */
   readonly names: readonly string[];
-  /** Makes up a request to this node. Without it, users ask these nodes nothing while faults happen. */
+  /** Generates a request to `node`. Without this function, these nodes get no requests while faults happen. */
   readonly request?: ((draw: Draw, node: string) => NoInfer<Types>['operation']) | undefined;
   /** How many requests may wait for their answers at one node. By default there is no limit. */
   readonly openRequestsMax?: number | undefined;
-  /** What each running node is asked at the end of a run, one request after the other. */
+  /** The requests that each running node gets at the end of a run, one after the other. */
   readonly lastRequests?: ((node: string) => readonly NoInfer<Types>['operation'][]) | undefined;
   /** How many of these nodes may crash and never restart, with or without the fault `crash`. Default: 0. */
   readonly mayDie?: number | undefined;
 }
 
 /**
- * What can go wrong. Even without any fault, a message can be late by any time.
+ * The kinds of faults in a run. Even without any fault, a message can be delayed by any time.
  *
  * - `reorder`: a message overtakes an earlier one between the same two nodes.
  * - `lose`: messages are lost, singly or in a partition.
@@ -107,20 +113,24 @@ export interface ProtocolCall<Input = unknown, Output = unknown> {
   readonly crashed: boolean;
   /** How often the node had crashed before this request. Calls with the same count share the node's memory. */
   readonly earlierCrashes?: number;
-  /** It is one of the `lastRequests`. */
+  /** Whether the request is one of the `lastRequests`. */
   readonly last: boolean;
-  /** It was made at the start or right after a `calm`, and the next step is a `calm` that leaves no node down. */
+  /**
+   * Whether the request was made without disturbance: it is the first step of the run or directly follows a `calm`
+   * step, and the next step is a `calm` too. A `calm` runs the nodes without faults, and here it must leave no node
+   * down.
+   */
   readonly undisturbed?: boolean;
 }
 
-/** What a law sees of a run. With several roles, `Types` is the union of their types. */
+/** The data of a run that a property can check. With several roles, `Types` is the union of their types. */
 export interface ProtocolRun<Types = ProtocolTypes> {
   /** All requests, in the order in which they were made. */
   readonly history: readonly ProtocolCall<
     Extract<Required<Types>, { operation: unknown }>['operation'],
     Extract<Required<Types>, { result: unknown }>['result']
   >[];
-  /** All that nodes have emitted, in order. */
+  /** All values that nodes have emitted, in order. */
   readonly outputs: readonly {
     readonly node: string;
     readonly value: Extract<Required<Types>, { output: unknown }>['output'];
@@ -137,27 +147,38 @@ export interface ProtocolRun<Types = ProtocolTypes> {
   readonly mayKnow: (first: ProtocolCall, second: ProtocolCall) => boolean;
 }
 
-/** Laws by name. A law is broken if it returns `false`, returns a text that says what is wrong, or throws. */
+/**
+ * Properties by name. A property is violated if its function returns `false`, returns a text that describes the
+ * problem, or throws.
+ */
 export interface Laws<Run> {
   readonly [name: string]: (run: Run) => boolean | string | void;
 }
 
-/** A protocol with its claims. `Roles` has the types of each role, and is inferred from their code. */
+/**
+ * A protocol, the faults that it tolerates, and its properties. `Roles` has the types of each role, and is inferred
+ * from their code.
+ */
 export interface Protocol<
   Roles extends { [Name in keyof Roles]: ProtocolTypes } = Record<string, ProtocolTypes>,
 > {
-  /** At most 32 nodes in all. */
+  /** The roles by name. Together they may have at most 32 nodes. */
   readonly roles: { readonly [Name in keyof Roles]: ProtocolRole<Roles[Name]> };
-  /** It has no default, so that a new kind of fault never fails an old test. */
+  /**
+   * The faults that the protocol tolerates. There is no default, so that a new kind of fault never fails an old test.
+   */
   readonly faults: readonly ProtocolFault[];
-  /** With 0.1, clocks and timers run up to a tenth fast or slow. From 0, the default, to 0.5. */
+  /** The clock drift, from 0 (the default) to 0.5. With 0.1, clocks and timers run up to a tenth fast or slow. */
   readonly drift?: number | undefined;
   /** How long the nodes run after the faults have ended, and how long a last request may take. Default: 10 000. */
   readonly settleMs?: number | undefined;
-  /** Safety laws about `history` and `outputs`. They are checked at the end of a run, wherever it is cut off. */
+  /** Safety properties about `history` and `outputs`. They are checked at the end of a run, wherever it is cut off. */
   readonly always?: Laws<Omit<ProtocolRun<Roles[keyof Roles]>, 'views'>> | undefined;
-  /** Safety laws that need `views`. They are checked after every handler. */
+  /** Safety properties that need `views`. They are checked after every handler. */
   readonly invariants?: Laws<ProtocolRun<Roles[keyof Roles]>> | undefined;
-  /** Liveness laws. They are checked after the faults have ended, `settleMs` has passed and the last requests are made. */
+  /**
+   * Liveness properties. They are checked after the faults have ended, `settleMs` has passed and the last requests are
+   * made.
+   */
   readonly eventually?: Laws<ProtocolRun<Roles[keyof Roles]>> | undefined;
 }

@@ -1,4 +1,7 @@
-/** An item in quarantine: why it is there, and what the node knows about it. */
+/**
+ * The types of an item in the quarantine (layer 9): why a record is there, and what the node knows about it. A _claim_
+ * is a record as it was received, before its id and signature are verified.
+ */
 import type { Did, RecordId, Topic } from './identifiers.ts';
 import type { LedgerStatus } from './ledger.ts';
 import type { RecordStatus } from './records.ts';
@@ -69,6 +72,6 @@ export interface QuarantineItem {
   readonly status: QuarantineStatus;
   /** An explanation for people, with the relevant numbers. */
   readonly detail: string;
-  /** Milliseconds since 1970, by this node's clock. */
+  /** When the node observed the item, in milliseconds since 1970, by this node's clock. */
   readonly observedAt: number;
 }

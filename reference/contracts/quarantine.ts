@@ -4,8 +4,9 @@
  *
  * The quarantine only informs people. If an item expires or is dropped, the ledger does not change.
  *
- * A forged claim is kept only in quarantine, never in the ledger. The key of an item is a hash of its content. So a
- * claim with the id of a genuine record does not replace that record.
+ * A _claim_ is a record as it was received, before it is verified. A forged claim is kept only in quarantine, never in
+ * the ledger. The key of an item is a hash of its content. So a claim with the id of a genuine record does not replace
+ * that record.
  *
  * The layer does no I/O. It gets the time as an argument. It returns its changes as writes to keys under `quarantine/`
  * and `merge/`, which the node commits in the same step.
@@ -77,7 +78,7 @@ export interface MergeBatch {
 
 /** Layer 9: reports on batches, and keeps refused records. `now` is in milliseconds since 1970. */
 export interface Quarantine {
-  /** Begins a batch. The caller adds entries to the ledger, and reports each change to the batch. */
+  /** Begins a batch. The caller must report each change of the ledger to the batch, and must end it with `close`. */
   begin(): MergeBatch;
   /** The report on the last batch that had anything new. */
   lastDecision(): MergeDecision | undefined;
@@ -96,8 +97,8 @@ export interface Quarantine {
   readonly evicted: number;
 
   /**
-   * Loads the stored values under `quarantine/` and `merge/last`. Call it at start. Damaged values are dropped and
-   * counted, because they must not prevent the node from starting.
+   * Loads the stored values under `quarantine/` and `merge/last`. The caller must call it at start. Damaged values are
+   * dropped and counted, because they must not prevent the node from starting.
    */
   restore(entries: Iterable<readonly [key: string, value: string]>): {
     readonly damaged: number;

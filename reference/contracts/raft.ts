@@ -1,20 +1,21 @@
 /**
- * Raft: a log that several servers keep in one order. Names are those of figure 2 in Ongaro and Ousterhout, "In Search
- * of an Understandable Consensus Algorithm" (extended version). Lab 15 builds it; the node does not use it.
+ * The contract of Raft, with which several servers keep one replicated log. Names are those of figure 2 in Ongaro and
+ * Ousterhout, "In Search of an Understandable Consensus Algorithm" (extended version). Lab 15 builds it; the reference
+ * node does not use it.
  *
  * A server has two parts. `Raft` orders commands without reading them. `Service` takes them from clients, and executes
  * them on a state machine. Neither does I/O or reads a clock: each function returns effects, which a host performs.
  */
 
-/** The name of a server: `s1`. */
+/** The name of a server, such as `s1`. */
 export type ServerId = string;
 
-/** What a member of the village asks for: a payment, or the balance of an account. */
+/** An operation on the state machine: a payment, or a read of an account's balance. */
 export type Operation =
   | { readonly type: 'pay'; readonly from: string; readonly to: string; readonly amount: number }
   | { readonly type: 'read'; readonly account: string };
 
-/** What an operation returns. */
+/** The result of an operation. */
 export interface Result {
   /** False if a payment was refused. */
   readonly ok: boolean;
@@ -34,11 +35,11 @@ export interface Command {
 export interface LogEntry {
   /** The term of the leader that created it. */
   readonly term: number;
-  /** null: a no-op, which a leader may append (§8). */
+  /** The command, or null for a no-op, which a leader may append (§8). */
   readonly command: Command | null;
 }
 
-/** What survives a restart. */
+/** The state that survives a restart. */
 export interface PersistentState {
   readonly currentTerm: number;
   readonly votedFor: ServerId | null;
@@ -62,7 +63,7 @@ export interface RequestVoteReply {
   readonly voteGranted: boolean;
 }
 
-/** A leader sends the entries after `prevLogIndex`, or none. Index 0 stands before the first entry, and has term 0. */
+/** A leader sends the entries after `prevLogIndex`, or none. Index 0 comes before the first entry, and has term 0. */
 export interface AppendEntries {
   readonly type: 'AppendEntries';
   readonly term: number;
@@ -73,25 +74,28 @@ export interface AppendEntries {
   readonly leaderCommit: number;
 }
 
-/** The reply to `AppendEntries`. It does not say which request it answers, so it has more fields than in figure 2. */
+/** The reply to `AppendEntries`. It does not identify its request, so it has more fields than in figure 2. */
 export interface AppendEntriesReply {
   readonly type: 'AppendEntriesReply';
   readonly term: number;
   readonly success: boolean;
-  /** With success: the follower's log is known to equal the leader's up to this index. Otherwise 0. */
+  /** If `success` is true, the follower's log is known to equal the leader's up to this index. Otherwise it is 0. */
   readonly matchIndex: number;
-  /** In a refusal, these two can help the leader to find where the logs differ (§5.3). Only your own code reads them. */
+  /**
+   * In a refusal, `conflictIndex` and `conflictTerm` can help the leader to find where the logs differ (§5.3). Only
+   * your own code reads them.
+   */
   readonly conflictIndex?: number;
   readonly conflictTerm?: number;
 }
 
 /**
- * A message between servers. It can be lost, late or duplicated. It travels as JSON, with any fields that you add. These
- * four keep their meaning, so an extension such as pre-vote needs types of its own.
+ * A message between servers. It can be lost, late or duplicated. It travels as JSON, with any fields that you add.
+ * These four types must keep their meaning, so an extension such as pre-vote needs types of its own.
  */
 export type Message = RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply;
 
-/** One action for the host. Within one list, it performs `store` before anything leaves the server. */
+/** One action for the host. Within one list of effects, the host performs `store` before anything leaves the server. */
 export type Effect =
   /** Replace the stored state with a copy of this one, durably. */
   | { readonly effect: 'store'; readonly state: PersistentState }
@@ -108,7 +112,7 @@ export type Effect =
       readonly result: Result;
     };
 
-/** What a server does in its current term. */
+/** The role of a server in its current term. */
 export type Role = 'follower' | 'candidate' | 'leader';
 
 /** A server's variables as they are in memory. */
@@ -119,54 +123,59 @@ export interface Status extends PersistentState {
 
 /** The consensus module of one server. */
 export interface Raft {
-  /** The first call. On the first boot, `stored` has term 0, no vote and an empty log. */
+  /**
+   * Starts the server, and must be the first call. On the first boot, `stored` has term 0, no vote and an empty log.
+   */
   start(stored: PersistentState): readonly Effect[];
-  /** A timer has run out. */
+  /** Handles a timer that has expired. */
   elapsed(timer: string): readonly Effect[];
   receive(from: ServerId, message: Message): readonly Effect[];
   /** A leader appends the command to its log and replicates it. Any other server ignores it. */
   propose(command: Command): readonly Effect[];
-  /** Changes nothing. */
+  /** Returns the server's variables, and changes nothing. */
   status(): Status;
 }
 
-/** The times of a cluster. */
+/** The timing settings of a cluster. */
 export interface RaftSettings {
   /** A leader sends to each follower at least this often. */
   readonly heartbeatMs: number;
-  /** An election timeout lies between these two. */
+  /** An election timeout lies between `electionTimeoutMinMs` and `electionTimeoutMaxMs`. */
   readonly electionTimeoutMinMs: number;
   readonly electionTimeoutMaxMs: number;
 }
 
-/** What a server knows before it starts. */
+/** The configuration of a server. */
 export interface RaftOptions {
   readonly self: ServerId;
   /** The other servers. They never change. */
   readonly peers: readonly ServerId[];
-  /** Uniform in [0, 1). */
+  /** Returns a random number, uniform in [0, 1). */
   readonly random: () => number;
   readonly settings: RaftSettings;
 }
 
-/** Makes the consensus module, anew after each restart. */
+/** Makes the consensus module. The host calls it again after each restart. */
 export type CreateRaft = (options: RaftOptions) => Raft;
 
 /** The part of a server that clients talk to. It stores nothing: after a restart, the log is applied again. */
 export interface Service {
-  /** A command arrives, perhaps late or more than once. A client that gets no answer tries the other servers. */
+  /**
+   * Handles a client's command, which may arrive late or more than once. A client that gets no answer tries the other
+   * servers.
+   */
   request(command: Command): readonly Effect[];
-  /** The next command of the log is committed. The host leaves out no-ops. */
+  /** Handles the next committed command of the log. The host leaves out no-ops. */
   apply(command: Command): readonly Effect[];
 }
 
-/** What a service builds on. */
+/** The dependencies of a service. */
 export interface ServiceOptions {
   /** This server's Raft. The service returns the effects of `propose` among its own. */
   readonly raft: Pick<Raft, 'propose' | 'status'>;
-  /** Executes an operation on this server's state machine, the accounts of the village. */
+  /** Executes an operation on this server's state machine, which holds the balances of the accounts. */
   readonly execute: (operation: Operation) => Result;
 }
 
-/** Makes the service, anew after each restart. */
+/** Makes the service. The host calls it again after each restart. */
 export type CreateService = (options: ServiceOptions) => Service;

@@ -4,8 +4,9 @@
  * Gossip calls four functions of this layer: `summarise`, `compare`, `request` and `serve`. The interface has two
  * implementations:
  *
- * - The plain version compares clocks, and asks for runs of sequences. It omits the optional parts.
- * - The full version also uses filters, fingerprints of ranges, and cursors.
+ * - The plain version compares version vectors (`clock`), and asks for ranges of sequence numbers. It omits the
+ *   optional parts.
+ * - The full version also uses Bloom filters, fingerprints of ranges of ids, and cursors.
  *
  * Nodes with either version work together in one network.
  */
@@ -34,14 +35,14 @@ export interface Comparison {
   readonly behind: boolean;
   /** The peer lacks records that this node holds. This node should send its digest. */
   readonly ahead: boolean;
-  /** The records differ, but the clocks do not show it. This node should call `request` with a salt. */
+  /** The records differ, but the version vectors do not show it. This node should call `request` with a salt. */
   readonly hidden?: boolean;
   /**
-   * The ids to offer to the peer, because clocks do not show forks. Empty if the fingerprints are equal.
+   * The ids to offer to the peer, because version vectors do not show forks. Empty if the fingerprints are equal.
    *
-   * - If the digest has a filter: the records that the filter shows the peer to lack.
+   * - If the digest has a filter: the records that the peer lacks according to the filter.
    * - Without a filter: this node's tips of the authors with a known fork.
-   * - Without a filter, if the clocks are equal: all tips of this node, because neither side knows the fork.
+   * - Without a filter, if the version vectors are equal: all tips of this node, because neither side knows the fork.
    */
   readonly offer: readonly RecordId[];
   /** Why the peer's filter was refused. */
@@ -66,13 +67,15 @@ export interface Reconciliation {
   /**
    * Makes the pull that follows a digest.
    *
-   * - If the digest's clock shows that this node lacks runs, the pull asks for those runs.
+   * - If the digest's version vector shows that this node lacks ranges of records, the pull asks for those ranges.
    * - Otherwise, if the records differ and `salt` is given, the pull asks for all other missing records.
    *
-   * A pull without ranges, filter and claims means that there is nothing to ask for.
+   * A pull without `ranges`, `filter` and `claims` means that there is nothing to ask for.
    */
   request(knowledge: Knowledge, digest: Summary, salt?: string): Pull;
-  /** Makes the next pull after the answer to a pull by filter or claims. Undefined if no further pull is needed. */
+  /**
+   * Makes the next pull after the answer to a pull with `filter` or `claims`. Undefined if no further pull is needed.
+   */
   next?(knowledge: Knowledge, pull: Pull, answer: Answer, salt: string): Pull | undefined;
   /**
    * Answers a pull in causal order, with at most `bytesMax` bytes. A record that is larger than the whole budget is

@@ -1,8 +1,8 @@
 /**
  * Layer 6, identity and signed records: proves who wrote a record, and that nobody has changed it.
  *
- * A record is the unit that authors sign. Its id is the hash of its content, and its signature covers the id. Its links
- * (`previous` and `parents`) name the records that its author had seen.
+ * A record is the unit that authors sign. Its id is the hash of its content, and its signature covers the id. Its
+ * fields `previous` and `parents` refer to the records that its author had seen.
  *
  * The node answers three questions separately:
  *
@@ -33,14 +33,20 @@ export interface Draft<Kind extends RecordKind = RecordKind> {
   readonly previous: RecordId | null;
   /** The heads by other authors that the author had seen in this topic. Sorted, and at most `PARENTS_MAX`. */
   readonly parents: readonly RecordId[];
-  /** Milliseconds since 1970, by the author's clock. In a ledger, never earlier than the timestamp of `previous`. */
+  /**
+   * The time of signing, in milliseconds since 1970, by the author's clock. In a ledger, it is never earlier than the
+   * timestamp of `previous`.
+   */
   readonly timestamp: number;
-  /** In a topic with a retention: peers need not wait for records of this author whose sequence is below `floor`. */
+  /**
+   * Peers need not wait for records of this author whose sequence is below `floor`. The field is for topics with a
+   * retention, which delete old records.
+   */
   readonly floor?: number;
   /**
    * The id of a certificate that the author had seen. Only entries have this field. The grants in this certificate and
-   * in all earlier ones count for the entry, and for all records that have the entry in their past. The entry waits
-   * until this node holds the certificate with its votes.
+   * in all earlier ones count for the entry, and for all records that have the entry in their causal history. The entry
+   * waits until this node holds the certificate with its votes.
    */
   readonly certificate?: RecordId;
   readonly body: RecordBodies[Kind];
@@ -53,7 +59,7 @@ export interface SignedRecord<Kind extends RecordKind = RecordKind> extends Draf
   readonly signature: string;
 }
 
-/** The ids that a record names: first `previous`, if it has one, then its parents. */
+/** The ids that a record refers to: first `previous`, if it has one, then its parents. */
 export const linksOf = ({
   previous,
   parents,
@@ -64,7 +70,7 @@ export const linksOf = ({
 export const asJson = (record: SignedRecord): { readonly [key: string]: Json } =>
   record as unknown as { readonly [key: string]: Json };
 
-/** Why a claim is refused, in order of precedence. A claim with one of these statuses is not a record. */
+/** Why an unverified value is refused, in order of precedence. A value with one of these statuses is not a record. */
 export const RECORD_STATUSES = [
   'malformed',
   'network_mismatch',
@@ -81,21 +87,24 @@ export interface Signer {
   sign(message: Uint8Array): Uint8Array;
 }
 
-/** The fields that each side of a new link sends in its Hello. */
+/** The fields that each side of a new connection sends in its Hello. */
 export interface HelloFacts {
   readonly did: Did;
   readonly network: string;
-  /** `icn/gossip/1`. */
+  /** The name of the protocol, `icn/gossip/1`. */
   readonly protocol: string;
-  /** 16 bytes in base64url, new for every link. `Ping.nonce` describes the layout. */
+  /** 16 bytes in base64url, new for every connection. `Ping.nonce` describes the layout. */
   readonly nonce: string;
 }
 
-/** The data that the signature of a Hello covers: the Hellos of both sides, and the binding of their link. */
+/** The data that the signature of a Hello covers: the Hellos of both sides, and the channel binding. */
 export interface HelloTranscript {
   readonly mine: HelloFacts;
   readonly theirs: HelloFacts;
-  /** A value that is equal at both ends of this link only. So a recorded Hello is not valid on any other link. */
+  /**
+   * The channel binding: a value that is equal at both ends of this connection only. So a recorded Hello is not valid
+   * on any other connection.
+   */
   readonly binding: string;
 }
 
@@ -113,14 +122,15 @@ export interface Records {
   sign<Kind extends RecordKind>(draft: Draft<Kind>, signer: Signer): SignedRecord<Kind>;
 
   /**
-   * Checks a claim and returns it as a record. Checks the shape (a known kind, its body, no unknown fields), the
-   * network, the id and the signature. The id is always recomputed, never taken from the claim.
+   * Checks an unverified value and returns it as a record. Checks the shape (a known kind, its body, no unknown
+   * fields), the network, the id and the signature. The id is always recomputed, never taken from the value.
    */
   open(value: Json): Outcome<SignedRecord, RecordStatus>;
 
   /**
-   * Runs `work`, which is expected to open these claims in this order, and returns its result. Meanwhile the layer may
-   * have their signatures checked on other cores. No result of `open` changes. A layer need not have this method.
+   * Runs `work`, which is expected to call `open` for the values in `claims`, in this order, and returns its result.
+   * Meanwhile the layer may check their signatures on other cores. No result of `open` changes. A layer need not have
+   * this method.
    */
   expecting?<Result>(claims: readonly Json[], work: () => Result): Result;
 
@@ -131,7 +141,7 @@ export interface Records {
   verify(did: Did, message: Uint8Array, signature: Uint8Array): boolean;
 
   /**
-   * This node's answer to the peer's Hello: a signature over both nonces and the binding of the link.
+   * This node's answer to the peer's Hello: a signature over both nonces and the channel binding.
    *
    * Throws in these cases, so the caller must check them first:
    *
@@ -142,8 +152,8 @@ export interface Records {
   proveHello(transcript: HelloTranscript, signer: Signer): string;
 
   /**
-   * Whether `signature` is the peer's answer to this node's Hello on this link. False for every transcript for which
-   * `proveHello` throws.
+   * Whether `signature` is the peer's answer to this node's Hello on this connection. False for every transcript for
+   * which `proveHello` throws.
    */
   checkHello(transcript: HelloTranscript, signature: string): boolean;
 }
@@ -154,7 +164,7 @@ export interface SignatureCheck {
   readonly key: object;
   /** The signed bytes are the UTF-8 of this text. */
   readonly message: string;
-  /** In base64url. */
+  /** The signature, in base64url. */
   readonly signature: string;
 }
 
@@ -178,7 +188,7 @@ export interface RecordsOptions {
    * one cache of results among all its nodes.
    */
   readonly verify?: Records['verify'];
-  /** For `expecting`. By default every signature is checked when `open` needs it. */
+  /** Checks signatures on other cores for `expecting`. By default, every signature is checked when `open` needs it. */
   readonly checkAhead?: CheckAhead | undefined;
 }
 

@@ -1,7 +1,7 @@
 /**
- * Replicas: the records of a topic on this node, compared with what its peers are known to hold.
+ * The types with which a node compares its replica of a topic with the records that its peers are known to hold.
  *
- * All that is known about a peer comes from its messages, so it is the peer's claim, and it has an age.
+ * All information about a peer comes from the peer's messages, so it is unverified and may be out of date.
  */
 import type { VectorClock } from './clock.ts';
 import type { Did, RecordId, Topic } from './identifiers.ts';
@@ -14,13 +14,13 @@ export interface PeerVector {
   readonly clock: VectorClock;
   /** The time since that digest arrived. */
   readonly ageMs: number;
-  /** The digest had no room for all authors, so an absent author does not mean 0. */
+  /** Whether the digest had no room for all authors. If so, an absent author does not mean a counter of 0. */
   readonly isPartial: boolean;
   /** The counters equal this node's, but the records differ. Only a fork causes that. */
   readonly hasOtherBranch: boolean;
 }
 
-/** The subscriptions between this node and a linked peer, in one topic. */
+/** The subscriptions between this node and a connected peer, in one topic. */
 export interface SubscriptionView {
   /** This node's answer to the peer. Undefined if the peer does not ask for the topic. */
   readonly ofPeer: 'subscribed' | 'full' | undefined;
@@ -37,15 +37,21 @@ export interface SubscriptionView {
  */
 export type Throttle = 'delivery_dropped' | 'request_held' | 'pull_deferred';
 
-/** What this node knows about one peer in one topic. */
+/** This node's information about one peer in one topic. */
 export interface PeerReplica {
-  /** Undefined before the first digest. It stays when the link ends, but not over a restart. */
+  /**
+   * The peer's version vector, or undefined before its first digest. It is kept when the connection ends, but not
+   * across a restart.
+   */
   readonly vector: PeerVector | undefined;
   readonly mayRead: boolean;
   readonly subscription: SubscriptionView;
-  /** The time since each kind last happened on this link. */
+  /** The milliseconds since each kind of `Throttle` last happened on this connection. */
   readonly throttledMsAgo: ReadonlyMap<Throttle, number>;
-  /** Whether the peer has shown this record, or one that follows it in a chain without a fork. */
+  /**
+   * Whether the peer has shown that it holds this record, or a later record of the same chain if that chain has no
+   * fork.
+   */
   holds(record: SignedRecord): boolean;
 }
 
@@ -65,13 +71,13 @@ export interface Replica {
   mayPublish(author: Did): boolean;
   at(peer: Did): PeerReplica;
   /**
-   * Asks these peers whether they hold a record that this node holds, until each has answered or the time is over.
-   * Resolves with those that have answered that they lack it. Rejects as `sync` does.
+   * Asks these peers whether they hold a record that this node holds, until each has answered or the timeout expires.
+   * Resolves with the peers that have answered that they lack it. Rejects as `sync` does.
    */
   probe(id: RecordId, peers: readonly Did[], timeoutMs: number): Promise<readonly Did[]>;
 }
 
-/** A difference to a linked peer that anti-entropy should have repaired by now. */
+/** A difference between this node and a connected peer that anti-entropy should have repaired by now. */
 export interface Lag {
   readonly peer: Did;
   readonly topic: Topic;
@@ -80,9 +86,9 @@ export interface Lag {
   readonly durationMs: number;
 }
 
-/** The members of a node that compare it with its peers. */
+/** The methods of a node that compare its records with those of its peers. */
 export interface NodeReplicas {
-  /** The open topics that people can name. A private topic is open only on its readers. */
+  /** The open topics that have a name for people to use. A private topic is open only on the nodes of its readers. */
   replicas(): readonly Replica[];
   /** The lags in the ledgers and in the topic of the council. Sends nothing. */
   lags(): readonly Lag[];

@@ -4,17 +4,17 @@
  */
 import type { GossipSettings } from './gossip.ts';
 
-/** The settings for each link. */
+/** The settings for each connection. */
 export interface SessionSettings {
   /** An unanswered Hello is sent again after this time. Default: 1 000. */
   readonly helloRetryMs: number;
-  /** If the handshake is not complete after this time, the link is closed. Default: 5 000. */
+  /** If the handshake is not complete after this time, the connection is closed. Default: 5 000. */
   readonly helloTimeoutMs: number;
   /** The interval between Pings to a peer that sends nothing. Default: 2 000. */
   readonly pingIntervalMs: number;
   /** If a peer sends no byte for this many intervals, it counts as dead. Default: 3. */
   readonly pingMissesMax: number;
-  /** If a frame is not complete after this time, the link is closed. Default: 30 000. */
+  /** If a frame is not complete after this time, the connection is closed. Default: 30 000. */
   readonly frameTimeoutMs: number;
   /** Maximum size of the frames that wait to be sent, in bytes. Further frames are dropped. Default: 4 194 304. */
   readonly queuedBytesMax: number;
@@ -26,7 +26,7 @@ export interface PeeringSettings {
   readonly redialMsMin: number;
   /** The longest pause between two dials. Default: 5 000. */
   readonly redialMsMax: number;
-  /** Maximum number of links at one time. Default: 128. */
+  /** Maximum number of connections at one time. Default: 128. */
   readonly linksMax: number;
 }
 
@@ -35,8 +35,9 @@ export interface CouncilSettings {
   /** With 1, the node votes automatically for checkpoints that it has verified. With 0, people vote. Default: 1. */
   readonly councilVotes: number;
   /**
-   * The length of a turn. A proposal waits `turns * councilTurnMs` for automatic votes, where `turns` is the number of
-   * places by which its author comes after the steward on turn. Default: 10 000.
+   * The length of a turn. The stewards take turns to propose first. In the voting mode `direct`, a proposal waits
+   * `turns * councilTurnMs` for automatic votes, where `turns` is the number of positions by which its author comes
+   * after the steward whose turn it is. Default: 10 000.
    */
   readonly councilTurnMs: number;
 }

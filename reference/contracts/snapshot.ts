@@ -3,7 +3,7 @@
  * detected, and is never loaded in part.
  *
  * The coordination state is small and rarely changes. It has the topics with their policies, the subscribers of each
- * topic, and the clocks. Records are in the store, not in the snapshot.
+ * topic, and the version vectors (`clocks`). Records are in the store, not in the snapshot.
  */
 import type { Content } from './content.ts';
 import type { Outcome } from './outcome.ts';
@@ -25,7 +25,9 @@ export type SnapshotStatus = (typeof SNAPSHOT_STATUSES)[number];
 export const SNAPSHOT_MAGIC = 'murmuration/snapshot';
 /** The version of the format that this program writes. Older versions are migrated when they are read. */
 export const SNAPSHOT_VERSION = 1;
-/** Maximum size of a snapshot with its header, in bytes: 16 MiB. That is enough for 250 000 clock components. */
+/**
+ * Maximum size of a snapshot with its header, in bytes: 16 MiB. That is enough for 250 000 counters of version vectors.
+ */
 export const SNAPSHOT_BYTES_MAX = 16_777_216;
 /** Maximum number of items in each list or map of a snapshot. */
 export const SNAPSHOT_MEMBERS_MAX = 16_384;
@@ -44,7 +46,7 @@ export interface OwnTip {
 /** The state that a snapshot saves. */
 export interface CoordinationState {
   readonly owner: Did;
-  /** Sorted by name. */
+  /** The policies of the topics, sorted by name. */
   readonly topics: readonly TopicPolicy[];
   /** The subscribers of each topic. They include this node if it subscribes. */
   readonly subscriptions: { readonly [topic: Topic]: readonly Did[] };
@@ -119,6 +121,8 @@ export interface SnapshotStore {
    *   not be replaced.
    */
   save(state: CoordinationState): Promise<void>;
-  /** Removes the half-written files that a crash left, and resolves with their number. Call it at start. */
+  /**
+   * Removes the half-written files that a crash left, and resolves with their number. The caller must call it at start.
+   */
   sweep(): Promise<number>;
 }

@@ -1,6 +1,6 @@
 /**
- * The surroundings of a node: where it searches for peers, which nodes of other networks it has met, and how its clock
- * compares with the clocks of its peers.
+ * The types with which a node reports on its surroundings: where it searches for peers, which nodes of other networks
+ * it has met, and how its clock compares with the clocks of its peers.
  */
 import type { Did, NetworkId } from './identifiers.ts';
 import type { Link } from './transport.ts';
@@ -16,7 +16,7 @@ export interface Search {
 /** A node that cannot be a peer, because it belongs to another network or uses another transport. */
 export interface Foreigner {
   readonly did: Did;
-  /** Whether the link proves that DID. If not, the node only claims it. */
+  /** Whether the connection proves that DID. If not, the node only claims it. */
   readonly proven: boolean;
   readonly address: string;
   /** `listener` means that the other node dialled this node. Then `address` has a port on which nobody listens. */
@@ -32,9 +32,9 @@ export interface Foreigner {
  */
 export interface DialView {
   readonly address: string;
-  /** The linked peer that answered at this address. */
+  /** The connected peer that answered at this address. */
   readonly peer: Did | undefined;
-  /** Why the last dial did not lead to a link. */
+  /** Why the last dial did not lead to a connection. */
   readonly reason: string | undefined;
   /** The node that answered at this address, if it belongs to another network. */
   readonly foreigner: Foreigner | undefined;
@@ -47,7 +47,7 @@ export interface AddressBook {
   remove(address: string): Promise<boolean>;
 }
 
-/** The clock of this computer, compared with those of linked peers. */
+/** The clock of this computer, compared with those of connected peers. */
 export interface ClockView {
   /**
    * How many milliseconds this clock is ahead of the peers' clocks. Negative if it is behind. Undefined if the clocks

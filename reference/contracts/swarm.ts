@@ -1,17 +1,18 @@
 /**
- * Layer 12, the swarm: a Byzantine reliable broadcast of one versioned state, among ten to a million agents.
+ * Layer 12, the swarm: a Byzantine reliable broadcast of one versioned state, among ten to a million agents (simulated
+ * nodes).
  *
  * An agent does three separate things with a state:
  *
  * - It **receives** the state. Rounds of push-pull gossip spread it.
  * - It **votes** for the state. An agent signs one vote per version, for the first valid state.
- * - It **accepts** the state, by one of the `ACCEPTANCE_RULES`. Only `direct-votes` and the rules after it tolerate a
- *   liar.
+ * - It **accepts** the state (decides on it), by one of the `ACCEPTANCE_RULES`. Only `direct-votes` and the rules after
+ *   it tolerate a Byzantine agent.
  *
  * Time is counted in rounds. No order of events depends on a clock.
  *
- * A round is the same in all engines. Every agent contacts `fanOut` other agents, chosen uniformly at random. In a
- * contact, each side sends what it knew at the end of the previous round.
+ * A round is the same in all engines of the simulator. Every agent contacts `fanOut` other agents, chosen uniformly at
+ * random. In a contact, each side sends what it knew at the end of the previous round.
  */
 
 /** The id of a state: the BLAKE3 hash of all its fields, in 64 lower-case hex digits. */
@@ -26,7 +27,9 @@ export const GENESIS_STATE_ID: StateId = '0'.repeat(64);
 /** One proposal of a value. */
 export interface VersionedState {
   readonly epoch: number;
-  /** The accepted version plus 1. A higher version is refused, so a liar cannot use up the version numbers. */
+  /**
+   * The accepted version plus 1. A higher version is refused, so a Byzantine agent cannot use up the version numbers.
+   */
   readonly version: number;
   /** The id of the accepted state that this state follows. */
   readonly previousHash: StateId;
@@ -53,8 +56,8 @@ export interface Vote {
 }
 
 /**
- * Proof of a lie: two votes of one voter, or two states of one writer, for the same epoch and version. Anybody who has
- * the public keys can check it.
+ * The proof of an equivocation: two votes of one voter, or two states of one writer, for the same epoch and version.
+ * Anybody who has the public keys can check it.
  */
 export type Equivocation =
   | { readonly by: AgentNumber; readonly votes: readonly [Vote, Vote] }
@@ -63,19 +66,19 @@ export type Equivocation =
 /** A state with the votes of a quorum. The receiver can check it without trusting the sender. */
 export interface QuorumCertificate {
   readonly state: SignedState;
-  /** Sorted by voter. */
+  /** The votes, sorted by voter. */
   readonly votes: readonly Vote[];
 }
 
 /**
- * How many of the `members` may lie, and how many votes decide.
+ * How many of the `members` may be Byzantine, and how many votes a decision needs.
  *
  * ```text
  * faultsMax = floor((members - 1) / 3)
  * votesMin  = floor((members + faultsMax) / 2) + 1
  * ```
  *
- * Any two quorums share an honest member. The honest members can form a quorum without the liars.
+ * Any two quorums share an honest member. The honest members can form a quorum without the Byzantine ones.
  */
 export interface Quorum {
   readonly members: number;
@@ -83,11 +86,14 @@ export interface Quorum {
   readonly votesMin: number;
 }
 
-/** The rules by which an agent accepts a state, weakest first. A liar can break each of the first three rules. */
+/**
+ * The rules by which an agent accepts a state, weakest first. A Byzantine agent can break each of the first three
+ * rules.
+ */
 export const ACCEPTANCE_RULES = [
   /**
-   * Accepts the highest version whose hash is right. One liar breaks this rule, because a hash proves integrity, not
-   * authority.
+   * Accepts the highest version whose hash is right. One Byzantine agent breaks this rule, because a hash proves
+   * integrity, not authority.
    */
   'highest-version',
   /**
@@ -114,7 +120,10 @@ export const ACCEPTANCE_RULES = [
 /** One of `ACCEPTANCE_RULES`. */
 export type AcceptanceRule = (typeof ACCEPTANCE_RULES)[number];
 
-/** The behaviours of liars. The options of a run name one behaviour, and the share or the number of liars. */
+/**
+ * The behaviours of Byzantine agents. The options of a run name one behaviour, and the share or the number of such
+ * agents.
+ */
 export const LIES = ['silent', 'forge', 'bad-hash', 'equivocate', 'flood'] as const;
 /** One of `LIES`. */
 export type Lie = (typeof LIES)[number];
@@ -140,11 +149,14 @@ export interface Proposal {
   readonly value: Uint8Array;
 }
 
-/** What an agent knew at the end of the previous round. From two digests, both sides see what each side lacks. */
+/**
+ * A summary of what an agent knew at the end of the previous round. From two digests, both sides see what each side
+ * lacks.
+ */
 export interface SwarmDigest {
   readonly version: number;
   readonly id: StateId;
-  /** The states that are being voted on. There are several only if the writer lies. */
+  /** The states that are being voted on. There are several only if the writer equivocates. */
   readonly candidates: readonly {
     readonly id: StateId;
     /** One bit for each agent whose vote the sender holds. Agent `n` is bit `n % 8` of byte `floor(n / 8)`. */
@@ -194,7 +206,9 @@ export interface RoundReport {
   readonly contacts: number;
 }
 
-/** How many honest agents hold the same state: less than half, at least half, or all. Liars are not counted. */
+/**
+ * How many honest agents hold the same state: less than half, at least half, or all. Byzantine agents are not counted.
+ */
 export const CONVERGENCE_STATES = ['diverged', 'partial', 'converged'] as const;
 /** One of `CONVERGENCE_STATES`. */
 export type ConvergenceState = (typeof CONVERGENCE_STATES)[number];
@@ -205,14 +219,18 @@ export const TALLY_STATUSES = ['counted', 'duplicate', 'equivocation', 'not_a_me
 export type TallyStatus = (typeof TALLY_STATUSES)[number];
 
 /**
- * Counts votes by `(epoch, version, id)`. The caller has checked their signatures. If a voter votes for two states of
- * one version, both votes count, and they are evidence of a lie. So a later vote never undoes a decision.
+ * Counts votes by `(epoch, version, id)`. The caller must have checked their signatures. If a voter votes for two
+ * states of one version, both votes count, and they are evidence of an equivocation. So a later vote never undoes a
+ * decision.
  */
 export interface Tally {
   add(vote: Pick<Vote, 'epoch' | 'version' | 'id' | 'voter'>): TallyStatus;
   /** The agents who voted for this state, sorted. */
   voters(epoch: number, version: number, id: string): readonly AgentNumber[];
-  /** The ids that have enough votes, sorted. There are several only if more agents lied than the quorum tolerates. */
+  /**
+   * The ids that have enough votes, sorted. There are several only if more agents have equivocated than the quorum
+   * tolerates.
+   */
   decided(epoch: number, version: number): readonly string[];
   /** The agents who voted for two states of one version, sorted. */
   equivocators(): readonly AgentNumber[];

@@ -101,7 +101,7 @@ export interface FinishedSpan {
   readonly name: SpanName;
   /** The serial number of the span on this node. Spans are numbered in the order in which they ended. */
   readonly number: number;
-  /** Milliseconds since 1970, with a fraction. */
+  /** The start of the span, in milliseconds since 1970, with a fraction. */
   readonly beganAt: number;
   readonly tookMs: number;
   readonly attributes: Attributes;
@@ -130,7 +130,7 @@ export interface Telemetry {
   measure(histogram: Histogram, value: number, label?: string): void;
   /** Registers the function that reads a metric on demand. It replaces an earlier function for the same metric. */
   observe(observed: Observed, read: () => Observation): void;
-  /** Starts a span. */
+  /** Starts a span. The caller must call its `end` when the work is over. */
   span(name: SpanName, attributes?: Attributes): Span;
 
   /** The current values of all metrics, including metrics without any data. */

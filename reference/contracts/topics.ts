@@ -26,7 +26,7 @@ export interface TopicPolicy {
   readonly topic: Topic;
   readonly access: TopicAccess;
   readonly scope: TopicScope;
-  /** If undefined, the topic keeps every record permanently. */
+  /** The limits beyond which records are deleted. If undefined, the topic keeps every record permanently. */
   readonly retention?: Retention;
 }
 
@@ -53,8 +53,8 @@ export const isShareable = (topic: Topic): boolean =>
 export const isReserved = (topic: Topic): boolean => /^(?:ledger|trust|stewards):/.test(topic);
 
 /**
- * Whether a topic is private. Between nodes, the name of a private topic is a hash that includes its opener (see
- * `node/topics/private/rule.ts`). People use the name that was hashed, such as `board:a`.
+ * Whether a topic is private. Between nodes, the name of a private topic is a hash that includes its opener, the node
+ * that opened it (see `node/topics/private/rule.ts`). People use the name that was hashed, such as `board:a`.
  */
 export const isPrivate = (topic: Topic): boolean => /^trust:[A-Za-z0-9_-]{32}$/.test(topic);
 

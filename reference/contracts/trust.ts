@@ -6,9 +6,10 @@
  *
  * The layer separates two things:
  *
- * - **Trust** comes from signed statements of members about each other, which expire. It gives a peer its class.
- * - **Conduct** comes from the behaviour of a peer on its links to this node. A peer with bad conduct is served as a
- *   lower class. Conduct recovers over time.
+ * - **Trust** comes from attestations: signed statements of members about each other, which expire. It gives a peer its
+ *   trust class.
+ * - **Conduct** comes from the behaviour of a peer on its connections to this node. A peer with bad conduct is served
+ *   as a lower class. Conduct recovers over time.
  *
  * Neither is related to `Standing`, which the ledger uses for records.
  */
@@ -36,7 +37,10 @@ export type TopicAccess =
   /** Only peers whose score on this node gives at least the class `minTrust` have access. */
   | { readonly access: 'TrustGated'; readonly minTrust: TrustClass };
 
-/** The highest score that a peer can get through a voucher. It is still in the class Known. */
+/**
+ * The highest score that a peer can get through a _voucher_: a member whom this node trusts, and who trusts the peer.
+ * This score is still in the class Known.
+ */
 export const VOUCHED_SCORE_MAX = 0.39;
 /** Maximum number of statements of one author, not counting those in the genesis. The newest are kept. */
 export const STATEMENTS_PER_AUTHOR_MAX = 1_024;
@@ -44,7 +48,7 @@ export const STATEMENTS_PER_AUTHOR_MAX = 1_024;
 export const STRANGERS_MAX = 256;
 /** Maximum number of peers whose conduct is remembered. A peer with perfect conduct needs no memory. */
 export const CONDUCTS_MAX = 4_096;
-/** Maximum number of peers for which the node remembers how many messages they may still send. */
+/** Maximum number of peers for which the node keeps a token bucket. */
 export const BUCKETS_MAX = 4_096;
 
 /** The resources that a peer of one class may use on this node. */
@@ -58,9 +62,11 @@ export interface Budget {
   /** The longest wait of a peer that has exceeded its budget, in milliseconds. */
   readonly backOffMsMax: number;
   readonly subscriptionsMax: number;
-  /** Maximum long-term rate of messages. A message with many records counts as one. */
+  /**
+   * Maximum long-term rate of messages: the refill rate of the token bucket. A message with many records counts as one.
+   */
   readonly messagesPerSecondMax: number;
-  /** Maximum number of messages at one moment, after a pause. */
+  /** Maximum number of messages at one moment, after a pause: the capacity of the token bucket. */
   readonly messagesBurstMax: number;
 }
 
@@ -139,11 +145,11 @@ export const ATTESTATION_STATUSES = [
 export type AttestationStatus = (typeof ATTESTATION_STATUSES)[number];
 
 /**
- * The actions of a peer on its link to this node that affect its conduct.
+ * The actions of a peer on its connection to this node that affect its conduct.
  *
  * - `served`: the peer sent a new, valid record.
  * - `forged`: the peer sent a wrong id or signature. An honest node never relays such a record by mistake.
- * - `malformed`: the peer sent a value that is not a record of this network, or a record that does not fit its chain.
+ * - `malformed`: the peer sent a value that is not a record of this network, or a record that is invalid in its chain.
  * - `unsolicited`: the peer sent an answer without a request.
  * - `spammed`: the peer sent too many digests.
  * - `overdrew`: the peer sent an entry of its own that the ledger refuses.
@@ -170,9 +176,9 @@ export const CONDUCT_LEVELS = ['good', 'poor', 'ignored'] as const;
 /** One of `CONDUCT_LEVELS`. */
 export type ConductLevel = (typeof CONDUCT_LEVELS)[number];
 
-/** The current rating of a peer's behaviour on its links to this node. */
+/** The current rating of a peer's behaviour on its connections to this node. */
 export interface Conduct {
-  /** From 0 (worst) to 1 (perfect). */
+  /** The rating, from 0 (worst) to 1 (perfect). */
   readonly value: number;
   readonly level: ConductLevel;
 }
@@ -181,7 +187,10 @@ export interface Conduct {
 export interface Statement {
   readonly author: Did;
   readonly score: number;
-  /** Milliseconds since 1970. Undefined for a statement in the genesis, which does not expire. */
+  /**
+   * When the statement expires, in milliseconds since 1970. Undefined for a statement in the genesis, which does not
+   * expire.
+   */
   readonly expiresAt: number | undefined;
 }
 
@@ -196,7 +205,8 @@ export interface Grounds {
 /** The interface through which the node uses layer 4. `now` is in monotonic milliseconds. */
 export interface TrustLayer extends Trust {
   /**
-   * Adds a checked record of `TRUST_TOPIC`. The resulting scores do not depend on the order of the records.
+   * Adds a record of `TRUST_TOPIC`. The caller must have verified the record. The resulting scores do not depend on the
+   * order of the records.
    *
    * - For each author and subject, only the statement with the highest sequence counts.
    * - If two statements have the same sequence (a fork), the one with the smaller id counts.
@@ -210,8 +220,8 @@ export interface TrustLayer extends Trust {
   trusted(): readonly Did[];
 
   /**
-   * Counts one message of a peer. Returns false if the message exceeds the rate of the class that the peer is served
-   * as. The peer's remaining allowance is kept across disconnects. A change of class never increases it.
+   * Takes one token from the peer's token bucket for a message. Returns false if the message exceeds the rate of the
+   * class that the peer is served as. The bucket is kept across disconnects. A change of class never adds tokens to it.
    */
   spend(now: number, peer: Did): boolean;
   /** Records an action of a peer, which changes its conduct. */
