@@ -1,8 +1,10 @@
 /**
- * Canonical JSON (RFC 8785): keys are sorted, there is no white space, and scalars are printed as in ECMAScript.
+ * Serializes a value as canonical JSON (RFC 8785), for layer 1 (content addressing). Keys are sorted, there is no white
+ * space, and scalars are printed as in ECMAScript.
  *
- * Each `write` function returns the text, or the problem that it found. On the way out, each level puts its key in
- * front of the problem's path. A refusal therefore names its location, and a success pays nothing for that.
+ * Each `write` function returns the text, or the problem that it found. As the recursion returns, each level puts its
+ * key in front of the problem's path. A refusal therefore names its location, and no path is built if there is no
+ * problem.
  */
 import {
   CONTENT_BYTES_MAX,
@@ -19,12 +21,12 @@ interface Problem {
   readonly path: string;
 }
 
-/** How much text may still be written. A small value with shared references can have a huge text. */
+/** How many characters may still be written. A small value with shared references can have a huge serialization. */
 interface Budget {
   characters: number;
 }
 
-/** The canonical text of a value, or the reason why it has none. */
+/** Returns the canonical form of a value, or the reason why it has none. */
 export const canonicalize: Content['canonicalize'] = (value) => {
   const text = write(value, 0, { characters: CONTENT_BYTES_MAX });
   if (typeof text !== 'string') {
@@ -41,7 +43,7 @@ export const canonicalize: Content['canonicalize'] = (value) => {
 /** Whether a number is not finite, or is printed as an integer that is too large to be exact. */
 export const isUnsafe = (number: number): boolean => {
   const magnitude = Math.abs(number);
-  // From 1e21 on ECMAScript prints an exponent, which promises no exact integer; RFC 8785 uses 1e+30.
+  // From 1e21 on, ECMAScript prints an exponent, so no reader expects an exact integer. RFC 8785 itself uses 1e+30.
   return !(magnitude < 2 ** 53) && !(magnitude >= 1e21 && magnitude < Infinity);
 };
 
@@ -77,10 +79,10 @@ const write = (value: unknown, depth: number, budget: Budget): string | Problem 
   }
 };
 
-/** Up to so many keys, insertion sort is faster than `sort`: a record is written in half of the time. */
+/** Up to this number of keys, insertion sort is faster than `sort`: a record is serialized in half the time. */
 const INSERTION_SORT_KEYS_MAX = 16;
 
-/** The own keys, by UTF-16 code units (RFC 8785, 3.2.3). Both `sort` and `>` compare in this way. */
+/** The object's own keys, sorted by UTF-16 code units (RFC 8785, 3.2.3). Both `sort` and `>` compare in this way. */
 const sortedKeys = (object: object): string[] => {
   const keys = Object.keys(object);
   if (keys.length > INSERTION_SORT_KEYS_MAX) return keys.sort();
@@ -128,10 +130,10 @@ const writeNumber = (number: number, budget: Budget): string | Problem => {
 
 // Printable ASCII without the quote and the backslash needs no escape. That covers most strings.
 const PLAIN_STRING = /^[ !#-[\]-~]*$/;
-// With the u flag a pair is one character, so only a surrogate without its partner is matched.
+// With the `u` flag, a surrogate pair is one character, so only a lone surrogate matches.
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
-/** Whether half of a surrogate pair stands alone, so that the text has no UTF-8. */
+/** Whether the text has half of a surrogate pair without the other half. Such a text cannot be encoded in UTF-8. */
 export const hasLoneSurrogate = (text: string): boolean => LONE_SURROGATE.test(text);
 
 const writeString = (string: string, budget: Budget): string | Problem => {
@@ -143,7 +145,7 @@ const writeString = (string: string, budget: Budget): string | Problem => {
   return charge(JSON.stringify(string), budget);
 };
 
-/** Charges a text to the budget, and returns it if it fits. */
+/** Subtracts the length of a text from the budget. Returns the text, or a problem if the budget is exceeded. */
 const charge = (text: string, budget: Budget): string | Problem => {
   budget.characters -= text.length;
   if (budget.characters >= 0) return text;

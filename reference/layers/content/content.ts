@@ -1,9 +1,10 @@
 /**
- * Content addressing: converts bytes to values and back, and computes the id of a value, which is the hash of its
- * canonical text.
+ * Layer 1, content addressing: converts bytes to values and back, and computes the id of a value, which is the hash of
+ * its canonical form.
  *
- * Peers send canonical text only. So `parseCanonical` need not look for duplicate keys or white space: it parses,
- * writes the value again, and compares. Only a text that differs is scanned a second time, to find the reason.
+ * Peers send only the canonical form. So `parseCanonical` need not look for duplicate keys or white space: it parses
+ * the text, serializes the value again, and compares the two. Only a text that differs is scanned a second time, to
+ * find the reason.
  */
 import { hash as digest } from 'node:crypto';
 import { isUtf8 } from 'node:buffer';
@@ -81,14 +82,14 @@ const read = (text: string): Outcome<Json, ContentStatus> => {
   }
 };
 
-/** Also refuses a text of which JSON.parse loses something, such as a duplicate key. */
+/** Parses like `read`, but also refuses a text from which JSON.parse loses information, such as a duplicate key. */
 const parseStrict = (text: string): Outcome<Json, ContentStatus> => {
   const value = read(text);
   if (!value.ok) return value;
   return refuseLossy(text) ?? value;
 };
 
-/** Describes the first place at which two texts differ. */
+/** Describes the first position at which two texts differ. */
 const difference = ({ expected, came }: { expected: string; came: string }): string => {
   let at = 0;
   while (at < came.length && came[at] === expected[at]) at++;

@@ -1,8 +1,9 @@
 /**
- * The checks that JSON.parse lacks: the depth of nesting, duplicate keys, rounded numbers and lone surrogates.
+ * The checks that layer 1 (content addressing) adds to JSON.parse: the depth of nesting, duplicate keys, rounded
+ * numbers and lone surrogates.
  *
  * The depth is checked before parsing, because 1 MiB of brackets costs JSON.parse and the garbage collector 0.3 s. The
- * rest is checked afterwards, so that scan can assume well-formed JSON.
+ * other checks run after parsing, so they can assume well-formed JSON.
  */
 import { CONTENT_STATUSES, DEPTH_MAX, type ContentStatus } from '#contracts/content.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
@@ -10,7 +11,7 @@ import { clip, hasLoneSurrogate, isUnsafe } from './canonical.ts';
 
 const QUOTE = 0x22;
 const BACKSLASH = 0x5c;
-// An opening bracket or brace; the closing one is 2 above it in ASCII.
+// The codes 0x5b and 0x7b are `[` and `{`. In ASCII, each closing character is 2 above its opening one.
 const isOpening = (code: number): boolean => code === 0x5b || code === 0x7b;
 const isClosing = (code: number): boolean => code === 0x5d || code === 0x7d;
 
@@ -36,7 +37,10 @@ export const refuseDepth = (text: string): Refused<ContentStatus> | undefined =>
   return undefined;
 };
 
-/** Refuses well-formed JSON that parsing would change. Of several faults, the first in CONTENT_STATUSES is reported. */
+/**
+ * Refuses a text that parsing would change. The caller must have checked that the text is well-formed JSON. Of several
+ * problems, the one that comes first in `CONTENT_STATUSES` is reported.
+ */
 export const refuseLossy = (text: string): Refused<ContentStatus> | undefined => {
   let worst: Refused<ContentStatus> | undefined;
   const report = (status: ContentStatus, at: number, expected: string, came: string): void => {
@@ -95,7 +99,7 @@ const isFollowedByColon = (text: string, start: number): boolean => {
   return text[at] === ':';
 };
 
-/** A digit or the minus sign: what a number starts with. */
+/** Whether a number can start with this character: a digit or the minus sign. */
 const isNumeric = (code: number): boolean => code === 0x2d || (code >= 0x30 && code <= 0x39);
 
 const numberEnd = (text: string, start: number): number => {
