@@ -1,10 +1,11 @@
 /**
- * Acceptance: certificates enter the ledger in their order, and each only if this node agrees with it.
+ * Accepts the stewards' certificates for the council layer: applies them to the ledger in their order, and each only if
+ * this node agrees with it.
  *
- * A certificate shows what the stewards signed. For a checkpoint that is not enough: the node folds the same entries
- * and compares the roots. If entries are missing, the certificate waits, and all later ones with it. If the roots
- * differ, the node accepts neither this certificate nor any later one. Then too many stewards lie, or this program has
- * a bug, and a person has to find out which.
+ * A certificate shows what the stewards signed. For a checkpoint that is not enough: the node computes the checkpoint
+ * from the same entries, and compares the Merkle roots. If entries are missing, the certificate waits, and so do all
+ * later ones. If the roots differ, the node accepts neither this certificate nor any later one. Then too many stewards
+ * are Byzantine, or this program has a bug, and a person has to find out which.
  */
 import type { Certified, Council, CouncilView } from '#contracts/certificates.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
@@ -21,14 +22,20 @@ export interface AcceptanceOptions {
 type Hindrance = NonNullable<CouncilView['hindrance']>;
 
 export interface Acceptance {
-  /** Accepts as many certificates as possible. Gives them, and what each changed in the ledger. */
+  /** Accepts as many certificates as possible. Returns them, each with the change that it caused in the ledger. */
   advance(): readonly { readonly certified: Certified; readonly change: LedgerChange }[];
   readonly accepted: readonly Certified[];
   /** Why the next certificate is not accepted; undefined if there is none. */
   readonly hindrance: Hindrance | undefined;
-  /** This node accepted so many in earlier runs. They are not folded again, except by `node verify`. */
+  /**
+   * Sets how many certificates this node accepted in earlier runs. Their checkpoints are not computed again, except by
+   * `node verify`.
+   */
   resume(count: number): void;
-  /** An entry has come into the ledger. True if it was the last one that the next certificate waited for. */
+  /**
+   * Reports that an entry has entered the ledger. Returns true if it was the last one that the next certificate waited
+   * for. The caller should then call `advance`.
+   */
   arrived(id: RecordId): boolean;
 }
 
@@ -36,7 +43,7 @@ export const createAcceptance = ({ chain, ledger, merkle }: AcceptanceOptions): 
   const accepted: Certified[] = [];
   let hindrance: Hindrance | undefined;
   let trusted = 0;
-  /** Heads that the next certificate waits for. */
+  /** The missing heads of the checkpoint in the next certificate. */
   const awaited = new Set<RecordId>();
 
   const hindranceOf = ({ id, number, decision }: Certified): Hindrance | undefined => {

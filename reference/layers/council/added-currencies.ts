@@ -1,8 +1,10 @@
 /**
- * Decisions about entries of an added currency: which branch of a fork stands, and what a dispute moves.
+ * The council's rules for a currency that the stewards added after the founding. They cover the decisions about its
+ * entries: checkpoints, which choose the branch of a fork, and rulings, which end a dispute and move balances.
  *
- * Nodes of earlier versions have no such entries, and would wait for them without end. So the decision is carried by a
- * notice: `{"currency": "eur", "decision": {...}}`. A notice has room for 50 heads of a checkpoint, or 20 lines.
+ * Nodes of earlier versions have no such entries, and would wait for them for ever. So a notice (see `notices.ts`)
+ * carries the decision: `{"currency": "eur", "decision": {...}}`. A notice has room for 50 heads of a checkpoint, or 20
+ * lines of a ruling.
  */
 import * as z from 'zod';
 import type { Certified, Decision } from '#contracts/certificates.ts';
@@ -24,7 +26,7 @@ import { BODY_BYTES_MAX, NOTICE_HEADS_MAX, noticeIn, noticeOf, noticesIn } from 
 
 const NOTICE_LINES_MAX = 20;
 
-/** Why a decision does not fit in a notice about this ledger; undefined if it does. */
+/** Why a notice about this ledger cannot carry a decision; undefined if it can. */
 const faultIn = (topic: Topic, decision: Decision): string | undefined => {
   if (decision.kind === 'checkpoint') {
     const { length } = decision.heads;
@@ -40,7 +42,11 @@ const faultIn = (topic: Topic, decision: Decision): string | undefined => {
   return faultOf(decision, () => 0);
 };
 
-/** @param certificates the accepted certificates: a list that grows. */
+/**
+ * Makes the rules for added currencies.
+ *
+ * @param certificates The accepted certificates. The caller appends later ones to the same list.
+ */
 export const createAddedCurrencyRules = (
   options: Pick<CouncilLayerOptions, 'self' | 'genesis' | 'content' | 'swarm' | 'isDid'>,
   certificates: readonly Certified[],
@@ -94,7 +100,7 @@ export const createAddedCurrencyRules = (
     since() {
       const founding = genesis.currencies.map((currency) => ({ currency }));
       const notices = noticesIn(content, certificates, currencyKind, founding);
-      // Later notices only say how people write a currency.
+      // The list is reversed so that the first notice wins. Later notices only change how people write a currency.
       return new Map(notices.toReversed().map(({ fact, number }) => [fact.currency.name, number]));
     },
   };
