@@ -1,9 +1,9 @@
 /**
- * The chain of certificates: proposals and votes go in, in any order, and the chain comes out.
+ * Builds the council's chain of certificates from proposals and votes, which may arrive in any order.
  *
- * A certificate is a proposal with the votes of a quorum of the stewards in office. It names the certificate before it.
- * Unless too many stewards lie, two quorums share an honest one, who votes once for each number. Then no number has two
- * certificates (`swarm.quorum` has the arithmetic).
+ * A certificate is a proposal with the votes of a quorum of the stewards in office. It refers to the certificate before
+ * it. Unless too many stewards are Byzantine, two quorums share an honest one, who votes once for each number. Then no
+ * number has two certificates (`swarm.quorum` has the arithmetic).
  *
  * If a steward votes twice, both votes count, and both are evidence. If the second vote took the first one back, a
  * certificate could be valid on one node and not on another.
@@ -29,7 +29,7 @@ export type Proposal = SignedRecord<'icn/proposal/1'>;
 export type Vote = SignedRecord<'icn/vote/1'>;
 
 export interface Chain extends Council {
-  /** Undefined for an epoch that has not begun. */
+  /** The stewards and the quorum of an epoch. Undefined if the epoch has not begun. */
   officeOf(epoch: number): Office | undefined;
 }
 
@@ -55,18 +55,18 @@ interface Signed {
   readonly steward: Did;
   readonly epoch: number;
   readonly number: number;
-  /** By the proposal that they support. If two support the same, the one with the smaller id. */
+  /** One record for each proposal that is supported. Of two records for the same proposal, the smaller id stays. */
   readonly records: Map<RecordId, Proposal | Vote>;
 }
 
 export const createChain = ({ first, votesMin }: CouncilOptions): Chain => {
   const seen = new Set<RecordId>();
   const proposals = new Map<RecordId, Proposal>();
-  /** By epoch and number. */
+  /** The proposals, by epoch and number. */
   const byNumber = new Map<string, Proposal[]>();
   const votesFor = new Map<RecordId, Vote[]>();
   const signed = new Map<string, Signed>();
-  /** By epoch. */
+  /** The office of each epoch. The index is the epoch. */
   const offices: Office[] = [first];
   const chain: Proposal[] = [];
   const stewards = new Set<Did>(first.stewards);
@@ -83,7 +83,7 @@ export const createChain = ({ first, votesMin }: CouncilOptions): Chain => {
   const fits = ({ body: vote }: Vote, { body }: Proposal): boolean =>
     vote.epoch === body.epoch && vote.number === body.number;
 
-  /** Votes for a proposal by those who were in office then, sorted. */
+  /** The votes for a proposal by the stewards of its epoch, sorted by author and then by id. */
   const votesOf = (proposal: Proposal): readonly Vote[] => {
     const inOffice = offices[proposal.body.epoch]?.stewards ?? [];
     return (votesFor.get(proposal.id) ?? [])
@@ -115,7 +115,7 @@ export const createChain = ({ first, votesMin }: CouncilOptions): Chain => {
     body.number === next().number &&
     body.certificate === next().certificate;
 
-  /** The next certificate, and all that were waiting for it. */
+  /** Appends the next certificate if it has its votes, and then all that were waiting for it. */
   const advance = (): void => {
     for (;;) {
       const { epoch } = office();
@@ -137,7 +137,7 @@ export const createChain = ({ first, votesMin }: CouncilOptions): Chain => {
     }
   };
 
-  /** Notes if a second proposal has a quorum for a number that is decided already. */
+  /** Sets `broken` if a second proposal has a quorum for a number that is decided already. */
   const noteBreak = (epoch: number, number: number): void => {
     const decided = chain[number - 1];
     if (broken || decided?.body.epoch !== epoch) return;
@@ -147,7 +147,7 @@ export const createChain = ({ first, votesMin }: CouncilOptions): Chain => {
     if (others.length > 1) broken = { number, proposals: others.map(({ id }) => id).sort() };
   };
 
-  /** Notes what a steward signed for a number. True if it signed something else for that number before. */
+  /** Remembers what a steward signed for a number. Returns true if the record is a new equivocation. */
   const noteSigned = (record: Proposal | Vote): boolean => {
     const { author: steward, kind } = record;
     const { epoch, number } = record.body;
@@ -226,7 +226,7 @@ export const createChain = ({ first, votesMin }: CouncilOptions): Chain => {
   };
 };
 
-/** The binding proposals for the next number, sorted by id. */
+/** The binding proposals for the next number, sorted by id. Only these can become the next certificate. */
 export const openIn = ({ office, next, proposals }: Council): readonly ProposalView[] =>
   proposals(office.epoch, next.number).filter(
     ({ state, record }) => state === 'open' && office.stewards.includes(record.author),

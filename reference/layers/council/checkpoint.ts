@@ -1,9 +1,9 @@
 /**
- * Checkpoints: a node computes one from its own entries, and trusts nobody for that.
+ * Computes and verifies the council's checkpoints. A node uses only its own entries for that, and trusts no other node.
  *
- * A checkpoint covers every chain up to a head. The entries are sorted by id, and the balances by topic and account. So
- * two nodes with the same entries have the same two lists, and the two Merkle roots prove it with 64 bytes. Each time
- * it costs one hash for a record, and three for a balance.
+ * A checkpoint covers each author's chain up to one entry, its head. The entries are sorted by id, and the balances by
+ * topic and account. So two nodes with the same entries have the same two lists, and the two Merkle roots prove it with
+ * 64 bytes. Each computation builds both trees anew, which costs about two hashes for each record and each balance.
  */
 import type { Checkpoint } from '#contracts/certificates.ts';
 import type { Finding } from '#contracts/council.ts';
@@ -14,7 +14,7 @@ import type { Merkle } from '#contracts/swarm.ts';
 const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
 const hexOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
-/** The checkpoint with these heads. `cut` has the entries and balances that it covers. */
+/** Makes the checkpoint with these heads. The caller must pass the `Cut` that the ledger returns for the same heads. */
 export const checkpointOf = (
   merkle: Pick<Merkle, 'root'>,
   heads: readonly RecordId[],
@@ -31,7 +31,7 @@ export const checkpointOf = (
   ),
 });
 
-/** Computes a checkpoint again from its heads, and compares. */
+/** Recomputes a checkpoint from its heads, and compares the result with it. */
 export const examine = (
   merkle: Pick<Merkle, 'root'>,
   ledger: Pick<Ledger, 'cut' | 'standing'>,

@@ -1,19 +1,20 @@
 /**
- * The council: the stewards decide together. Their records come in, and certificates enter the ledger.
+ * The council layer, in which the stewards make the network's final decisions by consensus. It receives their proposals
+ * and votes, and passes certificates to the ledger.
  *
- *   chain.ts             proposals and votes become a chain of certificates
- *   ordering/            the stewards agree on a proposal first, so that their votes do not split
- *   view.ts              the state of the council, for people
- *   acceptance.ts        a certificate enters the ledger if this node's own fold agrees
- *   checkpoint.ts        folds the entries that a checkpoint covers, and compares the result
- *   heads.ts             the checkpoint that this node would propose
- *   decisions.ts         which decisions can be certified at all
- *   facts.ts             what notices say: names, currencies, replaced keys
- *   succession.ts        the decisions that result from notices
- *   added-currencies.ts  decisions about a currency that was added after the founding
+ *   chain.ts             builds the chain of certificates from proposals and votes
+ *   ordering/            lets the stewards agree on a proposal first, so that their votes do not split
+ *   view.ts              describes the state of the council, for people
+ *   acceptance.ts        applies a certificate to the ledger if this node's own computation agrees
+ *   checkpoint.ts        recomputes a checkpoint from the entries that it covers, and compares the result
+ *   heads.ts             chooses the checkpoint that this node would propose
+ *   decisions.ts         checks whether a decision can be certified at all
+ *   facts.ts             reads names, currencies and replaced keys from notices (certificates that carry a fact)
+ *   succession.ts        computes the decisions that result from notices
+ *   added-currencies.ts  handles decisions about a currency that was added after the founding
  *
- * Proposals and votes are records in COUNCIL_TOPIC, signed like all others. Whether this steward has voted is read from
- * them in the step that signs, and not from a note next to them (`node/steward/`).
+ * Proposals and votes are records in `COUNCIL_TOPIC`, signed like all others. There is no separate flag for "this
+ * steward has voted": the step that signs a vote reads that from these records (`node/steward/`).
  */
 import type { Certified, CouncilEvidence, VoteBody } from '#contracts/certificates.ts';
 import type {
@@ -50,7 +51,7 @@ export const create: CreateCouncilLayer = (options) => {
   const heads = createHeads({ topics, ledger, merkle });
   const { checkpoint } = heads;
   const { accepted } = acceptance;
-  /** The certificates that have their votes, accepted or not. */
+  /** The certificates that have a quorum of votes, whether or not this node has accepted them. */
   const certificates: Certified[] = [];
   const faultsMax = (): number => swarm.quorum(chain.office.stewards.length).faultsMax;
   const ordering = createOrdering({ self, content, chain, certified: certificates, faultsMax });
@@ -64,11 +65,11 @@ export const create: CreateCouncilLayer = (options) => {
   const evidence = (): readonly CouncilEvidence[] =>
     chain.evidence().filter((each) => !ordering.isExcused(each));
 
-  // --- A record comes ---------------------------------------------------------------------------
+  // --- A record arrives -------------------------------------------------------------------------
 
-  /** Records that a checkpoint or a ruling names. */
+  /** The ids of the records that a proposed checkpoint or ruling refers to. */
   const named = new Set<RecordId>();
-  /** Certificates that the ledger has learned. */
+  /** The ids of the certificates that were passed to `ledger.learn`. */
   const learned = new Set<RecordId>();
   const listeners: (() => void)[] = [];
   const changed = (): void => listeners.forEach((listener) => listener());
@@ -99,7 +100,7 @@ export const create: CreateCouncilLayer = (options) => {
     return { certified, changes };
   };
 
-  /** Accepts the certificates that this node's fold agrees with now. */
+  /** Accepts the next certificates, as far as this node's own computation agrees with them. */
   const accept = (): CouncilStep => {
     const steps = acceptance.advance();
     return {
@@ -138,7 +139,7 @@ export const create: CreateCouncilLayer = (options) => {
     return acceptance.arrived(id) ? accept() : nothing();
   };
 
-  // --- A steward asks ---------------------------------------------------------------------------
+  // --- Queries of a steward ---------------------------------------------------------------------
 
   const objection: CouncilLayer['objection'] = () => {
     const { obstacle, broken, office } = chain;
@@ -201,7 +202,7 @@ export const create: CreateCouncilLayer = (options) => {
   };
 };
 
-/** The proof that a steward signed this record and another one for the same number. */
+/** The events that report the evidence against this record's author for its epoch and number. */
 const proofWith = (
   all: readonly CouncilEvidence[],
   { author, body }: SignedRecord,

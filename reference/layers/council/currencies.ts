@@ -1,11 +1,12 @@
 /**
- * Currencies that the stewards added after the founding, and how people write a currency.
+ * Reads the notices (certificates that carry a fact) in which the stewards add a currency, or set how people write one.
  *
  * The notice is `{"currency": {"name": "eur", "decimals": 2, "shown": "€"}, "credit": {...}}`. If `name` is a currency
- * that exists with the same decimals, only `shown` counts. With `credit`, grants for all members follow (`promises.ts`).
+ * that exists with the same decimals, only `shown` counts. With `credit`, grants for all members follow
+ * (`promises.ts`).
  *
- * Nodes may have different Unicode versions. So only the code decides which currencies exist, and stewards' nodes compare
- * `shown` before they vote.
+ * Nodes may have different Unicode versions. So only the currency code, `name`, decides which currencies exist. The
+ * stewards' nodes compare `shown` with the other currencies before they vote.
  */
 import * as z from 'zod';
 import type { CurrencyAdded } from '#contracts/certificates.ts';
@@ -16,7 +17,7 @@ import { foldedName } from '#reference/layers/shared/names/names.ts';
 import type { Noticed, NoticeKind } from './notices.ts';
 import { promisedCredit } from './promises.ts';
 
-/** Currencies that a network can have, the founding ones included. */
+/** The maximum number of currencies in a network, including the founding ones. */
 export const CURRENCIES_MAX = 64;
 
 const notice = z
@@ -45,7 +46,7 @@ export const mistakenFor = (
       spellingsOf(currency).some((each) => spellingsOf(other).includes(each)),
   );
 
-/** A code belongs to one currency, whatever its case, and its decimals never change. */
+/** The rules for a currency notice. Two codes may not differ only in case, and a currency's decimals never change. */
 export const currencyKind: NoticeKind<CurrencyAdded> = {
   read: (body) => notice.safeParse(body).data,
   contradicts: ({ currency: later }, { currency: earlier }) =>

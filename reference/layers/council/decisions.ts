@@ -1,4 +1,7 @@
-/** Decisions: which ones are valid at all. Stewards cannot propose others, and the chain does not certify them. */
+/**
+ * Checks whether a decision of the council is valid in itself, whatever the state of the ledger is. Stewards cannot
+ * propose an invalid decision, and the chain does not certify one.
+ */
 import type { Decision, GrantDecision, Ruling } from '#contracts/certificates.ts';
 import { AMOUNT_MAX } from '#contracts/ledger.ts';
 

@@ -1,12 +1,14 @@
 /**
- * Facts: what the stewards decided in notices, read from the accepted certificates.
+ * Reads the facts that the stewards have decided from the accepted certificates. A certificate that carries a fact is a
+ * notice (notices.ts).
  *
- *   names.ts          accounts have names
- *   currencies.ts     there is another currency
- *   replacements.ts   a member goes on under a new key
- *   promises.ts       a notice promised credit
+ *   names.ts          accounts get names
+ *   currencies.ts     a currency is added
+ *   replacements.ts   a member's key is replaced by a new one
+ *   promises.ts       a notice promises credit
  *
- * Also the rules for the next notice: which one would count, and which one only writes founding names as people do.
+ * This file also checks a new notice: whether it would have an effect, and whether it only sets the spelling of
+ * founding names or currencies.
  */
 import {
   NAMES_MAX,
@@ -40,17 +42,17 @@ export interface FactsOptions extends Pick<
 }
 
 export interface Facts extends Pick<Succession, 'genesis' | 'noticeIn' | 'notice'> {
-  /** By the old keys. */
+  /** The replacements of keys, by the old key. */
   replacements(): ReadonlyMap<Did, Replacement>;
-  /** In the order of their notices. */
+  /** The promises of credit, in the order of their notices. */
   promises(): readonly CreditPromise[];
-  /** The key under which the member of an account goes on. */
+  /** The newest key of an account's member, after all replacements. */
   newest(account: Did): Did;
-  /** Whether a fact only says how people write what the founding document names, and says it first. */
+  /** Whether a fact only sets the spelling of founding names or currencies, and no earlier fact has set it. */
   isRespelling(fact: Fact): boolean;
 }
 
-/** A statement with looks, and with so many names as fit. */
+/** Makes the fact for a statement. Its names get their looks (see names.ts), and only those that fit a notice stay. */
 const factOf = (statement: Statement): Fact => {
   if (!('names' in statement)) return statement;
   const names = statement.names.slice(0, NAMES_MAX).map(givenName);
@@ -95,7 +97,7 @@ export const createFacts = (options: FactsOptions): Facts => {
     };
   };
   let known = readNotices();
-  /** Notices are read again only after another certificate was accepted. */
+  /** Returns the current facts. Reads the notices again only after another certificate was accepted. */
   const now = () => {
     if (known.count !== certificates.length) known = readNotices();
     return known;
@@ -154,7 +156,10 @@ export const createFacts = (options: FactsOptions): Facts => {
       : `there is no currency ${credit.currency}`;
   };
 
-  /** Whether a fact changes nothing. A replacement moves what came to the old key since. */
+  /**
+   * Whether a fact changes nothing. A repeated replacement does change something: it moves what the old key has
+   * received or paid since.
+   */
   const isKnown = (fact: Fact): boolean => {
     if ('replaces' in fact || fact.credit) return false;
     if ('names' in fact) return fact.names.every(now().register.isKnown);

@@ -1,9 +1,10 @@
 /**
- * Heads: which records the next checkpoint of this node names.
+ * Chooses the heads of the checkpoint that this node would propose to the council. A head is the last record that the
+ * checkpoint settles in one author's chain.
  *
- * For each author that is the end of the chain, unless it is settled already. Only people decide forks. So a chain with
- * an undecided fork is named up to the record before the fork. A person may choose a record behind the fork. Then the
- * checkpoint names that one.
+ * Usually that is the end of the chain, unless it is settled already. Only people decide forks, so in a chain with an
+ * undecided fork the head is the record before the fork. A person may instead choose a record on one branch, which then
+ * becomes the head.
  */
 import { HEADS_MAX, type Checkpoint, type NodeCouncil } from '#contracts/certificates.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -13,14 +14,14 @@ import type { Merkle } from '#contracts/swarm.ts';
 import { checkpointOf } from './checkpoint.ts';
 
 export interface HeadsOptions {
-  /** The ledgers of all currencies. */
+  /** The ledger topics that a checkpoint covers, one for each currency. */
   readonly topics: readonly Topic[];
   readonly ledger: Ledger;
   readonly merkle: Pick<Merkle, 'root'>;
 }
 
 export interface Heads extends Pick<NodeCouncil, 'checkpoint'> {
-  /** The branches that a checkpoint would choose: children of forks that are not decided yet. */
+  /** The branches that a checkpoint would choose in undecided forks, each by the id of its first record. */
   decides(checkpoint: Checkpoint): readonly RecordId[];
 }
 
@@ -43,7 +44,7 @@ export const createHeads = ({ topics, ledger, merkle }: HeadsOptions): Heads => 
     return ends;
   };
 
-  /** The fork that each chosen record decides. Refused if a record is not behind an undecided fork. */
+  /** The fork that each chosen record decides. Refuses a record that is not on a branch of an undecided fork. */
   const forksBefore = (
     chosen: readonly RecordId[],
   ): Outcome<readonly Conflict[], 'decision_invalid'> => {

@@ -1,11 +1,13 @@
 /**
- * Names that the stewards gave after the founding.
+ * Reads the notices (certificates that carry a fact) in which the stewards give names to accounts after the founding.
  *
- * The notice is `{"names": [{"account": DID, "name": "Jörg", "look": "jorg"}], "credit": {...}}`. Nodes may have
- * different Unicode versions, so the notice carries the look, and everybody compares the same bytes.
+ * The notice is `{"names": [{"account": DID, "name": "Jörg", "look": "jorg"}], "credit": {...}}`. The _look_ is a
+ * simplified form of the name, which is equal for names that people would confuse. Nodes may have different Unicode
+ * versions, so the notice carries the look, and all nodes compare the same bytes.
  *
- * A look belongs to one account: founding names come first, then the lowest certificate. A later claim counts for
- * nothing. An account may get another name. Then people see the newest one, and the older ones go on finding it.
+ * A look belongs to one account: founding names come first, then the lowest certificate number. A later claim by
+ * another account is ignored. An account may get another name. Then people see the newest one, and can still use the
+ * older ones to find the account.
  */
 import * as z from 'zod';
 import { NAMES_MAX, type GivenName, type Named, type Replaced } from '#contracts/certificates.ts';
@@ -21,7 +23,7 @@ import {
 import type { Noticed, NoticeKind } from './notices.ts';
 import { promisedCredit } from './promises.ts';
 
-/** What a node of any version takes for a name. Stewards' nodes also ask for the normal form, before they sign. */
+/** The schema of a name, the same in every version. Before they sign, stewards' nodes also require the normal form. */
 const name = z
   .string()
   .min(1)
@@ -39,30 +41,30 @@ export const namingKind = (isDid: (text: string) => boolean): NoticeKind<Named> 
   });
   return {
     read: (body) => notice.safeParse(body).data,
-    // Each name is judged alone: one that is taken does not keep the others out.
+    // Each name is checked on its own, so a name that is taken does not invalidate the others in its notice.
     contradicts: () => false,
   };
 };
 
 /** The names of all accounts. */
 export interface Register {
-  /** Of several names of one account, the first is the one to show. */
+  /** The account of each name. If an account has several names, the first is the one to show. */
   readonly names: Genesis['names'];
-  /** The name of another account that is this one, or looks like it. */
+  /** The name of another account that equals the claimed name, or looks like it. */
   mistakenFor(claim: GivenName): string | undefined;
   /** Whether an account is shown under this name. An older name can become the shown one again. */
   isKnown(claim: Omit<GivenName, 'look'>): boolean;
-  /** Whether a notice only writes founding names as people do, and is the first to do so. */
+  /** Whether a notice only sets the spelling of founding names, and no earlier notice has named these accounts. */
   respells(notice: Named): boolean;
 }
 
-/** A name as a notice has it. */
+/** Converts a name to its form in a notice: normalised, and with its look. */
 export const givenName = ({ account, name: text }: Omit<GivenName, 'look'>): GivenName => {
   const normal = normalName(text);
   return { account, name: normal, look: lookOf(normal) };
 };
 
-/** Accounts by the names that they have, and by the looks of these, as the notices spell them. */
+/** Makes an index from names and looks to the accounts that own them. It uses both exactly as the claims spell them. */
 const createOwners = (claims: readonly GivenName[]) => {
   const owners = new Map<string, Did[]>();
   const marksOf = ({ name: text, look }: GivenName): readonly string[] => [look, text];
@@ -79,10 +81,10 @@ const createOwners = (claims: readonly GivenName[]) => {
   };
 };
 
-/** Gives a function that makes the register of notices and replaced keys. */
+/** Returns a function that builds the register from the founding names, the notices and the replaced keys. */
 export const createRegistry = (founding: Genesis['names']) => {
   const founders = Object.entries(founding).map(([text, account]) => ({ account, name: text }));
-  /** Looks take time to work out, and most networks need none. */
+  /** The founding names with their looks. They are computed on demand: that takes time, and most networks need none. */
   let foundingClaims: readonly GivenName[] | undefined;
   const looks = new Map<string, readonly string[]>();
   const looksIn = (text: string): readonly string[] => {
@@ -108,7 +110,7 @@ export const createRegistry = (founding: Genesis['names']) => {
       return isFree;
     });
 
-    /** The name to show comes first. */
+    /** The names of each account. The name to show comes first. */
     const namesOf = new Map<Did, string[]>();
     for (const { account, name: text } of founders) {
       namesOf.set(newest(account), [...(namesOf.get(newest(account)) ?? []), text]);

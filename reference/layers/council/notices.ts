@@ -1,12 +1,14 @@
 /**
- * Notices: facts that the stewards decided, in a form that every version carries.
+ * Encodes and decodes notices, which carry facts that the stewards decided, such as a member's name. Nodes of every
+ * version can store and certify a notice.
  *
- * A notice is a ruling that moves nothing. Its reason is `icn/notice/1 ` and one JSON object. A node that does not
- * know the form keeps and certifies the ruling like any other. Certificates have one order, so everybody who
- * reads notices in that order knows the same facts, whenever the records arrive.
+ * A notice has the form of a ruling (a decision that ends a dispute), but changes no balance. Its reason is
+ * `icn/notice/1 ` and one JSON object. A node that does not know the form keeps and certifies the ruling like any
+ * other. Certificates have a total order, so all nodes that read the notices in that order know the same facts, in
+ * whatever order the records arrive.
  *
- * Each kind of notice is a `NoticeKind`. A notice of an unknown kind counts for nothing and blames nobody. If two
- * notices contradict each other, the one with the lower certificate number counts.
+ * Each kind of notice is a `NoticeKind`. A notice of an unknown kind has no effect, and is not treated as misbehaviour.
+ * If two notices contradict each other, the one with the lower certificate number counts.
  */
 import type { Certified, Ruling } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
@@ -14,11 +16,11 @@ import type { Did, Json, RecordId, Topic } from '#contracts/identifiers.ts';
 import { NOTICE_FORM as FORM } from '#contracts/objections.ts';
 import { MEMO_BYTES_MAX, netsOf } from '#contracts/records.ts';
 
-/** Bytes of the JSON object of a notice. */
+/** The maximum size of the JSON object of a notice, in bytes. */
 export const BODY_BYTES_MAX = MEMO_BYTES_MAX - FORM.length;
-/** Heads of a checkpoint that a notice carries. */
+/** The maximum number of heads of a checkpoint that a notice carries. */
 export const NOTICE_HEADS_MAX = 50;
-/** The dispute of a ruling that ends none. */
+/** The value of `dispute` in a ruling that ends no dispute. */
 export const NO_DISPUTE = '0'.repeat(64) as RecordId;
 
 /** The JSON object of a notice. */
@@ -26,9 +28,9 @@ export interface NoticeBody {
   readonly [name: string]: Json;
 }
 
-/** How one kind of notice is read. */
+/** The rules for one kind of notice. */
 export interface NoticeKind<Fact> {
-  /** Undefined: it is of another kind, or of a later form. */
+  /** Returns the fact in a notice, or undefined if the notice is of another kind or has the form of a later version. */
   read(body: NoticeBody): Fact | undefined;
   contradicts(later: Fact, earlier: Fact): boolean;
 }
@@ -40,7 +42,10 @@ export interface Noticed<Fact> {
   readonly number: number;
 }
 
-/** The decision that carries a notice about these accounts. Each of them has a line in the ledger from then on. */
+/**
+ * Makes the ruling that carries a notice about these accounts. It debits and credits each of them with 1, so the
+ * account appears in the ledger from then on. Throws if `body` has no canonical form.
+ */
 export const noticeOf = (
   content: Pick<Content, 'canonicalize'>,
   topic: Topic,
@@ -61,7 +66,7 @@ export const noticeOf = (
   };
 };
 
-/** The content of a decision, if it is a notice. */
+/** The JSON object of a decision that is a notice; undefined for any other decision. */
 export const noticeIn = (
   content: Pick<Content, 'parseCanonical'>,
   decision: Certified['decision'],
@@ -75,7 +80,10 @@ export const noticeIn = (
   return isObject && parsed.value !== null ? (parsed.value as NoticeBody) : undefined;
 };
 
-/** The notices of one kind that count, in the order of their certificates. None may contradict a founding fact. */
+/**
+ * The notices of one kind, in the order of their certificates. A notice is left out if it contradicts a founding fact
+ * or an earlier notice that counts. The caller must pass the certificates in the order of their numbers.
+ */
 export const noticesIn = <Fact>(
   content: Pick<Content, 'parseCanonical'>,
   certificates: readonly Certified[],

@@ -1,9 +1,10 @@
 /**
- * Promised credit: a notice names limits, and grants are the next step.
+ * Computes the grants that follow when a notice (a certificate that carries a fact) promises credit. The notice only
+ * states the limits, and the council certifies the grants as its next step.
  *
  * A notice with names promises credit to the accounts that it names. A notice of a currency promises it to everybody
  * who had credit before, or the promise of it. An account that ever got credit in this currency gets no more. So the
- * grants result from accepted certificates only, and every node works out the same ones in the same order.
+ * grants result from accepted certificates only, and every node computes the same ones in the same order.
  */
 import * as z from 'zod';
 import {
@@ -17,7 +18,7 @@ import type { Did } from '#contracts/identifiers.ts';
 
 const units = z.int().min(0);
 
-/** Promised credit as a notice has it. A grant with these limits can be certified. */
+/** The schema of promised credit in a notice. It allows only limits with which a grant can be certified. */
 export const promisedCredit = z
   .strictObject({ currency: z.string(), baseline: units, cap: units.min(1) })
   .refine(({ baseline, cap }) => baseline <= cap);
@@ -27,20 +28,23 @@ export interface CreditPromise {
   readonly id: Certified['id'];
   readonly number: number;
   readonly credit: PromisedCredit;
-  /** Under their newest keys. Undefined for everybody who had credit, or the promise of it, before the notice. */
+  /**
+   * The newest keys of the accounts that get the credit. Undefined means everybody who had credit, or the promise of
+   * it, before the notice.
+   */
   readonly accounts: readonly Did[] | undefined;
 }
 
-/** What the grants are worked out from. */
+/** The inputs from which the grants are computed. */
 export interface CreditsOptions {
   readonly founding: readonly Grant[];
   readonly accepted: readonly Certified[];
   readonly promises: () => readonly CreditPromise[];
-  /** The key under which the member of an account goes on. */
+  /** The newest key of an account's member, after all replacements. */
   readonly newest: (account: Did) => Did;
 }
 
-/** Members with credit, under their newest keys. */
+/** Finds the members who have credit. It returns their newest keys. */
 export interface Credits {
   /** Members who got credit in any currency, or were promised some, up to this certificate. */
   until(number: number): readonly Did[];
@@ -60,7 +64,7 @@ export const createCredits = ({
       .slice(0, number)
       .flatMap(({ decision }) => (decision.kind === 'grant' ? decision.grants : [])),
   ];
-  /** Worked out once for each number of certificates, because a large network has many promises. */
+  /** A cache for the current number of certificates, because a large network has many promises to check. */
   let known = { count: -1, byCurrency: new Map<string, Set<Did>>() };
   return {
     until: (number) => [
@@ -80,7 +84,7 @@ export const createCredits = ({
   };
 };
 
-/** The next grants that a promise leads to; undefined if everybody has credit. */
+/** The next grants that a promise leads to; undefined if all of its accounts have got credit in its currency. */
 export const grantsAfter = (
   credits: Credits,
   { number, credit, accounts }: CreditPromise,

@@ -1,16 +1,16 @@
 /**
- * Replaced keys: a member who lost the key goes on under a new one.
+ * Computes the council's decisions that move an account to a new key, after a member has lost the old one.
  *
  *   1. notice   {"replaces": OLD, "account": NEW}: the name goes to NEW
  *   2. rulings  one for each currency: the balance goes to NEW
  *   3. grant    NEW may owe what OLD could still spend, because a ruling changes no credit
  *
- * People vote for the notice. The next steps are arithmetic over settled entries and accepted certificates, so
- * every steward's node works out the same decision and can vote for it by itself. The same notice, certified
- * again, moves what came to OLD since.
+ * People vote for the notice. The next steps are arithmetic over settled entries and accepted certificates, so every
+ * steward's node computes the same decision and can vote for it automatically. If the same notice is certified again,
+ * the steps move what OLD has received or paid since.
  *
- * An added currency has books of its own, so its rulings and its grant come after those of the founding currencies. Only
- * nodes that follow the currency can work them out.
+ * An added currency has its own ledger, so its rulings and its grant come after those of the founding currencies. Only
+ * nodes that follow the currency can compute them.
  */
 import {
   type Certified,
@@ -25,7 +25,7 @@ import { ledgerTopic, type Did, type Topic } from '#contracts/identifiers.ts';
 import { netsOf } from '#contracts/records.ts';
 import { NO_DISPUTE, type Noticed, type NoticeKind } from './notices.ts';
 
-/** A key is replaced once, by a key that replaces no other and was never replaced itself. */
+/** The rules for a replacement notice. An old key gets one new key, which replaces no other and was never replaced. */
 export const replacementKind = (isDid: (text: string) => boolean): NoticeKind<Replaced> => ({
   read({ replaces, account, ...others }) {
     const areKeys = [replaces, account].every((each) => typeof each === 'string' && isDid(each));
@@ -48,36 +48,39 @@ export const keysBehind = (account: Did, replacements: readonly Replaced[]): rea
   return keys;
 };
 
-/** The key under which the member of an account goes on. */
+/** The newest key of an account's member, after all replacements. */
 export const newestKey = (account: Did, replacements: ReadonlyMap<Did, Replaced>): Did => {
   let key = account;
   for (let next = replacements.get(key); next; next = replacements.get(key)) key = next.account;
   return key;
 };
 
-/** An entry that names the old account, as its own history has it. */
+/** An entry from the history of the old account. */
 export interface OldEntry {
   readonly author: Did;
   readonly sequence: number;
-  /** Minor units; 0 for what does not count. */
+  /** The change of the balance, in minor units. It is 0 if the entry does not count. */
   readonly change: bigint;
   readonly settled: boolean;
 }
 
-/** What the next step is worked out from. */
+/** The inputs from which the next step is computed. */
 export interface SettledLedgers {
   readonly genesis: Pick<Genesis, 'currencies' | 'grants'>;
   readonly accepted: readonly Certified[];
   readonly entriesOf: (topic: Topic, account: Did) => readonly OldEntry[];
-  /** How much of an account's entries verdicts ignore, because their payers have forks. Earlier versions take 0. */
+  /**
+   * The part of an account's balance that the credit check ignores, because its payers have forks. Earlier versions use
+   * 0.
+   */
   readonly ignoredOf?: (topic: Topic, account: Did) => bigint;
-  /** Heads of a checkpoint that had no room for all chains. */
+  /** The maximum number of heads of a checkpoint. A checkpoint with this many may have left out some chains. */
   readonly headsMax: number;
 }
 
 const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((all, each) => all + each, 0n);
 
-/** The balance of an account by settled entries and rulings only. */
+/** The balance of an account, counting only settled entries and rulings. */
 const settledBalance = (
   { accepted, entriesOf }: SettledLedgers,
   topic: Topic,
@@ -93,7 +96,7 @@ const settledBalance = (
 const settledIn = (entries: readonly OldEntry[]): readonly OldEntry[] =>
   entries.filter(({ settled }) => settled);
 
-/** The lease that lets another account owe what this one could still spend; undefined if that is nothing. */
+/** The grant that lets the new key owe what the old key could still spend; undefined if that is nothing. */
 const leaseAfter = (
   { genesis, accepted, entriesOf, ignoredOf }: SettledLedgers,
   currency: string,
@@ -111,7 +114,9 @@ const leaseAfter = (
     (grant) =>
       grant.account === replaces && grant.currency === currency && grant.untilSequence >= next,
   );
-  /** A certified grant may have made up for the ignored amount already, so it is worth that much less. */
+  /**
+   * Computes the new limits. A certified grant may already have compensated for `ignored`, so it counts that much less.
+   */
   const termsWith = (ignored: bigint): Pick<Grant, 'baseline' | 'cap'> => {
     const worth = leases.map((lease) => {
       const less = genesis.grants.includes(lease) ? 0n : ignored;
@@ -123,7 +128,8 @@ const leaseAfter = (
       cap: Number(given) + Math.max(0, ...worth.map(({ cap }) => cap)),
     };
   };
-  // All versions must agree on whether there is a grant, because it ends the replacement.
+  // All versions must agree on whether there is a grant, because it ends the replacement. So this test leaves out the
+  // ignored amount.
   if (termsWith(0n).baseline <= 0) return undefined;
   const { baseline, cap } = termsWith(ignoredOf?.(ledgerTopic(currency), replaces) ?? 0n);
   const ends = leases.map(({ untilSequence }) =>
@@ -143,7 +149,7 @@ const leaseAfter = (
 const movingReason = ({ replaces, account, number }: Replacement): string =>
   `certificate ${number} replaces ${replaces} by ${account}: its balance moves`;
 
-/** Whether a ruling has such a reason. */
+/** Whether a ruling has a reason of the form that `movingReason` makes. */
 export const movesBalance = ({ reason }: Ruling): boolean =>
   /^certificate \d+ replaces \S+ by \S+: its balance moves$/.test(reason);
 
@@ -154,8 +160,9 @@ const decisionsSince = (
   accepted.filter((each) => each.number > number).map(({ decision }) => decision);
 
 /**
- * Whether a checkpoint should come first: entries of the old key count and are not settled. One is enough, unless
- * it had no room for all chains; what it leaves out is a fork that people have to decide.
+ * Whether a checkpoint should come first, because the old key has entries that count and are not settled. One
+ * checkpoint after the notice is enough, unless it had no room for all chains. Any entries that it leaves out are in a
+ * fork that people have to decide.
  */
 export const isUnsettled = (books: SettledLedgers, replacement: Replacement): boolean =>
   !decisionsSince(books, replacement).some(

@@ -1,8 +1,8 @@
 /**
- * Succession: decisions that result from notices.
+ * Computes the council's decisions that result from notices (certificates that carry a fact).
  *
  * A replaced key leads to rulings and a grant (`replacements.ts`), and promised credit leads to grants (`promises.ts`).
- * Each node works them out from the certificates that it has accepted and the entries that are settled. So a steward who
+ * Each node computes them from the certificates that it has accepted and the entries that are settled. So a steward who
  * voted for a notice need not vote again: the node compares each proposal with its own result.
  */
 import {
@@ -32,18 +32,20 @@ export interface SuccessionOptions extends Omit<CouncilLayerOptions, 'swarm'> {
   /** The certificates that this node has accepted. The list grows. */
   readonly certificates: readonly Certified[];
   readonly checkpoint: NodeCouncil['checkpoint'];
-  /** Whether the stewards order their decisions. */
+  /** Whether the stewards order their decisions by consensus, instead of voting directly. */
   readonly isOrdering: () => boolean;
 }
 
-/** Books of currencies that are settled together, and how decisions about them travel. */
+/**
+ * The ledgers that one checkpoint settles together: those of all founding currencies, or that of one added currency.
+ */
 interface Accounts extends SettledLedgers {
   readonly checkpoint: () => ReturnType<NodeCouncil['checkpoint']>;
-  /** The decision to propose; `about` is the account that a notice names. */
+  /** The decision to propose. For an added currency, a checkpoint or ruling is wrapped in a notice about `about`. */
   readonly carry: (decision: Decision, about: Did) => Decision;
 }
 
-/** What a replacement needs next. */
+/** The next decision that a replacement needs. */
 interface Step {
   readonly accounts: Accounts;
   readonly replacement: Replacement;
@@ -68,7 +70,10 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
       settled,
     }));
 
-  /** Earlier versions compute a grant without it, and two different grants could split direct votes. */
+  /**
+   * The part of a balance that the credit check ignores because of forks. It is 0 while several stewards vote directly:
+   * earlier versions compute a grant without it, and two different grants could split their votes.
+   */
   const ignoredOf = (topic: Topic, account: Did): bigint => {
     const maySplit = chain.office.stewards.length > 1 && !options.isOrdering();
     if (maySplit || ledger.conflicts(topic).length === 0) return 0n;
@@ -137,8 +142,9 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
     chain.proposal(notice)?.voters.filter((each) => chain.office.stewards.includes(each)) ?? [];
 
   /**
-   * Whether this node goes on after a notice by itself. With ordering all do, so that any quorum can finish it. With
-   * direct votes that is left to the voters of the notice, unless a change of stewards has left them without a quorum.
+   * Whether this node takes the steps after a notice automatically. With ordering all nodes do, so that any quorum can
+   * finish them. With direct votes only the voters of the notice do, unless a change of stewards has left them without
+   * a quorum.
    */
   const isOurs = ({ id }: Pick<Certified, 'id'>): boolean => {
     if (options.isOrdering()) return true;
@@ -152,7 +158,7 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
   const carried = ({ accounts, replacement, decision }: Step): Decision =>
     accounts.carry(decision, replacement.replaces);
 
-  /** The step as earlier versions compute it. This node approves that too, so a mixed council finishes. */
+  /** The step as earlier versions compute it. This node approves that too, so a council of mixed versions finishes. */
   const asEarlier = (step: Step): Decision => {
     const decision = nextStepOf({ ...step.accounts, ignoredOf: () => 0n }, step.replacement)!;
     return carried({ ...step, decision });
@@ -167,7 +173,7 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
 
   /**
    * The next steps after notices, by default those that this node takes. Added currencies come last, because stewards
-   * who do not follow them propose the others only.
+   * who do not follow them propose only the other steps.
    */
   const nextSteps = (
     decisionOf: (step: Step) => Decision,
@@ -189,7 +195,7 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
     ];
   };
 
-  /** Decisions are compared without their dispute, which only nodes of earlier versions need. */
+  /** The text by which decisions are compared. It ignores `dispute`, which only nodes of earlier versions need. */
   const textOf = (decision: Decision): string | undefined => {
     const text = content.canonicalize(
       decision.kind === 'ruling' ? { ...decision, dispute: NO_DISPUTE } : decision,
@@ -239,7 +245,7 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
             nextSteps(way).some((each) => isSame(each.decision, decision)),
           );
       if (!isExpected) return false;
-      // Else the ruling could end a dispute of somebody else.
+      // A dispute that the ruling refers to must be the proposer's own. Otherwise the ruling could end somebody else's.
       return (
         decision.kind !== 'ruling' ||
         decision.dispute === NO_DISPUTE ||

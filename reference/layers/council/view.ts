@@ -1,4 +1,7 @@
-/** The view: the state of the council, for people. */
+/**
+ * Builds the `CouncilView`, which describes the state of the council for people: the open proposals, those that will
+ * not be certified, and what blocks the next certificate.
+ */
 import type {
   Council,
   CouncilEvidence,
@@ -13,7 +16,7 @@ import type { AgendaItem, Ordering } from '#contracts/ordering.ts';
 import type { Acceptance } from './acceptance.ts';
 import { openIn, turnsIn } from './chain.ts';
 
-/** What was passed over stays news for so many numbers. */
+/** A proposal that was passed over is reported as recent for this many certificate numbers. */
 const RECENT_NUMBERS = 10;
 
 export interface ViewOptions {
@@ -33,8 +36,8 @@ const asOpen = ({ record, approvers }: AgendaItem): ProposalView => ({
 });
 
 /**
- * The proposals to which a steward can say yes, with the stewards who have. With direct votes, a withdrawn proposal stays
- * among them if it has a vote, because the number may have no other way to a quorum.
+ * The proposals that a steward can approve or vote for, with the stewards who have done so. With direct votes, a
+ * withdrawn proposal stays among them if it has a vote, because the number may have no other way to a quorum.
  */
 export const openOf = (chain: Council, ordering: Ordering): readonly ProposalView[] =>
   ordering.mode() === 'direct'
@@ -61,14 +64,14 @@ const passedOverOf = (
     const { id, body } = item.record;
     const fault = body.number < chain.next.number ? validity?.faultOf(body.decision) : undefined;
     if (fault === undefined) return [];
-    // Nothing is lost with a covered checkpoint, so it is no news.
+    // Nothing is lost if a newer checkpoint covers this one, so it is not reported as recent.
     return covered.has(id)
       ? { ...asPassedOver(chain, item, 'a newer checkpoint covers it'), isRecent: false }
       : asPassedOver(chain, item, fault);
   }),
 ];
 
-/** What stewards proposed with ordering, and what no binding proposal shows to those who vote directly now. */
+/** The items of the agenda that have no binding proposal, so that stewards who vote directly cannot vote for them. */
 const suspendedIn = (chain: Council, ordering: Ordering): readonly ProposalView[] => {
   const visible = openIn(chain).map(({ record }) => ordering.find(record.body.decision));
   return ordering
@@ -77,7 +80,7 @@ const suspendedIn = (chain: Council, ordering: Ordering): readonly ProposalView[
     .map(asOpen);
 };
 
-/** The binding proposals of a steward that another one has recently beaten. */
+/** The binding proposals of a steward that lost to another proposal at one of the recent numbers. */
 const beatenIn = (chain: Council, steward: Did): readonly ProposalView[] =>
   chain
     .certificates(Math.max(0, chain.next.number - 1 - RECENT_NUMBERS))

@@ -1,13 +1,14 @@
 /**
- * The agenda: the decisions that stewards have proposed and that are not certified, with the stewards who approve them.
+ * Keeps the council's agenda: the decisions that stewards have proposed and that are not certified, with the stewards
+ * who approve them. `contracts/ordering.ts` explains approvals and binding votes.
  *
  * An approval is for the content of a decision, so the approvals of equal proposals count together. A certificate uses
  * up all equal proposals that were made up to its number, and their approvals with them. So no approval counts twice,
- * and no ruling moves money twice. A change of stewards ends all earlier proposals.
+ * and no ruling moves money twice. A change of stewards ends all earlier proposals: they _lapse_.
  *
  * A proposer can withdraw a proposal. The approvals of others then count only for another steward's equal proposal. A
- * withdrawal has no effect on what other nodes have approved automatically. Otherwise a liar could spoil every round with
- * a checkpoint that it withdraws at the last moment.
+ * withdrawal has no effect if more than `faultsMax` other nodes have approved the decision automatically. Otherwise a
+ * Byzantine steward could make every round fail, with a checkpoint that it withdraws at the last moment.
  */
 import type { Certified, Council, Decision } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
@@ -25,9 +26,9 @@ import { noticeIn } from '../notices.ts';
 export interface AgendaOptions {
   readonly content: Pick<Content, 'canonicalize' | 'parseCanonical'>;
   readonly chain: Pick<Council, 'office' | 'next' | 'proposal'>;
-  /** All certificates that have their votes. The list grows. */
+  /** All certificates that have a quorum of votes, in order. The list grows. */
   readonly certified: readonly Certified[];
-  /** How many of the stewards in office may lie. */
+  /** How many of the stewards in office may be Byzantine. */
   readonly faultsMax: () => number;
 }
 
@@ -37,7 +38,7 @@ export interface Agenda extends Pick<
 > {
   add(record: Proposal | Vote): void;
   isEqual(one: Decision, other: Decision): boolean;
-  /** Whether other nodes have approved a proposal automatically, so that a withdrawal would have no effect. */
+  /** Whether so many other nodes have approved a proposal automatically that a withdrawal would have no effect. */
   isAdopted(proposal: Proposal): boolean;
   /** Whether a steward proposed a decision before the stewards changed, never withdrew it, and has not proposed it since. */
   hasLapsed(steward: Did, decision: Decision): boolean;
@@ -46,8 +47,8 @@ export interface Agenda extends Pick<
 }
 
 /**
- * After so many withdrawals of a decision that others have proposed too, a steward can only vote for their proposals.
- * Otherwise a liar could give and take its last approval in every round.
+ * After this many withdrawals of a decision that others have also proposed, a steward can only vote for their
+ * proposals. Otherwise a Byzantine steward could give and withdraw the deciding approval in every round.
  */
 const WITHDRAWALS_MAX = 3;
 
@@ -56,7 +57,7 @@ type Lists = { readonly [List in 'open' | 'withdrawn' | 'lapsed']: readonly Agen
 /** A proposal that no certificate has used up. */
 interface Unused {
   readonly record: Proposal;
-  /** It was compared with the certificates before this number. */
+  /** The proposal has been compared with the certificates before this number. */
   comparedUntil: number;
   isLapsed: boolean;
 }
@@ -71,13 +72,16 @@ const oldestFirst = ({ record: a }: AgendaItem, { record: b }: AgendaItem): numb
 export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOptions): Agenda => {
   const unused = new Map<RecordId, Unused>();
   const approvals = new Map<RecordId, Vote[]>();
-  /** By author and proposal. */
+  /** The newest withdrawal for each pair of author and proposal. */
   const withdrawals = new Map<string, Vote>();
   const usedBy = new Map<RecordId, Set<RecordId>>();
   const keys = new WeakMap<Decision, string>();
   let listed: Lists | undefined;
 
-  /** Equal decisions have one key. Of a notice only the fact counts, because its other fields depend on the proposer. */
+  /**
+   * Returns a key that is the same for equal decisions. For a notice, only the topic and the fact count, because its
+   * other fields depend on the proposer.
+   */
   const keyOf = (decision: Decision): string => {
     const known = keys.get(decision);
     if (known !== undefined) return known;
@@ -92,17 +96,20 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
 
   const approvalsOf = ({ id }: Proposal): readonly Vote[] => approvals.get(id) ?? [];
 
-  /** False for a binding proposal that a node has signed only to order an approved decision. */
+  /** False for a binding proposal that a node has signed only to order an approved decision, and true for any other. */
   const isOriginal = (record: Proposal): boolean =>
     isApprovalOrMotion(record) || approvalsOf(record).length > 0;
 
-  /** Whether a proposal outlives its number. A binding one does not show whether a person has made it. */
+  /**
+   * Whether a proposal stays on the agenda after its number is decided. It does if a person made or approved it. A
+   * binding proposal does not show whether a person made it, so any approval keeps it.
+   */
   const isStanding = (record: Proposal): boolean =>
     stepOf(record) === 'by_node'
       ? approvalsOf(record).some((each) => stepOf(each) === 'by_person')
       : isOriginal(record);
 
-  /** Compares a proposal with the certificates since it was made. False if it is used up or has expired. */
+  /** Compares a proposal with the certificates since it was made. Returns false if it is used up or has expired. */
   const isLeft = (entry: Unused): boolean => {
     const { record } = entry;
     const mayExpire = !isStanding(record);
@@ -129,7 +136,7 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
       .filter(({ body }) => origin === 'by_person' || body.number === chain.next.number)
       .map(({ author }) => author);
 
-  /** The stewards whose binding vote for the next number a proposal has. */
+  /** The stewards who have given a proposal their binding vote for the next number. */
   const votersOf = ({ id, body }: Proposal): readonly Did[] =>
     body.number === chain.next.number ? chain.proposal(id)!.voters : [];
 
@@ -142,7 +149,7 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
     return [...byKey.values()];
   };
 
-  /** The items for equal proposals. A binding vote is an approval too, and `voters` have given one. */
+  /** Makes the agenda items for a group of equal proposals. `voters` gave binding votes, which count as approvals. */
   const itemsOf = (
     equal: readonly Proposal[],
     voters: readonly Did[],
@@ -170,7 +177,7 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
   const withdrawalOf = ({ author, id }: Proposal): Vote | undefined =>
     withdrawals.get(`${author} ${id}`);
 
-  /** Whether an honest node of another steward has approved equal proposals by itself. */
+  /** Whether more than `faultsMax` other nodes, so at least one honest one, approved these proposals automatically. */
   const isAdopted = (equal: readonly Proposal[], proposer: Did): boolean => {
     const others = approversOf(equal.flatMap(approvalsOf), 'by_node').filter(
       (each) => each !== proposer,
@@ -178,7 +185,10 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
     return new Set(others.filter(isInOffice)).size > faultsMax();
   };
 
-  /** Divides equal proposals. A withdrawal ends all of them that its author has signed before it. */
+  /**
+   * Divides equal proposals into open and withdrawn ones. A withdrawal ends all of them that its author signed before
+   * it.
+   */
   const divide = (equal: readonly Proposal[]): Pick<Lists, 'open' | 'withdrawn'> => {
     const inForce = equal
       .flatMap((record) => withdrawalOf(record) ?? [])
@@ -190,12 +200,13 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
       return isBarred || own.some((each) => each.sequence >= sequence);
     });
     const left = equal.filter((record) => !ended.includes(record));
-    // What nodes have signed only to order a withdrawn proposal ends with it.
+    // The binding proposals that nodes signed only to order a withdrawn proposal end with it.
     const isWanted =
       ended.length === 0 ||
       left.some((record) => isOriginal(record) || votersOf(record).includes(record.author));
     const voters = equal.flatMap(votersOf);
-    // Otherwise a liar could copy a proposal, collect its approvals, and withdraw them.
+    // The approvals of others pass to another steward's equal proposal. Otherwise a Byzantine steward could copy a
+    // proposal, collect the approvals, and cancel them with a withdrawal.
     const inherited = ended
       .filter(({ author }) => left.some((each) => each.author !== author && isOriginal(each)))
       .flatMap((record) => approvalsOf(record).filter(({ author }) => author !== record.author));

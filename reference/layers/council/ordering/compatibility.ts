@@ -1,11 +1,13 @@
 /**
- * Compatibility: ordering next to nodes of earlier versions, whose binding votes can split.
+ * Lets the stewards order their decisions (see `contracts/ordering.ts`) while some of them run earlier versions. Such a
+ * node signs its binding vote directly, without consensus, so the votes can split.
  *
- * A node that can order announces that before it signs anything else. So a steward who has voted without an announcement
- * runs an earlier version, or lies. The stewards vote directly only if the rest is less than a quorum, which the liars
- * alone cannot bring about. Otherwise they order, but show their proposals in the form that an earlier version can vote
- * for. That can use up the binding proposals of a quorum for decisions that nobody approves. A node then signs another
- * one. This is safe, because only votes make a certificate.
+ * A node that can order announces that before it signs anything else. So a steward who has voted without an
+ * announcement runs an earlier version, or is Byzantine. The stewards vote directly only if the remaining ones are
+ * fewer than a quorum, which the Byzantine stewards alone cannot cause. Otherwise they order, but sign their proposals
+ * in the binding form, which an earlier version can vote for. A quorum can then use up its binding proposals on
+ * decisions that nobody approves. In that case a node signs another one. This is safe, because only votes make a
+ * certificate.
  *
  * If direct votes have split, the stewards _reopen_ the number: each agrees to sign a second binding vote, for the
  * proposal that ordering decides. That is safe only if no first vote ever becomes part of a certificate.
@@ -24,7 +26,7 @@ export interface Reopening {
   /** The position of the record in the steward's own chain. */
   readonly sequence: number;
   readonly stewardsNeeded: number;
-  /** Whether so many stewards have agreed. */
+  /** Whether at least `stewardsNeeded` stewards have agreed. */
   readonly isInForce: boolean;
 }
 
@@ -32,7 +34,7 @@ export interface Compatibility {
   add(record: Proposal | Vote): void;
   /** Whether a steward has signed the announcement of this version, or of a later one. */
   isUpToDate(steward: Did): boolean;
-  /** These three are the lists of `OrderingView`. */
+  /** This method and the next two return the lists with the same names in `OrderingView`. */
   unannounced(): readonly Did[];
   earlier(): readonly Did[];
   withoutWithdrawals(): readonly Did[];
@@ -40,9 +42,12 @@ export interface Compatibility {
   /** The agreements of the stewards in office to reopen the next number. */
   reopenings(): readonly Reopening[];
   reopeningOf(steward: Did): Reopening | undefined;
-  /** Whether a quorum has no first binding proposal left for a number. The other stewards may lie, or never return. */
+  /**
+   * Whether a quorum of stewards has no first binding proposal left for a number. The remaining stewards cannot be
+   * relied on, because they may be Byzantine or never return.
+   */
   areProposalsUsedUp(epoch: number, number: number): boolean;
-  /** Whether an honest steward may have signed these two records: after a reopening, or when no proposal was left. */
+  /** Whether an honest steward may have signed both records: after a reopening, or when the proposals were used up. */
   isExcused(evidence: CouncilEvidence): boolean;
 }
 
@@ -53,14 +58,14 @@ export const createCompatibility = (
 ): Compatibility => {
   const announced = new Set<Did>();
   const upToDate = new Set<Did>();
-  /** By number. */
+  /** The prevotes, by certificate number. */
   const prevotes = new Map<number, Vote[]>();
   /** The epochs in which each steward has signed binding records. */
   const epochs = new Map<Did, Set<number>>();
-  /** By number, and by steward. */
+  /** The agreements to reopen, by certificate number and then by steward. */
   const agreements = new Map<number, Map<Did, Vote | Proposal>>();
 
-  /** A single steward announces nothing in any version. */
+  /** Whether a steward signed a binding record while there were several stewards. A sole steward never announces. */
   const isEarlier = (steward: Did): boolean =>
     [...(epochs.get(steward) ?? [])].some(
       (epoch) => (chain.officeOf(epoch)?.stewards.length ?? 0) > 1,
@@ -87,7 +92,10 @@ export const createCompatibility = (
   const reopeningOf: Compatibility['reopeningOf'] = (steward) =>
     reopenings().find((each) => each.steward === steward);
 
-  /** Whether honest nodes can differ for ever about a candidate: some ignore withdrawals, or hold back a list. */
+  /**
+   * Whether honest nodes can disagree for ever about a candidate. Some nodes ignore withdrawals, and some do not
+   * prevote for a list of stewards because one of its keys is being replaced.
+   */
   const isContentious = (proposal: RecordId): boolean =>
     wasWithdrawn(proposal) || chain.proposal(proposal)?.record.body.decision.kind === 'stewards';
 
@@ -95,7 +103,7 @@ export const createCompatibility = (
     const office = chain.officeOf(epoch);
     const spent = new Set([
       ...chain.proposals(epoch, number).map(({ record }) => record.author),
-      // A node that has a candidate proposes nothing.
+      // A node that has a candidate proposes nothing, so a prevote for a contentious one counts as a used proposal.
       ...(prevotes.get(number) ?? [])
         .filter(({ body }) => isContentious(body.proposal))
         .map(({ author }) => author),
@@ -118,7 +126,7 @@ export const createCompatibility = (
       }
       if (tag.step !== 'reopening') return;
       const bySteward = agreements.get(body.number) ?? new Map<Did, Vote | Proposal>();
-      // A steward may agree again, and demand fewer others.
+      // A steward may agree again with a smaller number of needed agreements. The smallest number counts.
       const before = bySteward.get(author);
       if (!before || body.epoch < before.body.epoch) bySteward.set(author, record);
       agreements.set(body.number, bySteward);
@@ -130,7 +138,8 @@ export const createCompatibility = (
     mode() {
       const { stewards, quorum } = chain.office;
       if (stewards.length <= 1) return 'direct';
-      // A direct vote after the agreement could complete a certificate that the others do not know.
+      // A steward who has agreed to reopen must not vote directly. That vote could complete a certificate that the
+      // others do not know.
       if (unannounced().length === 0 || reopeningOf(self)) return 'ordered';
       return stewards.length - earlier().length < quorum ? 'direct' : 'undetermined';
     },

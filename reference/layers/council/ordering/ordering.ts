@@ -1,11 +1,12 @@
 /**
- * Ordering: approved decisions become certificates, one number after the other (see `contracts/ordering.ts`).
+ * Ordering, the council's consensus: turns approved decisions into certificates, one number after the other (see
+ * `contracts/ordering.ts`).
  *
- *   agenda.ts         what stewards have proposed, and who approves it
- *   tally.ts          the ballots and binding votes for the next number
- *   rounds.ts         the consensus algorithm, which decides one value
- *   compatibility.ts  whether a quorum of nodes can order, and the way out of split votes
- *   progress.ts       whom the number waits for
+ *   agenda.ts         keeps what stewards have proposed, and who approves it
+ *   tally.ts          collects the ballots (prevotes and precommits) and binding votes for the next number
+ *   rounds.ts         runs the consensus algorithm, which decides one value
+ *   compatibility.ts  finds out whether a quorum of nodes can order, and recovers from split votes
+ *   progress.ts       reports which stewards the next number waits for
  *
  * The value is the id of a binding proposal. A steward has only one of these for each number, because a second one is
  * an equivocation. So a node signs its own only for a decision that is approved and valid, and only if it has no other
@@ -28,7 +29,7 @@ import { viewOfOrdering } from './progress.ts';
 import { decisionIn, nextMove } from './rounds.ts';
 import { createTally } from './tally.ts';
 
-/** The `proposal` of a vote that is about none. */
+/** The value of `proposal` in a vote that is not about a proposal: an announcement or a reopening. */
 const NO_PROPOSAL = '0'.repeat(64) as RecordId;
 
 export interface OrderingOptions extends AgendaOptions {
@@ -37,7 +38,9 @@ export interface OrderingOptions extends AgendaOptions {
 }
 
 export interface OrderingOfRecords extends Ordering, Pick<Compatibility, 'isExcused'> {
-  /** Takes every record that the chain has taken. */
+  /**
+   * Adds a record. The caller must pass every record that the chain has accepted as new, once and after `chain.add`.
+   */
   add(record: Proposal | Vote): void;
 }
 
@@ -61,7 +64,10 @@ export const createOrdering = ({ self, ...options }: OrderingOptions): OrderingO
       .map(({ record }) => record.body.decision)
       .filter(isValid);
 
-  /** The binding proposals of such decisions. A value that may have a lock comes first, even if it was withdrawn. */
+  /**
+   * The binding proposals of approved and valid decisions. A value on which a steward may be locked comes first, even
+   * if it was withdrawn.
+   */
   const candidates = (isValid: OrderingInput['isValid']): readonly RecordId[] => {
     const wanted = openIn(chain)
       .map(({ record }) => record)
@@ -111,7 +117,10 @@ export const createOrdering = ({ self, ...options }: OrderingOptions): OrderingO
     return openIn(chain).some(({ record }) => record.author === self && record.sequence > since);
   };
 
-  /** Until an earlier version has shown itself, one binding proposal is enough. The others stay free for ordering. */
+  /**
+   * Whether this steward's next proposal is a binding one. In the mode `undetermined`, one binding proposal in the
+   * council is enough until a steward is known to run an earlier version. The other stewards keep theirs for ordering.
+   */
   const proposesDirectly: Ordering['proposesDirectly'] = () => {
     if (mode() !== 'undetermined') return mode() === 'direct';
     const isFirst = openIn(chain).every(({ record }) => isWithdrawn(record.body.decision));
@@ -145,7 +154,7 @@ export const createOrdering = ({ self, ...options }: OrderingOptions): OrderingO
     const wanted = candidates(isWanted);
     const move = nextMove(ballots, {
       self,
-      // A covered checkpoint is better than none.
+      // If there is no other choice, a checkpoint that a newer one covers is better than no candidate.
       candidates: canPropose || wanted.length > 0 ? wanted : values,
       canPropose,
       elapsedMs: (timer) => elapsedMs(`${chain.next.number} ${timer}`),
@@ -177,7 +186,7 @@ export const createOrdering = ({ self, ...options }: OrderingOptions): OrderingO
     isBeingOrdered: (decision) => backersOf(decision).length > 0,
     hiddenFrom(decision) {
       if (bindingFor(decision).length > 0) return [];
-      // The version without withdrawals votes directly as soon as one steward does.
+      // The version that orders but ignores withdrawals votes directly as soon as one steward does.
       const { earlier, withoutWithdrawals, unannounced } = compatibility;
       return earlier().length > 0 ? withoutWithdrawals() : unannounced();
     },

@@ -1,4 +1,7 @@
-/** Progress: whom the next number waits for, and the safest way on if binding votes block it. */
+/**
+ * Reports the progress of the council's consensus on the next certificate number: which stewards it waits for, and the
+ * safest way to continue if binding votes block it.
+ */
 import type { Decision, ProposalView } from '#contracts/certificates.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Awaited, OrderingView } from '#contracts/ordering.ts';
@@ -41,7 +44,10 @@ export const viewOfOrdering = (options: ProgressOptions): OrderingView => {
     return { stewards: ordering.length >= needed ? ordering : left, needed };
   };
 
-  /** A tie is a ballot of round 0 only, so it does not help a steward who has prevoted for anything else. */
+  /**
+   * Whether a steward can still add its binding vote to a proposal. The binding votes of others count as ballots of
+   * round 0 only, so they do not help a steward who has prevoted in another round or for another value.
+   */
   const canJoin = (steward: Did, { record, voters }: ProposalView): boolean =>
     mode === 'direct' ||
     record.id === decided ||

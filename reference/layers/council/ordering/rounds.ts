@@ -1,5 +1,6 @@
 /**
- * Rounds: the nodes of the stewards agree on one value, by a variant of Tendermint (arXiv 1807.04938).
+ * The council's consensus algorithm: the stewards' nodes agree on one value, by a variant of Tendermint (arXiv
+ * 1807.04938).
  *
  * In each round a steward signs at most one prevote. If a quorum has prevoted for one value, stewards precommit to it,
  * and a quorum of precommits in one round decides it.
@@ -8,17 +9,17 @@
  * has a quorum of prevotes for that one. Two quorums share an honest steward. So after a decision, no other value is
  * ever the first to get such a quorum.
  *
- * Liveness comes from leaders, and from time-outs that double with each round. Unlike in Tendermint, a round has a
- * time-out only if its prevotes conflict, round 0 has no leader, and there are no nil votes. So stewards who are online
+ * Liveness comes from leaders, and from timeouts that double with each round. Unlike in Tendermint, a round has a
+ * timeout only if its prevotes conflict, round 0 has no leader, and there are no nil votes. So stewards who are online
  * one after the other finish the round that they find, and nobody waits for a leader who is on holiday.
  *
  * All ballots are signed records, which gossip brings to every node. They are the whole state, also after a crash.
  */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 
-/** The time-out of round 0. */
+/** The timeout of round 0. */
 const FIRST_TIMEOUT_MS = 1_000;
-/** Stewards begin round 0 so long after each other. Then the later ones can usually follow the first. */
+/** The delay between two stewards' starts of round 0. With it, the later stewards can usually follow the first. */
 const STAGGER_MS = 250;
 
 /** A prevote or a precommit. */
@@ -48,13 +49,13 @@ export interface Voter {
   readonly elapsedMs: (timer: string) => number;
 }
 
-/** A ballot to sign, a new candidate, or the time until the next move. */
+/** A steward's next move: sign a ballot, propose a new candidate, or wait for `waitMs`. */
 export type Move =
   | { readonly move: 'prevote' | 'precommit'; readonly round: number; readonly value: RecordId }
   | { readonly move: 'propose' }
   | { readonly move: 'wait'; readonly waitMs: number };
 
-/** The last ballot of the first quorum in each group. */
+/** For each group that has a quorum, the ballot that completed it. The latest round comes first. */
 const quorums = (
   ballots: readonly Ballot[],
   quorum: number,
@@ -85,13 +86,16 @@ export const decisionIn = ({ precommits, quorum }: Ballots): RecordId | undefine
 export const preparedValues = (ballots: Ballots): readonly RecordId[] =>
   progressOf(ballots).prepared.map(({ value }) => value);
 
-/** How far the rounds have come. */
+/** Computes how far the rounds have come, from the prevotes. */
 const progressOf = ({ prevotes, quorum }: Ballots) => {
-  /** The latest round in which a quorum has prevoted, for whatever values. Liars alone cannot raise it. */
+  /**
+   * A prevote of the latest round in which a quorum has prevoted, for any values. Byzantine stewards alone cannot raise
+   * this round.
+   */
   const [full] = quorums(prevotes, quorum, byRound);
   return {
     full,
-    /** Quorums of prevotes for one value, the latest first. */
+    /** One prevote for each round and value that have a quorum of prevotes, the latest round first. */
     prepared: quorums(prevotes, quorum, byValue),
     isContested:
       full !== undefined &&
@@ -101,7 +105,7 @@ const progressOf = ({ prevotes, quorum }: Ballots) => {
   };
 };
 
-/** The ballots that are signed in the step that the rounds wait for. */
+/** The ballots signed so far in the step that the rounds are waiting for. */
 export const currentStep = (ballots: Ballots): readonly Ballot[] => {
   const { full, isContested } = progressOf(ballots);
   return full && !isContested
@@ -109,7 +113,10 @@ export const currentStep = (ballots: Ballots): readonly Ballot[] => {
     : ballots.prevotes.filter(({ round }) => round === (full ? full.round + 1 : 0));
 };
 
-/** What a steward does next, while nothing is decided. Undefined: it waits for records. */
+/**
+ * Returns a steward's next move, or undefined if it must wait for more records. The caller must first check with
+ * `decisionIn` that nothing is decided.
+ */
 export const nextMove = (ballots: Ballots, voter: Voter): Move | undefined => {
   const { stewards, prevotes, precommits } = ballots;
   const { self, candidates, canPropose } = voter;
@@ -119,7 +126,10 @@ export const nextMove = (ballots: Ballots, voter: Voter): Move | undefined => {
   const prevotedIn = own(prevotes)?.round ?? -1;
   const lock = own(precommits);
 
-  /** A value with a quorum of prevotes is valid, because honest stewards have checked it. */
+  /**
+   * Whether a value is valid, and this steward's lock permits a prevote for it. A value with a quorum of prevotes is
+   * valid, because honest stewards have checked it.
+   */
   const isAllowed = (value: RecordId): boolean => {
     const preparedIn = prepared.find((each) => each.value === value)?.round;
     const isValid = preparedIn !== undefined || candidates.includes(value);
@@ -132,7 +142,7 @@ export const nextMove = (ballots: Ballots, voter: Voter): Move | undefined => {
     prevotes.filter((each) => each.round === round);
   const leaderOf = (round: number): Did => stewards[round % stewards.length]!;
 
-  /** Prevotes like the leader of a round. In round 0, every steward counts as a leader. */
+  /** Prevotes for the same value as the leader of a round. In round 0, every steward counts as a leader. */
   const follow = (round: number): Move | undefined => {
     const leading = prevotesIn(round).filter(
       ({ steward }) => round === 0 || steward === leaderOf(round),
@@ -141,7 +151,7 @@ export const nextMove = (ballots: Ballots, voter: Voter): Move | undefined => {
     return value === undefined ? undefined : { move: 'prevote', round, value };
   };
 
-  /** Prevotes by this steward's own choice, when the timer has run for so long. */
+  /** Prevotes for a value of this steward's own choice, or proposes one, once `timer` has run for `afterMs`. */
   const choose = (round: number, timer: string, afterMs: number): Move | undefined => {
     const value = firstAllowed([...prepared, ...prevotesIn(round)]) ?? candidates.find(isAllowed);
     if (value === undefined && !canPropose) return undefined;
@@ -155,7 +165,7 @@ export const nextMove = (ballots: Ballots, voter: Voter): Move | undefined => {
     return follow(0) ?? choose(0, 'start', (stewards.indexOf(self) + 1) * STAGGER_MS);
   }
 
-  // The round goes on until its time-out.
+  // The round continues until its timeout.
   const { round } = full;
   if (prevotedIn > round) return undefined;
   const timer = `round ${round}`;
@@ -169,8 +179,8 @@ export const nextMove = (ballots: Ballots, voter: Voter): Move | undefined => {
     return (prevotedIn < round ? follow(round) : undefined) ?? wait;
   }
 
-  // The leader of the next round waits one more time-out, in which it receives the lock of every honest steward. The
-  // others wait one more again for the leader.
+  // The leader of the next round waits for a second timeout, in which it receives the lock of every honest steward. The
+  // others wait for a third, in which they can receive the leader's prevote.
   const next = round + 1;
   return follow(next) ?? choose(next, timer, (leaderOf(next) === self ? 2 : 3) * timeoutMs);
 };

@@ -1,8 +1,9 @@
 /**
- * The tally: the ballots and binding votes that stewards have signed for the next number.
+ * Collects the ballots (prevotes and precommits) and the binding votes that stewards have signed for the next
+ * certificate number. The council's consensus algorithm in rounds.ts decides from them.
  *
- * A steward who has given a binding vote is _tied_ to that proposal, and can support nothing else. So the vote counts as
- * the steward's prevote and precommit in round 0, and the others can finish a decision together with a node of an
+ * A steward who has given a binding vote is _tied_ to that proposal, and can support nothing else. So the vote counts
+ * as the steward's prevote and precommit in round 0, and the others can finish a decision together with a node of an
  * earlier version.
  */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
@@ -13,18 +14,20 @@ import type { Ballot, Ballots } from './rounds.ts';
 
 export interface Tally {
   add(record: Proposal | Vote): void;
-  /** The records of one step, by the stewards in office. */
+  /** The records of one step that the stewards in office have signed for the next number. */
   signedIn(step: Step): readonly (Proposal | Vote)[];
   ballotsIn(step: 'prevote' | 'precommit'): readonly Ballot[];
   /** The proposal that has a steward's binding vote, unless the steward has reopened the number. */
   tieOf(steward: Did): RecordId | undefined;
-  /** Whether the ties to other proposals leave a quorum for this one. Without an id: for a new proposal. */
+  /** Whether the ties to other proposals leave a quorum for this one, or, without an id, for a new proposal. */
   canWin(proposal?: RecordId): boolean;
   /** Whether a steward's node counts the binding vote of `voter` as a ballot. */
   countsTie(steward: Did, voter: Did): boolean;
-  /** The proposals on which a steward may have locked in round 0, also with ties that a reopening has ended since. */
+  /**
+   * The proposals on which a steward may have locked in round 0. Ties count here even if a reopening has ended them.
+   */
   lockable(): readonly RecordId[];
-  /** All ballots that count on this node, if these are its candidates. */
+  /** All ballots that count on this node, given its candidates. */
   ballotsFor(candidates: readonly RecordId[]): Ballots;
 }
 
@@ -34,7 +37,7 @@ export const createTally = (
   { reopenings, reopeningOf }: Pick<Compatibility, 'reopenings' | 'reopeningOf'>,
   faultsMax: () => number,
 ): Tally => {
-  /** The tagged records, by number. */
+  /** The records whose `epoch` holds a tag of ordering, by certificate number. */
   const tagged = new Map<number, (Proposal | Vote)[]>();
 
   const signedIn: Tally['signedIn'] = (step) =>
@@ -58,8 +61,10 @@ export const createTally = (
       : chain.voteOf(steward, chain.office.epoch, chain.next.number);
 
   /**
-   * The voter may have voted again on the other side of a partition, unless the reopening still needs the agreement of
-   * this steward. The agreements of liars alone change nothing, because they could take back ballots that way.
+   * A tie stops counting once a reopening no longer needs the agreement of `steward`, because `voter` may then have
+   * voted again on the other side of a partition. That is the case if `steward` has agreed, or if `voter` has agreed to
+   * a reopening by fewer than all stewards. In the second case more than `faultsMax` must have agreed, so that
+   * Byzantine stewards alone cannot take ballots back.
    */
   const countsTie: Tally['countsTie'] = (steward, voter) => {
     const needed = reopeningOf(voter)?.stewardsNeeded ?? Infinity;
@@ -94,7 +99,7 @@ export const createTally = (
     },
     ballotsFor(candidates) {
       const prevotes = ballotsIn('prevote');
-      // A lock may rest on a tie. So the tie goes on counting if its proposal is withdrawn after the first prevote.
+      // A lock may depend on a tie. So the tie still counts if its proposal is withdrawn after the first prevote.
       const values = new Set([...candidates, ...prevotes.map(({ value }) => value)]);
       const tied = openIn(chain)
         .filter(({ record }) => values.has(record.id))
