@@ -1,10 +1,10 @@
 /**
- * Discovery: keeps a table of the addresses that peers announce (table.ts), and reports its changes as the events
- * `found` and `lost`.
+ * The discovery layer: keeps a table of the addresses that peers announce (table.ts), and reports its changes as the
+ * events `found` and `lost`.
  *
- * Some sightings never reach the table: our own announcements, malformed DIDs, and addresses that cannot be dialled.
- * Host names are among those, because a stranger could make us resolve any name. Only the handshake shows whether a
- * claim is true.
+ * Some received announcements (`Sighting`) never reach the table: this node's own, those with a malformed DID, and
+ * addresses that cannot be dialled. Host names count as such addresses, because an attacker could otherwise make the
+ * node resolve any name. Only the handshake shows whether an announcement is true.
  */
 import type { CreateDiscovery, DiscoveryEvent, Sighting } from '#contracts/discovery.ts';
 import { DID_PATTERN } from '#contracts/identifiers.ts';
@@ -13,7 +13,10 @@ import { current, take, type Claim, type Table } from './table.ts';
 
 const VERSION_PATTERN = /^[\x21-\x7e]{1,32}$/;
 
-/** How a table changes: what lab 11 builds. */
+/**
+ * The functions that compute the next table. The learner writes them in lab 11 (discovery). They must not change the
+ * table that they are given, because the events come from comparing it with the result.
+ */
 export interface TableRules {
   readonly current: (table: Table, now: number) => Table;
   readonly take: (table: Table, now: number, sighting: Sighting) => Table;
@@ -28,7 +31,7 @@ const isWellFormed = ({ did, version, address, ttlSeconds }: Sighting): boolean 
 
 const keyOf = ({ did, address }: Claim): string => `${did} ${address}`;
 
-/** The claims of one table that another one lacks. */
+/** The claims in `table` that `other` lacks. */
 const lackedBy = (other: Table, table: Table): Table => {
   const keys = new Set(other.map(keyOf));
   return table.filter((claim) => !keys.has(keyOf(claim)));
@@ -44,7 +47,7 @@ const expandGoodbye = (sighting: Sighting, table: Table): readonly Sighting[] =>
     .map((claim) => ({ ...sighting, address: claim.address }));
 };
 
-/** What a change of the table means for dialling. A peer without any address is lost once. */
+/** The events for a change of the table. A peer that has no address left gets one `lost` event, without an address. */
 const eventsOf = (before: Table, after: Table): DiscoveryEvent[] => {
   const listed = new Set(after.map(({ did }) => did));
   const gone = lackedBy(after, before);
@@ -68,7 +71,7 @@ export const discoveryWith =
   ({ self }) => {
     let table: Table = [];
     const update = (next: Table): DiscoveryEvent[] => {
-      // Most sightings of a flood change nothing.
+      // This is a shortcut, because most announcements of a flood change nothing.
       const isSame = next.length === table.length && next.every((claim, at) => claim === table[at]);
       if (isSame) return [];
       const events = eventsOf(table, next);
@@ -95,5 +98,5 @@ export const discoveryWith =
     };
   };
 
-/** The table of one node. */
+/** The reference implementation of layer 11. */
 export const create: CreateDiscovery = discoveryWith({ current, take });

@@ -1,8 +1,9 @@
 /**
- * The table of peers on the local network: unverified addresses, each with a time to live (soft state).
+ * The discovery layer's table of peers on the local network: unverified addresses, each with a time to live (soft
+ * state).
  *
- * Anybody can announce any DID, so a peer can have two addresses here. A liar with one host can take one of these
- * places, but not both for long. If only the newest address stayed, a false claim every 10 seconds would hide a peer.
+ * Anybody can announce any DID, so a peer can have two addresses here. An attacker with one host can take one of these
+ * slots, but not both for long. If only the newest address stayed, a false claim every 10 seconds would hide a peer.
  */
 import { CANDIDATES_MAX, type Sighting } from '#contracts/discovery.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -16,10 +17,10 @@ export interface Claim {
   readonly untilMs: number;
 }
 
-/** The claims of one peer are in the order in which their addresses were first received. */
+/** The claims about all peers. Those about one peer are in the order in which their addresses were first received. */
 export type Table = readonly Claim[];
 
-/** RFC 6762 section 10 recommends 75 minutes for long-lived records. No honest one needs more than a day. */
+/** RFC 6762 section 10 recommends 75 minutes for long-lived records. No honest record needs more than a day. */
 const TTL_SECONDS_MAX = 86_400;
 
 /** The claims that have not expired. */
@@ -27,8 +28,9 @@ export const current = (table: Table, now: number): Table =>
   table.filter(({ untilMs }) => now < untilMs);
 
 /**
- * The claims to keep for one DID, after a new address was received: two at most. The new claim replaces the newest one
- * of its own host, or else the newest one. So a liar who changes ports replaces only false claims.
+ * The claims to keep for one DID, after a new address was received: two at most. If there are two already, the new
+ * claim replaces the newest one with the same host, or else the newest one. So an attacker who changes ports replaces
+ * only false claims.
  */
 export const places = (known: Table, fresh: Claim): Table => {
   if (known.length < 2) return [...known, fresh];
@@ -37,7 +39,10 @@ export const places = (known: Table, fresh: Claim): Table => {
   return [...known.filter((claim) => claim !== replaced), fresh];
 };
 
-/** The table after a sighting. A goodbye ends the claim with its address at once, not after RFC 6762's one second. */
+/**
+ * The table after an announcement. A goodbye (TTL 0) ends the claim with its address at once, although RFC 6762 advises
+ * keeping it for one more second.
+ */
 export const take = (table: Table, now: number, sighting: Sighting): Table => {
   const { did, address, ttlSeconds } = sighting;
   const live = current(table, now);
