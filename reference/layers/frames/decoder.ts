@@ -12,7 +12,9 @@ import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 /** The length in front of every body: 4 bytes, big-endian. */
 export const LENGTH_BYTES = 4;
 
-/** A frame for a body of so many bytes. Its length is written, and the body is still to be filled in. */
+/**
+ * Allocates a frame for a body of `bodyBytes` bytes, and writes its length prefix. The caller must fill in the body.
+ */
 export const frameFor = (bodyBytes: number): Uint8Array<ArrayBuffer> => {
   const frame = new Uint8Array(LENGTH_BYTES + bodyBytes);
   new DataView(frame.buffer).setUint32(0, bodyBytes);
@@ -26,7 +28,7 @@ interface DecoderOptions {
   readonly read: (body: Uint8Array) => Outcome<Message, FrameStatus>;
 }
 
-/** A decoder for one stream; see the contract. */
+/** Makes the decoder of one stream. `FrameDecoder` in `contracts/frames.ts` states what it promises. */
 export const createDecoder = ({ frameBytesMax, read }: DecoderOptions): FrameDecoder => {
   const header = createAccumulator();
   const body = createAccumulator();
@@ -34,7 +36,7 @@ export const createDecoder = ({ frameBytesMax, read }: DecoderOptions): FrameDec
   let bodyBytes = 0;
   let ended = false;
 
-  /** An invalid length ends the stream, because the start of the next frame is unknown then. */
+  /** Reads a length prefix. An invalid one ends the stream, because the start of the next frame is then unknown. */
   const readLength = (bytes: Uint8Array): Outcome<number, FrameStatus> => {
     const length = new DataView(bytes.buffer, bytes.byteOffset).getUint32(0);
     if (length === 0) return refused('frame_empty', 'expected a length of at least 1, came 0');

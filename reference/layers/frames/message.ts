@@ -6,7 +6,7 @@ import type { Message } from '#contracts/messages.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { schemas } from './schemas.ts';
 
-/** The body of a message. Throws if it has no canonical form, which is a bug of the caller. */
+/** The body of a message. Throws if the message has no canonical form, which is a bug of the caller. */
 export const writeBody = (content: Content, message: Message): string => {
   const text = content.canonicalize({ version: WIRE_VERSION, ...message });
   if (text.ok) return text.value;
@@ -21,7 +21,7 @@ export const readBody = (content: Content, body: Uint8Array): Outcome<Message, F
   if (typeof json !== 'object' || json === null || Array.isArray(json)) {
     return refused('message_malformed', 'expected an object');
   }
-  // The spread copies own keys alone, one named __proto__ included.
+  // The spread copies only own keys, including one that is named `__proto__`.
   const { version, ...fields } = json as { readonly [key: string]: unknown };
   if (typeof version !== 'number') {
     return refused('message_malformed', `expected version ${WIRE_VERSION}, came no number`);
@@ -32,7 +32,7 @@ export const readBody = (content: Content, body: Uint8Array): Outcome<Message, F
   return readMessage(fields);
 };
 
-/** Each schema is compiled at first use: that saves 70 us for each payment. */
+/** The compiled schemas. Each is compiled at its first use, and compiling saves 70 microseconds for each payment. */
 const compiled: { [Type in Message['type']]?: z.ZodType<Message> } = {};
 
 /** Validates fields against the schema of their `type`. */

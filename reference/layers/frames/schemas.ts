@@ -1,8 +1,9 @@
 /**
- * The shape of every message, one strict schema per type: the fields of the contract and no other.
+ * The schemas with which the frames layer validates messages. Each type of message has one strict schema, which allows
+ * the fields of the contract and no other.
  *
- * A frame has room for half a million array elements, and every validation error costs memory; so
- * the length of a list is checked before a schema looks at what is in it.
+ * A frame has room for half a million array elements, and every validation error costs memory. So the length of a list
+ * is checked before its elements are.
  */
 import * as z from 'zod';
 import { HASH_PATTERN, type Did, type Json, type RecordId } from '#contracts/identifiers.ts';
@@ -23,18 +24,18 @@ import {
 const DID_PATTERN = /^did:key:z6Mk[1-9A-HJ-NP-Za-km-z]{40,48}$/;
 const TOPIC_PATTERN = /^(?=.{1,64}$)[a-z][a-z0-9-]*(:[A-Za-z0-9_-]{1,32})?$/;
 const PROTOCOL_PATTERN = /^[a-z0-9/.-]{1,64}$/;
-// In base64url 16 bytes are 22 characters, 64 bytes 86; the last one has two bits to spell, so that
-// only four characters may stand there and no two texts mean the same bytes.
+// In base64url, 16 bytes are 22 characters and 64 bytes are 86. The last character encodes only two bits, so the
+// patterns allow only four characters there. Then no two texts encode the same bytes.
 const NONCE_PATTERN = /^[A-Za-z0-9_-]{21}[AQgw]$/;
-/** 8 bytes are 11 characters, and the last one has four bits to spell. */
+/** In base64url, 8 bytes are 11 characters, and the last character encodes only four bits. */
 const SALT_PATTERN = /^[A-Za-z0-9_-]{10}[AEIMQUYcgkosw048]$/;
 const BASE64URL_PATTERN = /^[A-Za-z0-9_-]*$/;
 const PREFIX_PATTERN = /^[0-9a-f]{0,16}$/;
 const SIGNATURE_PATTERN = /^[A-Za-z0-9_-]{85}[AQgw]$/;
-/** Characters of a cursor: long enough for a record's id and its place. */
+/** The maximum length of a cursor. It is enough for a record's depth and id. */
 const CURSOR_CHARACTERS_MAX = 128;
 
-/** A text that follows a pattern; `what` is the pattern in words, for the reason. */
+/** Makes the schema of a string that matches a pattern. `what` describes the pattern in the error message. */
 const spelled = <Text extends string = string>(pattern: RegExp, what: string): z.ZodType<Text> =>
   z.custom<Text>((value) => typeof value === 'string' && pattern.test(value), `expected ${what}`);
 
@@ -59,7 +60,7 @@ const topics = listOf(topic, TOPICS_MAX);
 
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) > 0;
 
-// By hand, because a record schema silently skips a key `__proto__`.
+// The version vector is checked by hand, because `z.record` silently skips a key `__proto__`.
 const clock = z.custom<Digest['clock']>((value) => {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
   const components = Object.entries(value);
@@ -69,7 +70,7 @@ const clock = z.custom<Digest['clock']>((value) => {
   );
 }, `expected at most ${CLOCK_COMPONENTS_MAX} counts from 1 on, by did:key`);
 
-/** A map from prefixes to encoded hashes. It is checked by hand, like a clock. */
+/** A map from prefixes to encoded hashes. It is checked by hand, for the same reason as `clock`. */
 const byPrefix = z.custom<RangeClaims['branches']>((value) => {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
   const claims = Object.entries(value);
@@ -92,7 +93,10 @@ const filter = z.exactOptional(
     data: spelled(BASE64URL_PATTERN, 'base64url'),
   }),
 );
-/** Ranges of ids; also what two sets of ids compare without messages of the kit (library/reconciliation.ts). */
+/**
+ * The schema of the hashes by which two nodes compare ranges of ids. `library/reconciliation.ts` also uses it, to
+ * compare two sets of ids without the node's messages.
+ */
 export const rangeClaims = z.strictObject({ salt, branches: byPrefix, leaves: byPrefix });
 const claims = z.exactOptional(rangeClaims);
 const prefixes = listOf(spelled(PREFIX_PATTERN, 'hex digits'), PREFIXES_MAX);
@@ -111,7 +115,7 @@ export const schemas: Schemas = {
     type: z.literal('hello'),
     did,
     network: hash,
-    // Another protocol is an answerable difference, not a malformed Hello.
+    // A Hello with another protocol is well-formed. The handshake refuses it, with the protocol as the reason.
     protocol: spelled(PROTOCOL_PATTERN, 'a protocol like icn/gossip/1'),
     nonce,
     inflates: z.exactOptional(z.literal(true)),
