@@ -1,8 +1,9 @@
 /**
- * Admission: decides whether a record enters the log. Pushed, requested, pulled and imported records all pass here.
+ * Decides whether a record enters gossip's log of a topic. Pushed, requested, pulled and imported records all pass
+ * through these three steps:
  *
  *   open    Is the claim (unverified JSON) new, well-formed, correctly signed, and of this topic?
- *   admit   May its author publish? Are its ancestors held? If they are not, the record waits.
+ *   admit   May its author publish? Are its ancestors in the log? If they are not, the record waits.
  *   settle  Adds the record to the log, and then every record that waited for it.
  */
 import type { GossipEvent } from '#contracts/effects.ts';
@@ -15,14 +16,14 @@ import type { Window } from './retention/window.ts';
 import type { Log } from './topic-log.ts';
 import type { WaitingRoom } from './waiting.ts';
 
-/** What became of one incoming record. */
+/** The result of admitting one incoming record. */
 export type Admission =
   | { readonly status: 'refused'; readonly event: GossipEvent; readonly reason: string }
   | {
       readonly status: 'waiting';
       /** The ancestors to request. Empty if only a certificate is missing. */
       readonly missing: readonly RecordId[];
-      /** The records that a full waiting room has dropped for this one. */
+      /** The records that a full waiting room has dropped to make room for this one. */
       readonly displaced: readonly RecordId[];
     }
   | {
@@ -49,7 +50,7 @@ const refuse = (event: GossipEvent, reason: string): Admission => ({
   reason,
 });
 
-/** Its functions change the log and the waiting room, and make no effects. */
+/** Makes the admission of one topic. Its functions change the log and the waiting room, and return no effects. */
 export const createAdmission = (records: Records, trust: Trust, state: AdmissionState) => {
   const { log, waiting, window, isNamed, isCertified } = state;
   const forkLimit = createForkLimit(log, waiting, isNamed);
@@ -59,7 +60,10 @@ export const createAdmission = (records: Records, trust: Trust, state: Admission
     return id !== undefined && (log.has(id) || waiting.has(id));
   };
 
-  /** The test for duplicates comes first, because most pushes are duplicates and a signature is slow to verify. */
+  /**
+   * Verifies a claim and admits it. The test for duplicates comes first, because most pushes are duplicates and a
+   * signature is slow to verify.
+   */
   const open = (claim: Json): Admission => {
     if (isDuplicate(claim)) {
       return refuse('record_duplicate', `${claimedId(claim)} is here already`);
@@ -85,7 +89,7 @@ export const createAdmission = (records: Records, trust: Trust, state: Admission
     return { status: 'waiting', missing: log.missing(record), displaced };
   };
 
-  /** The links that are not held, and the certificate that the record names if it has no quorum yet. */
+  /** The record's links (`previous` and parents) that are missing, and its certificate if that has no quorum yet. */
   const unmetDependencies = (record: SignedRecord): readonly RecordId[] => {
     const links = log.missing(record);
     const { certificate } = record;
@@ -96,7 +100,8 @@ export const createAdmission = (records: Records, trust: Trust, state: Admission
     const refusal = enter(first);
     if (refusal) return refusal;
     const { entered, forks } = enterDependents(first);
-    // A fork keeps its two smallest ids, so a new branch may evict an older one, or be evicted at once.
+    // A fork keeps the two children with the smallest ids, so a new branch may evict an older one, or be evicted at
+    // once.
     const { kept, evicted } = forkLimit.evictSurplus(entered);
     if (kept.length === 0) return refuse('record_surplus_child', surplusReason(first));
     return { status: 'taken', records: kept, evicted, forks };
@@ -111,19 +116,19 @@ export const createAdmission = (records: Records, trust: Trust, state: Admission
     return refuse('record_links_malformed', `${place}, or a parent is the author's own`);
   };
 
-  /** Enters the records that waited for `first`, then those that waited for these, and so on: breadth first. */
+  /** Adds the records that waited for `first`, then those that waited for these, and so on, breadth first. */
   const enterDependents = (first: SignedRecord) => {
     const entered = [first];
     const forks: SignedRecord[] = [];
     for (const record of entered) {
       if (log.children(record.author, record.previous).length === 2) forks.push(record);
       for (const next of waiting.release(record.id)) {
-        // A link that was held when `next` began to wait may have been evicted since.
+        // A linked record that was in the log when `next` began to wait may have been evicted since.
         const unmet = unmetDependencies(next);
         if (unmet.length > 0) waiting.add(next, unmet);
         else if (!enter(next)) entered.push(next);
       }
-      // Branches that the fork limit has put aside get another try, because a waiting record may need them now.
+      // Branches that the fork limit has deferred are tried again, because a waiting record may need them now.
       for (const next of waiting.takeDeferred()) {
         if (log.has(next.id) || unmetDependencies(next).length > 0) continue;
         if (!enter(next)) entered.push(next);
@@ -132,7 +137,10 @@ export const createAdmission = (records: Records, trust: Trust, state: Admission
     return { entered, forks };
   };
 
-  /** Our own record must not wait: it could enter after we have used its sequence again, which would be a fork. */
+  /**
+   * Admits a record that this node has signed. It is refused if it would have to wait: it could enter after the node
+   * has used its sequence number again, which would be a fork.
+   */
   const admitOwn = (record: SignedRecord): Admission => {
     const [unmet] = unmetDependencies(record);
     if (unmet === undefined) return admit(record);

@@ -1,7 +1,7 @@
-/** A claim is JSON that is presented as a record, and has not been verified. */
+/** Reads the id of a claim, which is JSON that gossip has received as a record and has not verified. */
 import type { Json, RecordId } from '#contracts/identifiers.ts';
 
-/** The `id` field of a claim, if it has one. */
+/** The `id` field of a claim, if it is a string. The id is unverified, so the caller must not trust it. */
 export const claimedId = (claim: Json): RecordId | undefined => {
   if (typeof claim !== 'object' || claim === null || Array.isArray(claim)) return undefined;
   const id = (claim as { readonly id?: unknown }).id;

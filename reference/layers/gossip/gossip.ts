@@ -43,7 +43,7 @@ export const create: CreateGossip = (options) => {
   const { push, sendDigest, randomPeers } = outbound;
   const { requestMissing, retryMissing } = missing;
 
-  /** An announcement has small records in full, and only the ids of large ones. */
+  /** Handles an announcement, which has small records in full, and only the ids of large ones. */
   const onAnnounce = (now: number, peer: Did, message: Announce): Effect[] => {
     feeders.onAnnounce(peer, message);
     const received = inbound.take(message.records, peer);
@@ -65,7 +65,7 @@ export const create: CreateGossip = (options) => {
   });
 
   const onDigestTimer = (now: number): Effect[] => {
-    // An empty window has nothing to offer, and a peer that holds records sends digests itself.
+    // A topic whose retention window is empty has nothing to offer, and a peer that has records sends digests itself.
     const digests = window && log.count === 0 ? [] : sendDigest(now, randomPeers());
     return [...digests, ...retryMissing(now), scheduleDigest()];
   };

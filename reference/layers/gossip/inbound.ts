@@ -1,6 +1,7 @@
 /**
- * Inbound: passes incoming records to admission.ts, and turns the results into effects. A record that enters the log
- * is stored and delivered. The missing ancestors of a record that has to wait go on the want list.
+ * Passes the records that gossip receives to admission.ts, and turns the results into effects. A record that enters the
+ * log is stored and delivered. The missing ancestors of a record that has to wait go on the want list, the list of ids
+ * to request.
  */
 import type { Effect, GossipEvent } from '#contracts/effects.ts';
 import type { GossipOptions } from '#contracts/gossip.ts';
@@ -11,7 +12,10 @@ import { claimedId } from './claim.ts';
 import type { Outbound } from './outbound.ts';
 import type { GossipState } from './state.ts';
 
-/** Refusals of a genuine record. Any copy would be refused, so it leaves the want list unless a record waits for it. */
+/**
+ * The refusals of a correctly signed record that would apply to any copy of it. Such a record leaves the want list,
+ * unless another record waits for it.
+ */
 const FINAL: ReadonlySet<GossipEvent> = new Set([
   'record_not_permitted',
   'record_links_malformed',
@@ -28,7 +32,7 @@ export interface Received {
   readonly taken: SignedRecord[];
 }
 
-/** Each of its functions admits records, and returns the effects that store and deliver them. */
+/** Makes the functions that admit records to one topic, and return the effects that store and deliver them. */
 export const createInbound = (options: GossipOptions, state: GossipState, outbound: Outbound) => {
   const { self, topic, records, trust, isNamed = () => false, isCertified = () => true } = options;
   const { log, waiting, wantList, window } = state;
@@ -44,7 +48,7 @@ export const createInbound = (options: GossipOptions, state: GossipState, outbou
         if (outcome.status !== 'refused' || !FINAL.has(outcome.event)) continue;
         const id = claimedId(claim);
         if (id === undefined) continue;
-        // A record that is older than the retention window never enters, so nothing must wait for it.
+        // A record that is older than the retention window never enters the log, so no record may wait for it.
         if (outcome.event === 'record_behind') {
           for (const dependent of admission.admitWaitingFor(id))
             collect(received, dependent, source);
@@ -67,7 +71,10 @@ export const createInbound = (options: GossipOptions, state: GossipState, outbou
     });
   };
 
-  /** Takes the records that waited only for these ids: certificates that are complete, or gaps that were passed. */
+  /**
+   * Takes the records that waited only for these ids. Each id is a certificate that has reached its quorum, or a
+   * missing record that the retention window has stopped waiting for.
+   */
   const takeWaitingFor = (ids: readonly RecordId[]): Received => {
     const received: Received = { effects: [], taken: [] };
     for (const outcome of ids.flatMap(admission.admitWaitingFor)) collect(received, outcome, self);
@@ -89,7 +96,8 @@ export const createInbound = (options: GossipOptions, state: GossipState, outbou
       const { event, reason } = outcome;
       effects.push({ effect: 'log', event, detail: reason, ...about });
     } else if (outcome.status === 'waiting') {
-      // The record itself has arrived. If it stayed wanted, the want would expire and drop its dependents.
+      // The record itself has arrived. If it stayed on the want list, it would expire there, and the records that wait
+      // for it would be dropped.
       const id = claim === undefined ? undefined : claimedId(claim);
       if (id !== undefined) wantList.remove(id);
       for (const link of outcome.missing) {
@@ -122,7 +130,7 @@ export const createInbound = (options: GossipOptions, state: GossipState, outbou
     return effects;
   };
 
-  /** New records may push old ones out of the retention window, and are a reason to send digests sooner. */
+  /** Ends a batch. New records may push old ones out of the retention window, and make the node send digests sooner. */
   const finish = (received: Received): Received => {
     if (received.taken.length > 0) {
       received.effects.push(...trimWindow(), ...outbound.resetDigestInterval());
@@ -136,5 +144,5 @@ export const createInbound = (options: GossipOptions, state: GossipState, outbou
 
   return { take, takeOwn, takeWaitingFor, trimWindow };
 };
-/** The way of records into a topic. */
+/** The functions through which records enter a topic. */
 export type Inbound = ReturnType<typeof createInbound>;

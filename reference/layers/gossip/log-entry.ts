@@ -1,4 +1,4 @@
-/** What a log knows of one record: its place in the graph. The body stays in the store. */
+/** The data that gossip's log keeps about one record: its position in the hash graph. The body stays in the store. */
 import type { VectorClock } from '#contracts/clock.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Tip } from '#contracts/knowledge.ts';
@@ -12,15 +12,15 @@ export interface LogEntry {
   readonly previous: RecordId | null;
   readonly parents: readonly RecordId[];
   readonly depth: number;
-  /** The held records that link to this one, as `previous` or as a parent. */
+  /** The records in the log that link to this one, as `previous` or as a parent. */
   dependents: readonly RecordId[];
 }
 
-/** By sequence, then id: the order of tips. */
+/** Compares two tips (last records of a chain) by sequence, and then by id. */
 export const bySequence = (left: Tip, right: Tip): number =>
   left.sequence - right.sequence || (left.id < right.id ? -1 : 1);
 
-/** The vector clock of a record, computed from its held ancestors. */
+/** The vector clock of a record, computed from its ancestors in the log. Undefined if the record is not in the log. */
 export const clockOf = (
   id: RecordId,
   entryOf: (id: RecordId) => LogEntry | undefined,

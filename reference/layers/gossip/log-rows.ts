@@ -1,17 +1,19 @@
 /**
- * The graph of a log that keeps all its records: one row of numbers for each (shared/columns/columns.ts).
+ * Stores the hash graph of a gossip log without a retention window, as one row of numbers for each record
+ * (shared/columns/columns.ts).
  *
- * All links of a record are held before it enters. So a link is the number of an earlier row, and a row never changes.
- * retention/graph.ts does the same with objects, for a log whose links may lead to removed records.
+ * A record links to its `previous` and its parents, and all of these are in the log before it enters. So a link is the
+ * number of an earlier row, and a row never changes. retention/graph.ts does the same with objects, for a log whose
+ * links may lead to removed records.
  */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import { Column, Lists, type PackedLists } from '#reference/layers/shared/columns/columns.ts';
 import { Ids, type PackedIds } from '#reference/layers/shared/columns/ids.ts';
 import type { LogEntry } from './log-entry.ts';
 
-/** From 1, in the order in which records were added. */
+/** The number of a row. Rows count from 1, in the order in which their records were added. */
 export type Row = number;
-/** In place of the previous row of an author's first record. */
+/** The value that stands for the previous row of an author's first record. */
 export const NO_ROW: Row = 0;
 const NO_LINK = -1;
 
@@ -25,11 +27,11 @@ export type PackedRows = {
 
 export const createLogRows = () => {
   const ids = new Ids<RecordId>();
-  /** The previous row, and then those of the parents. */
+  /** For each row, its previous row and then the rows of its parents. */
   const links = new Lists();
   links.push([]);
 
-  // What follows from the links.
+  // The next three columns are filled in by `derive`, from the links.
   const authors: Did[] = ['' as Did];
   const sequences = new Column(Int32Array, [0]);
   const depths = new Column(Int32Array, [-1]);
@@ -45,7 +47,7 @@ export const createLogRows = () => {
 
   const previousOf = (row: Row): Row => links.items.at(links.start(row));
 
-  /** Fills in what follows from the links of the next row. */
+  /** Computes the other columns of a row from its links. The caller must call it once for each row, in order. */
   const derive = (row: Row, author: Did): void => {
     let depth = 0;
     for (let link = links.start(row); link < links.start(row + 1); link++) {
@@ -88,10 +90,10 @@ export const createLogRows = () => {
     authorOf: (row: Row): Did => authors[row]!,
     sequenceOf: (row: Row): number => sequences.at(row),
     depthOf: (row: Row): number => depths.at(row),
-    /** The links of a row: its previous, if it has one, and its parents. */
+    /** The ids that a row links to: its `previous`, if it has one, and its parents. */
     linksOf: (row: Row): RecordId[] => idsOf(links.at(row).filter((target) => target !== NO_ROW)),
     heads: (): readonly RecordId[] => idsOf(heads()).sort(),
-    /** By depth, then id: the causal order. */
+    /** All ids, sorted by depth and then by id, so that each record comes after its ancestors. */
     ordered: (): readonly RecordId[] =>
       idsOf(
         ids
@@ -102,7 +104,6 @@ export const createLogRows = () => {
           ),
       ),
 
-    /** A row as an object. */
     entry: (row: Row): LogEntry => ({
       id: ids.at(row),
       author: authors[row]!,
@@ -113,6 +114,7 @@ export const createLogRows = () => {
       dependents: idsOf(linksTo(row).map((link) => linkOwners.at(link))).reverse(),
     }),
 
+    /** Adds a row. The caller must have checked that the id is new, and that `previous` is by the same author. */
     add(id: RecordId, author: Did, previous: Row, parents: readonly Row[]): Row {
       const row = ids.add(id);
       links.push([previous, ...parents]);
@@ -121,13 +123,13 @@ export const createLogRows = () => {
       return row;
     },
 
-    /** Removes a row that has no dependents. */
+    /** Removes a row. The caller must make sure that it has no dependents. */
     remove(row: Row): void {
       for (let link = links.start(row); link < links.start(row + 1); link++) unlink(link);
       ids.remove(row);
     },
 
-    /** See Packing. */
+    /** Packs the rows of these records. See `Packing` in `contracts/packing.ts`. */
     pack(packed: readonly RecordId[]): PackedRows | undefined {
       const packedIds = ids.pack(packed);
       if (!packedIds) return undefined;
@@ -142,7 +144,9 @@ export const createLogRows = () => {
       };
     },
 
-    /** See Packing. Calls `added` for each row. */
+    /**
+     * Adds packed rows, and calls `added` for each. The caller must pass the results of `pack` in their original order.
+     */
     unpack(page: PackedRows, added: (row: Row) => void): void {
       ids.unpack(page.ids);
       links.unpack(page.links);

@@ -1,12 +1,15 @@
 /**
- * Feeders: a node with many peers asks three of them to push every record to it, and asks the others to push less.
+ * Reduces duplicate pushes in gossip. A node with many peers asks three of them, its _feeders_, to push every record to
+ * it, and asks the others to push less.
  *
- * Random pushes must be many, or some node gets none. A node that chooses its own senders needs only three
- * copies. At 200 nodes, an entry costs 3.4 messages a receiver instead of 6.2 (`npm run bench delivery`).
- * Peers that send no wish (wish.ts) get random pushes, and are never chosen.
+ * With random pushes, many copies are needed so that every node gets one. A node that chooses its own senders needs
+ * only three copies. At 200 nodes, an entry costs 3.4 messages per receiver instead of 6.2 (`npm run bench delivery`).
+ * A node states which pushes it wants in a _wish_ (wish.ts). Peers that send no wish get random pushes, and are never
+ * chosen.
  *
  * If a node has to fetch a record that no feeder announces, it chooses new feeders. The peer that had the record
- * becomes one, because it may be the only path to the author. The others are random, so liars cannot take every place.
+ * becomes one, because it may be the only path to the author. The others are random, so that Byzantine peers cannot
+ * make themselves all of the feeders.
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
@@ -18,22 +21,26 @@ import { wishIn, withWish, type Wish } from './wish.ts';
 
 /** If every fifth frame is lost, all three pushes of a record are lost in 0.8 % of the cases. */
 export const FEEDERS = 3;
-/** A node chooses feeders if so many subscribers have sent a wish. With fewer, random pushes cost little more. */
+/** A node chooses feeders once this many subscribers have sent a wish. With fewer, random pushes cost little more. */
 export const CANDIDATES_MIN = 8;
-/** The time from a change to the next choice. The feeders have this long to announce a fetched record. */
+/** The delay from a change to the next choice of feeders. They have this long to announce a fetched record. */
 export const REVIEW_MS = 1_000;
 
 /** The feeders of this node in one topic. A method that returns effects may set the timer `feeders`. */
 export interface Feeders {
-  /** Who gets a push of records from `source`: the peers that we feed, and those of `randomPeers` that want it. */
+  /**
+   * The peers to push records from `source` to: those that chose us as feeder, and those of `randomPeers` that want it.
+   */
   pushTargets(records: readonly SignedRecord[], source: Did, randomPeers: readonly Did[]): Did[];
-  /** Puts our wish into the nonce of a digest that is sent to this peer now. */
+  /**
+   * Puts our wish into the nonce of a digest, and counts the wish as sent. The caller must send that digest to `peer`.
+   */
   stamp(peer: Did, nonce: string): string;
   /** Reads the wish of a peer from the nonce of its digest. */
   onDigest(peer: Did, nonce: string): Effect[];
-  /** A peer has joined or left. */
+  /** Reports that a peer has joined or left. */
   onPeersChanged(): Effect[];
-  /** A record was missing, and this peer had it. */
+  /** Reports that a record was missing, and was fetched from this peer. */
   onFetched(peer: Did, id: RecordId): Effect[];
   onAnnounce(peer: Did, message: Announce): void;
   /** Chooses the feeders, and sends the wishes that have changed. `sendDigest` may be rate-limited and send nothing. */
@@ -41,7 +48,7 @@ export interface Feeders {
 }
 
 export const createFeeders = (peers: GossipPeers, random: () => number): Feeders => {
-  /** Empty while there are too few candidates. */
+  /** The chosen feeders. The list is empty while there are too few candidates. */
   let feeders: readonly Did[] = [];
   /** A fetched record that no feeder has announced so far. */
   let missed: { readonly id: RecordId; readonly peer: Did } | undefined;
@@ -62,7 +69,10 @@ export const createFeeders = (peers: GossipPeers, random: () => number): Feeders
     return [{ effect: 'schedule', timer: 'feeders', delayMs: REVIEW_MS }];
   };
 
-  /** The lowest ranks win. A peer keeps its rank, so a new connection changes at most one feeder. */
+  /**
+   * Chooses the peers with the lowest ranks. A peer keeps its random rank until a record is missed, so a new connection
+   * changes at most one feeder.
+   */
   const choose = (among: readonly Did[]): readonly Did[] => {
     if (among.length < CANDIDATES_MIN) return [];
     for (const did of among) {
@@ -79,7 +89,7 @@ export const createFeeders = (peers: GossipPeers, random: () => number): Feeders
   return {
     pushTargets(records, source, randomPeers) {
       const fed = peers.joined().filter((did) => did !== source && wishOf(did) === 'push-all');
-      // The first two hops are few messages, and they decide the delay. So they ignore `push-few`.
+      // The first two hops from the author take few messages and determine the delay, so they ignore `push-few`.
       const isEarly = records.some(({ author }) => author === source);
       const others = randomPeers.filter((did) => isEarly || wishOf(did) !== 'push-few');
       return [...new Set([...fed, ...others])];
@@ -109,7 +119,7 @@ export const createFeeders = (peers: GossipPeers, random: () => number): Feeders
       feeders = choose(among);
       missed = undefined;
       const effects = feeders.filter(isWishUnsent).flatMap(sendDigest);
-      // The others go on pushing until all feeders have been asked.
+      // The other peers are asked to push less only after all feeders have been sent their wish.
       if (!feeders.some(isWishUnsent)) {
         effects.push(...among.filter(isWishUnsent).flatMap(sendDigest));
       }

@@ -1,4 +1,4 @@
-/** Removes the surplus branches of forks from the log. fork-limit.ts states the rule. */
+/** Removes the surplus branches of forks from gossip's log. fork-limit.ts states which branches are surplus. */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import type { LogEntry } from '../log-entry.ts';
@@ -7,10 +7,12 @@ import type { Log } from '../topic-log.ts';
 /** Two children of one `previous` prove a fork. */
 export const SIBLINGS_KEPT = 2;
 
-/** Whether something outside the topic names a record. */
+/** Whether something outside the topic, such as a proposed checkpoint, refers to a record. */
 export type IsNamed = (id: RecordId) => boolean;
 
-/** Whether a held record or one of its descendants is named from outside, or linked to by another author. */
+/**
+ * Whether `isNamed` is true for a record or one of its descendants, or another author's record links to one of them.
+ */
 const isNeeded = (log: Log, id: RecordId, isNamed: IsNamed): boolean => {
   const author = log.entry(id)?.author;
   const seen = new Set<RecordId>([id]);
@@ -24,7 +26,7 @@ const isNeeded = (log: Log, id: RecordId, isNamed: IsNamed): boolean => {
   return false;
 };
 
-/** A held record and its descendants, the deepest first. */
+/** A record of the log and its descendants, the deepest first. */
 const withDescendants = (log: Log, root: RecordId): LogEntry[] => {
   const found = new Set<RecordId>([root]);
   for (const id of found)
@@ -35,7 +37,7 @@ const withDescendants = (log: Log, root: RecordId): LogEntry[] => {
     .sort((left, right) => right.depth - left.depth);
 };
 
-/** A held record and its author's records before it, back to the first. */
+/** A record of the log and its author's records before it, back to the first. */
 const chainUpTo = (log: Log, id: RecordId): LogEntry[] => {
   const entries: LogEntry[] = [];
   let entry = log.entry(id);
@@ -47,8 +49,8 @@ const chainUpTo = (log: Log, id: RecordId): LogEntry[] => {
 };
 
 /**
- * Removes the surplus children of the forks that these records are in, and of every fork in which a removed record had
- * made a child needed. Returns the removed ids, descendants first.
+ * Removes the surplus children of the forks that these records are in. A removed record may have been the reason why a
+ * child of another fork was needed, so such forks are checked too. Returns the removed ids, descendants first.
  *
  * The order of removal does not matter, because a removal never makes another record needed.
  */
@@ -70,7 +72,7 @@ export const removeSurplus = (
         log.remove(id);
         removed.push(id);
       }
-      // The branch is by one author and parents are by others, so no parent was removed with it.
+      // All records of the branch have one author, and their `parents` have other authors, so no parent was removed.
       for (const parent of branch.flatMap(({ parents }) => parents)) {
         const held = log.entry(parent);
         if (!held || !forked.has(held.author)) continue;

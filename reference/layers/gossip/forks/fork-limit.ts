@@ -1,9 +1,10 @@
 /**
- * The fork limit: a fork is kept as evidence, but an author cannot fill a disk by signing one sequence many times.
+ * Limits how many branches of a fork gossip keeps. A fork is kept as evidence, but an author cannot fill a disk by
+ * signing many records with one sequence number.
  *
  * Of the children of one `previous`, the two with the smallest ids stay. Any other child is surplus, unless it is
- * needed: a record of another author depends on it, or something outside the topic names it (`isNamed`). The rule does
- * not depend on the order of arrival, so all nodes keep the same branches in the end, and show the same proof.
+ * needed: a record of another author depends on it, or something outside the topic refers to it (`isNamed`). The rule
+ * does not depend on the order of arrival, so all nodes keep the same branches in the end, and show the same proof.
  */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -12,9 +13,14 @@ import type { WaitingRoom } from '../waiting.ts';
 import { removeSurplus, SIBLINGS_KEPT, type IsNamed } from './eviction.ts';
 
 export interface ForkLimit {
-  /** Whether a record is a surplus child. If it is, it is deferred, or the records that wait for it are dropped. */
+  /**
+   * Returns whether a record is a surplus child. If so, it defers the record, or drops the records that wait for it.
+   */
   refuse(record: SignedRecord): boolean;
-  /** Drops what waits for a record that did not enter, unless one of those is needed. Returns whether it did. */
+  /**
+   * Drops the records that wait for a record that did not enter the log, and returns true. If one of them is needed, it
+   * drops none and returns false.
+   */
   abandonDependents(record: SignedRecord): boolean;
   /** Removes the branches that these new records have made surplus. */
   evictSurplus(entered: readonly SignedRecord[]): {
@@ -29,7 +35,7 @@ export const surplusReason = ({ previous }: SignedRecord): string =>
   `${SIBLINGS_KEPT} smaller children of ${previous ?? 'the start'} prove the fork already`;
 
 export const createForkLimit = (log: Log, waiting: WaitingRoom, isNamed: IsNamed): ForkLimit => {
-  /** A waiting record of another author makes a child needed only when it lacks nothing else. */
+  /** Whether a record is surplus. Another author's waiting record makes it needed only if that lacks nothing else. */
   const isSurplus = ({ id, author, previous }: SignedRecord): boolean => {
     const smaller = log.children(author, previous).filter((sibling) => sibling < id);
     return smaller.length >= SIBLINGS_KEPT && !waiting.unblocksOthers(id, author, isNamed);
@@ -41,7 +47,10 @@ export const createForkLimit = (log: Log, waiting: WaitingRoom, isNamed: IsNamed
     return true;
   };
 
-  /** A surplus child that another author's record waits for may be needed later, together with another child. */
+  /**
+   * Drops the records that wait for a surplus child. If another author's record waits for it, the child is deferred
+   * instead, because it may be needed later, together with another child.
+   */
   const discard = (record: SignedRecord): void => {
     if (!abandonDependents(record)) waiting.defer(record);
   };
