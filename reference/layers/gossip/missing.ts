@@ -1,4 +1,7 @@
-/** Missing records: requests them by id, and answers such requests. want-list.ts decides whom to ask, and when. */
+/**
+ * The part of gossip that requests missing records by id, and answers such requests from peers. want-list.ts decides
+ * which peer to ask, and when.
+ */
 import type { Effect } from '#contracts/effects.ts';
 import type { GossipOptions } from '#contracts/gossip.ts';
 import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
@@ -8,7 +11,7 @@ import { claimedId } from './claim.ts';
 import type { Inbound, Received } from './inbound.ts';
 import type { GossipState } from './state.ts';
 
-/** The longest prefix of `records` that fits into a budget, but at least one record. */
+/** The longest prefix of `records` that has at most `bytesMax` bytes. The first record is included at any size. */
 const withinBytes = (records: readonly Json[], bytesMax: number): Json[] => {
   let bytes = 0;
   return records.filter((record, index) => {
@@ -24,7 +27,7 @@ export const createMissing = (options: GossipOptions, state: GossipState, inboun
 
   const isKnown = (id: RecordId): boolean => log.isResolved(id) || waiting.has(id);
 
-  /** Puts the unknown ones of these ids on the want list. `source` is asked first. */
+  /** Puts each id on the want list, unless its record is known. The peer `source` is asked first. */
   const want = (ids: readonly RecordId[], source: Did): void => {
     for (const id of ids) if (!isKnown(id)) wantList.add(id, source);
   };
@@ -68,13 +71,13 @@ export const createMissing = (options: GossipOptions, state: GossipState, inboun
     return [{ effect: 'send', peer, message }];
   };
 
-  /** Takes the records that were requested from this peer, and ignores all others. */
+  /** Admits the records that were requested from this peer, and ignores all others. */
   const onResponse = (peer: Did, { records, missing }: Response): Received => {
     const ids = records.map(claimedId);
     const wasRequested = (id: RecordId | undefined): boolean =>
       id !== undefined && wantList.wasRequestedFrom(id, peer);
     const requested = records.filter((_, index) => wasRequested(ids[index]));
-    // A known record is no offence: several peers may have been asked, and another one was faster.
+    // A known record is not unsolicited: several peers may have been asked, and another one answered first.
     const isUnsolicited = ids.some((id) => !wasRequested(id) && (id === undefined || !isKnown(id)));
     for (const id of missing) wantList.onNotFound(id, peer);
     const ancestor = ids.find((id) => id !== undefined && waiting.awaits(id));
@@ -88,5 +91,5 @@ export const createMissing = (options: GossipOptions, state: GossipState, inboun
 
   return { want, requestMissing, retryMissing, onRequest, onResponse };
 };
-/** Requests by id, on both sides. */
+/** The functions that send and answer requests by id. */
 export type Missing = ReturnType<typeof createMissing>;

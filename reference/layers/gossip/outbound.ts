@@ -1,4 +1,7 @@
-/** Outbound: sends announcements and digests, and chooses the peers that get them. It does not change the log. */
+/**
+ * The outbound side of gossip: sends announcements of new records and digests, and chooses the peers that get them. It
+ * does not change the log.
+ */
 import type { Effect } from '#contracts/effects.ts';
 import type { GossipOptions } from '#contracts/gossip.ts';
 import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
@@ -7,11 +10,11 @@ import { asJson, type SignedRecord } from '#contracts/records.ts';
 import { randomNonce, randomSalt, sample } from './random.ts';
 import type { GossipState } from './state.ts';
 
-/** To how many of `count` nodes a message goes: ceil(log2 count) + 1, but at least 3 and at most 10. */
+/** The fan-out among `count` nodes: a message goes to ceil(log2 count) + 1 peers, but at least 3 and at most 10. */
 const fanOut = (count: number): number =>
   Math.min(10, Math.max(3, Math.ceil(Math.log2(Math.max(1, count))) + 1));
 
-/** Its functions return the effects that send announcements and digests. */
+/** Makes the functions that send announcements and digests. They return effects, which the node performs. */
 export const createOutbound = (options: GossipOptions, state: GossipState) => {
   const { topic, reconciliation, random, settings } = options;
   const { log, peers, digestTimer, feeders } = state;
@@ -65,5 +68,5 @@ export const createOutbound = (options: GossipOptions, state: GossipState) => {
 
   return { randomPeers, announce, push, sendDigest, resetDigestInterval };
 };
-/** The messages that a node sends without being asked. */
+/** The functions that send messages without being asked. */
 export type Outbound = ReturnType<typeof createOutbound>;

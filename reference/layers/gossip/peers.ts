@@ -1,6 +1,6 @@
 /**
- * The state that gossip keeps for each connected peer. It is created on first use, so a peer that sends messages
- * without having joined the topic has an entry too.
+ * The state that gossip keeps for each connected peer. It is created on first use, so it also exists for a peer that
+ * sends messages without having joined the topic.
  */
 import type { GossipSettings } from '#contracts/gossip.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -12,27 +12,30 @@ export interface Peer {
   /** Whether the peer has subscribed to the topic. */
   joined: boolean;
 
-  /** Unverified, so it is only a reason to pull. Undefined after a pull that timed out or brought nothing. */
+  /**
+   * The peer's last digest. It is unverified, so it is only a reason to pull. It is cleared after a pull that timed out
+   * or brought nothing.
+   */
   lastDigest: Summary | undefined;
   /** The nonces of the peer's latest digests, oldest first. A replayed digest is ignored. */
   readonly nonces: string[];
   /** The rate limit for digests to the peer. */
   readonly outgoingDigests: TokenBucket;
-  /** The rate limit for digests from the peer. Its burst is larger by one, because clocks drift. */
+  /** The rate limit for digests from the peer. Its burst is one more than the sender's, because clocks drift. */
   readonly incomingDigests: TokenBucket;
 
-  /** The peer was busy, and has asked us not to pull before this time. */
+  /** The time before which we must not pull from the peer, because it was busy and has asked us to wait. */
   retryAfter: number;
-  /** The query that the busy peer did not answer, if comparing clocks would not lead to it again. */
+  /** A search that the busy peer did not answer. It is kept, because comparing version vectors would not repeat it. */
   pausedQuery: PullQuery | undefined;
   /** The last query for gaps in the retention window, and the value of `gapsOpened` at that time. */
   gapQuery: { readonly gapsOpened: number; readonly query: PullQuery } | undefined;
 
-  /** Which pushes the peer's last digest asked for. Earlier versions send no wish. */
+  /** Which pushes the peer's last digest asked for (feeders/wish.ts). Earlier versions of the node send no wish. */
   wish: Wish | undefined;
   /** Which pushes our last digest asked the peer for. */
   sentWish: Wish | undefined;
-  /** The candidates with the lowest ranks become our feeders. */
+  /** The peers with the lowest ranks become our feeders, which push every new record to us (feeders/feeders.ts). */
   feederRank: number | undefined;
 }
 
@@ -43,6 +46,7 @@ const NONCES_MAX = 64;
 export const createPeers = ({ digestSpacingMs }: GossipSettings) => {
   const peers = new Map<Did, Peer>();
   return {
+    /** Returns the state of a peer, and creates it if there is none. */
     of(did: Did): Peer {
       const known = peers.get(did);
       if (known) return known;

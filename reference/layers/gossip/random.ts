@@ -3,7 +3,7 @@ import type { GossipOptions } from '#contracts/gossip.ts';
 
 type Random = GossipOptions['random'];
 
-/** Up to `count` random items of a list: the first steps of a Fisher-Yates shuffle. */
+/** Chooses up to `count` random items of a list, with the first steps of a Fisher-Yates shuffle. */
 export const sample = <Item>(list: readonly Item[], count: number, random: Random): Item[] => {
   const pool = [...list];
   for (let index = 0; index < Math.min(count, pool.length - 1); index++) {

@@ -1,8 +1,10 @@
 /**
- * The log of one topic: which records are held, and each author's chain. log-rows.ts stores their links.
+ * The log that gossip keeps for one topic: which records are held, and each author's chain. log-rows.ts stores their
+ * links (`previous` and `parents`).
  *
- * A record enters only when all its links are held. The log is therefore closed under ancestors, no chain has a hole,
- * and an author's counter in the vector clock is the length of the chain. Records above a hole are in waiting.ts.
+ * A record is added only when all records that it links to are held. The log therefore contains all ancestors of its
+ * records, no chain has a gap, and an author's counter in the version vector (`clock`) is the length of the chain.
+ * Records with a missing ancestor are kept in waiting.ts.
  */
 import type { VectorClock } from '#contracts/clock.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -17,31 +19,31 @@ export interface Log extends TopicLog {
   /** Whether a record is held, or has left a retention window. Such a record is not requested. */
   isResolved(id: RecordId): boolean;
   entry(id: RecordId): LogEntry | undefined;
-  /** Removes a record that has no dependents. */
+  /** Removes a record. Throws if it is not held, or if another held record links to it. */
   remove(id: RecordId): void;
-  /** Held records by this author that follow `previous` (null: first records). More than one is a fork. */
+  /** The held records of this author that follow `previous`, or for null the first records. Two or more are a fork. */
   children(author: Did, previous: RecordId | null): readonly RecordId[];
   readonly packing?: Packing;
 }
 
 /** The records of one author. */
 interface Chain {
-  /** Index s - 1 has the record with sequence s, or at a fork all such records. */
+  /** Index s - 1 has the record with sequence s, or after a fork all records with that sequence. */
   readonly rows: (Row | Row[])[];
-  /** Records that no other of the chain follows. */
+  /** The records that no other record of the chain follows. */
   tips: Row[];
 }
 
-/** See CreateTopicLog. The index, if there is one, is brought up to date whenever it is asked for. */
+/** Makes an empty log. The index of ids, if there is one, gets the new ids only when it is read. */
 export const create = (topic: Topic, index?: IdIndex): Log => {
   const rows = createLogRows();
   const { ids, idsOf, authorOf, previousOf, sequenceOf } = rows;
   const chains = new Map<Did, Chain>();
   const forkedAuthors = new Set<Did>();
-  /** Every digest needs the clock and the tips, so they are cached until the log changes. */
+  /** Every digest needs the version vector and the tips, so they are cached until the log changes. */
   let cached: { readonly clock: VectorClock; readonly tips: readonly Tip[] } | undefined;
 
-  /** The first row that the index lacks. Only a search for a hidden difference needs the index. */
+  /** The first row that the index lacks. Only a search for differences that version vectors hide needs the index. */
   let unindexed: Row = 1;
 
   const indexed = (): IdIndex => {

@@ -1,19 +1,21 @@
 /**
- * Vector clocks, as pure functions on maps.
+ * Vector clocks, as pure functions on maps. Gossip uses them as version vectors, which count the records of each
+ * author.
  *
- * A clock has one counter for each author. It is before another clock if none of its counters is larger. If each
- * clock has a larger counter, the two are concurrent. Counters at zero are left out, so that equal clocks look equal.
+ * A clock has one counter for each author. It is before another clock if the two differ and none of its counters is
+ * larger. If each clock has a larger counter, the two are concurrent. Counters at zero are left out, so that equal
+ * clocks have the same entries.
  */
 import type { ClockOrder, VectorClock } from '#contracts/clock.ts';
 import type { Did } from '#contracts/identifiers.ts';
 
-/** Whether some component of `left` is larger than that of `right`. */
+/** Whether some counter of `left` is larger than the same counter of `right`. */
 const exceeds = <Name>(left: VectorClock<Name>, right: VectorClock<Name>): boolean => {
   for (const [author, count] of left) if (count > (right.get(author) ?? 0)) return true;
   return false;
 };
 
-/** Whether `left` is before or after `right`, or whether each has seen something that the other has not. */
+/** Returns whether `left` is before `right`, after it, equal to it, or concurrent with it. */
 export const compare = <Name>(left: VectorClock<Name>, right: VectorClock<Name>): ClockOrder => {
   const leftAhead = exceeds(left, right);
   const rightAhead = exceeds(right, left);
@@ -22,7 +24,7 @@ export const compare = <Name>(left: VectorClock<Name>, right: VectorClock<Name>)
   return rightAhead ? 'before' : 'equal';
 };
 
-/** The larger count of each name: everything that either side has seen. */
+/** Merges two clocks into a new one, which has the larger value of each counter. */
 export const merge = <Name>(
   left: VectorClock<Name>,
   right: VectorClock<Name>,

@@ -1,13 +1,15 @@
 /**
- * The waiting room: a buffer for causal delivery. It holds the records whose ancestors are missing, and those that
- * name a certificate without a quorum.
+ * The waiting room: the buffer of gossip for causal delivery. It holds the records whose ancestors are missing, and
+ * those that refer to a certificate which has no quorum yet.
  *
  * It is in memory only, so its records are fetched again after a crash. It is bounded, and one author may use a quarter
- * of it, so that an author who invents ancestors cannot displace everybody's records. The oldest record leaves first.
+ * of it, so that an author who invents ancestors cannot displace everybody's records. The oldest record is dropped
+ * first.
  *
- * The last five methods serve forks/fork-limit.ts. A waiting record may need two surplus children of forks, neither of
- * which may enter alone. So such a child is deferred, and tried again when another record enters. A deferred record
- * still counts as missing, and may be received again.
+ * The last five methods are for forks/fork-limit.ts, which keeps two children at a fork and refuses the others as
+ * _surplus_, unless they are needed. A waiting record may need two surplus children, neither of which may enter the log
+ * alone. So such a child is deferred, and tried again when another record enters. A deferred record still counts as
+ * missing, and may be received again.
  */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -20,7 +22,10 @@ export interface WaitingRoom {
   records(): readonly SignedRecord[];
   /** How many waiting records are by this author. */
   countOf(author: Did): number;
-  /** Adds a record with its unmet dependencies, at least one. Returns the records that were dropped to make room. */
+  /**
+   * Adds a record, and returns the ids of the records that were dropped to make room. The caller must pass at least one
+   * unmet dependency, and must not add a record that is already waiting.
+   */
   add(record: SignedRecord, missing: readonly RecordId[]): readonly RecordId[];
   /** Marks a dependency as met. Removes and returns the records that lack nothing else, oldest first. */
   release(id: RecordId): readonly SignedRecord[];
@@ -28,22 +33,28 @@ export interface WaitingRoom {
   abandon(id: RecordId): readonly RecordId[];
   /** Whether a record waits for `id`. */
   awaits(id: RecordId): boolean;
-  /** The ids to request: the missing links that are not waiting here themselves. */
+  /** The ids to request: the missing ancestors that are not waiting here themselves. */
   missing(): readonly RecordId[];
 
-  /** These records have left the log, so the records that link to them wait for them too. */
+  /** Handles records that were removed from the log: the waiting records that link to them wait for them too. */
   onEvicted(ids: readonly RecordId[]): void;
-  /** Whether a record by another author, or one that is named from outside, waits for `id`, directly or indirectly. */
+  /**
+   * Whether a record of an author other than `author` waits for `id`, directly or indirectly. A record also counts if
+   * `isNamed` is true for it, which means that something outside the topic, such as a checkpoint, refers to it.
+   */
   isAwaitedByOthers(id: RecordId, author: Did, isNamed: (id: RecordId) => boolean): boolean;
-  /** Whether such a record would lack nothing if `id` and the deferred records entered, or `id` itself is named. */
+  /**
+   * Whether a record that counts for `isAwaitedByOthers` would lack nothing if `id` and the deferred records entered
+   * the log. The result is also true if `isNamed(id)` is true.
+   */
   unblocksOthers(id: RecordId, author: Did, isNamed: (id: RecordId) => boolean): boolean;
-  /** Puts a surplus child aside. */
+  /** Keeps a surplus child of a fork, so that it can be tried again later. */
   defer(record: SignedRecord): void;
   /** Removes and returns the deferred records, oldest first. */
   takeDeferred(): readonly SignedRecord[];
 }
 
-/** Enough for several waiting records, each of which has at most sixteen parents. */
+/** The limit for deferred records. It is enough for several waiting records, each with at most 16 parents. */
 const DEFERRED_MAX = 256;
 
 interface Waiter {
@@ -51,7 +62,7 @@ interface Waiter {
   readonly missing: Set<RecordId>;
 }
 
-/** An empty waiting room for `sizeMax` records, of which one author may fill a quarter. */
+/** Makes an empty waiting room for `sizeMax` records, of which one author may fill a quarter. */
 export const createWaitingRoom = (sizeMax: number): WaitingRoom => {
   const waiters = new Map<RecordId, Waiter>();
   /** For each unmet dependency, the records that wait for it. */
@@ -81,7 +92,9 @@ export const createWaitingRoom = (sizeMax: number): WaitingRoom => {
     return undefined;
   };
 
-  /** Whether one of these records waits for `id` as a link. A certificate is never requested: it has its own topic. */
+  /**
+   * Whether one of these records needs `id` as an ancestor. Certificates have their own topic, and are not requested.
+   */
   const isLink = (id: RecordId, set: ReadonlySet<RecordId>): boolean => {
     for (const each of set) if (waiters.get(each)?.record.certificate !== id) return true;
     return false;
@@ -162,7 +175,7 @@ export const createWaitingRoom = (sizeMax: number): WaitingRoom => {
 
     unblocksOthers(id, author, isNamed) {
       if (isNamed(id)) return true;
-      /** The records that would enter, and whether each depends on `id`. */
+      /** The records that would enter the log, and whether each depends on `id`. */
       const entering = new Map<RecordId, boolean>([[id, true]]);
       for (const other of deferred.keys()) if (other !== id) entering.set(other, false);
       for (const [link] of entering) {

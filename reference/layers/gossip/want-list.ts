@@ -1,21 +1,21 @@
 /**
- * The want list: the ids that this node requests, from one peer after the other, until the records arrive.
+ * The want list of gossip: the ids that this node requests, from one peer after the other, until the records arrive.
  *
- * An id is wanted because a peer has announced it, or because a waiting record links to it. That peer is asked first.
- * After each round in which no peer had the record, the pause doubles (exponential backoff). After `ROUNDS_MAX` rounds
- * the id is abandoned, because an invented ancestor must not keep a network busy. If the record does exist, a pull
- * brings it later.
+ * An id is wanted because a peer has announced it, or has sent a record that links to it. That peer is asked first. In
+ * one _round_, each peer is asked once. After each round in which no peer had the record, the pause doubles
+ * (exponential backoff). After `ROUNDS_MAX` rounds the id is abandoned, because an invented ancestor must not keep a
+ * network busy. If the record does exist, a pull brings it later.
  */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import { BATCH_MAX } from '#contracts/messages.ts';
 
-/** A full list ignores new ids. */
+/** The maximum number of ids on the list. A full list ignores new ids. */
 export const WANTS_MAX = 10_000;
 /** How many peers are remembered as likely holders of one id. */
 const SOURCES_MAX = 8;
 /** The pause between two rounds grows to at most 16 times the retry time. */
 const DOUBLINGS_MAX = 4;
-/** So many rounds take about four minutes. */
+/** With the default retry time, this number of rounds takes about four minutes. */
 const ROUNDS_MAX = 16;
 
 interface Want {
@@ -24,7 +24,6 @@ interface Want {
   readonly asked: Set<Did>;
   /** The peers that were asked in the current round. */
   readonly round: Set<Did>;
-  /** How many rounds have failed. */
   failedRounds: number;
   /** When the next peer may be asked. */
   nextAt: number;
@@ -44,13 +43,16 @@ export interface WantList {
   add(id: RecordId, source: Did | undefined): void;
   wasRequestedFrom(id: RecordId, peer: Did): boolean;
   remove(id: RecordId): void;
-  /** The peer does not have the record, so the next peer may be asked at once. */
+  /** Notes that the peer does not have the record, so that the next peer may be asked at once. */
   onNotFound(id: RecordId, peer: Did): void;
-  /** The requests to send now. An id gets more than one round only if it `isAwaited` by a waiting record. */
+  /**
+   * Returns the requests that are due, and counts them as sent, so the caller must send them. An id gets more than one
+   * round only if `isAwaited` reports that a record waits for it.
+   */
   due(now: number, peers: readonly Did[], isAwaited: (id: RecordId) => boolean): Due;
 }
 
-/** An empty want list. `retryMs` is the time that a peer gets to answer. */
+/** Makes an empty want list. `retryMs` is the time that a peer gets to answer. */
 export const createWantList = (retryMs: number): WantList => {
   const wants = new Map<RecordId, Want>();
 

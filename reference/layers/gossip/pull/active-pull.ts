@@ -1,13 +1,14 @@
 /**
- * The one pull that may be open in a topic. A response belongs to it only if the peer and the nonce match.
+ * Tracks the one pull (a request for the records that we lack) that gossip may have open in a topic. A response belongs
+ * to it only if the peer and the nonce match.
  *
  * A slow peer must not block all other pulls. So a pull expires after `timeoutMs` without a new record, and after
- * `TIMEOUTS_MAX` times that in any case.
+ * `TIMEOUTS_MAX * timeoutMs` in any case.
  */
 import type { Did } from '#contracts/identifiers.ts';
 import type { Pull as PullQuery } from '#contracts/reconciliation.ts';
 
-/** The longest duration of a pull, in timeouts. */
+/** The longest duration of a pull, as a multiple of the timeout. */
 const TIMEOUTS_MAX = 6;
 
 export interface OpenPull {
@@ -37,6 +38,7 @@ export const createActivePull = (timeoutMs: number) => {
     get isOpen(): boolean {
       return pull !== undefined;
     },
+    /** Opens a pull. The caller must ensure that none is open, because an open one would be replaced. */
     open(now: number, request: Pick<OpenPull, 'peer' | 'query' | 'nonce' | 'emptyRounds'>): void {
       const deadlineMax = now + TIMEOUTS_MAX * timeoutMs;
       pull = { ...request, deadline: now + timeoutMs, deadlineMax, received: 0 };

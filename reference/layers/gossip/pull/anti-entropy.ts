@@ -1,13 +1,15 @@
 /**
- * Anti-entropy: two nodes compare digests, and the one that is behind pulls the records that it lacks.
+ * Anti-entropy, the pull side of gossip: two nodes compare digests, and the one that is behind pulls the records that
+ * it lacks.
  *
  *   Digest -> PullRequest -> PullResponse, in one or more frames -> the next PullRequest, or a Digest
  *
  * A digest is unverified, so it is only a reason to ask. At most one pull is open at a time, because three peers that
  * are all ahead would send the same records three times.
  *
- * A _search_ is a pull for differences that clocks do not show, and may take several rounds (lab 08). A first reading
- * can skip it, and the lines about `feeders` and `window`, which is undefined unless the topic removes old records.
+ * A _search_ is a pull for differences that version vectors (`clock`) do not show, and may take several rounds (lab 08,
+ * the pull protocol). On a first reading, you can skip searches and the lines about `feeders` and `window`. `window` is
+ * undefined unless the topic removes old records.
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { GossipOptions } from '#contracts/gossip.ts';
@@ -21,7 +23,7 @@ import type { GossipState } from '../state.ts';
 import type { OpenPull } from './active-pull.ts';
 import { createRequester } from './requester.ts';
 
-/** A search ends after so many rounds in a row without a new record. An honest peer needs fewer. */
+/** A search ends if more rounds than this in a row bring no new record. An honest peer needs fewer. */
 const EMPTY_ROUNDS_MAX = 16;
 /** If more records than this wait, one pull is cheaper than requesting their ancestors one by one. */
 const WAITING_FEW = 16;
@@ -48,7 +50,8 @@ export const createAntiEntropy = (
       return [{ effect: 'log', event: 'digest_too_often', peer }];
     }
     peers.of(peer).lastDigest = digest;
-    // `hidden`: the clocks are equal but the records differ, as after a fork. Gaps in a window show in no clock either.
+    // `hidden` means that the version vectors are equal but the records differ, as after a fork. Version vectors do not
+    // show the gaps in a retention window either.
     const { behind, ahead, hidden, offer, refused } = reconciliation.compare(log, digest);
     const effects = behind || hidden || window ? startPull(now, [peer], { search: hidden }) : [];
     effects.push(...feeders.onDigest(peer, digest.nonce));
@@ -71,7 +74,7 @@ export const createAntiEntropy = (
     const before = window && log.clock();
     const { effects, taken } = inbound.take(response.records, peer);
     activePull.onProgress(now, taken.length);
-    // Pulled records are not pushed on, except those that fill a gap in a window, which no digest would show.
+    // Pulled records are not forwarded, except those that fill a gap in a retention window, which no digest would show.
     const filling = taken.filter(({ author, sequence }) => sequence <= (before?.get(author) ?? 0));
     effects.push(...announce(randomPeers(peer), filling));
     const newest = response.truncated ? undefined : taken.at(-1);
@@ -93,7 +96,7 @@ export const createAntiEntropy = (
     if (followUp && emptyRounds <= EMPTY_ROUNDS_MAX) {
       return sendPullRequest(now, peer, followUp, emptyRounds);
     }
-    // A digest that led to nothing is forgotten, so that a false one is not pulled again and again.
+    // A digest that brought no record is forgotten, so that a false digest does not cause pulls without end.
     if (received === 0) peers.of(peer).lastDigest = undefined;
     const hasCaughtUp = received > 0 && !response.truncated;
     const digests = hasCaughtUp ? sendDigest(now, randomPeers(peer)) : [];
@@ -109,7 +112,7 @@ export const createAntiEntropy = (
     requester.forgetGapQuery(pull);
     return [
       { effect: 'log', event: 'pull_timed_out', peer: pull.peer, detail: topic },
-      ...resetDigestInterval(), // Records are still missing, so this is no time to back off.
+      ...resetDigestInterval(), // Records are still missing, so digests must not back off.
       ...pullFromAnyPeer(now),
     ];
   };

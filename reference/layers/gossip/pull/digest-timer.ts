@@ -1,5 +1,5 @@
 /**
- * The digest timer: exponential backoff with jitter.
+ * The timer that decides when gossip sends its next digest. It uses exponential backoff with jitter.
  *
  * The interval doubles while nothing changes, and is reset when something does. An idle network therefore sends few
  * digests, and a busy one repairs a loss within seconds. The jitter keeps nodes from sending at the same time.
@@ -7,9 +7,9 @@
 import type { GossipSettings } from '#contracts/gossip.ts';
 
 export interface DigestTimer {
-  /** The delay until the next digest. It doubles with each call, unless `reset` was called in between. */
+  /** The delay until the next digest. Each call doubles it up to a maximum, unless `reset` was called in between. */
   nextDelayMs(): number;
-  /** Returns to the shortest interval. Returns a new delay if the running one is longer. */
+  /** Goes back to the shortest interval. If it was longer, the caller must set the timer to the returned delay. */
   reset(): number | undefined;
 }
 

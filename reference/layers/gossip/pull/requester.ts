@@ -1,8 +1,9 @@
 /**
- * The requesting side of a pull: chooses a peer and a query, and sends the request.
+ * The requesting side of a pull in gossip: chooses a peer and a query, and sends the request.
  *
- * Most queries ask for ranges of sequences, which follow from the two clocks. A search also finds what clocks do not
- * show: it sends a Bloom filter or hashes of ranges of ids, and may take several rounds.
+ * Most queries ask for ranges of sequence numbers, which follow from the version vectors of the two nodes. A _search_
+ * also finds differences that version vectors do not show. It sends a Bloom filter or hashes of ranges of ids, and may
+ * take several rounds.
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { GossipOptions } from '#contracts/gossip.ts';
@@ -19,18 +20,18 @@ const POSTPONE_MS_MAX = 60_000;
 const isEmpty = ({ ranges, filter, claims }: PullQuery): boolean =>
   ranges.length === 0 && !filter && !claims;
 
-/** A digest with the maximum number of authors may have left others out. */
+/** Whether a digest may have left authors out, because it lists the maximum number of them. */
 const isPartial = ({ clock }: Summary): boolean =>
   Object.keys(clock).length >= CLOCK_COMPONENTS_MAX;
 
-/** Its functions open a pull, and return the effects that send the request and set its timer. */
+/** Makes the functions that open a pull. They return the effects that send the request and set its timer. */
 export const createRequester = (options: GossipOptions, state: GossipState) => {
   const { topic, reconciliation, random, settings } = options;
   const { log, waiting, peers, activePull, window } = state;
 
   /**
-   * Pulls from the first candidate that has records which we lack, unless a pull is open. If only busy peers are
-   * left, sets the timer for the first of them.
+   * Pulls from the first candidate that has records which we lack, unless a pull is open. If only busy peers are left,
+   * sets the timer to the earliest time at which one of them may be asked again.
    */
   const startPull = (
     now: number,
@@ -51,6 +52,7 @@ export const createRequester = (options: GossipOptions, state: GossipState) => {
     return delayMs === Infinity ? [] : [{ effect: 'schedule', timer: 'pull', delayMs }];
   };
 
+  /** Opens a pull and sends its request. The caller must ensure that no other pull is open. */
   const sendPullRequest = (
     now: number,
     peer: Did,
@@ -86,8 +88,9 @@ export const createRequester = (options: GossipOptions, state: GossipState) => {
     reconciliation.next?.(log, pull.query, response, randomSalt(random)) ?? branchQuery(pull);
 
   /**
-   * If the requested ranges brought only records that wait, those belong to a branch that we lack. No clock shows where
-   * the branch begins, so we search for all that we lack, rather than request one ancestor after the other.
+   * If the requested ranges brought only records that wait for ancestors, these belong to a branch of a fork that we
+   * lack. Version vectors do not show where the branch begins. So this query searches for all records that we lack,
+   * instead of requesting one ancestor after the other.
    */
   const branchQuery = ({ peer, query, received }: OpenPull): PullQuery | undefined => {
     const { lastDigest } = peers.of(peer);
@@ -106,12 +109,15 @@ export const createRequester = (options: GossipOptions, state: GossipState) => {
     return isEmpty(query) ? undefined : query;
   };
 
-  /** If this pull asked for gaps, its peer will be asked for them again. */
+  /** If this pull asked for gaps, forgets that it did, so that its peer will be asked for them again. */
   const forgetGapQuery = ({ peer, query }: OpenPull): void => {
     if (peers.of(peer).gapQuery?.query === query) peers.of(peer).gapQuery = undefined;
   };
 
-  /** Leaves a busy peer alone for `waitMs`. Ranges will follow from the clocks again, but a search must be kept. */
+  /**
+   * Stops pulling from a busy peer for `waitMs`. The query of a search is saved. A query for ranges is not, because it
+   * can be computed from the version vectors again.
+   */
   const postpone = (now: number, pull: OpenPull, waitMs: number): void => {
     forgetGapQuery(pull);
     const peer = peers.of(pull.peer);

@@ -1,24 +1,25 @@
 /**
- * The graph of the records in a retention window: the links of each record, and the held records that link to it.
+ * The graph of the records in a retention window, which gossip uses for a topic that removes old records. For each
+ * record it has the links (`previous` and `parents`) and the dependents (the held records that link to it).
  *
- * A link may lead to a record that is not held. Its dependents are kept all the same, for the case that it arrives
- * late. The graph keeps no bodies, and takes about a third of a kilobyte for each record.
+ * A link may lead to a record that is not held. The dependents of that record are still tracked, in case it arrives
+ * late. The graph keeps no record bodies, and takes about a third of a kilobyte for each record.
  */
 import type { RecordId, Topic } from '#contracts/identifiers.ts';
 import { linksOf } from '#contracts/records.ts';
 import { clockOf, type LogEntry } from '../log-entry.ts';
 
-/** The depth of a record with these links. `least` is a lower bound, for the case that some links are not held. */
+/** The depth of a record with these links. `least` is a lower bound, in case some linked records are not held. */
 export const depthAbove = (links: readonly LogEntry[], least = 0): number =>
   links.reduce((deepest, { depth }) => Math.max(deepest, depth + 1), least);
 
-/** By depth, then id: the causal order. */
+/** Compares by depth and then by id, which puts ancestors before their descendants. */
 const byDepth = (left: LogEntry, right: LogEntry): number =>
   left.depth - right.depth || (left.id < right.id ? -1 : 1);
 
 export const createGraph = <Entry extends LogEntry>(topic: Topic) => {
   const entries = new Map<RecordId, Entry>();
-  /** Held records that no held record names. */
+  /** The held records to which no held record links. */
   const heads = new Set<RecordId>();
   /** The dependents of records that are not held. */
   const dependentsOfAbsent = new Map<RecordId, readonly RecordId[]>();
@@ -31,14 +32,14 @@ export const createGraph = <Entry extends LogEntry>(topic: Topic) => {
 
   return {
     entries: entries as ReadonlyMap<RecordId, Entry>,
-    /** A held record. Throws if it is not. */
+    /** Returns the entry of a record. Throws if the record is not held. */
     entryOf,
     dependentsOf: (id: RecordId): readonly RecordId[] =>
       entries.get(id)?.dependents ?? dependentsOfAbsent.get(id) ?? NO_IDS,
     heads: (): readonly RecordId[] => [...heads].sort(),
     ordered: (): readonly RecordId[] => [...entries.values()].sort(byDepth).map(({ id }) => id),
 
-    /** Adds an entry, and fills in the dependents that arrived before it. */
+    /** Adds an entry, and fills in the dependents that arrived before it. The caller must not add a held id again. */
     add(entry: Entry): void {
       const { id } = entry;
       entries.set(id, entry);
@@ -77,13 +78,13 @@ export const createGraph = <Entry extends LogEntry>(topic: Topic) => {
   };
 };
 
-/** All entries without dependents share this list. */
+/** The empty list that all entries without dependents share. It must not be mutated. */
 export const NO_IDS: readonly RecordId[] = [];
-/** Shorter lists are copied, because `push` reserves room for seventeen ids and most lists have one. */
+/** `append` copies lists shorter than this, because `push` reserves room for 17 ids and most lists have one. */
 const EXACT_LENGTH_MAX = 8;
 
 const append = (list: readonly RecordId[], id: RecordId): readonly RecordId[] => {
   if (list.length < EXACT_LENGTH_MAX) return list.concat(id);
-  (list as RecordId[]).push(id); // The list is not shared, because the line above made it.
+  (list as RecordId[]).push(id); // Only `NO_IDS` is shared, and it is too short to reach this line.
   return list;
 };

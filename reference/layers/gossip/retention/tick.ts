@@ -1,4 +1,7 @@
-/** The timer of a retention window: it passes over gaps that no peer has filled, and removes old records. */
+/**
+ * The periodic work of gossip in a topic with a retention window (window.ts): stops waiting for missing records that no
+ * peer has sent in time, and removes old records.
+ */
 import type { Effect } from '#contracts/effects.ts';
 import type { Topic } from '#contracts/identifiers.ts';
 import type { Inbound } from '../inbound.ts';

@@ -1,9 +1,9 @@
 /**
- * The chains in a retention window: the held records of each author, and a mark of the last evicted one, so that
- * evicted records are not fetched again.
+ * The chains of the authors in a retention window, which gossip uses for a topic that removes old records. A chain has
+ * the held records of one author, and a _mark_ at the last evicted one, so that evicted records are not fetched again.
  *
  *   author's chain   1 ... 40 | 41 42 __ 44 45
- *                    evicted    held, one passed over      high: 45
+ *                    evicted    held, with one gap         high: 45
  */
 import type { ChainMark } from '#contracts/gossip.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -18,27 +18,27 @@ export interface WindowEntry extends LogEntry {
 
 export interface WindowChain {
   readonly author: Did;
-  /** No peer needs to send us a record up to this sequence. */
+  /** The highest sequence seen: the author's counter in the version vector. Peers need not send records up to it. */
   high: number;
-  /** The last evicted record. Records up to its sequence are refused. */
+  /** The mark: the last evicted record. Records up to its sequence are refused. */
   lastEvicted: Tip | undefined;
   /** The first sequence that, according to the author, a node should wait for. */
   floor: number;
   /** The last record that was seen, even if it was evicted. */
   tip: Tip;
-  /** Sorted by sequence, and then by arrival. */
+  /** The held records, sorted by sequence and then by arrival. */
   readonly held: WindowEntry[];
 }
 
-/** What a chain remembers of a record, held or not. */
+/** The fields that a chain needs of a record, whether or not the record is held. */
 type Seen = Pick<SignedRecord, 'author' | 'sequence' | 'id' | 'floor'>;
 
-/** How many chains without a held record keep their marks. */
+/** Chains without a held record are forgotten if there are this many more chains than held records. */
 const EMPTY_CHAINS_MAX = 10_000;
 
 export const createWindowChains = () => {
   const chains = new Map<Did, WindowChain>();
-  /** Authors whose marks have changed. */
+  /** The authors whose marks have changed since the last call of `marks`. */
   const changedMarks = new Set<Did>();
   let heldCount = 0;
   let gapsOpened = 0;
@@ -66,7 +66,7 @@ export const createWindowChains = () => {
     return chain;
   };
 
-  /** Forgets the oldest marks of chains of which nothing is held, while there are too many. */
+  /** Forgets the oldest chains without a held record, and their marks, while there are too many chains. */
   const dropMarks = (): void => {
     let surplus = chains.size - heldCount - EMPTY_CHAINS_MAX;
     for (const [author, { held }] of chains) {
@@ -118,26 +118,27 @@ export const createWindowChains = () => {
     add(record: SignedRecord, entry: WindowEntry): void {
       if (record.sequence > (chains.get(record.author)?.high ?? 0) + 1) gapsOpened += 1;
       const { held } = observe(record);
-      // Nearly always the last one.
+      // Records nearly always arrive in order, so the search begins at the end.
       const before = held.findLastIndex(({ sequence }) => sequence <= record.sequence);
       held.splice(before + 1, 0, entry);
       heldCount += 1;
     },
-    /** Removes a record without moving the mark, so it can enter again. */
+    /** Removes a held record without moving the mark, so that the record can be added again. */
     remove,
-    /** Removes a record and moves the mark to it. */
+    /** Removes a held record, and moves the mark forward to it. */
     evict(entry: WindowEntry): void {
       remove(entry);
       moveMark(chains.get(entry.author)!, entry);
     },
-    /** Moves the mark to a record that was never held. */
+    /** Moves the mark forward to a record that was never held. */
     skip: (record: Seen): void => moveMark(observe(record), record),
 
-    /** See Gossip. */
+    /** Restores a mark after a restart. See `Gossip.restoreMark` in contracts/gossip.ts. */
     restoreMark(mark: ChainMark): void {
       const { author, sequence, id } = mark;
       observe(mark).lastEvicted = { author, sequence, id };
     },
+    /** Returns the marks that have changed since the last call. A forgotten mark is undefined. */
     marks(): ReadonlyMap<Did, ChainMark | undefined> {
       const changed = new Map<Did, ChainMark | undefined>();
       for (const author of changedMarks) {

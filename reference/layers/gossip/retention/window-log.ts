@@ -1,12 +1,16 @@
 /**
- * The log of a topic with a retention window.
+ * The log that gossip keeps for a topic with a retention window, which is a topic that removes old records.
  *
- * It differs from topic-log.ts in three ways. The oldest records are removed, first those of the author who has most.
- * A link may lead out of the window: to a removed record (`evict`), to one that its author says nobody must wait for
- * (`floor`), or over a gap that was not filled in time (`pass`). And a mark of each author's chain remains
- * (window-chains.ts), so that removed records are not fetched again.
+ * It differs from topic-log.ts in three ways:
  *
- * A counter of 45 in the clock means that no peer needs to send records 1 to 45, not that they are held.
+ * - The oldest records are removed, beginning with the author who has the most records.
+ * - A link may lead to a record outside the window: one that was removed (`evict`), one for which, according to its
+ *   author, no node needs to wait (`floor`), or one that did not arrive in time (`pass`).
+ * - A mark of the last removed record of each author remains (window-chains.ts), so that removed records are not
+ *   fetched again.
+ *
+ * A counter of 45 in the version vector (`clock`) means that no peer needs to send records 1 to 45. It does not mean
+ * that they are held.
  */
 import type { ChainMark } from '#contracts/gossip.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -18,11 +22,14 @@ import type { Log } from '../topic-log.ts';
 import { createGraph, depthAbove, NO_IDS } from './graph.ts';
 import { createWindowChains, type WindowChain, type WindowEntry } from './window-chains.ts';
 
-/** A log that can also remove old records and pass over gaps. */
+/** A log that can also remove old records, and stop waiting for missing ones. */
 export interface WindowLog extends Log {
-  /** `depth` is a lower bound, since ancestors may be gone. By default it follows from the record's sequence. */
+  /**
+   * Adds a record like `TopicLog.add`. `depth` is a lower bound for its depth, because its ancestors may have been
+   * removed. By default, the bound is computed from the record's sequence.
+   */
   add(record: SignedRecord, depth?: number): boolean;
-  /** See Gossip. */
+  /** Restores a mark after a restart. See `restoreMark` and `marks` in contracts/gossip.ts. */
   restoreMark(mark: ChainMark): void;
   marks(): ReadonlyMap<Did, ChainMark | undefined>;
   /** Removes the oldest records until at most `recordsMax` are held. Returns their ids. */
@@ -35,21 +42,21 @@ export interface WindowLog extends Log {
   pass(id: RecordId): void;
   /** Counts a record that arrived too late as removed. */
   skip(record: SignedRecord): void;
-  /** The ranges below the end of a chain that are neither held nor removed. No clock shows that we lack them. */
+  /** The ranges before the end of a chain that are neither held nor removed. The version vector does not show them. */
   gaps(): readonly SequenceRange[];
   /** How many gaps have opened so far. */
   readonly gapsOpened: number;
-  /** Whether the window has moved past this sequence of this author. */
+  /** Whether the author's records have been removed up to this sequence, or further. */
   isBehind(record: Pick<SignedRecord, 'author' | 'sequence'>): boolean;
 }
 
-/** How many removed or passed ids are remembered, so that they are not requested again. */
+/** How many ids of removed or given-up records are remembered, so that they are not requested again. */
 const GONE_MAX = 20_000;
 
 /** The largest depth that a record gets from its sequence alone, which its author chooses. */
 const DEPTH_CLAIMED_MAX = 1_000_000_000;
 
-/** See WindowLog. */
+/** Makes an empty log. */
 export const createWindowLog = (topic: Topic): WindowLog => {
   const graph = createGraph<WindowEntry>(topic);
   const { entries, entryOf } = graph;
@@ -58,7 +65,7 @@ export const createWindowLog = (topic: Topic): WindowLog => {
   /** No held record is dated before this time. */
   let oldestMs = Infinity;
 
-  // --- What enters ------------------------------------------------------------------------------
+  // --- Adding records ---------------------------------------------------------------------------
 
   const add: WindowLog['add'] = (
     record,
@@ -90,7 +97,7 @@ export const createWindowLog = (topic: Topic): WindowLog => {
     return record.sequence - 1 >= floor && record.sequence - 1 > chains.evictedUpTo(record.author);
   };
 
-  // --- What is removed---------------------------------------------------------------------------
+  // --- Removing records -------------------------------------------------------------------------
 
   const evictEntry = (entry: WindowEntry): RecordId => {
     graph.remove(entry);
@@ -115,7 +122,7 @@ export const createWindowLog = (topic: Topic): WindowLog => {
     return removed;
   };
 
-  // --- What is there ----------------------------------------------------------------------------
+  // --- Queries ----------------------------------------------------------------------------------
 
   const holdsBefore = (time: number): boolean => {
     if (oldestMs >= time) return false;
@@ -196,7 +203,7 @@ export const createWindowLog = (topic: Topic): WindowLog => {
   };
 };
 
-/** A set that forgets its oldest member beyond `sizeMax`. */
+/** Makes a set that drops its oldest member when it has more than `sizeMax` members. */
 const createBoundedSet = (sizeMax: number) => {
   const ids = new Set<RecordId>();
   return {

@@ -1,12 +1,15 @@
 /**
- * The retention window: the rules of a topic that does not keep every record. A ledger has no window.
+ * The retention window: the rules that gossip follows in a topic that does not keep every record. A ledger has no
+ * window.
  *
- * - Records that are too old or too many are removed.
- * - A record that is long past its age is _overdue_: the node was off, or its clock has jumped ahead. Nobody here can
- *   tell which. So the node warns, and removes nothing for its age until the owner has had time to set the clock.
- * - A record that was removed, or that is dated far in the future, does not enter.
- * - A gap that no peer fills within `GAP_MS_MAX` is passed over, so that one lost record does not block its author.
- * - Each peer is asked once for the gaps below the end of a chain, because no clock shows them.
+ * - Records are removed if they are too old, or if there are too many.
+ * - A record that expired long ago is _overdue_. Either the node was off, or its wall clock has jumped ahead, and the
+ *   node cannot tell which. So it logs a warning, and removes no record because of its age until the operator has had
+ *   time to correct the clock.
+ * - A record is refused if it was removed before, or if it is dated far in the future.
+ * - The node stops waiting for a missing record after `GAP_MS_MAX`, so that one lost record does not block the later
+ *   records of its author.
+ * - Each peer is asked once for the gaps before the end of a chain, because version vectors do not show them.
  */
 import type { Effect, GossipEvent } from '#contracts/effects.ts';
 import type { TopicWindow } from '#contracts/gossip.ts';
@@ -16,11 +19,11 @@ import type { Summary } from '#contracts/reconciliation.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import type { WindowLog } from './window-log.ts';
 
-/** How long a missing link is waited for. */
+/** How long the node waits for a missing record to which another record links. */
 export const GAP_MS_MAX = 30_000;
 /** How far ahead of our clock a record may be dated, to allow for clock skew. */
 const AHEAD_MS_MAX = 600_000;
-/** A running node removes a record within seconds of its age. One that is older by this much is overdue. */
+/** A running node removes a record within seconds after it expires. After this much more time, it is overdue. */
 const OVERDUE_MS = 60_000;
 /** How long a running node keeps overdue records after its warning. */
 export const GRACE_MS = 600_000;
@@ -28,17 +31,20 @@ export const GRACE_MS = 600_000;
 export interface Window extends Pick<WindowLog, 'restoreMark' | 'marks'> {
   /** Adds a stored record, whose links may have been removed. Returns false if it is damaged. */
   restore(record: SignedRecord, depth?: number): boolean;
-  /** Returns the reason if a record may not enter. A record that is too old counts as removed from then on. */
+  /** Returns the reason if a record must be refused. A record that is too old counts as removed from then on. */
   refuse(record: SignedRecord): GossipEvent | undefined;
   /** Removes the records that are too old or too many, and returns their ids. It leaves overdue ones to `review`. */
   trim(): readonly RecordId[];
-  /** Warns of overdue records, and removes them `GRACE_MS` later. `now` is monotonic. */
+  /** Warns of overdue records, and removes them `GRACE_MS` later. The caller must take `now` from a monotonic clock. */
   review(now: number): readonly Effect[];
-  /** Returns the links that have been missing for too long. They no longer count as missing. */
+  /**
+   * Returns the ids that have been missing for too long. They no longer count as missing. The caller must pass all
+   * missing ids each time, because the waiting time of an id that is left out begins again.
+   */
   passOverdue(now: number, missing: readonly RecordId[]): readonly RecordId[];
   /**
-   * The ranges that a peer's digest covers and that are missing here, below the end of a chain. The author could not
-   * send them after a restart, but another peer may have them.
+   * The gaps before the end of a chain, as far as the peer's digest covers them. Their author may be unable to send
+   * these records after a restart, but another peer may have them.
    */
   gaps(digest: Summary): readonly SequenceRange[];
   /** How many gaps have opened so far. A peer is asked again when this number grows. */
@@ -50,9 +56,9 @@ const GAP_RANGES_MAX = 256;
 
 export const createWindow = (options: TopicWindow, log: WindowLog): Window => {
   const { retention, now, aheadMsMax = AHEAD_MS_MAX } = options;
-  /** Missing links, and since when. */
+  /** For each missing id, the monotonic time since which it has been missing. */
   let since = new Map<RecordId, number>();
-  /** When the owner was warned of overdue records, in monotonic time. Undefined while there are none. */
+  /** When the operator was warned of overdue records, in monotonic time. Undefined while there are none. */
   let warnedAt: number | undefined;
 
   const oldest = (): number => now() - retention.ageMsMax;
