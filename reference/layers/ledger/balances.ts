@@ -1,10 +1,11 @@
 /**
- * The accounts and chains of each topic, and the balances as running sums.
+ * Keeps the accounts and chains of each topic in the incremental ledger, with the balances as running sums.
  *
- * A balance is a sum over the records that stand, and in each chain these form a path. When the frontier of a chain
- * moves, `rebook` reverts the records that leave the path and applies those that join it. For an honest author that is
- * one record. A fork reverts everything after it, once. The frontier then moves only for a smaller rival, an earlier
- * fork or a checkpoint. A record is applied or reverted as a whole, so the sum over all accounts stays zero.
+ * A balance is a sum over the records that _stand_ (no fork excludes them). In each chain these form a path, whose end
+ * is the chain's _frontier_ (frontier.ts). When the frontier moves, `rebook` reverts the records that leave the path
+ * and applies those that join it. For an honest author that is one record. A fork reverts all records after it, once.
+ * The frontier then moves only for a conflicting record with a smaller id, an earlier fork or a checkpoint. A record is
+ * applied or reverted as a whole, so the sum over all accounts stays zero.
  */
 import type { Conflict, Cut, LedgerChange, Verdict } from '#contracts/ledger.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -23,7 +24,7 @@ import {
   type LedgerState,
 } from './state.ts';
 
-/** What one call has changed so far. */
+/** The changes that one call of the ledger has made so far. */
 export interface Changes {
   readonly verdicts: { readonly id: RecordId; readonly verdict: Verdict }[];
   readonly displaced: Set<LinkedRow>;
@@ -31,24 +32,23 @@ export interface Changes {
   readonly before: Map<Account, bigint>;
 }
 
-/** Nothing has changed yet. */
 export const createChanges = (): Changes => ({
   verdicts: [],
   displaced: new Set(),
   before: new Map(),
 });
 
-/** The state of a topic without records. */
+/** The state of a topic without records. It is shared, so the caller must not mutate it. */
 export const EMPTY_TOPIC: TopicState = { accounts: new Map(), chains: new Map() };
 
-/** The state of this topic. It is created at the first use. */
+/** Returns the state of a topic, and creates it if there is none. */
 const openTopic = ({ topics }: LedgerState, topic: Topic): TopicState => {
   let topicState = topics.get(topic);
   if (!topicState) topics.set(topic, (topicState = { accounts: new Map(), chains: new Map() }));
   return topicState;
 };
 
-/** This account. It is created at the first use. */
+/** Returns an account, and creates it if there is none. */
 export const openAccount = (state: LedgerState, topic: Topic, did: Did): Account => {
   const topicState = openTopic(state, topic);
   let account = topicState.accounts.get(did);
@@ -60,7 +60,7 @@ export const openAccount = (state: LedgerState, topic: Topic, did: Did): Account
   return account;
 };
 
-/** The same nets, with the account in place of each DID. */
+/** Replaces the DID of each net (debits minus credits) by its account, which is created if there is none. */
 export const openNets = (
   state: LedgerState,
   topic: Topic,
@@ -68,7 +68,7 @@ export const openNets = (
 ): readonly Net[] =>
   [...nets].map(([did, amount]) => ({ account: openAccount(state, topic, did), amount }));
 
-/** The chain of this author. It is created at the first use. */
+/** Returns the chain of an author, and creates it if there is none. */
 export const openChain = (state: LedgerState, topic: Topic, author: Did): Chain => {
   const { chains } = openTopic(state, topic);
   let chain = chains.get(author);
@@ -79,7 +79,7 @@ export const openChain = (state: LedgerState, topic: Topic, author: Did): Chain 
   return chain;
 };
 
-/** Adds nets to the balances (1), or subtracts them (-1). */
+/** Adds nets to the balances if `sign` is 1, and subtracts them if it is -1. */
 const post = (nets: readonly Net[], sign: 1 | -1, changes: Changes): void => {
   for (const { account, amount } of nets) {
     if (!changes.before.has(account)) changes.before.set(account, account.balance);
@@ -88,7 +88,7 @@ const post = (nets: readonly Net[], sign: 1 | -1, changes: Changes): void => {
   }
 };
 
-/** A row whose standing changes twice within one call is not displaced. */
+/** Notes that the standing of a row has changed. A second change within the same call cancels the first. */
 const toggle = (displaced: Set<LinkedRow>, row: LinkedRow): void => {
   if (!displaced.delete(row)) displaced.add(row);
 };
@@ -115,14 +115,14 @@ export const rebook = (rows: Rows, chain: Chain, frontier: Frontier, changes: Ch
   for (const row of pathTo(rows, to, common)) applyRow(rows, row, changes);
 };
 
-/** Adds the nets of a ruling to the balances. No fork affects them. */
+/** Adds the nets of a ruling of the stewards to the balances. No fork affects them. */
 export const applyRuling = (nets: readonly Net[], changes: Changes): void => {
   for (const { account, amount } of nets) account.ruled += amount;
   for (const { account } of nets) account.rulings += 1;
   post(nets, 1, changes);
 };
 
-/** The result of a call. The records that the call itself decided had no standing before, so they are not displaced. */
+/** Builds the result of a call. A record that got its verdict in this call does not count as displaced. */
 export const summarise = (rows: Rows, { verdicts, displaced, before }: Changes): LedgerChange => {
   for (const { id } of verdicts) displaced.delete(rows.ids.rowOf(id) ?? ROOT);
   const balances = [...before].filter(([{ balance }, earlier]) => balance !== earlier);
@@ -144,7 +144,10 @@ export const balancesIn = (topicState: TopicState): ReadonlyMap<Did, bigint> =>
       .map(({ did, balance }) => [did, balance]),
   );
 
-/** The records of every chain up to its given end, or else up to its settled row, and their balances. */
+/**
+ * Computes what a checkpoint would cover: the records of every chain up to its row in `ends`, and their balances. A
+ * chain that is not in `ends` is covered up to its settled row.
+ */
 export const cutOf = ({ rows, topics }: LedgerState, ends: ReadonlyMap<Chain, LinkedRow>): Cut => {
   const ids: RecordId[] = [];
   const balances: Cut['balances'][number][] = [];
@@ -166,7 +169,7 @@ export const cutOf = ({ rows, topics }: LedgerState, ends: ReadonlyMap<Chain, Li
   return { ids: ids.sort(), balances };
 };
 
-/** Chains that have records, all or those of some authors, sorted by author. */
+/** The chains that have records, sorted by author. If `authors` is given, only their chains are returned. */
 const chainsIn = (topicState: TopicState, authors?: Iterable<Did>): Chain[] =>
   [...(authors ?? topicState.chains.keys())]
     .flatMap((author) => topicState.chains.get(author) ?? [])

@@ -1,5 +1,6 @@
 /**
- * The chain of one author, stored as a tree of branches.
+ * The chain of one author in the incremental ledger, stored as a tree of branches. A record is identified by its row
+ * (state.ts).
  *
  * The chain of an honest author is one branch, the trunk: an array in which the sequence is the index. If an author
  * signs a second child of a record, a side branch begins there. The two basic queries, `ancestorAt` and
@@ -37,7 +38,7 @@ export const createChain = (index: number, topic: Topic, author: Did): Chain => 
   return trunk.chain;
 };
 
-/** Whether a record follows this one in its author's chain, or begins the chain where there is none. */
+/** Whether a record correctly continues its author's chain after `previous`, or correctly begins the chain. */
 export const isLinked = (record: SignedRecord, previous: StoredEntry | undefined): boolean => {
   if (record.previous === null) return record.sequence === 1;
   return (
@@ -47,7 +48,7 @@ export const isLinked = (record: SignedRecord, previous: StoredEntry | undefined
   );
 };
 
-/** The row with this sequence on the path that ends in `row`. The sequence must not be greater than that of `row`. */
+/** The row with this sequence on the path that ends in `row`. The caller must not pass a sequence beyond `row`. */
 export const ancestorAt = (rows: Rows, row: LinkedRow, sequence: number): LinkedRow => {
   if (sequence === 0) return ROOT;
   let branch = rows.branches[row]!;
@@ -75,7 +76,7 @@ export const leadsTo = (rows: Rows, row: LinkedRow, end: LinkedRow): boolean => 
   return sequence <= rows.sequences.at(end) && ancestorAt(rows, end, sequence) === row;
 };
 
-/** The rows from `end` back to its ancestor `before`, without `before`. */
+/** The rows from `end` back to `before`, without `before`. The caller must pass ROOT or a row on the path to `end`. */
 export const pathTo = (rows: Rows, end: LinkedRow, before: LinkedRow = ROOT): LinkedRow[] => {
   const path: LinkedRow[] = [];
   for (let row = end; row !== before; row = rows.previous.at(row)) path.push(row);

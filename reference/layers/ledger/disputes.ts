@@ -1,9 +1,10 @@
 /**
- * Disputes and refunds: a party objects to an entry, and the other parties may pay the amount back.
+ * Disputes and refunds in the incremental ledger: a party objects to an entry, and the other parties may pay the amount
+ * back.
  *
- * A dispute changes no balance. Whether its author may file it depends on its past, like every verdict. Whether it is
- * settled depends on all stored records, and is computed on demand: disputes are few, and a running answer would have
- * to follow every fork.
+ * A dispute changes no balance. Whether its author may file it depends on its causal history, like every verdict.
+ * Whether refunds have settled it depends on all stored records. That is computed on demand, because disputes are rare,
+ * and a stored answer would have to be updated at every fork.
  */
 import type { Dispute } from '#contracts/ledger.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -12,7 +13,7 @@ import type { DisputeBody, SignedRecord } from '#contracts/records.ts';
 import { findEntry, type StoredEntry } from './stored-entry.ts';
 import type { Rows } from './state.ts';
 
-/** The entry that a dispute is about; undefined for every other record. */
+/** The id of the entry that a dispute names. Undefined for a record that is not a dispute. */
 export const disputedBy = ({ kind, body }: SignedRecord): RecordId | undefined =>
   kind === 'icn/dispute/1' ? (body as DisputeBody).entry : undefined;
 
@@ -22,13 +23,13 @@ export type DisputeOrRefund = Filing | { readonly refunds: RecordId };
 type Filing = {
   readonly filer: Did;
   readonly topic: Topic;
-  /** The entry that its body names. */
+  /** The entry that the body of the dispute names. */
   readonly about: RecordId;
-  /** The entry that it means (see `meaningOf`). Usually this is the same entry. */
+  /** The entry that the dispute is really about (`meaningOf` in contracts/objections.ts). Usually it equals `about`. */
   readonly meant: RecordId;
 };
 
-/** Undefined for a record of neither kind. */
+/** Extracts the data of a dispute or a refund. Returns undefined for any other record. */
 export const disputeOrRefundOf = (record: SignedRecord): DisputeOrRefund | undefined => {
   const { author: filer, topic, body } = record;
   const about = disputedBy(record);
@@ -40,7 +41,7 @@ export const disputeOrRefundOf = (record: SignedRecord): DisputeOrRefund | undef
 const netIn = ({ nets }: StoredEntry, did: Did): bigint | undefined =>
   nets.find(({ account }) => account.did === did)?.amount;
 
-/** The author of an entry and every account that it names. */
+/** Whether `did` is the author of the entry, or an account that the entry names. */
 const isParty = (entry: StoredEntry, did: Did): boolean =>
   entry.chain?.author === did || netIn(entry, did) !== undefined;
 
@@ -53,7 +54,7 @@ export const objectionToDispute = (
   entry: StoredEntry | undefined,
   standsInPast: (entry: StoredEntry) => boolean,
 ): string | undefined => {
-  // A record without nets is a dispute, and a dispute cannot be disputed.
+  // A record without nets (amounts for accounts) is a dispute, and a dispute cannot be disputed.
   if (!entry || entry.nets.length === 0 || !isAccepted(entry) || !standsInPast(entry)) {
     return `no accepted entry ${about} stands in the dispute's past`;
   }
@@ -67,7 +68,7 @@ interface Filed extends Filing {
 const byTime = (left: Filed, right: Filed): number =>
   left.record.timestamp - right.record.timestamp || (left.record.id < right.record.id ? -1 : 1);
 
-/** Makes an index of disputes and refunds. `stands` gives the current standing of a record. */
+/** Makes an index of disputes and refunds. `stands` returns true for a record that no fork excludes at the moment. */
 export const createDisputes = (rows: Rows, stands: (entry: StoredEntry) => boolean) => {
   const byId = new Map<RecordId, DisputeOrRefund>();
   const filed = new Map<RecordId, Filed>();
@@ -83,7 +84,7 @@ export const createDisputes = (rows: Rows, stands: (entry: StoredEntry) => boole
     return isAccepted(refund) && stands(refund) && (netIn(refund, filer) ?? 0n) > 0n;
   };
 
-  /** The entry that is meant, if its filer could dispute it; else the one that the body names. */
+  /** The entry that a dispute is really about, if the filer may dispute it. Otherwise it is the one in the body. */
   const subjectOf = ({ meant, about, topic, filer }: Filed): RecordId => {
     const entry = findEntry(rows, meant);
     const mayDispute =
@@ -116,7 +117,7 @@ export const createDisputes = (rows: Rows, stands: (entry: StoredEntry) => boole
   return {
     /** All disputes and refunds, for packing.ts. */
     byId: byId as ReadonlyMap<RecordId, DisputeOrRefund>,
-    /** Adds a dispute or a refund that already has its row. */
+    /** Adds a dispute or a refund. The caller must have inserted its row. */
     add(id: RecordId, disputeOrRefund: DisputeOrRefund): void {
       byId.set(id, disputeOrRefund);
       if ('filer' in disputeOrRefund) {
@@ -134,9 +135,9 @@ export const createDisputes = (rows: Rows, stands: (entry: StoredEntry) => boole
         if (group.delete(id) && group.size === 0) refunds.delete(about);
       }
     },
-    /** Notes that the council has decided this dispute. The dispute may arrive later. */
+    /** Notes that the stewards have ruled on this dispute. The dispute itself may arrive later. */
     markRuled: (id: RecordId): void => void ruled.add(id),
-    /** The disputes that are accepted and stand. */
+    /** The accepted disputes of a topic that no fork excludes, oldest first. */
     inTopic: (topic: Topic): readonly Dispute[] =>
       [...filed.values()]
         .filter((each) => each.topic === topic && isAccepted(each.record) && stands(each.record))

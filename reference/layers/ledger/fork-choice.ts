@@ -1,11 +1,12 @@
 /**
- * Fork choice by a rule from the options of the ledger. Lab 09 puts the `standing` of a learner here.
+ * Fork choice by a custom rule from the options of the ledger. The rule decides which records _stand_, which means that
+ * no fork excludes them. Lab 09 (merge and quarantine) passes the learner's function `standing` as this rule.
  *
  * The default rule is not in this file: see plain/fork-rule.ts, and frontier.ts for its incremental form. Under that
  * rule the rows that stand form a path. Under another rule they can be any set, so the rule is called again after each
- * change of a forked chain. A chain without a fork costs nothing more.
+ * change of a forked chain. A chain without a fork has no extra cost.
  *
- * Settled rows always stand, and the rule does not get their rivals.
+ * Rows that a checkpoint has settled always stand, and rows that conflict with them are not passed to the rule.
  */
 import type { StandingRule } from '#contracts/ledger.ts';
 import { revertRow, applyRow, rebook, type Changes } from './balances.ts';
@@ -24,7 +25,7 @@ const standingRowsOf = (rule: StandingRule, rows: Rows, chain: Chain): Set<Linke
   return new Set(candidates.filter((row) => isSettled(row) || ids.has(rows.ids.at(row))));
 };
 
-/** Does what `rebook` does, but by this rule. */
+/** Makes a version of `rebook` (balances.ts) that updates the balances of a forked chain by this rule. */
 export const rebookBy =
   (rule: StandingRule): typeof rebook =>
   (rows, chain, frontier, changes: Changes) => {

@@ -1,5 +1,6 @@
 /**
- * The form of a record: the amounts in its lines, which can be checked without its past.
+ * Reads the amounts in the lines of a ledger record. They are its _form_: the part that can be validated without its
+ * causal history.
  *
  * A _net_ is the debits minus the credits of one account. An account with a debit of 5 and a credit of 5 has a net of
  * 0. A dispute has no lines.
@@ -11,7 +12,7 @@ import { amountOf, netsOf, type SignedRecord } from '#contracts/records.ts';
 export interface Amounts {
   /** The amount of each line. */
   readonly amounts: readonly bigint[];
-  /** Debits minus credits of each account named. */
+  /** The net of each account that the lines name. */
   readonly nets: ReadonlyMap<Did, bigint>;
 }
 

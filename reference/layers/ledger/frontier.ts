@@ -1,9 +1,10 @@
 /**
- * Frontiers: the rule for forks in its incremental form.
+ * The fork choice rule of the ledger in its incremental form, which describes each chain by one number.
  *
- * The rule is `standing` in plain/fork-rule.ts: a chain stands up to its first fork, and there the child with the
- * smallest id stands. So the records that stand always form a path. For any set of records, one number describes a
- * chain: the end of that path, and whether a fork ended it. This number is the _frontier_ of the chain:
+ * The rule is `standing` in plain/fork-rule.ts. A record _stands_ if no fork excludes it: a chain stands up to its
+ * first fork, and there the child with the smallest id stands. So the records that stand always form a path. For any
+ * set of records, one number describes a chain: the row (state.ts) at the end of that path, and whether a fork ended
+ * it. This number is the _frontier_ of the chain:
  *
  *      0   the set has no record of the chain
  *     +i   a path without a fork, up to row i
@@ -17,8 +18,9 @@
  * the order and the repetition of deliveries do not matter. test/reference/layers/ledger/plain.test.ts checks that it
  * agrees with `standing`.
  *
- * A _frontier vector_ has one frontier for each chain, like a vector clock. Each record stores the vector of its past,
- * at 4 bytes for each chain. The set of all tips of a chain would have no bound if an author forks often.
+ * A _frontier vector_ has one frontier for each chain, like a vector clock. Each record stores the vector of its causal
+ * history, at 4 bytes for each chain. Storing all tips of each chain instead would take unbounded memory if an author
+ * forks often.
  */
 import { leadsTo, commonAncestor, ancestorAt } from './chain.ts';
 import type { Frontier, LinkedRow, Rows } from './state.ts';
@@ -40,13 +42,13 @@ export const join = (rows: Rows, one: Frontier, other: Frontier): Frontier => {
   // One path continues the other. The longer one stands, unless a fork has ended the shorter one.
   if (common === left) return one < 0 ? one : other;
   if (common === right) return other < 0 ? other : one;
-  // The paths diverge, so their first rows after `common` are rivals. The smaller id wins, and the chain ends there.
+  // The paths diverge, so their first rows after `common` conflict. The smaller id wins, and the chain ends there.
   const leftChild = ancestorAt(rows, left, rows.sequences.at(common) + 1);
   const rightChild = ancestorAt(rows, right, rows.sequences.at(common) + 1);
   return -(rows.ids.at(leftChild) < rows.ids.at(rightChild) ? leftChild : rightChild);
 };
 
-/** Joins frontier vectors chain by chain. None of them may be longer than `width`. */
+/** Joins frontier vectors chain by chain, into a new vector. The caller must pass none that is longer than `width`. */
 export const joinVectors = (
   rows: Rows,
   vectors: readonly Int32Array[],

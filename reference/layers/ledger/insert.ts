@@ -1,8 +1,9 @@
 /**
- * Inserts a validated record as a row, and removes it again. Neither changes a balance: `rebook` does that.
+ * Inserts a validated record as a row of the incremental ledger, and removes it again. Neither changes a balance: the
+ * caller must call `rebook` (balances.ts) afterwards.
  *
- * A linked record becomes part of its author's chain whatever its verdict is. A refused record uses up its sequence
- * number, and moves nothing.
+ * A record that correctly follows its `previous` (`isLinked`) becomes part of its author's chain, whatever its verdict
+ * is. A refused record uses up its sequence number, and changes no balance.
  */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Verdict } from '#contracts/ledger.ts';
@@ -23,7 +24,10 @@ import {
   type LedgerState,
 } from './state.ts';
 
-/** Inserts a record with its verdict, and returns its row. */
+/**
+ * Inserts a record with its verdict, and returns its row. The caller must ensure that the record is new and that
+ * nothing is `missing`. The caller must not use the context again, because its `past.vector` is changed.
+ */
 export const insert = (
   state: LedgerState,
   { record, form, previous, past: { vector, certificateNumber } }: ValidationContext,
@@ -43,13 +47,16 @@ export const insert = (
   }
   rows.netStarts.push(rows.netAccounts.length);
   indexRow(rows, row, chain);
-  // The stored vector includes the record itself, because it is in the past of all that link to it.
+  // The stored vector includes the record itself, which is in the causal history of every record that links to it.
   if (chain) vector[chain.index] = join(rows, vector[chain.index]!, row);
   rows.vectors.push(vector);
   return row;
 };
 
-/** Fills in the derived columns of the newest row, and adds it to its chain, and to the accounts that it names. */
+/**
+ * Fills in the derived columns of a row, and adds the row to its chain and to the accounts that it names. The caller
+ * must call this exactly once for each row, in the order of the rows.
+ */
 export const indexRow = (rows: Rows, row: Row, chain: Chain | undefined): void => {
   const { netAccounts, netAmounts, netStarts } = rows;
   const previous = chain ? rows.previous.at(row) : ROOT;

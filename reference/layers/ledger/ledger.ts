@@ -1,27 +1,28 @@
 /**
  * The incremental ledger, which a node runs. Read plain/ledger.ts first: it has the same rules in their simplest form.
  *
- * The plain ledger folds the whole past of a record to judge it, and all records to compute balances. This one gives
- * the same answers at a cost that depends on the numbers of authors and parents, not on the length of the history:
+ * The plain ledger goes through the whole causal history (`past`) of a record to validate it, and through all records
+ * to compute balances. This one gives the same answers at a cost that depends on the numbers of authors and parents,
+ * not on the length of the history:
  *
- *   1. The records that stand in a chain form a path, so one number for each chain describes a past (frontier.ts).
- *      The past of a record is the join of the pasts of its links.
+ *   1. The records of a chain that _stand_ (no fork excludes them) form a path. So one number for each chain, its
+ *      _frontier_, describes a causal history (frontier.ts). A record's history is the join of those of its parents.
  *   2. What a path has paid to an account is a running total (receipts.ts), so a balance is looked up, not summed.
  *
  * `decide` takes a record through these files:
  *
- *     validation-context.ts  its lines (form.ts), its past, and its author's limit (limits.ts)
- *     validation.ts          the first status that applies
- *     waiting.ts             it waits if an ancestor or its certificate is missing
- *     insert.ts              it becomes a row (state.ts, stored-entry.ts) in its author's chain (chain.ts)
- *     settlement.ts          the frontier of that chain moves, but never behind a checkpoint of the council
- *     balances.ts            the balances follow the frontier, or a rule from the options (fork-choice.ts)
- *     disputes.ts            disputes and refunds are indexed
+ *     validation-context.ts  collects its lines (form.ts), its causal history, and its author's limit (limits.ts)
+ *     validation.ts          finds the first status that applies
+ *     waiting.ts             buffers it if an ancestor or its certificate is missing
+ *     insert.ts              makes it a row (state.ts, stored-entry.ts) in its author's chain (chain.ts)
+ *     settlement.ts          moves the frontier of that chain, but never behind a checkpoint of the stewards
+ *     balances.ts            updates the balances by the frontier, or by a rule from the options (fork-choice.ts)
+ *     disputes.ts            indexes disputes and refunds
  *
  * packing.ts stores the rows, so that a restart does not validate them again.
  *
- * A verdict depends only on the past of its record, so it never changes, not even when a fork is found. Standings and
- * balances depend on the set of all stored records.
+ * A verdict depends only on the causal history of its record, so it never changes, not even when a fork is found. Which
+ * records stand, and therefore the balances, depend on the set of all stored records.
  */
 import type { CreateLedger } from '#contracts/ledger.ts';
 import type { RecordId, Topic } from '#contracts/identifiers.ts';
@@ -55,7 +56,7 @@ import { standsWithin, lastStanding } from './frontier.ts';
 import { createState, ROOT, type TopicState, type Row } from './state.ts';
 import { createWaiting } from './waiting.ts';
 
-/** Makes ledgers that get their verdicts from this validator. Lab 05 puts the code of a learner here. */
+/** Makes ledgers that get their verdicts from this validator. Lab 05 passes one that calls the learner's code. */
 export const ledgerWith =
   ({ judge, add }: Validator): CreateLedger =>
   ({ genesis, standing }) => {
@@ -97,7 +98,7 @@ export const ledgerWith =
       return waiting.release(id);
     };
 
-    /** Decides records, and then whatever had waited for them. */
+    /** Calls `decide` for these records, and then for the records that waited for them. */
     const decideAll = (records: readonly SignedRecord[], changes: Changes): void => {
       const queue = [...records];
       for (const record of queue) queue.push(...decide(record, changes));
@@ -112,11 +113,12 @@ export const ledgerWith =
       for (const removed of remove(rows, row)) disputes.forget(removed);
       if (!chain) return;
       settlement.onRowsRemoved(chain);
-      // Under the default rule a surplus child never stands, so no balance changes. Under another rule it may.
+      // Gossip removes only surplus children of a fork. Under the default rule these never stand, so no balance
+      // changes. Under another rule a balance may change.
       rebook(rows, chain, settlement.frontierOf(chain), createChanges());
     };
 
-    /** Only the verdicts of the reference are stored. Another validator must see every record after a restart. */
+    /** Only the reference validator gets packing. Any other validator must see every record again after a restart. */
     const packing: Packing = {
       pack: (packed) => packRows(rows, disputes, packed),
       unpack(packed) {
@@ -126,9 +128,9 @@ export const ledgerWith =
       },
     };
 
-    // --- The council decides ----------------------------------------------------------------------
+    // --- Decisions of the stewards ----------------------------------------------------------------
 
-    /** A checkpoint names this record. The record may arrive later. */
+    /** Settles a chain up to this record, which a checkpoint names. The record itself may arrive later. */
     const settle = (id: RecordId, changes: Changes): void => {
       const entry = findEntry(rows, id);
       const frontier = settlement.markCheckpointed(id, entry);

@@ -1,9 +1,10 @@
 /**
- * Credit limits: how much an account may owe.
+ * Credit limits in the incremental ledger: how much an account may owe.
  *
- * A grant is a lease. It has a baseline, one more unit for every twenty that the account has provided, a cap, and the
- * last sequence of the account's chain for which it is valid. The genesis has the first grants, and certificates add
- * more. The grant of a certificate applies to a record that has the certificate in its past.
+ * A limit comes from a _grant_. It is the grant's baseline, plus one unit for every twenty that the account has
+ * provided to others, but at most the grant's cap. A grant is a lease: it is valid up to a given sequence of the
+ * account's chain. The genesis (the network's founding document) has the first grants, and certificates of the stewards
+ * add more. The grant of a certificate applies to a record that has the certificate in its causal history.
  *
  * If several grants apply, the highest limit counts, so an author gains nothing by hiding a certificate. If none
  * applies, the account may owe nothing.
@@ -12,15 +13,15 @@ import type { Certified } from '#contracts/certificates.ts';
 import { PROVIDED_PER_LIMIT_UNIT, type Genesis, type Grant } from '#contracts/genesis.ts';
 import { ledgerTopic, type Did, type RecordId, type Topic } from '#contracts/identifiers.ts';
 
-/** What a limit depends on. */
+/** The inputs from which a limit is computed. */
 export interface LimitQuery {
   readonly topic: Topic;
   readonly account: Did;
   /** The sequence of the account's record that is validated. */
   readonly sequence: number;
-  /** The number of the newest certificate in the past of that record, or 0. */
+  /** The number of the newest certificate in the causal history of that record, or 0. */
   readonly certificateNumber: number;
-  /** What the account has provided to others in that past, in minor units. */
+  /** The total that other authors have paid to the account in that causal history, in minor units. */
   readonly provided: bigint;
 }
 
@@ -29,13 +30,15 @@ const limitUnder = ({ baseline, cap }: Grant, provided: bigint): bigint => {
   return earned < BigInt(cap) ? earned : BigInt(cap);
 };
 
-/** What was granted by genesis, and by certificates since. */
+/** The grants of the genesis and of all known certificates. */
 export interface Limits {
-  /** In minor units, never negative. */
+  /** How much the account may owe, in minor units. The result is never negative. */
   limitOf(query: LimitQuery): bigint;
-  /** Adds a certificate. Throws unless it has the next number. */
+  /**
+   * Adds a certificate. The caller must add them in the order of their numbers, from 1 and without a gap, or it throws.
+   */
   learn(certificate: Certified): void;
-  /** The number of a certificate, or undefined if it has not been learned. */
+  /** The number of a certificate, or undefined if it was not passed to `learn`. */
   numberOf(certificate: RecordId): number | undefined;
   /** The newest certificate that grants something to an account. */
   newestFor(topic: Topic, account: Did): Certified | undefined;

@@ -1,9 +1,10 @@
 /**
- * Packing: the rows of the ledger as JSON, and back, so that a restart does not validate every record again.
+ * Packing: converts the rows of the incremental ledger to JSON and back, so that a restart does not validate every
+ * record again.
  *
- * A row never changes, because a verdict depends only on the past. So each row is stored once, and only with the
- * results of validation. Chains, receipts and balances are computed from the rows again, by the code that inserts
- * records.
+ * A row never changes, because a verdict depends only on the record's causal history. So each row is stored once, and
+ * only with the results of validation. Chains, receipts and balances are computed from the rows again, by the code that
+ * inserts records.
  */
 import type { Did, Json, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { LedgerStatus } from '#contracts/ledger.ts';
@@ -14,29 +15,29 @@ import type { Disputes, DisputeOrRefund } from './disputes.ts';
 import { indexRow } from './insert.ts';
 import { ROOT, type Chain, type Row, type Rows, type LedgerState } from './state.ts';
 
-/** A stored format: the names of its fields must not change. */
+/** The format in which rows are stored on disk. The names of its fields must not change. */
 type Packed = {
   readonly ids: PackedIds;
   readonly timestamps: string;
   readonly previous: string;
-  /** `Rows.vectors`. */
+  /** The frontier vectors, from `Rows.vectors`. */
   readonly sights: PackedLists;
-  /** `Rows.certificateNumbers`. */
+  /** The numbers of the newest certificates, from `Rows.certificateNumbers`. */
   readonly seen: string;
   readonly accounts: readonly (readonly [Topic, Did])[];
-  /** Each is an index into `accounts`. */
+  /** The account of each net, as an index into `accounts`. */
   readonly netAccounts: readonly number[];
-  /** A bigint is stored as text. */
+  /** The amount of each net. A bigint is stored as a string. */
   readonly netAmounts: readonly (number | string)[];
   readonly netEnds: string;
-  /** The chain of each row that follows the root. */
+  /** The topic and the author of each row that begins a chain. */
   readonly chains: { readonly [row: Row]: readonly [Topic, Did] };
   readonly verdicts: readonly (readonly [Row, LedgerStatus, string])[];
   /** The disputes and refunds. */
   readonly remarks: readonly (readonly [RecordId, DisputeOrRefund])[];
 };
 
-/** See Packing. */
+/** Packs the rows of these records, which must be consecutive. See `Packing.pack` in contracts/packing.ts. */
 export const packRows = (
   rows: Rows,
   { byId }: Disputes,
@@ -77,7 +78,10 @@ export const packRows = (
   };
 };
 
-/** See Packing. Returns the chains that have grown. */
+/**
+ * Appends packed rows, and returns the chains that have grown. The caller must then update their frontiers and balances
+ * with `rebook`. See `Packing.unpack` in contracts/packing.ts.
+ */
 export const unpackRows = (
   state: LedgerState,
   disputes: Disputes,

@@ -1,9 +1,10 @@
 /**
- * Receipts: how much others have paid to an account, in any past.
+ * Receipts: running totals from which the incremental ledger reads how much others have paid to an account, in any
+ * causal history.
  *
- * The records that stand in a payer's chain form a path, so the sum of its payments is a running total (a prefix sum)
- * at the end of that path. For each account and branch, one list has the sequence of each payment and the total up to
- * it. A side branch continues the total of the row that it forks from.
+ * The records of a payer's chain that no fork excludes form a path, so the sum of its payments is a running total (a
+ * prefix sum) at the end of that path. For each account and branch, one list has the sequence of each payment and the
+ * total up to it. A side branch continues the total of the row that it forks from.
  *
  * The credit check does one binary search for each payer. So its cost depends on how many authors have ever paid this
  * account, and hardly on the length of the history. A total for each record and account would need far more memory.
@@ -33,7 +34,7 @@ const countUpTo = ({ sequences }: Receipts, sequence: number): number => {
   return low;
 };
 
-/** What the path that ends in `row` has paid to the account, in minor units. */
+/** The total that the records on the path to `row` have paid to the account, in minor units. */
 const receivedUpTo = (rows: Rows, account: Account, row: LinkedRow): Amount => {
   let sequence = rows.sequences.at(row);
   for (let branch = rows.branches[row] ?? null; branch; branch = branch.parent) {
@@ -45,7 +46,7 @@ const receivedUpTo = (rows: Rows, account: Account, row: LinkedRow): Amount => {
   return 0;
 };
 
-/** Adds the payment of the last row of a branch to the account. */
+/** Adds the payment of a row to the account's receipts. The caller must add the rows of a branch in their order. */
 export const addReceipt = (rows: Rows, account: Account, row: LinkedRow, amount: Amount): void => {
   const branch = rows.branches[row]!;
   const total = plus(receivedUpTo(rows, account, row), amount);
@@ -58,7 +59,7 @@ export const addReceipt = (rows: Rows, account: Account, row: LinkedRow, amount:
   receipts.totals.push(total);
 };
 
-/** Undoes the last `addReceipt` for the branch of this row. */
+/** Undoes the last `addReceipt` for the branch of this row. The caller must remove the newest payment first. */
 export const removeReceipt = (rows: Rows, account: Account, row: LinkedRow): void => {
   const branch = rows.branches[row]!;
   const receipts = account.receipts.get(branch);
@@ -67,7 +68,7 @@ export const removeReceipt = (rows: Rows, account: Account, row: LinkedRow): voi
   if (receipts?.sequences.length === 0) account.receipts.delete(branch);
 };
 
-/** What others have paid to the account, up to these frontiers of their chains. */
+/** The total that others have paid to the account, up to these frontiers of their chains, in minor units. */
 export const totalReceived = (
   rows: Rows,
   account: Account | undefined,

@@ -1,15 +1,16 @@
 /**
- * Settlement: computes the frontier of a chain, taking the checkpoints of the council into account.
+ * Settlement in the incremental ledger: computes the frontier of a chain (frontier.ts), taking the checkpoints of the
+ * stewards into account.
  *
- * A checkpoint names the heads of some chains. A head and the records before it are _settled_: they stand in every
- * later state, whatever the ids of their rivals are. So the frontier is the join of only those rows that extend the
- * settled part. The other rows prove a fork, and change no balance:
+ * A checkpoint names the heads of some chains. A head and the records before it are _settled_: they stand (no fork
+ * excludes them) in every later state, whatever the ids of conflicting records are. So the frontier is the join of only
+ * those rows that extend the settled part. The other rows prove a fork, and change no balance:
  *
  *        1 ── 2 ── 3 ── 5        3 is settled: the chain stands up to 5, although 4 has the smaller id
  *              └── 4
  *
- * Of several heads in one chain, the furthest counts. The result does not depend on the order of the checkpoints, or on
- * whether the records arrive before or after them.
+ * Of several heads in one chain, the one with the highest sequence counts. The result does not depend on the order of
+ * the checkpoints, or on whether the records arrive before or after them.
  */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { CutStatus } from '#contracts/ledger.ts';
@@ -35,7 +36,7 @@ export const createSettlement = (rows: Rows) => {
     return frontier;
   };
 
-  /** Whether a head is further than the settled row. At the same sequence, the smaller id wins. */
+  /** Whether a head has a higher sequence than the settled row. At the same sequence, the smaller id wins. */
   const isFurther = (row: LinkedRow, settled: LinkedRow): boolean =>
     sequences.at(row) > sequences.at(settled) ||
     (sequences.at(row) === sequences.at(settled) && ids.at(row) < ids.at(settled));
@@ -52,19 +53,22 @@ export const createSettlement = (rows: Rows) => {
       chain.settled === ROOT || chain.forks.size === 0
         ? chain.frontier
         : tipsOf(chain).reduce((frontier, tip) => join(rows, frontier, tip), 0),
-    /** The frontier of a chain after this row was inserted into it. */
+    /** Returns the frontier of a chain after this row was inserted. The caller must pass it to `rebook`. */
     advance(chain: Chain, row: LinkedRow, id: RecordId): Frontier {
       if (checkpointed.has(id)) return settleAt(chain, row);
       return extendsSettled(chain, row) ? join(rows, chain.frontier, row) : chain.frontier;
     },
-    /** Notes that a checkpoint names this record, which may arrive later. Returns the new frontier of its chain. */
+    /**
+     * Notes that a checkpoint names this record, which may arrive later. Returns the new frontier of its chain, which
+     * the caller must pass to `rebook`, or 0 if the record is in no chain.
+     */
     markCheckpointed(id: RecordId, entry: StoredEntry | undefined): Frontier {
       checkpointed.add(id);
       return entry?.chain ? settleAt(entry.chain, entry.row) : 0;
     },
     isSettled: (entry: StoredEntry | undefined): boolean =>
       entry?.chain !== undefined && leadsTo(rows, entry.row, entry.chain.settled),
-    /** Where each chain would end if these heads were settled. */
+    /** The last settled row of each head's chain, if these heads were settled. It changes nothing. */
     endsAt(heads: readonly RecordId[]): Outcome<ReadonlyMap<Chain, LinkedRow>, CutStatus> {
       const ends = new Map<Chain, LinkedRow>();
       for (const id of heads) {
@@ -81,7 +85,9 @@ export const createSettlement = (rows: Rows) => {
       }
       return accepted(ends);
     },
-    /** Moves the settled row of a chain back to the last head that is still stored. */
+    /**
+     * Moves the settled row back to the last head that is still stored. The caller must call it after removing rows.
+     */
     onRowsRemoved(chain: Chain): void {
       const remains = (row: LinkedRow): boolean => ids.isHeld(row) && checkpointed.has(ids.at(row));
       while (chain.settled !== ROOT && !remains(chain.settled)) {

@@ -1,9 +1,9 @@
 /**
- * The data of the incremental ledger. The functions of the other files work on it.
+ * The data structures of the incremental ledger. The functions of the other files in this folder work on them.
  *
  * The bodies of records stay in the record store. The ledger keeps only what it needs to validate later records: the
- * position of a record in its author's chain, its amounts, and its past. Each record is one row in a table of columns
- * (shared/columns/columns.ts), and the number of that row identifies it here.
+ * position of a record in its author's chain, its amounts, and its causal history. Each record is one row in a table of
+ * columns (shared/columns/columns.ts), and the number of that row identifies it here.
  */
 import type { Verdict } from '#contracts/ledger.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -26,13 +26,13 @@ export type Row = number;
 export type LinkedRow = Row;
 /** The row before the first record of every chain. Its sequence is 0. */
 export const ROOT: LinkedRow = 0;
-/** In `Rows.previous`: the record is not part of a chain. */
+/** The value in `Rows.previous` for a record that is not part of a chain. */
 export const UNLINKED = -1;
 
-/** The last row of a chain that stands. It is negative if a fork has ended the chain there (frontier.ts). */
+/** The last row of a chain that stands (no fork excludes it), negated if a fork ends the chain there (frontier.ts). */
 export type Frontier = number;
 
-/** Minor units. It is a number where that is exact, because a bigint takes four times the memory. */
+/** An amount in minor units. It is a `number` where that is exact, because a `bigint` takes four times the memory. */
 export type Amount = number | bigint;
 
 export const compact = (amount: bigint): Amount => {
@@ -40,7 +40,7 @@ export const compact = (amount: bigint): Amount => {
   return Number.isSafeInteger(number) ? number : amount;
 };
 
-/** The exact sum. */
+/** Adds two amounts exactly, also beyond the safe range of `number`. */
 export const plus = (one: Amount, other: Amount): Amount =>
   typeof one === 'number' && typeof other === 'number' && Number.isSafeInteger(one + other)
     ? one + other
@@ -50,24 +50,26 @@ export const plus = (one: Amount, other: Amount): Amount =>
 export interface Rows {
   readonly ids: Ids<RecordId>;
   readonly timestamps: Column<Float64Array>;
-  /** Only the verdicts other than ACCEPTED. */
+  /** The verdicts of the refused records. A row that is not in this map is accepted. */
   readonly verdicts: Map<Row, Verdict>;
   /** The row of `previous`, ROOT for a first record, or UNLINKED. */
   readonly previous: Column<Int32Array>;
-  /** The frontier vector of each record: its past and the record itself, as one frontier for each chain. */
+  /** The frontier vector of each record: its causal history and the record itself, as one frontier for each chain. */
   readonly vectors: Lists;
-  /** The number of the newest certificate that the record or one in its past names, or 0. */
+  /** The number of the newest certificate that the record or one of its ancestors names, or 0. */
   readonly certificateNumbers: Column<Int32Array>;
-  /** The nets of all records, whether they count or not. Those of a row begin at its index in `netStarts`. */
+  /**
+   * The nets (see `Net`) of all records, whether they count or not. Those of a row begin at its value in `netStarts`.
+   */
   readonly netAccounts: Account[];
   readonly netAmounts: Amount[];
   readonly netStarts: Column<Int32Array>;
 
   // The remaining columns are derived from those above (`indexRow` in insert.ts).
-  /** Undefined for an unlinked record. */
+  /** The branch of each row, or undefined if the record is not part of a chain. */
   readonly branches: (Branch | undefined)[];
   readonly sequences: Column<Int32Array>;
-  /** The author's own net over the accepted records up to and including this one; never positive. */
+  /** The sum of the author's own nets in the accepted records up to and including this row. It is never positive. */
   readonly spent: Amount[];
 }
 
@@ -110,7 +112,7 @@ export interface Account {
   balance: bigint;
   /** How many counting records and rulings name this account. */
   mentions: number;
-  /** The sum of its nets in rulings, and the number of these rulings. */
+  /** The sum of the account's nets in rulings of the stewards. `rulings` is the number of these rulings. */
   ruled: bigint;
   rulings: number;
   /** The records that name this account, whether they count or not, in the order of insertion. */
@@ -128,7 +130,7 @@ export interface Receipts {
 
 /** The records of one author in one topic: a path if the author is honest, a tree if not. */
 export interface Chain {
-  /** Its index in every frontier vector. */
+  /** The index of this chain in every frontier vector. */
   readonly index: number;
   readonly topic: Topic;
   readonly author: Did;
@@ -138,7 +140,7 @@ export interface Chain {
   readonly sides: Map<LinkedRow, readonly Branch[]>;
   /** The rows with two or more children. */
   readonly forks: Set<LinkedRow>;
-  /** How far the chain stands, given all stored records. */
+  /** The frontier of the chain, given all stored records. */
   frontier: Frontier;
   /** The rows that stand by a rule from the options (fork-choice.ts). Undefined without such a rule or a fork. */
   standingRows: ReadonlySet<LinkedRow> | undefined;
@@ -146,7 +148,7 @@ export interface Chain {
   settled: LinkedRow;
 }
 
-/** A path in a chain. Each row is the child of the one before it that was inserted first. */
+/** A path in a chain. Where a row has several children, the branch continues with the one that was inserted first. */
 export interface Branch {
   readonly chain: Chain;
   /** The sequence of its first row. */

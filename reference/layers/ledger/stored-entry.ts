@@ -1,4 +1,4 @@
-/** Reads a record from its row in the columns of state.ts. */
+/** Reads the data of one record from its row in the columns of the incremental ledger (state.ts). */
 import type { Verdict } from '#contracts/ledger.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Chain, Net, Row, Rows } from './state.ts';
@@ -12,9 +12,9 @@ export interface StoredEntry {
   readonly id: RecordId;
   readonly timestamp: number;
   readonly verdict: Verdict;
-  /** Its net for each account that it names, whether the record counts or not. */
+  /** The debits minus credits of each account that the record names, whether the record counts or not. */
   readonly nets: readonly Net[];
-  /** Undefined for an unlinked record. */
+  /** The author's chain, or undefined if the record is not part of it. */
   readonly chain: Chain | undefined;
   readonly sequence: number;
 }
@@ -29,7 +29,7 @@ export const netsAt = ({ netAccounts, netAmounts, netStarts }: Rows, row: Row): 
   return nets;
 };
 
-/** The nets that count if the record stands. A refused record has none. */
+/** The nets that count unless a fork excludes the record. A refused record has none. */
 export const acceptedNetsAt = (rows: Rows, row: Row): readonly Net[] =>
   verdictAt(rows, row).status === 'accepted' ? netsAt(rows, row) : [];
 
@@ -43,7 +43,7 @@ export const entryAt = (rows: Rows, row: Row): StoredEntry => ({
   sequence: rows.sequences.at(row),
 });
 
-/** Undefined if the record has no row, which includes a record that waits. */
+/** Looks a record up by id. Returns undefined if it has no row, because it is unknown or still waits. */
 export const findEntry = (rows: Rows, id: RecordId): StoredEntry | undefined => {
   const row = rows.ids.rowOf(id);
   return row === undefined ? undefined : entryAt(rows, row);

@@ -1,9 +1,9 @@
 /**
- * The validation context: everything that the verdict of a record may depend on.
+ * Builds the validation context of the incremental ledger: everything that the verdict of a record may depend on.
  *
- * Most of it comes from the past of the record: all records that it reaches through `previous` and `parents`. The links
- * are not followed. Each stored record has the frontier vector of its own past, and the vectors of the links are joined
- * (frontier.ts).
+ * Most of it comes from the causal history (`past`) of the record: all records that it reaches through `previous` and
+ * `parents`. These links are not followed. Instead, each stored record has a frontier vector that describes its own
+ * causal history, and the vectors of the linked records are joined (frontier.ts).
  */
 import type { Credit } from '#contracts/ledger.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -26,13 +26,13 @@ export interface ValidationContext {
   /** The record that `previous` names. */
   readonly previous: StoredEntry | undefined;
   readonly past: Past;
-  /** If the record is a dispute that its author may not file, the reason. */
+  /** Returns the reason if the record is a dispute that its author may not file. */
   readonly objection: () => string | undefined;
   /** The balance and the limit of the author before this record. */
   readonly credit: () => CreditDetails;
 }
 
-/** What an author could know. */
+/** The causal history of a record: everything that its author could know. */
 export interface Past {
   /** One frontier for each chain, and a spare one in case the record begins a new chain. */
   readonly vector: Int32Array;
@@ -45,7 +45,7 @@ interface CreditDetails extends Credit {
   readonly provided: bigint;
 }
 
-/** Used for a record that waits, because its past is not complete. */
+/** The placeholder for a record that waits, because its causal history is not complete. */
 const EMPTY_PAST: Past = { vector: new Int32Array(0), certificateNumber: 0 };
 
 /** Collects the context of a record. Changes nothing. */
@@ -92,7 +92,7 @@ export const missingOf = (
   return limits.numberOf(certificate) === undefined ? certificate : undefined;
 };
 
-/** Joins the pasts of the links of a record, and adds the certificate that it names. */
+/** Joins the causal histories of the records that this record links to, and adds the certificate that it names. */
 const pastOf = ({ rows, chainsCount, limits }: LedgerState, record: SignedRecord): Past => {
   const links = linksOf(record).map((id) => rows.ids.rowOf(id)!);
   const vectors = links.map((link) => rows.vectors.at(link));
@@ -103,19 +103,21 @@ const pastOf = ({ rows, chainsCount, limits }: LedgerState, record: SignedRecord
   return { vector: joinVectors(rows, vectors, chainsCount + 1), certificateNumber };
 };
 
-/** An account, and the past in which its credit is computed. */
+/** An account, and the causal history in which its credit is computed. */
 interface CreditQuery {
   readonly topic: Topic;
   readonly account: Did;
   /** The last record of the account's own chain, or ROOT. */
   readonly end: LinkedRow;
-  /** The number of the newest certificate in that past. */
+  /** The number of the newest certificate in that causal history. */
   readonly certificateNumber: number;
-  /** The frontiers of the other chains in that past. */
+  /** The frontiers of the other chains in that causal history. */
   readonly frontierOf: (chain: Chain) => Frontier;
 }
 
-/** The credit for the next record of an account. Its balance is what others have paid to it, less what it has spent. */
+/**
+ * The balance and the limit for an account's next record. The balance is what others paid to it minus what it spent.
+ */
 export const creditAfter = (
   { topics, rows, limits }: LedgerState,
   { topic, account, end, certificateNumber, frontierOf }: CreditQuery,

@@ -1,6 +1,6 @@
 /**
- * Validation: the verdict of a record, from its own lines and from its past. `verdictOf` in plain/ledger.ts has the
- * same rules without the reasons.
+ * Validation in the incremental ledger: computes the verdict of a record from its own lines and its causal history.
+ * `verdictOf` in plain/ledger.ts has the same rules without the reasons.
  *
  * A record whose ancestors have all arrived gets the same verdict on every node. The verdict depends only on what the
  * author could know when it signed, and not on other records, on the time, or on who delivered the record.
@@ -28,7 +28,7 @@ export const validate = (context: ValidationContext): Verdict =>
 const refusal = (status: LedgerStatus, reason: string | undefined): Verdict | undefined =>
   reason === undefined ? undefined : { status, reason };
 
-/** Checks one rule. Returns the reason for people if the record breaks it, and otherwise undefined. */
+/** Checks one rule. Returns a human-readable reason if the record breaks it, and otherwise undefined. */
 type Rule = (context: ValidationContext) => string | undefined;
 
 const addedBefore: Rule = ({ isKnown, record }) =>
@@ -92,7 +92,7 @@ const owesTooMuch: Rule = ({ record, form, credit }) => {
 export interface Validator {
   /** The verdict that a record would get now. Changes nothing. */
   judge(context: ValidationContext): Verdict;
-  /** The verdict of a record that is added now. Called once for each record, after all that it links to. */
+  /** The verdict of a record that is added now. The caller must call it once for each record, after its ancestors. */
   add(context: ValidationContext): Verdict;
 }
 

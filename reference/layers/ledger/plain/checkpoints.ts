@@ -1,6 +1,6 @@
 /**
- * Checkpoints in the plain ledger: the council certifies the heads of some chains, and all entries up to these heads
- * are settled. A settled entry wins its fork whatever the ids are, and its chain goes on after it.
+ * Checkpoints in the plain ledger: the stewards certify the heads of some chains, and all entries up to these heads are
+ * _settled_. A settled entry wins its fork whatever the ids are, and its chain continues after it.
  */
 import type { RecordId } from '#contracts/identifiers.ts';
 import { chainTo, type Decided, type Entries } from './entries.ts';
@@ -10,7 +10,10 @@ import { forksIn } from './fork-rule.ts';
 export const coveredBy = (heads: readonly RecordId[], entries: Entries): ReadonlySet<RecordId> =>
   new Set(heads.flatMap((head) => chainTo(head, entries)).map(({ id }) => id));
 
-/** Leaves out the rivals of settled entries, and all that follows them. So the rule for forks sees no fork there. */
+/**
+ * Leaves out the entries that conflict with settled ones, and all entries after them in their chains, so that the fork
+ * choice rule sees no fork there. The caller must list each entry after its `previous`.
+ */
 export const withoutOverruled = (
   linked: readonly Decided[],
   settled: ReadonlySet<RecordId>,

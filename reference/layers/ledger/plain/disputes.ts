@@ -1,4 +1,7 @@
-/** Disputes in the plain ledger: who may file one, and whether refunds have settled it. The contract has the rules. */
+/**
+ * Disputes in the plain ledger: decides who may object to an entry, and whether refunds have settled the dispute. The
+ * rules are at `Dispute` in contracts/ledger.ts.
+ */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Dispute, DisputeState } from '#contracts/ledger.ts';
 import { meaningOf } from '#contracts/objections.ts';
@@ -15,13 +18,16 @@ const isParty = (entry: SignedRecord, did: Did): boolean =>
 const isOpenTo = (entry: SignedRecord, { topic, author }: SignedRecord): boolean =>
   entry.topic === topic && !isDispute(entry) && isParty(entry, author);
 
-/** Whether the disputed entry counts in the past of the dispute, and the filer is a party of it. */
+/** Whether the disputed entry counts in the causal history of the dispute, and the filer is a party to that entry. */
 export const mayFile = (dispute: SignedRecord, past: State): boolean => {
   const entry = past.counting.find(({ id }) => id === (dispute.body as DisputeBody).entry);
   return entry !== undefined && isOpenTo(entry, dispute);
 };
 
-/** The entry that a dispute means (see `meaningOf`), if the filer may object to it. Otherwise the one that it names. */
+/**
+ * The entry that a dispute is really about (`meaningOf` in contracts/objections.ts), if the filer may object to it.
+ * Otherwise it is the entry that the body names.
+ */
 const subjectOf = (dispute: SignedRecord, { entries }: State): RecordId => {
   const body = dispute.body as DisputeBody;
   const meant = entries.get(meaningOf(body).entry);
@@ -36,7 +42,7 @@ const isRefund = (record: SignedRecord, entry: SignedRecord, filer: Did): boolea
   isParty(entry, record.author) &&
   balanceOf([record], filer) > 0n;
 
-/** A dispute with its refunds and its state. */
+/** Describes a dispute, with its refunds and its state. */
 export const describeDispute = (dispute: SignedRecord, state: State): Dispute => {
   const { id, topic, author: filer } = dispute;
   const subject = subjectOf(dispute, state);

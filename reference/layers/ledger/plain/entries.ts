@@ -1,5 +1,6 @@
 /**
- * What an entry says by itself: its links, its lines, and their effect on balances.
+ * The functions of the plain ledger that read single entries: their links, their lines, their effect on balances, and
+ * their position in a chain.
  *
  * The contracts have functions for some of this, which the incremental ledger uses. They are written again here, so
  * that a mistake in them shows as a difference between the two ledgers.
@@ -12,25 +13,27 @@ import type { EntryLine, SignedRecord } from '#contracts/records.ts';
 /** An entry that has its final verdict. */
 export interface Decided extends SignedRecord {
   readonly status: LedgerStatus;
-  /** Whether it is part of its author's chain. A refused entry can be: it uses up its number and moves nothing. */
+  /**
+   * Whether it is part of its author's chain. A refused entry can be: it uses up its sequence but changes no balance.
+   */
   readonly isLinked: boolean;
 }
 
 /** A set of entries that includes all their ancestors. Each entry comes after those that it links to. */
 export type Entries = ReadonlyMap<RecordId, Decided>;
 
-/** `previous` is the author's own last entry, and `parents` are other entries that the author knew. */
+/** The ids that an entry links to: `previous`, the author's own last entry, and `parents`, others that it knew. */
 export const linksOf = ({ previous, parents }: SignedRecord): readonly RecordId[] =>
   previous === null ? parents : [previous, ...parents];
 
-/** A dispute is a record of the ledger too. It has no lines. */
+/** The debit and credit lines of a record. A dispute is a record of the ledger too, but has no lines. */
 export const linesOf = ({ body }: SignedRecord): readonly EntryLine[] =>
   'accounts' in body ? body.accounts : [];
 
-/** Amounts are text in a record, because a number in JSON is not exact above 2^53. */
+/** Amounts are strings in a record, because a number in JSON is not exact above 2^53. */
 const amountOf = ({ debit, credit }: EntryLine): bigint => BigInt(debit ?? credit ?? 0);
 
-/** Debits minus credits of each account, sorted by account. A ruling of the council has lines like an entry. */
+/** Debits minus credits of each account, sorted by account. A ruling of the stewards has lines like an entry. */
 export const balancesOf = (
   entries: readonly SignedRecord[],
   rulings: readonly Ruling[] = [],
@@ -44,11 +47,11 @@ export const balancesOf = (
   return new Map([...balances].sort(([left], [right]) => (left < right ? -1 : 1)));
 };
 
-/** What these entries add to the balance of one account. */
+/** The amount that these entries add to the balance of one account. */
 export const balanceOf = (entries: readonly SignedRecord[], account: Did): bigint =>
   balancesOf(entries).get(account) ?? 0n;
 
-/** What is wrong with an entry, as far as its own lines show it. */
+/** Validates the lines of an entry. Returns the status of the first rule that they break, or undefined. */
 export const objection = (entry: SignedRecord): LedgerStatus | undefined => {
   const amounts = linesOf(entry).map(amountOf);
   if (amounts.length < 2 && entry.kind !== 'icn/dispute/1') return 'empty';
@@ -60,7 +63,10 @@ export const objection = (entry: SignedRecord): LedgerStatus | undefined => {
   return isTheft ? 'unauthorised' : undefined;
 };
 
-/** Each author numbers its entries in each topic from 1. Whether this entry has the number after its `previous`. */
+/**
+ * Whether an entry correctly continues its author's chain, which is numbered from 1 in each topic. The caller must
+ * ensure that its `previous` is in `entries`.
+ */
 export const continuesChain = (entry: SignedRecord, entries: Entries): boolean => {
   if (entry.previous === null) return entry.sequence === 1;
   const { isLinked, author, topic, sequence } = entries.get(entry.previous)!;

@@ -1,19 +1,20 @@
 /**
- * The rule for forks: which entries count after an author has signed two entries with the same `previous`.
+ * The fork choice rule of the ledger: decides which entries count after an author has signed two entries with the same
+ * `previous`. An entry _stands_ if no fork excludes it.
  *
  *     1 ── 2 ── 3a ── 4      1 and 2 stand, because they come before the fork.
- *           └── 3b           Of 3a and 3b, the one with the smaller id stands. 4 does not, whichever that is.
+ *           └── 3b           Of 3a and 3b, the one with the smaller id stands. 4 does not stand in either case.
  *
  * The answer depends on the set of entries and not on their order, so nodes with the same entries agree without a vote.
  * An entry that stands counts if its verdict is `accepted`.
  *
- * The plain ledger applies this function to the past of each entry, and to all entries (past.ts). The incremental
- * ledger gets the same answer from one number for each chain (`join` in ledger/frontier.ts).
+ * The plain ledger applies this function to the causal history of each entry, and to all entries (past.ts). The
+ * incremental ledger gets the same answer from one number for each chain (`join` in ledger/frontier.ts).
  */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 
-/** Each fork as the sorted ids of its rivals: the entries that one author signed after the same entry, in one topic. */
+/** Each fork as the sorted ids of its conflicting entries: those with the same topic, author and `previous`. */
 export const forksIn = (entries: readonly SignedRecord[]): readonly (readonly RecordId[])[] => {
   const families = new Map<string, RecordId[]>();
   for (const { id, topic, author, previous } of entries) {
@@ -24,8 +25,8 @@ export const forksIn = (entries: readonly SignedRecord[]): readonly (readonly Re
 };
 
 /**
- * The ids of the entries that stand: those before their author's first fork, and the rival with the smallest id at
- * that fork. The `previous` of each entry must be in the list.
+ * The ids of the entries that stand: those before their author's first fork, and the conflicting entry with the
+ * smallest id at that fork. The caller must include the `previous` of each entry in the list.
  */
 export const standing = (entries: readonly SignedRecord[]): ReadonlySet<RecordId> => {
   const forks = forksIn(entries);

@@ -1,8 +1,9 @@
 /**
- * Credit limits in the plain ledger. The genesis has the first grants, and certificates of the council add more.
+ * Credit limits in the plain ledger. A limit comes from a _grant_ of credit. The genesis (the network's founding
+ * document) has the first grants, and certificates of the stewards add more.
  *
- * Certificates are numbered. A grant counts for an entry if the entry, or one in its past, names the certificate of
- * that grant or a later one.
+ * Certificates are numbered. A grant counts for an entry if the entry, or one in its causal history (`past`), names the
+ * certificate of that grant or a later one.
  */
 import type { Certified } from '#contracts/certificates.ts';
 import { PROVIDED_PER_LIMIT_UNIT, type Genesis, type Grant } from '#contracts/genesis.ts';
@@ -12,14 +13,17 @@ import type { Entries } from './entries.ts';
 import { earnedBefore, type ChainPosition, type State } from './past.ts';
 
 export interface Grants {
+  /** Adds a certificate. The caller must add them in the order of their numbers, without a gap. */
   learn(certificate: Certified): void;
   /** Whether the entry names a certificate that has not arrived. */
   lacksCertificate(entry: SignedRecord): boolean;
-  /** How much the author of an entry may owe after it, in minor units. */
+  /**
+   * How much the author of an entry may owe after it, in minor units. The caller must first check `lacksCertificate`.
+   */
   limitOf(entry: SignedRecord, past: State): bigint;
-  /** The same for an entry that would name the newest certificate. */
+  /** The limit for an entry at this position that would name the newest certificate. */
   newestLimitAt(position: ChainPosition, past: State): bigint;
-  /** See `Ledger.certificateFor`. */
+  /** The certificate that the author's next entry must name. See `Ledger.certificateFor` in contracts/ledger.ts. */
   certificateFor(topic: Topic, author: Did, past: Entries): RecordId | undefined;
 }
 

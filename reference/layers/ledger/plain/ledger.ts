@@ -1,15 +1,16 @@
 /**
- * The plain ledger: the ledger of lab 05, with all rules of the node. Read it before the incremental one.
+ * The plain ledger: the ledger of lab 05 (ledger and causal history), with all rules of the node. Read it before the
+ * incremental one.
  *
- *     entries.ts      what an entry says by itself: `balancesOf` and `objection`
- *     past.ts         what its author could know, and which entries count
- *     fork-rule.ts    `standing`, the rule for forks of lab 09
+ *     entries.ts      reads single entries: `balancesOf` and `objection`
+ *     past.ts         finds the causal history of an entry, and which entries count
+ *     fork-rule.ts    has `standing`, the fork choice rule of lab 09 (merge and quarantine)
  *
- * A first reading can skip grants.ts, checkpoints.ts, disputes.ts and queries.ts.
+ * On a first reading, you can skip grants.ts, checkpoints.ts, disputes.ts and queries.ts.
  *
- * This ledger keeps entries with their verdicts, and computes everything else again after each change. So it is easy
- * to check, and each entry costs more than the one before. A node runs the incremental ledger in the folder above.
- * Tests give both the same entries and compare the answers, which is why the two must not import each other's code.
+ * This ledger keeps entries with their verdicts, and computes everything else again after each change. So it is easy to
+ * check, but each entry costs more than the one before. A node runs the incremental ledger in the folder above. Tests
+ * give both the same entries and compare the answers, which is why the two must not import each other's code.
  */
 import type { Decision } from '#contracts/certificates.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
@@ -32,21 +33,21 @@ const withReason = ({ sequence, author }: SignedRecord, status: LedgerStatus): V
   reason: `record ${sequence} of ${author} is ${status}`,
 });
 
-/** It always uses its own rule for forks, whatever rule its options have. */
+/** Makes an empty plain ledger. It uses the default fork choice rule, and ignores `standing` in its options. */
 export const create: CreateLedger = ({ genesis }) => {
   const decided = new Map<RecordId, Decided>();
-  /** The oldest entry comes first. */
+  /** The entries that wait for an ancestor or a certificate, oldest first. */
   const waiting = new Map<RecordId, SignedRecord>();
-  /** The credit limits: from the genesis, and from certificates of the council. */
+  /** The credit limits, from the genesis and from certificates of the stewards. */
   const grants = createGrants(genesis);
-  /** What the council has decided, by the id of the certificate. */
+  /** The decisions of the stewards, by the id of their certificate. */
   const councilDecisions = new Map<RecordId, Decision>();
   let state = fold(new Map());
 
   const isReady = (entry: SignedRecord): boolean =>
     linksOf(entry).every((id) => decided.has(id)) && !grants.lacksCertificate(entry);
 
-  /** The first status that applies. Once an entry is ready, it depends only on the entry and its past. */
+  /** The first status that applies. Once an entry is ready, this depends only on the entry and its causal history. */
   const verdictOf = (entry: SignedRecord): LedgerStatus => {
     const refusal = objection(entry);
     if (refusal) return refusal;
@@ -59,13 +60,13 @@ export const create: CreateLedger = ({ genesis }) => {
     const previous = entry.previous && decided.get(entry.previous);
     if (previous && entry.timestamp < previous.timestamp) return 'timestamp_conflict';
 
-    // A limit can fall below an author's debt. So only an entry that lowers its balance can be over the limit.
+    // A limit can fall below an author's debt. So only an entry that lowers the author's balance can be over it.
     const change = balanceOf([entry], entry.author);
     const after = balanceBefore(entry, past) + change;
     return change < 0n && after < -grants.limitOf(entry, past) ? 'over_limit' : 'accepted';
   };
 
-  /** `verdictOf` with a reason, or `duplicate`. It changes nothing. */
+  /** Returns the verdict that an entry would get, with a reason. A known entry is a `duplicate`. It changes nothing. */
   const judge = (entry: SignedRecord): Verdict => {
     const isKnown = decided.has(entry.id) || waiting.has(entry.id);
     return withReason(entry, isKnown ? 'duplicate' : verdictOf(entry));
@@ -73,7 +74,7 @@ export const create: CreateLedger = ({ genesis }) => {
 
   const ready = (): SignedRecord | undefined => [...waiting.values()].find(isReady);
 
-  /** Decides each waiting entry that is ready, folds all entries again, and returns what has changed. */
+  /** Gives a verdict to each waiting entry that is ready, computes the state again, and returns what has changed. */
   const update = (): LedgerChange => {
     const verdicts: { id: RecordId; verdict: Verdict }[] = [];
     for (let next = ready(); next; next = ready()) {
@@ -95,7 +96,7 @@ export const create: CreateLedger = ({ genesis }) => {
     if (verdict.status === 'duplicate') return unchanged;
     waiting.set(id, entry);
     if (isReady(entry)) return update();
-    // A link may never arrive, so the number of waiting entries needs a limit.
+    // A missing ancestor may never arrive, so the number of waiting entries needs a limit.
     const [oldest] = waiting.keys();
     if (waiting.size > PENDING_MAX) waiting.delete(oldest!);
     return unchanged;
@@ -119,7 +120,8 @@ export const create: CreateLedger = ({ genesis }) => {
     },
     balances: (topic) => balancesIn(state, topic),
 
-    // Lab 05 has nothing like the rest. Gossip calls `forget` when a fork has too many rivals to keep them all.
+    // The remaining methods are not part of lab 05. The node calls `forget` when a fork has more conflicting entries
+    // than gossip keeps.
     forget(id) {
       remove(id);
       update();

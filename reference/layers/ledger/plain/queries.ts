@@ -1,4 +1,7 @@
-/** The other queries of the contract. Each answer is computed from the state, and changes nothing. */
+/**
+ * The queries of the plain ledger that are not in ledger.ts, such as tips, forks, credit and disputes. Each computes
+ * its answer from the current state, and changes nothing.
+ */
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type {
   Conflict,
@@ -26,7 +29,7 @@ const byTime = (left: SignedRecord, right: SignedRecord): number =>
 const topicsIn = ({ entries, rulings }: State): readonly Topic[] =>
   sorted([...entries.values(), ...rulings].map(({ topic }) => topic));
 
-/** The linked entries of a topic, of all authors or of some. */
+/** The entries of a topic that are part of a chain. If `authors` is given, only their entries are returned. */
 const linkedIn = (state: State, topic: Topic, authors?: ReadonlySet<Did>): readonly Decided[] =>
   [...state.entries.values()].filter(
     (entry) => entry.isLinked && entry.topic === topic && (authors?.has(entry.author) ?? true),
@@ -104,7 +107,7 @@ type Queries = Omit<
   'add' | 'judge' | 'verdict' | 'balances' | 'forget' | 'learn' | 'certify'
 >;
 
-/** `current` returns the state of the ledger at the time of the question. */
+/** Makes the queries. Each calls `current` to get the latest state of the ledger. */
 export const createQueries = (current: () => State, grants: Grants): Queries => ({
   standing: (id) => standingIn(current(), id),
   isSettled: (id) => current().settled.has(id),
