@@ -1,4 +1,7 @@
-/** The reference's own record of layers: what a node runs on unless somebody grafts. */
+/**
+ * Collects the reference implementations of the layers that a node is built from, and reports which of them a learner
+ * has replaced with their own code.
+ */
 import type { LayerReport, NodeLayers } from '#contracts/layers.ts';
 import { create as content } from './content/content.ts';
 import { create as council } from './council/council.ts';
@@ -14,7 +17,7 @@ import { create as snapshot } from './snapshot/snapshot.ts';
 import { create as swarm } from './swarm/swarm.ts';
 import { create as trust } from './trust/trust.ts';
 
-/** The reference implementation of every layer: a node uses these unless it gets others. */
+/** The reference implementation of every layer of a node. A node uses these unless it is given others. */
 export const referenceLayers: NodeLayers = {
   content,
   frames,
@@ -31,7 +34,7 @@ export const referenceLayers: NodeLayers = {
   council,
 };
 
-/** The report on a node in which a learner wrote these layers. */
+/** Reports which layers of a node a learner wrote (`yours`), and which come from the reference. */
 export const reportOn = (
   yours: readonly string[],
   warnings: readonly string[] = [],

@@ -1,11 +1,13 @@
 /**
- * Layer 13: an overlay in levels. Agents with neighbouring numbers form the groups of level 0. Each group sends a few
- * ambassadors to the level above, where they form groups again, until one group is left.
+ * Layer 13 (hierarchy and scale): builds an overlay in levels for the swarm simulator. Agents with consecutive numbers
+ * form the groups of level 0. A few members of each group, its super-peers (`ambassadors`), also belong to the level
+ * above, where they form groups again, until one group is left.
  *
  * `overlayBy` builds the levels. `trafficOf` and the functions after it only compute what an overlay costs.
  *
- * Rejected: the first agent of each group as its only leader. A liar knows that agent before the run, and one silent
- * agent cuts its group off. Several ambassadors that are drawn by a seeded hash have neither weakness.
+ * A simpler design would make the first agent of each group its only super-peer. But an attacker would know that agent
+ * before the run, and one silent agent would cut its group off. Several super-peers that are chosen by a seeded hash
+ * have neither weakness.
  */
 import { blake3 } from '@noble/hashes/blake3.js';
 import {
@@ -18,10 +20,10 @@ import {
 } from '#contracts/hierarchy.ts';
 import type { AgentNumber } from '#contracts/swarm.ts';
 
-/** BLAKE3. A caller may pass an implementation that is faster for short inputs. */
+/** An implementation of BLAKE3. A caller may pass one that is faster for short inputs. */
 export type Hash = (bytes: Uint8Array) => Uint8Array;
 
-/** An agent's number in a draw. The members of a group with the smallest ranks are its ambassadors. */
+/** Gives an agent its pseudo-random rank. The members of a group with the smallest ranks are its super-peers. */
 export type Rank = (agent: AgentNumber) => number;
 
 /** The reference implementation of layer 13. */
@@ -47,8 +49,8 @@ export const rankBy = (seed: number, level: number, hash: Hash): Rank => {
 };
 
 /**
- * Cuts `count` members into groups. It returns the index at which each group starts, and then `count`: 250 members in
- * groups of 100 give [0, 100, 200, 250]. A level is one array with these indices, not an array for each group.
+ * Divides `count` members into groups. It returns the index at which each group starts, and then `count`: 250 members
+ * in groups of 100 give [0, 100, 200, 250]. A level is one array with these indices, not an array for each group.
  */
 export const startsOf = (count: number, groupSize: number): Uint32Array =>
   Uint32Array.from({ length: Math.ceil(count / groupSize) + 1 }, (_, group) =>
@@ -80,7 +82,7 @@ export const firstBy = (
 
 type Shape = Omit<HierarchyOptions, 'seed'>;
 
-/** Builds levels until one has a single group. `rankAt` gives the ranks for the draw in each level. */
+/** Builds levels until one has a single group. `rankAt` gives the ranks that choose the super-peers of each level. */
 export const overlayBy = (options: Shape, rankAt: (level: number) => Rank): Overlay => {
   const { agents, groupSize } = options;
   const levels: Level[] = [{ members: undefined, groupStarts: startsOf(agents, groupSize) }];
@@ -91,8 +93,8 @@ export const overlayBy = (options: Shape, rankAt: (level: number) => Rank): Over
 };
 
 /**
- * The next level. The ambassadors of `groupSize` groups below form one group in it. The highest level that LEVELS_MAX
- * allows puts all ambassadors into one group.
+ * Builds the next level. The super-peers of `groupSize` groups below form one group in it. The highest level that
+ * `LEVELS_MAX` allows puts all super-peers into one group.
  */
 const levelAbove = (
   levels: readonly Level[],
@@ -143,7 +145,7 @@ const trafficOf = ({ agents, levels }: Overlay, fanOut: number): Traffic => {
   };
 };
 
-/** For each agent, its home: the group of level 0 that it belongs to. */
+/** For each agent, the group of level 0 that it belongs to, here called its home. */
 const homesOf = (level: Level, agents: number): Uint32Array => {
   const homes = new Uint32Array(agents);
   for (let group = 0; group < groupCountOf(level); group++) {
@@ -152,7 +154,7 @@ const homesOf = (level: Level, agents: number): Uint32Array => {
   return homes;
 };
 
-/** If each member contacts one other member at random, this many contacts are expected to reach another home. */
+/** The expected number of contacts between different groups of level 0, if each member contacts a random other one. */
 const expectedAcross = (members: readonly AgentNumber[], homes: Uint32Array): number => {
   const perHome = new Map<number, number>();
   for (const agent of members) {
