@@ -1,9 +1,9 @@
 /**
- * The records that wait for an ancestor or for a certificate.
+ * The ledger's buffer for records that wait for an ancestor or for a certificate.
  *
  * Each record waits for one missing id at a time, and is checked again only when that id arrives. Then it is ready, or
- * it waits for the next one. So an arrival costs nothing for the records that do not wait for it. If more than
- * PENDING_MAX records wait, the oldest is dropped. It may be added again.
+ * it waits for the next missing id. So an arrival costs nothing for the records that do not wait for it. If more than
+ * `PENDING_MAX` records wait, the oldest is dropped. A dropped record may be added again.
  */
 import { PENDING_MAX } from '#contracts/ledger.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
@@ -12,11 +12,11 @@ import type { SignedRecord } from '#contracts/records.ts';
 /** The waiting records of one ledger. */
 export interface Waiting<Item> {
   get(id: RecordId): Item | undefined;
-  /** Lets a record wait for an ancestor that is missing. */
+  /** Lets a record wait for a missing id. The caller must not add a record that is waiting already. */
   add(record: Item, missing: RecordId): void;
   /** Removes a record. Returns false if it was not waiting. */
   remove(id: RecordId): boolean;
-  /** Call it when an id has arrived. Removes and returns the records that are ready now. */
+  /** Removes and returns the records that this id makes ready. The caller must call it for each id that arrives. */
   release(arrived: RecordId): readonly Item[];
 }
 
@@ -25,7 +25,7 @@ interface Waiter<Item> {
   missing: RecordId;
 }
 
-/** `missingOf` returns an id that a record still lacks, or undefined if the record is ready. */
+/** Makes an empty buffer. `missingOf` returns an id that a record still lacks, or undefined if the record is ready. */
 export const createWaiting = <Item extends { readonly id: RecordId } = SignedRecord>(
   missingOf: (record: Item) => RecordId | undefined,
 ): Waiting<Item> => {
