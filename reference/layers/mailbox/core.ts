@@ -4,10 +4,10 @@
  * A queue does not make a handler faster. Under overload a long queue is worse than a short one: each message has
  * waited so long that its deadline passes while it is handled. So the core sheds load early.
  *
- * It learns the right length from each timeout. The handler was never idle while that message waited, so the messages
- * that it finished meanwhile are all that it can do within one deadline. From then on at most half as many may wait,
- * and at least one. An idle mailbox resets the limit, because the next load may differ. Nothing is refused early as
- * long as every caller is answered in time.
+ * The core adapts the length of the queue at each timeout. The handler was never idle while the expired message waited,
+ * so the messages that it finished meanwhile are all that it can do within one deadline. From then on at most half as
+ * many may wait, and at least one. An idle mailbox resets the limit, because the next load may differ. Nothing is
+ * refused early as long as every caller is answered in time.
  */
 import type { CreateMailboxCore, Effect, MailboxCore } from '#contracts/mailbox-core.ts';
 import type { MessageEnding } from '#contracts/mailbox.ts';
@@ -22,12 +22,12 @@ interface Envelope<Message> {
 
 const NO_EFFECTS: readonly never[] = [];
 
-/** The core of the reference's mailbox. */
+/** Makes an empty queue in which at most `placesMax` messages wait. A caller waits `timeoutMs` for its answer. */
 export const create: CreateMailboxCore = <Message>(
   placesMax: number,
   timeoutMs: number,
 ): MailboxCore<Message> => {
-  /** First in, first out, which is also the order of the deadlines. */
+  /** The waiting messages in the order of their arrival, which is also the order of their deadlines. */
   let waiting: Envelope<Message>[] = [];
   /** The message that the handler works on. Its caller may have been answered already, by a timeout or an abort. */
   let current: Envelope<Message> | undefined;

@@ -1,9 +1,9 @@
 /**
- * The shell of a mailbox: it runs the handler and the timers, and gives callers their answers. A core decides what
- * happens next.
+ * The shell of a mailbox: it runs the handler and the timers, and gives callers their answers. A core, such as the one
+ * in core.ts, decides what happens next.
  *
- * The shell has no timer of its own: a deadline runs on the `after` that it is given, so a simulated clock can
- * drive it.
+ * The shell has no timer of its own. It schedules deadlines with the function `deadline.after` from its options, so a
+ * simulated clock can drive it.
  */
 import type { Cancel } from '#contracts/host.ts';
 import type { CreateMailboxCore } from '#contracts/mailbox-core.ts';
@@ -21,10 +21,13 @@ class Envelope<Message> implements Handling {
   readonly message: Message;
   isBegun = false;
   ending: MessageEnding | undefined = undefined;
-  /** What its handler threw. */
+  /** The value that the handler threw for this message. */
   error: unknown = undefined;
   cancelDeadline: Cancel | undefined = undefined;
-  /** Created only if the handler asks for its signal, because that raises the cost of a message from 0.8 to 6.0 us. */
+  /**
+   * The source of `signal`. It is created only if the handler asks for its signal, because it raises the cost of a
+   * message from 0.8 to 6.0 microseconds.
+   */
   controller: AbortController | undefined = undefined;
 
   constructor(message: Message) {
@@ -38,7 +41,7 @@ class Envelope<Message> implements Handling {
   }
 }
 
-/** Makes mailboxes that decide as this core does. */
+/** Returns a function that makes mailboxes. Each mailbox gets its decisions from a core that `createCore` makes. */
 export const mailboxWith =
   (createCore: CreateMailboxCore): CreateMailbox =>
   <Message>(options: MailboxOptions<Message>): Mailbox<Message> => {
@@ -46,7 +49,7 @@ export const mailboxWith =
     // oxlint-disable-next-line no-restricted-globals -- The contract has this default.
     const now = deadline ? (deadline.now ?? (() => performance.now())) : () => 0;
     const core = createCore<Envelope<Message>>(lengthMax, deadline?.ms ?? Infinity);
-    /** The messages that the core has begun, and that the handler has not got yet. */
+    /** The messages that the core has begun, and that the handler has not received yet. */
     const ready: Envelope<Message>[] = [];
     let waiting = 0;
     /** Whether something has happened since the last poll. */
@@ -72,14 +75,14 @@ export const mailboxWith =
       }
     };
 
-    /** The next message for the handler. A caller who gets an answer may post again at once. */
+    /** Returns the next message for the handler. It may poll again, because an answered caller may post at once. */
     const nextEnvelope = (): Envelope<Message> | undefined => {
       if (isPollDue) poll(now());
       return ready.shift() ?? (isPollDue ? nextEnvelope() : undefined);
     };
 
     const work = async (): Promise<void> => {
-      // The code that posted runs to its end first.
+      // The handler must not run on the stack of `post`, so the code that posted finishes first.
       await Promise.resolve();
       for (let envelope = nextEnvelope(); envelope !== undefined; envelope = nextEnvelope()) {
         let as: 'handled' | 'failed' = 'handled';
