@@ -1,5 +1,6 @@
 /**
- * What quarantine does with a claim that gossip did not deliver to the ledger, for each event of gossip.
+ * Decides what quarantine does with a claim (an unverified record) that gossip did not deliver to the ledger. The
+ * decision depends on the event that gossip reported.
  *
  * Genuine records and forged ones are kept for the operator. A claim without the shape of a record is discarded,
  * because it could be anything, of any size.
@@ -9,7 +10,7 @@ import { HASH_PATTERN, type Json, type RecordId } from '#contracts/identifiers.t
 import type { DiscardStatus } from '#contracts/merge.ts';
 import type { QuarantineStatus } from '#contracts/quarantine.ts';
 
-/** What an event means for the claim that came with it. */
+/** The treatment of the claim that came with an event. `proven` means that its author really signed it. */
 export type Disposition =
   | { readonly kind: 'discarded'; readonly status: DiscardStatus }
   | { readonly kind: 'quarantined'; readonly status: QuarantineStatus; readonly proven: boolean }
@@ -30,7 +31,7 @@ const genuine = (status: QuarantineStatus): Disposition => ({
   proven: true,
 });
 
-/** The table has every event of gossip, so the type checker reports a new event that is missing here. */
+/** The disposition for each event of gossip. The type checker reports a new event that is missing here. */
 export const DISPOSITIONS: { readonly [Event in GossipEvent]: Disposition } = {
   record_malformed: discarded('malformed'),
   record_topic_unknown: discarded('topic_unknown'),
@@ -40,7 +41,8 @@ export const DISPOSITIONS: { readonly [Event in GossipEvent]: Disposition } = {
   record_signature_invalid: forged('signature_invalid'),
   record_not_permitted: genuine('unauthorised'),
   record_links_malformed: genuine('sequence_conflict'),
-  // Two smaller children prove the fork already, but somebody may have been shown this one as a payment.
+  // Two conflicting records with smaller ids already prove the fork. This one is kept too, because somebody may have
+  // been shown it as a payment.
   record_surplus_child: genuine('fork'),
   record_given_up: NONE,
   // These events come only from topics that delete old records, and a ledger never does.
@@ -58,7 +60,7 @@ export const DISPOSITIONS: { readonly [Event in GossipEvent]: Disposition } = {
   pull_timed_out: NONE,
 };
 
-/** The id that a claim gives itself, if it has the form of one. */
+/** Returns the unverified `id` field of a claim, or null if that field does not have the form of an id. */
 export const idIn = (claim: Json): RecordId | null => {
   const id = Object(claim)['id'] as unknown;
   return typeof id === 'string' && HASH_PATTERN.test(id) ? (id as RecordId) : null;

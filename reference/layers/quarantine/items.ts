@@ -1,9 +1,11 @@
 /**
- * The items in quarantine: the inbox of lab 09. If there are too many, the oldest is evicted first.
+ * The bounded container for the items in quarantine, which lab 09 (merge and quarantine) calls the inbox. If there are
+ * too many items, the oldest is evicted first.
  *
- * There are three limits: for what one author signed, for what one peer sent, and for everything. An author or a peer
- * fills at most a quarter, and then evicts its own items. A forged claim counts for the peer that sent it, and not for
- * the author that it names. Otherwise anybody could evict the items of an author by forging more of them.
+ * There are three limits: for the items that one author signed, for those that one peer sent, and for all items. An
+ * author or a peer fills at most a quarter, and then evicts its own items. A forged record counts for the peer that
+ * sent it, and not for the author that it names. Otherwise anybody could evict the items of an author by forging more
+ * of them.
  *
  * Items are ordered by their arrival, which needs no clock. The clock only decides which items have expired.
  */
@@ -16,25 +18,25 @@ import {
 import { itemKey } from './stored.ts';
 
 interface Slot {
-  /** Counts up with each item. It is part of the key in the store, so the order survives a restart. */
+  /** The item's number in the order of arrival. It is part of the key in the store, so the order survives a restart. */
   readonly number: number;
   readonly record: QuarantineRecord;
-  /** The size of the record as JSON. */
+  /** The size of the record as JSON, in bytes. */
   readonly bytes: number;
 }
 
-/** Items that share a limit. */
+/** A group of items that share a limit. */
 interface Share {
   readonly has: (slot: Slot) => boolean;
   readonly itemsMax: number;
   readonly bytesMax: number;
 }
 
-/** Each method that changes the items returns the writes that make the same change in the store. */
+/** The items in quarantine. Each method that changes them returns the writes that make the same change in the store. */
 export interface Items {
-  /** Adds an item, unless one with the same key is here. */
+  /** Adds an item, unless an unexpired item has the same key. */
   add(now: number, record: QuarantineRecord): readonly Write[];
-  /** Puts back a stored item after a restart. Call it in the order of the numbers. */
+  /** Puts back a stored item after a restart. The caller must restore the items in ascending order of their numbers. */
   restore(number: number, record: QuarantineRecord): readonly Write[];
   list(now: number): readonly QuarantineRecord[];
   get(now: number, key: string): QuarantineRecord | undefined;
@@ -45,7 +47,7 @@ export interface Items {
 
 const isExpired = (now: number, { record }: Slot): boolean => now >= record.expiresAt;
 
-/** An empty inbox with these limits. */
+/** Makes an empty container with these limits. */
 export const createItems = ({ itemsMax, bytesMax }: QuarantineLimits): Items => {
   /** The slots by the key of their item. A Map keeps the order of insertion, so the oldest comes first. */
   const slots = new Map<string, Slot>();

@@ -1,12 +1,12 @@
 /**
- * The merge report: what became of each entry of a batch.
+ * Builds the merge report, which lists what became of each entry of a batch.
  *
  * The ledger takes the entries one by one, and a later entry may displace an earlier one of the same batch. So the
- * report reads the standings from the ledger at the end of the batch, and the order of the entries does not matter.
- *
- * Begin with `close`, at the end of this file: it is `merge` of lab 09. The node calls `added` for each entry, and then
- * `close` once. `ledger.standing(id)` applies the rule for forks to one entry: it is `'stands'`, `'fork'` if a fork
+ * report reads the standings from the ledger at the end of the batch, and the order of the entries does not matter. A
+ * _standing_ is the result of the fork choice for one entry: `ledger.standing(id)` is `'stands'`, `'fork'` if a fork
  * excludes the entry, or undefined if the entry waits or is unknown.
+ *
+ * Begin reading with `close`, at the end of this file: it corresponds to `merge` of lab 09 (merge and quarantine).
  */
 import type { Content } from '#contracts/content.ts';
 import type { Did, Json, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -23,7 +23,7 @@ import {
 import { asJson, type SignedRecord } from '#contracts/records.ts';
 import { DISPOSITIONS, idIn } from './dispositions.ts';
 
-/** How many characters of a reason are kept. */
+/** The maximum number of characters in the `detail` of an item. */
 const DETAIL_MAX = 512;
 
 /** An item for quarantine, with its claim: the record as it was received, which may be forged. */
@@ -39,20 +39,20 @@ export interface BatchResult {
   readonly items: readonly Candidate[];
 }
 
-/** The key of a claim in quarantine. It is a hash of the content, because a claim can name a false id. */
+/** The key of a claim in quarantine. It hashes the content and the reason, because the claim's id may be false. */
 export const keyOf = (content: Content, claim: Json, reason: QuarantineReason): string => {
   const text = content.canonicalize(claim);
   if (!text.ok) throw new Error(`quarantine: a claim has no canonical form: ${text.reason}`);
   return content.hash(`${text.value}\n${reason}`);
 };
 
-/** Why a record does not count in the ledger now; undefined if it counts, waits or is not there. */
+/** Returns why a record does not count in the ledger. Returns undefined if it counts, waits or is unknown. */
 export const refusalOf = (
   { ledger }: Pick<QuarantineOptions, 'ledger'>,
   { id, topic, author }: SignedRecord,
 ): { readonly status: QuarantineStatus; readonly detail: string } | undefined => {
   const [verdict, standing] = [ledger.verdict(id), ledger.standing(id)];
-  // A record that waits may have a verdict already, by its form. It is decided only when its ancestors are here.
+  // A waiting record may have a verdict already, based on its form. It is decided only when its ancestors have arrived.
   if (!verdict || standing === undefined) return undefined;
   if (verdict.status === 'accepted') {
     if (standing === 'stands') return undefined;
@@ -85,8 +85,9 @@ const authorsIn = (
 };
 
 /**
- * The pairs of rivals that prove a fork. The winner is the one that the council has chosen (it is _settled_), or else
- * the one that stands. If an earlier fork excludes them all (`below_fork`), it is the one with the smallest id.
+ * The pairs of conflicting entries that prove a fork. The winner is the entry that the council of stewards has chosen
+ * (it is _settled_), or else the one that stands. If an earlier fork excludes them all (`below_fork`), the winner is
+ * the one with the smallest id.
  */
 const pairsOf = (
   { topic, author, previous, children }: Conflict,
@@ -101,7 +102,10 @@ const pairsOf = (
     .map((loser) => ({ topic, author, previous, winner, loser, resolution }));
 };
 
-/** Begins a batch. `close` passes the result to `finish`, and returns what that returns. */
+/**
+ * Begins a batch. The caller must call `added` for each entry that it adds to the ledger, and then `close` once.
+ * `close` passes the result to `finish`, and returns the value that `finish` returns.
+ */
 export const createBatch = <Result>(
   options: QuarantineOptions,
   finish: (now: number, result: BatchResult) => Result,
@@ -111,7 +115,7 @@ export const createBatch = <Result>(
   const received = new Map<RecordId, Received>();
   const displaced = new Set<RecordId>();
   const discarded: Discard[] = [];
-  /** The entries that gossip has put into its waiting room. */
+  /** The entries that gossip has held back because an ancestor was missing. */
   const waited: RecordId[] = [];
   const refusedByGossip: ((now: number) => Candidate)[] = [];
 
@@ -137,7 +141,7 @@ export const createBatch = <Result>(
     return itemOf(now, asJson(record), fields, peer, refusal.detail);
   };
 
-  /** The forks with a rival among the decided entries. Most batches have none, and skip the search. */
+  /** The conflicting pairs that include one of the decided entries. Most batches have none, and skip the search. */
   const conflictsIn = (decided: ReadonlyMap<RecordId, Received>): ConflictPair[] => {
     const forked = [...decided.keys()].some((id) => ledger.standing(id) === 'fork');
     if (!forked && displaced.size === 0) return [];
@@ -171,7 +175,7 @@ export const createBatch = <Result>(
       for (const id of ids) displaced.add(id);
     },
 
-    // Gossip did not deliver this claim to the ledger. DISPOSITIONS says in which list of the report it belongs.
+    // Gossip did not deliver this claim to the ledger. `DISPOSITIONS` gives the list of the report in which it belongs.
     note(event, claim, peer, detail) {
       const disposition = DISPOSITIONS[event];
       const id = idIn(claim);
@@ -186,7 +190,7 @@ export const createBatch = <Result>(
     // Each entry of the batch goes into exactly one list.
     close(now) {
       const accepted: RecordId[] = [];
-      // An ancestor may have come later in the same batch.
+      // An entry that waited is not pending if its missing ancestor came later in the same batch.
       const pending = waited.filter((id) => !received.has(id));
       const items = refusedByGossip.map((make) => make(now));
       for (const [id, each] of received) {
@@ -197,7 +201,8 @@ export const createBatch = <Result>(
         else discarded.push({ id, status: 'given_up' });
       }
       const quarantined = items.map(({ item }) => item);
-      // Entries from before this batch whose standing has changed. Those that a fork now excludes go to quarantine.
+      // These entries are from before this batch, and their standing has changed. Those that a fork now excludes go to
+      // quarantine.
       const earlier = [...displaced].filter((id) => !received.has(id)).sort();
       for (const id of earlier) {
         const record = ledger.verdict(id)?.status === 'accepted' ? read(id) : undefined;

@@ -1,19 +1,19 @@
 /**
- * The proof of a fork: two records that one author signed after the same record.
+ * Verifies the proof of a fork: two records that one author signed with the same `previous`.
  *
- * The two records are enough. Both have the signature of the author, and an honest author signs each number once. So a
- * check needs no ledger, no network, and no trust in the person who shows them.
+ * The two records are enough. Both have the signature of the author, and an honest author signs each sequence number
+ * once. So a check needs no ledger, no network, and no trust in the person who shows them.
  */
 import type { Json } from '#contracts/identifiers.ts';
 import type { Conflict } from '#contracts/ledger.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import type { Records, RecordStatus } from '#contracts/records.ts';
 
-/** Why two records prove nothing, in order of precedence; first what is wrong with one alone. */
+/** Why two records do not prove a fork, in order of precedence. A defect of a single record comes first. */
 export type ProofStatus =
   RecordStatus | 'same_record' | 'author_differs' | 'topic_differs' | 'previous_differs';
 
-/** Checks a proof offline. */
+/** Verifies both records, and returns the fork that they prove, or the reason why they prove none. */
 export const checkProof = (
   records: Pick<Records, 'open'>,
   one: Json,

@@ -1,10 +1,10 @@
 /**
- * Quarantine: reports what became of each batch, and keeps refused and displaced records for the operator.
+ * The quarantine layer: reports what became of each batch, and keeps refused and displaced records for the operator.
  *
- * The rule for forks is not here. It is in the ledger: `standing` in ledger/plain/fork-rule.ts, and its incremental
- * form in ledger/frontier.ts. The rule decides balances and verdicts, so all nodes must get the same answer from the
- * same records. Quarantine differs from node to node: it depends on the batches, on its limits and on the clock.
- * Because it only reports what the ledger has decided, it may drop any item, and a wrong clock changes no balance.
+ * The fork choice is not here. It is in the ledger: `standing` in ledger/plain/fork-rule.ts, and its incremental form
+ * in ledger/frontier.ts. That rule decides balances and verdicts, so all nodes must get the same answer from the same
+ * records. Quarantine differs from node to node: it depends on the batches, on its limits and on the clock. Because it
+ * only reports what the ledger has decided, it may drop any item, and a wrong clock changes no balance.
  *
  * A _claim_ is a record as it was received, whose id and signature may be false.
  *
@@ -38,7 +38,7 @@ const LIMITS: QuarantineLimits = {
   ttlMs: QUARANTINE_TTL_MS,
 };
 
-/** The facts, with the two methods of a decision. */
+/** Adds the two methods of a `MergeDecision` to the data of a merge report. */
 const decisionOf = (facts: MergeFacts): MergeDecision => ({
   hasIssues: () =>
     [facts.quarantined, facts.conflicts, facts.displaced].some(({ length }) => length > 0),
@@ -47,14 +47,17 @@ const decisionOf = (facts: MergeFacts): MergeDecision => ({
       (sum, { length }) => sum + length,
       0,
     ),
-  ...facts, // Last, because Node 20 is slow to add fields after a spread.
+  ...facts, // The spread comes last, because Node 20 is slow to add fields after a spread.
 });
 
-/** Whether a batch brought something new that does not have to wait. */
+/** Whether a batch has accepted, quarantined or displaced any entry. */
 const hasChanges = ({ accepted, quarantined, displaced }: MergeFacts): boolean =>
   accepted.length + quarantined.length + displaced.length > 0;
 
-/** The status of a claim that cannot be opened again. Its shape may have been valid in an earlier program. */
+/**
+ * The status of a kept claim that fails verification in `review`. `malformed` is possible, because an earlier version
+ * of the program may have accepted the claim's shape.
+ */
 const REFUSED_AS: { readonly [Status in RecordStatus]: 'id_mismatch' | 'signature_invalid' } = {
   malformed: 'signature_invalid',
   network_mismatch: 'signature_invalid',
@@ -62,7 +65,7 @@ const REFUSED_AS: { readonly [Status in RecordStatus]: 'id_mismatch' | 'signatur
   signature_invalid: 'signature_invalid',
 };
 
-/** Makes a quarantine with another container for its items. Lab 09 puts the inbox of a learner here. */
+/** Makes a quarantine whose container of items comes from `makeItems`. Lab 09 passes the learner's inbox here. */
 export const createWith = (
   makeItems: (limits: QuarantineLimits) => Items,
   options: QuarantineOptions,

@@ -1,7 +1,8 @@
 /**
- * Quarantine in the store: each item under `quarantine/NUMBER`, and the last merge report under `merge/last`.
+ * The format of quarantine in the store: each item is under `quarantine/NUMBER`, and the last merge report is under
+ * `merge/last`.
  *
- * The values are read as strictly as messages of a peer, because a file may be damaged or edited.
+ * The values are validated as strictly as messages from a peer, because a file may be damaged or edited.
  */
 import * as z from 'zod';
 import type { Write } from '#contracts/host.ts';
@@ -22,7 +23,7 @@ const NUMBER_DIGITS = 12;
 export const itemKey = (number: number): string =>
   `${ITEM_PREFIX}${String(number).padStart(NUMBER_DIGITS, '0')}`;
 
-/** The number in such a key, or undefined for any other key. */
+/** Returns the number in the store key of an item, or undefined for any other key. */
 export const numberIn = (key: string): number | undefined => {
   const digits = key.slice(ITEM_PREFIX.length);
   return key.startsWith(ITEM_PREFIX) && /^\d{12}$/.test(digits) ? Number(digits) : undefined;
@@ -81,11 +82,11 @@ const read = <Value>(schema: z.ZodType, value: string): Value | undefined => {
   }
 };
 
-/** An item as it was written; undefined for anything else. */
+/** Parses a stored item. Returns undefined if the value is not a valid item. */
 export const readItem = (value: string): QuarantineRecord | undefined =>
   read<QuarantineRecord>(recordSchema, value);
 
-/** A decision as it was written; undefined for anything else. */
+/** Parses a stored merge report. Returns undefined if the value is not a valid report. */
 export const readDecision = (value: string): MergeFacts | undefined =>
   read<MergeFacts>(factsSchema, value);
 
