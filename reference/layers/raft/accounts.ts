@@ -1,7 +1,10 @@
-/** The state machine that Raft replicates: the balances of a village. It is also the model for linearizability. */
+/**
+ * The state machine that Raft replicates: the balances of accounts. It is also the sequential specification against
+ * which histories are checked for linearizability.
+ */
 import type { Operation, Result } from '#contracts/raft.ts';
 
-/** An account that is not listed has the balance 0. */
+/** The balance of each account. An account that is not listed has the balance 0. */
 export type Balances = ReadonlyMap<string, number>;
 
 /** Executes one operation. A payment is refused if the payer would then owe more than `creditLimit`. */
@@ -24,7 +27,7 @@ export const transition = (
   return { balances: next, result: { ok: true, balance: balance - amount } };
 };
 
-/** Returns the `execute` of one server, with all balances at 0. */
+/** Makes the state machine of one server, with all balances at 0, and returns its `execute` function. */
 export const createAccounts = (creditLimit: number): ((operation: Operation) => Result) => {
   let balances: Balances = new Map();
   return (operation) => {

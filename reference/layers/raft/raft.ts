@@ -1,8 +1,9 @@
 /**
- * Raft without snapshots and without changes of membership.
+ * The Raft consensus algorithm, without snapshots and without changes of membership. Sections (§) and figures are those
+ * of Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm" (extended version).
  *
  * Handlers change the state and queue messages. `turn` then commits, stores and applies whatever has become due, so
- * that no handler can forget it.
+ * that no handler can forget these steps.
  */
 import type {
   AppendEntries,
@@ -17,10 +18,10 @@ import type {
 } from '#contracts/raft.ts';
 import { conflictAt, isUpToDate, merged, nextAfter, termAt } from './log.ts';
 
-/** Bounds the size of a message. */
+/** The maximum number of entries in one `AppendEntries`. It bounds the size of a message. */
 const ENTRIES_MAX = 32;
 
-/** What a leader knows of one follower: a guess where to go on, and a proven lower bound. */
+/** A leader's view of one follower: a guess of the next entry to send, and the last entry known to match. */
 interface Progress {
   nextIndex: number;
   matchIndex: number;
@@ -29,7 +30,7 @@ interface Progress {
 /** Makes the consensus module of one server. */
 export const create: CreateRaft = ({ self, peers, random, settings }) => {
   const majority = Math.floor((peers.length + 1) / 2) + 1;
-  /** Replaced on each change, so `turn` sees when to store it. */
+  /** The persistent state. Each change must replace the object, because `turn` stores it only if it is a new one. */
   let state: PersistentState = { currentTerm: 0, votedFor: null, log: [] };
   let role: Role = 'follower';
   let commitIndex = 0;
@@ -42,7 +43,7 @@ export const create: CreateRaft = ({ self, peers, random, settings }) => {
     queued.push({ effect: 'send', peer, message });
   };
 
-  /** One timer serves all roles, so that none is left over from an earlier role. */
+  /** Restarts the timer. One timer serves all roles, so that no timer is left over from an earlier role. */
   const restartTimer = (): void => {
     const { heartbeatMs, electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs } = settings;
     const delayMs = role === 'leader' ? heartbeatMs : minMs + random() * (maxMs - minMs);
@@ -125,7 +126,7 @@ export const create: CreateRaft = ({ self, peers, random, settings }) => {
     return { type: 'AppendEntriesReply', term, success: true, matchIndex };
   };
 
-  /** A late or duplicated reply moves nothing, and so causes no further message. */
+  /** Updates a follower's progress. A late or duplicated reply changes no index, and so causes no further message. */
   const track = (peer: ServerId, reply: AppendEntriesReply): void => {
     const progress = followers.get(peer)!;
     const before = progress.nextIndex;
@@ -139,7 +140,7 @@ export const create: CreateRaft = ({ self, peers, random, settings }) => {
 
   // --- Commitment (§5.4) --------------------------------------------------------------------------
 
-  /** Replicas are counted only for an entry of the current term: figure 8 shows why. */
+  /** Advances `commitIndex`. Replicas are counted only for an entry of the current term: figure 8 shows why. */
   const commit = (): void => {
     const matches = [state.log.length, ...peers.map((peer) => followers.get(peer)!.matchIndex)];
     const index = matches.sort((left, right) => right - left)[majority - 1]!;
