@@ -1,8 +1,8 @@
 /**
- * Compares our vector clock with the clock in a peer's digest, and computes the fingerprint, which shows differences
- * that clocks do not.
+ * Compares our version vector (`clock` in the code) with the one in a peer's digest. Also computes the fingerprint,
+ * which shows differences that clocks do not.
  *
- * A peer's clock is unverified, so it is only a reason to ask. A false one costs us one empty response.
+ * A peer's clock is unverified, so it is only a reason to send a request. A false clock costs us one empty response.
  */
 import type { Content } from '#contracts/content.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
@@ -14,10 +14,10 @@ import type { Summary } from '#contracts/reconciliation.ts';
 const RANGES_MAX = 256;
 const RANGE_SPAN_MAX = 100_000;
 
-/** A cache. A log that has not changed returns the same list of tips again. */
+/** The cached fingerprint of each list of tips. A log that has not changed returns the same list object again. */
 const fingerprints = new WeakMap<readonly Tip[], string>();
 
-/** SHA-256 over the sorted tips. */
+/** The fingerprint of a log: SHA-256 over its sorted tips (the last records of each author's chain). */
 export const fingerprintOf = (content: Content, knowledge: Knowledge): string => {
   const tips = knowledge.tips();
   const known = fingerprints.get(tips);
@@ -27,7 +27,7 @@ export const fingerprintOf = (content: Content, knowledge: Knowledge): string =>
   return fingerprint;
 };
 
-/** A digest with the maximum number of authors may have left others out. */
+/** Whether a digest may have left authors out, because it has the maximum number of them. */
 const isPartial = ({ clock }: Summary): boolean =>
   Object.keys(clock).length >= CLOCK_COMPONENTS_MAX;
 
@@ -35,13 +35,13 @@ const isPartial = ({ clock }: Summary): boolean =>
 export const counterOf = (digest: Summary, author: Did): number =>
   Object.hasOwn(digest.clock, author) ? digest.clock[author]! : 0;
 
-/** Cuts the number and the length of ranges to what one request may have. */
+/** Cuts the number and the length of ranges to the limits of one request. */
 export const askable = (runs: readonly SequenceRange[]): SequenceRange[] =>
   runs.slice(0, RANGES_MAX).map(({ author, from, to }) => {
     return { author, from, to: Math.min(to, from + RANGE_SPAN_MAX - 1) };
   });
 
-/** The ranges of sequences that a digest covers and we do not hold. */
+/** The ranges of sequence numbers that a digest covers and we do not hold, cut to the limits of one request. */
 export const lacking = (knowledge: Knowledge, digest: Summary): SequenceRange[] => {
   const clock = knowledge.clock();
   const ranges: SequenceRange[] = [];
@@ -62,7 +62,9 @@ export const isAhead = (knowledge: Knowledge, digest: Summary): boolean => {
   );
 };
 
-/** The tips to offer if the fingerprints differ: those of forked authors, or all if the clocks are equal. */
+/**
+ * The tips to offer if the fingerprints differ: those of forked authors, or all if the clocks are equal (`isHidden`).
+ */
 export const tipsToOffer = (knowledge: Knowledge, isHidden: boolean): RecordId[] => {
   const forked = new Set(knowledge.forked());
   return knowledge
@@ -71,7 +73,10 @@ export const tipsToOffer = (knowledge: Knowledge, isHidden: boolean): RecordId[]
     .map(({ id }) => id);
 };
 
-/** Returns the clock for a digest. If it has too many authors for one, each call returns the next page of them. */
+/**
+ * Makes a function that returns the clock for a digest. If the clock has too many authors for one digest, each call
+ * returns the next page of them.
+ */
 export const createClockPager = () => {
   let pages = 0;
   return (knowledge: Knowledge): Summary['clock'] => {

@@ -1,6 +1,6 @@
 /**
- * A Bloom filter whose size follows the number of ids (Bloom 1970). Two hashes give all the others (double hashing,
- * Kirsch and Mitzenmacher 2006).
+ * A Bloom filter of record ids, whose size depends on the number of ids (Bloom 1970). All bit positions of an id are
+ * derived from two hashes (double hashing, Kirsch and Mitzenmacher 2006).
  *
  * It has no false negatives. Its rate of false positives is at most 2.2 % up to 8 192 ids, 4.3 % at 10 000, and 78 % at
  * 100 000. Each filter has its own salt, so two filters have different false positives.
@@ -10,21 +10,21 @@ import { FILTER_BITS_MAX, FILTER_HASHES_MAX, type Filter } from '#contracts/mess
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { keyOf, SALT_CHARACTERS, saltedHash } from './salted.ts';
 
-/** With more ids, even the largest filter has too many false positives. */
+/** The most ids for which a filter is useful. With more, even the largest filter has too many false positives. */
 export const FILTER_IDS_MAX = 8_192;
 const FILTER_BITS_MIN = 64;
 const BITS_PER_ID = 8;
-/** By how many ids the stated and the estimated count of a small filter may differ. */
+/** The extra tolerance, in ids, when the stated and the estimated count are compared. It matters for small filters. */
 const COUNT_SLACK = 4;
 
-/** A "no" of `has` is always right. A "yes" may be a false positive. */
+/** A filter that can be queried. A "no" from `has` is always right, and a "yes" may be a false positive. */
 export interface BloomFilter {
   has(id: RecordId): boolean;
 }
 
 const powerOfTwoFrom = (size: number): number => 2 ** Math.ceil(Math.log2(size));
 
-/** The number of bits and of hash functions for so many ids. The optimum sets half of the bits. */
+/** The number of bits and of hash functions for `count` ids. The optimal number of hashes sets half of the bits. */
 export const shapeOf = (count: number): Pick<Filter, 'bits' | 'hashes'> => {
   const wanted = Math.max(FILTER_BITS_MIN, BITS_PER_ID * count);
   const bits = Math.min(FILTER_BITS_MAX, powerOfTwoFrom(wanted));
@@ -32,7 +32,7 @@ export const shapeOf = (count: number): Pick<Filter, 'bits' | 'hashes'> => {
   return { bits, hashes: Math.min(FILTER_HASHES_MAX, Math.max(1, best)) };
 };
 
-/** A filter of these ids. */
+/** Makes a filter that contains these ids, in the form that messages carry. */
 export const fill = (ids: readonly RecordId[], salt: string): Filter => {
   const shape = shapeOf(ids.length);
   const key = keyOf(salt);
@@ -48,7 +48,7 @@ export const fill = (ids: readonly RecordId[], salt: string): Filter => {
   return { salt, ...shape, count: ids.length, data: data.toString('base64url') };
 };
 
-/** Tests ids against these bits. It does not validate them. */
+/** Makes a filter that tests ids against these bits. It validates nothing, so use `openFilter` for a peer's filter. */
 export const lookIn = (
   { salt, bits, hashes }: Pick<Filter, 'salt' | 'bits' | 'hashes'>,
   data: Uint8Array,
@@ -76,7 +76,7 @@ const bitsSetIn = (data: Uint8Array): number => {
 export const estimate = ({ bits, hashes }: Pick<Filter, 'bits' | 'hashes'>, set: number): number =>
   set >= bits ? Infinity : -(bits / hashes) * Math.log(1 - set / bits);
 
-/** Validates a filter from a peer: its shape, and whether its bits fit the stated number of ids. */
+/** Validates a filter from a peer: its shape, and whether its bits are plausible for the stated number of ids. */
 export const openFilter = (filter: Filter): Outcome<BloomFilter, 'filter_refused'> => {
   const { salt, bits, hashes, count } = filter;
   const refuse = (reason: string) => refused('filter_refused' as const, reason);

@@ -1,12 +1,13 @@
 /**
- * The tree of ids: a Merkle tree over hex digits, updated with every id that is added or removed.
+ * A Merkle tree of record ids, for the search by ranges in ranges.ts. It branches on the hex digits of the ids, and is
+ * updated with every id that is added or removed.
  *
  *   ''  ->  0 1 2 ... f  ->  00 01 ... ff  ->  ...
  *
- * Ids are hashes, so they spread evenly and the tree stays as flat as log16 n without balancing. A node
- * of up to 32 ids is a leaf, a larger one has sixteen children; so the shape follows from the set alone,
- * whatever the order in which it grew, and equal sets have equal fingerprints. Fingerprints are SHA-256
- * over what is below: two sets that differ cannot be made to look alike, as sums of ids could.
+ * Ids are hashes, so they spread evenly, and the depth stays at about log16 n without balancing. A node with up to 32
+ * ids is a leaf, and a larger one has sixteen children. So the shape depends only on the set, not on the order of
+ * insertion, and equal sets have equal fingerprints. The fingerprint of a node is SHA-256 over its ids, or over the
+ * fingerprints of its children. An attacker could make two sets with the same sum of ids, but not with the same hash.
  *
  * Hashing is lazy: a change only clears the cached fingerprints above it. A digest needs none of them.
  */
@@ -30,7 +31,7 @@ interface Branch {
   fingerprint: string | undefined;
 }
 
-/** A place in the tree, whose node is replaced as it grows and shrinks. */
+/** A position in the tree. Its node is replaced when a leaf splits, or when a branch shrinks to a leaf. */
 interface Slot {
   node: Leaf | Branch;
 }
@@ -39,6 +40,7 @@ const emptyLeaf = (): Leaf => ({ kind: 'leaf', ids: [], fingerprint: undefined }
 const countOf = (node: Leaf | Branch): number =>
   node.kind === 'leaf' ? node.ids.length : node.count;
 
+/** Makes an empty tree. The caller must not add an id that is in the tree, or remove one that is not. */
 export const createIdTree = (content: Content): IdIndex => {
   const root: Slot = { node: emptyLeaf() };
 
@@ -95,7 +97,7 @@ export const createIdTree = (content: Content): IdIndex => {
     return node.fingerprint;
   };
 
-  /** The node at a prefix. If the tree ends above it, a new leaf with the matching ids. */
+  /** Returns the node at a prefix. If the tree ends above that prefix, returns a new leaf with the matching ids. */
   const at = (prefix: string): Leaf | Branch => {
     let { node } = root;
     for (let level = 0; level < prefix.length; level++) {

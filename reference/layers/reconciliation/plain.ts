@@ -1,10 +1,12 @@
 /**
- * Plain reconciliation: compares clocks, and asks for ranges of sequences.
+ * The plain version of the reconciliation layer: compares version vectors (clocks), and asks for ranges of sequence
+ * numbers.
  *
- * Chains have no holes, so a clock describes an honest author's records completely: a peer that shows 7 where we have 4
+ * Chains have no gaps, so a clock describes an honest author's records completely: a peer that shows 7 where we have 4
  * holds 5, 6 and 7. Only forks are hidden from clocks, because two branches of equal length have the same counter. The
- * fingerprint, a hash over all tips, shows that something differs. Each side then offers the tips of the authors that
- * it knows to have forked, or all its tips if the clocks are equal, and the other side requests those that it lacks.
+ * fingerprint, a hash over all tips (the last records of the chains), shows that something differs. Each side then
+ * offers the tips of the authors that it knows to have forked, or all its tips if the clocks are equal, and the other
+ * side requests those that it lacks.
  *
  * reconciliation.ts adds Bloom filters and a search by ranges of ids.
  */

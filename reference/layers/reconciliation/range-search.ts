@@ -1,4 +1,7 @@
-/** The search in a set that is too large for a Bloom filter: the queries and responses of the rounds in ranges.ts. */
+/**
+ * Makes the queries and responses of the search by ranges of ids, which ranges.ts describes. Reconciliation uses this
+ * search for sets that are too large for a Bloom filter.
+ */
 import type { Content } from '#contracts/content.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
 import type { RangeClaims } from '#contracts/messages.ts';
@@ -15,7 +18,7 @@ import {
 } from './ranges.ts';
 import { nextCursor, parseCursor, positionsOfIds, type CausalPosition } from './serving.ts';
 
-/** The index that the log maintains. For a log without one, it is built anew. */
+/** Returns the index of ids that the log maintains. For a log without one, each call builds a new index. */
 const indexOf = (content: Content, knowledge: Knowledge): Index => {
   if (knowledge.index) return knowledge.index;
   const index = createIdTree(content);
@@ -35,7 +38,10 @@ export const firstRangeQuery = (
   claims: firstClaims(knowledge, indexOf(content, knowledge), peerCount, salt),
 });
 
-/** Descends into the ranges that differ, or asks for the next page of records. Undefined if the search is over. */
+/**
+ * The next query: it descends into the ranges that differ, or asks for the next page of records. Returns undefined if
+ * the search is over.
+ */
 export const nextRangeQuery = (
   content: Content,
   knowledge: Knowledge,

@@ -1,5 +1,6 @@
 /**
- * Set reconciliation with a Merkle tree, as in Dynamo and Cassandra. A range is all ids with one hex prefix.
+ * Set reconciliation with a Merkle tree, as in Dynamo and Cassandra. A range is all ids with one hex prefix, and
+ * _claims_ are the requester's description of some of its ranges.
  *
  * The requester sends hashes of its sixteen largest ranges, and the responder answers which of them differ. Those are
  * split into sixteen again, until the ranges are small enough to list their ids, as short hashes of three bytes. The
@@ -9,8 +10,9 @@
  *   requester   branches 3, a: 16 hashes each        responder   differing: 3c, a0
  *   requester   leaves 3c, a0: 3 bytes for each id   responder   the records that are not among them
  *
- * The rounds grow with the logarithm of the set, and the bytes with the difference. Neither side keeps state between
- * two rounds. All hashes are salted, so a collision in one search most likely does not happen in the next.
+ * The number of rounds grows with the logarithm of the set's size, and the number of bytes with the difference. Neither
+ * side keeps state between two rounds. All hashes are salted, so a collision in one search most likely does not happen
+ * in the next.
  */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
@@ -21,18 +23,18 @@ import { byCausalOrder, positionIn, type CausalPosition } from './serving.ts';
 
 export type Index = NonNullable<Knowledge['index']>;
 
-/** The intended number of ids in a leaf. Smaller leaves would cost more prefixes than they save ids. */
+/** The intended number of ids in a leaf. With smaller leaves, the extra prefixes would cost more than the ids saved. */
 const LEAF_IDS = 64;
-/** If more ranges differ, listing their ids costs no more than another round. */
+/** The most ranges that one round splits. If more differ, listing their ids costs no more than another round. */
 const BRANCHES_MAX = 1_024;
-/** One pull lists at most 384 KiB of ids. The next search finds the rest. */
+/** The most ids that one pull lists, which is 384 KiB of short hashes. The next search finds the rest. */
 const LISTED_IDS_MAX = 131_072;
-/** A search begins at most so deep, however large a claimed difference. */
+/** The deepest level at which a search begins, however large the claimed difference is. */
 const START_LEVEL_MAX = 2;
 const BRANCH_BYTES = 4 * DIGITS.length;
 const SHORT_ID_BYTES = 3;
 
-/** How many digits make a range of so many ids small enough to list them. */
+/** The length of prefix that splits `count` ids into ranges that are small enough to be listed. */
 const levelOf = (count: number): number =>
   count <= LEAF_IDS ? 0 : Math.ceil(Math.log2(count / LEAF_IDS) / 4);
 
@@ -60,7 +62,7 @@ const leafOf = (key: Key, ids: readonly RecordId[]): string => {
   return bytes.toString('base64url');
 };
 
-/** All prefixes of so many digits. */
+/** All prefixes with `level` hex digits. */
 const prefixesAt = (level: number): string[] =>
   level === 0
     ? ['']
@@ -89,7 +91,10 @@ export const leafClaims = (
   return { salt, branches: {}, leaves };
 };
 
-/** Describes the ranges with these prefixes of one length, by the hashes of their parts or by their ids. */
+/**
+ * Describes the ranges with these prefixes, by the hashes of their subranges or by their ids. The caller must pass
+ * prefixes of equal length.
+ */
 export const claimsAt = (
   knowledge: Pick<Knowledge, 'depth'>,
   index: Index,
@@ -105,7 +110,7 @@ export const claimsAt = (
   return { salt, branches: Object.fromEntries(branches), leaves: {} };
 };
 
-/** The first claims of a search. It starts deeper if the counts show a large difference. */
+/** The first claims of a search. The search starts deeper if the counts show a large difference. */
 export const firstClaims = (
   knowledge: Pick<Knowledge, 'depth'>,
   index: Index,
@@ -118,12 +123,12 @@ export const firstClaims = (
   return claimsAt(knowledge, index, prefixesAt(level), salt);
 };
 
-/** The reason if claims are malformed. */
+/** Returns why these claims are malformed, or undefined if they are well formed. */
 export const refusalOf = ({ salt, branches, leaves }: RangeClaims): string | undefined => {
   if (salt.length !== SALT_CHARACTERS) return 'expected a salt of 8 bytes';
   const prefixes = [...Object.keys(branches), ...Object.keys(leaves)];
   if (prefixes.length > PREFIXES_MAX) return `expected at most ${PREFIXES_MAX} prefixes`;
-  // Ranges within ranges would be read again and again.
+  // Prefixes of different lengths could be nested, and the same ids would then be read many times.
   const level = prefixes[0]?.length ?? 0;
   if (prefixes.some((prefix) => prefix.length !== level)) {
     return 'expected prefixes of one length';
@@ -135,7 +140,10 @@ export const refusalOf = ({ salt, branches, leaves }: RangeClaims): string | und
   return Object.values(leaves).every(isLeaf) ? undefined : `expected ${SHORT_ID_BYTES} bytes an id`;
 };
 
-/** The prefixes under which we hold ids, and whose hash differs from the sender's. */
+/**
+ * The prefixes under which we hold ids, and whose hash differs from the sender's. The caller must have checked the
+ * claims with `refusalOf`.
+ */
 export const differingIn = (index: Index, { salt, branches }: RangeClaims): string[] => {
   const key = keyOf(salt);
   const differing: string[] = [];
@@ -149,7 +157,7 @@ export const differingIn = (index: Index, { salt, branches }: RangeClaims): stri
   return differing.slice(0, PREFIXES_MAX);
 };
 
-/** The ids under a prefix that come after another id, sorted. Reads only as much of the index as is consumed. */
+/** Yields the ids under a prefix that are greater than `after`, sorted. It reads the index lazily. */
 function* idsAfter(index: Index, prefix: string, after: string): Generator<RecordId> {
   if (prefix < after.slice(0, prefix.length)) return;
   if (index.count(prefix) > LEAF_IDS) {
@@ -160,8 +168,9 @@ function* idsAfter(index: Index, prefix: string, after: string): Generator<Recor
 }
 
 /**
- * Our ids in the sender's leaves that it did not list, sorted. With `after`, only what comes after that id: an
- * answer in pages then costs as much as the answer, and not as much as the set for each page.
+ * Yields our ids that belong to the sender's leaves and that the sender did not list, sorted. With `after`, it yields
+ * only the ids after that one. The cost of an answer in pages then depends on the size of the answer, and the whole set
+ * is not read again for each page.
  */
 export function* unlistedIn(
   index: Index,

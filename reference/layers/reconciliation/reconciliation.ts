@@ -1,5 +1,6 @@
 /**
- * Set reconciliation: finds the records that one of two nodes lacks, with few bytes.
+ * The set reconciliation layer: finds the records that one of two nodes lacks, and sends few bytes to do so. A _clock_
+ * here is a version vector.
  *
  *   the clocks differ               pull ranges of sequences: exact, and 60 bytes for each author
  *   the clocks are equal, but       up to 8 192 records: send a Bloom filter, and get the records that are not in it
@@ -13,8 +14,8 @@
  *   clocks.ts        compares clocks, and computes the fingerprint
  *   filter.ts        the Bloom filter; salted.ts has its hash function
  *   serving.ts       the order of a response, its byte budget and its cursor
- *   range-search.ts  the search in large sets, over ranges.ts and id-tree.ts
- *   plain.ts         a whole reconciliation with clocks alone, in one page
+ *   range-search.ts  the search in large sets, built on ranges.ts and id-tree.ts
+ *   plain.ts         a complete, short version of this layer that uses clocks alone
  */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
@@ -50,12 +51,18 @@ import {
   type CausalPosition,
 } from './serving.ts';
 
-/** Of so many digests to peers with other records, one carries a filter even if the clocks explain the difference. */
+/**
+ * Among digests to peers whose records differ from ours, one in this many carries a filter, even if the clocks explain
+ * the difference.
+ */
 const FILTER_EVERY = 8;
 /** A node with more records does not test them against a peer's filter, because that takes too long. */
 const SCANNED_MAX = 2 * FILTER_IDS_MAX;
 
-/** Our first records, in causal order, that the clock of a digest covers although they are not in its filter. */
+/**
+ * The records that the sender of a digest lacks although its clock covers them: they are not in its filter. Returns the
+ * first `BATCH_MAX` ids, in causal order.
+ */
 const lackedBySender = (
   knowledge: Knowledge,
   digest: Summary,
@@ -73,7 +80,7 @@ const lackedBySender = (
 
 /**
  * The records that the owner of a filter lacks, in causal order. A node that lacks a record also lacks all its
- * descendants. If the filter has one of those, that is a false positive, and the record is sent anyway
+ * descendants. If the filter has such a descendant, that is a false positive, and the descendant is sent anyway
  * (Kleppmann and Howard, "Byzantine Eventual Consistency", 2020).
  */
 export function* lackedByOwner(
@@ -99,7 +106,7 @@ export const create: CreateReconciliation = ({ content }) => {
   const isEqual = (knowledge: Knowledge, { fingerprint }: Summary): boolean =>
     fingerprint === fingerprintOf(content, knowledge);
 
-  /** A difference is hidden if the fingerprints differ although the clocks are equal. */
+  /** Compares our records with a digest. A difference is `hidden` if the fingerprints differ but the clocks do not. */
   const differenceTo = (knowledge: Knowledge, digest: Summary) => {
     const behind = lacking(knowledge, digest).length > 0;
     const ahead = isAhead(knowledge, digest);

@@ -1,13 +1,15 @@
 /**
- * Salted hashes of ids: HalfSipHash-2-4 with an output of 64 bits (from the reference code of SipHash).
+ * Computes salted hashes of ids, for Bloom filters and for the search by ranges. The function is HalfSipHash-2-4 with
+ * an output of 64 bits (from the reference code of SipHash).
  *
- * An attacker who knows the hash function of a Bloom filter can search for a record that is a false positive. A
- * keyed hash prevents that, because the salt is chosen after the record was signed.
- * An id is random already, so its first 16 bytes are enough; words of 32 bits suit this platform, and a
- * hash takes a seventh of the time of the platform's SHA-256.
+ * An attacker who knows the hash function of a Bloom filter can search for a record that is a false positive. A keyed
+ * hash prevents that, because the salt is chosen after the record was signed.
+ *
+ * An id is random already, so its first 16 bytes are enough. Words of 32 bits suit JavaScript, and one hash takes a
+ * seventh of the time of the platform's SHA-256.
  */
 
-/** Made from a salt of 8 bytes. */
+/** The key of the hash function: a salt of 8 bytes, as two words of 32 bits. */
 export interface Key {
   readonly low: number;
   readonly high: number;
@@ -16,10 +18,10 @@ export interface Key {
 /** Two words of 32 bits, unsigned. */
 export type SaltedHash = readonly [number, number];
 
-/** Characters of a salt: 8 bytes in base64url. */
+/** The length of a salt in characters: 8 bytes in base64url. */
 export const SALT_CHARACTERS = 11;
 
-/** Hex digits that are hashed: 16 bytes. */
+/** The number of hex digits that are hashed, which is 16 bytes. */
 const DIGITS = 32;
 const WORD_DIGITS = 8;
 
@@ -31,20 +33,18 @@ export const keyOf = (salt: string): Key => {
 
 const rotate = (word: number, bits: number): number => (word << bits) | (word >>> (32 - bits));
 
-/** Eight hex digits, read as bytes from the lowest up. */
+/** Reads eight hex digits as one little-endian word. */
 const wordAt = (hex: string, place: number): number => {
   const word = parseInt(hex.slice(place, place + WORD_DIGITS), 16);
   return (word << 24) | ((word & 0xff00) << 8) | ((word >>> 8) & 0xff00) | ((word >>> 24) & 0xff);
 };
 
-/** Two rounds for each of four words and the length, four for each word of the output. */
+/** The number of rounds: two for each of the four input words and for the length, and four for each output word. */
 const ROUNDS = 18;
 const LAST_INPUT_ROUND = 9;
 const FIRST_OUTPUT_ROUND = 13;
 
-/**
- * The hash of the first 32 hex digits. One loop and no inner function: it runs for every id of a filter.
- */
+/** Hashes the first 32 hex digits. It is one loop without inner functions, because it runs for every id of a filter. */
 export const saltedHash = ({ low, high }: Key, hex: string): SaltedHash => {
   let v0 = low;
   let v1 = high ^ 0xee;

@@ -1,9 +1,9 @@
 /**
- * The order of the records in a pull response, and where the response ends.
+ * Decides the order of the records in a pull response, and where the response ends.
  *
- * Records are sorted by depth and then by id, so ancestors come first. This order is the same on all nodes, and a new
- * record does not change it. A cursor, which is the position of the last record sent, therefore stays valid, and the
- * responder needs no state between two requests.
+ * Records are sorted by depth (their Lamport clock) and then by id, so ancestors come first. This order is the same on
+ * all nodes, and a new record does not change it. A cursor, which is the position of the last record sent, therefore
+ * stays valid, and the responder needs no state between two requests.
  */
 import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
@@ -13,7 +13,7 @@ import { asJson, type SignedRecord } from '#contracts/records.ts';
 
 /** How many records of a range are looked up at a time. */
 const LOOKUP_SPAN = 256;
-/** No response has more records, because a record has at least 256 bytes, and a budget at most 1 MiB. */
+/** The most records that a response can have: a record has at least 256 bytes, and a budget at most 1 MiB. */
 export const ANSWER_RECORDS_MAX = 4_096;
 
 /** The position of a record in causal order. */
@@ -22,26 +22,26 @@ export interface CausalPosition {
   readonly depth: number;
 }
 
-/** For `sort`: the smaller depth comes first, and then the smaller id. */
+/** Compares two positions: the smaller depth comes first, and then the smaller id. */
 export const byCausalOrder = (left: CausalPosition, right: CausalPosition): number =>
   left.depth - right.depth || (left.id < right.id ? -1 : Number(left.id > right.id));
 
-/** The position of a record that this log holds. */
+/** Makes a function that returns the position of a record. The caller must pass only ids that the log holds. */
 export const positionIn =
   (knowledge: Pick<Knowledge, 'depth'>) =>
   (id: RecordId): CausalPosition => ({ id, depth: knowledge.depth(id) });
 
-/** A position as the text that messages carry. */
+/** Serializes a position as a cursor, the text that messages carry. */
 export const cursorOf = ({ depth, id }: CausalPosition): string => `${depth} ${id}`;
 
-/** Undefined if the cursor is malformed. The response then starts at the beginning. */
+/** Parses a cursor. Returns undefined if it is absent or malformed, and the response then starts at the beginning. */
 export const parseCursor = (cursor: string | undefined): CausalPosition | undefined => {
   const [, depth, id] = /^(\d{1,15}) ([0-9a-f]{64})$/.exec(cursor ?? '') ?? [];
   if (depth === undefined || id === undefined) return undefined;
   return { depth: Number(depth), id: id as RecordId };
 };
 
-/** The cursor for the next request. Undefined if the response is complete, or if its cursor has not advanced. */
+/** The cursor for the next request, or undefined if the response is complete or its cursor has not advanced. */
 export const nextCursor = (
   pull: Pull,
   response: Pick<Served, 'truncated' | 'cursor'>,
@@ -54,7 +54,7 @@ export const nextCursor = (
 
 /** The requested ranges without their overlaps. */
 const disjointRanges = ({ ranges }: Pull): SequenceRange[] => {
-  /** The first sequence of each author that no range covers yet. */
+  /** For each author, the sequence number after the last range so far. */
   const next = new Map<Did, number>();
   const disjoint: SequenceRange[] = [];
   for (const { author, from, to } of ranges.toSorted((left, right) => left.from - right.from)) {
@@ -113,7 +113,9 @@ export function* afterCursor(
   for (const each of positions) if (!after || byCausalOrder(each, after) > 0) yield each;
 }
 
-/** The first of these ids after the cursor, in causal order: at least as many as one response can have. */
+/**
+ * Sorts the ids after the cursor into causal order. It may leave out the last ones, if one response cannot hold them.
+ */
 export const positionsOfIds = (
   knowledge: Knowledge,
   ids: readonly RecordId[],
@@ -121,7 +123,8 @@ export const positionsOfIds = (
 ): CausalPosition[] => {
   const positions = [...afterCursor(after, ids.map(positionIn(knowledge)))];
   if (positions.length <= ANSWER_RECORDS_MAX) return positions.sort(byCausalOrder);
-  // Sorting numbers takes a tenth of the time, so the depths decide first which positions can be left out.
+  // Sorting plain numbers takes a tenth of the time, so the depths are sorted first, to find the positions that can be
+  // left out.
   const depths = Float64Array.from(positions, ({ depth }) => depth).sort();
   const deepest = depths[ANSWER_RECORDS_MAX]!;
   return positions.filter(({ depth }) => depth <= deepest).sort(byCausalOrder);
