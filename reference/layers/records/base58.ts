@@ -1,14 +1,16 @@
-/** Base58 with Bitcoin's alphabet, as in did:key. It omits 0, O, I and l, which are easy to confuse. */
+/**
+ * Encodes and decodes Base58 with Bitcoin's alphabet, as in did:key. It omits 0, O, I and l, which are easy to confuse.
+ */
 
 const ALPHABET = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz';
 
-/** Bytes as text. Each leading zero is a leading `1`. The time grows with the square of the length. */
+/** Encodes bytes. Each leading zero byte becomes a leading `1`. The time grows with the square of the length. */
 export const encodeBase58 = (bytes: Iterable<number>): string => {
   const digits = convert({ numerals: [...bytes], from: 256, to: 58 });
   return digits.map((digit) => ALPHABET.charAt(digit)).join('');
 };
 
-/** The bytes of a text, or undefined if it has another character. Texts that differ have different bytes. */
+/** Decodes a text. Returns undefined if a character is not in the alphabet. Different texts give different bytes. */
 export const decodeBase58 = (text: string): Uint8Array | undefined => {
   const digits = Array.from(text, (character) => ALPHABET.indexOf(character));
   if (digits.includes(-1)) return undefined;
@@ -16,15 +18,15 @@ export const decodeBase58 = (text: string): Uint8Array | undefined => {
 };
 
 interface Conversion {
-  /** Most significant first. */
+  /** The digits of the number, the most significant first. */
   readonly numerals: readonly number[];
   readonly from: number;
   readonly to: number;
 }
 
-/** A number from one base to another, schoolbook; each leading zero stays a leading zero. */
+/** Converts a number from one base to another by long multiplication. Each leading zero stays a leading zero. */
 const convert = ({ numerals, from, to }: Conversion): number[] => {
-  const result: number[] = []; // Least significant first.
+  const result: number[] = []; // The least significant digit comes first.
   for (const numeral of numerals) {
     let carry = numeral;
     for (let place = 0; place < result.length; place++) {

@@ -1,8 +1,9 @@
 /**
- * did:key for Ed25519: `did:key:z`, followed by the base58btc of a prefix of two bytes and the 32 bytes of the key.
+ * Converts between Ed25519 public keys and DIDs. A did:key is `did:key:z`, followed by the base58btc encoding of a
+ * prefix of two bytes and the 32 bytes of the key.
  *
- * A DID is an account, a key of maps and a part of hashed content, so each key must have exactly one DID. The decoder
- * therefore encodes the key again, and compares the two texts.
+ * A DID is used as an account, as a key in maps and as a part of hashed content, so each public key must have exactly
+ * one DID. The decoder therefore encodes the key again, and compares the two texts.
  */
 import type { Did } from '#contracts/identifiers.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';

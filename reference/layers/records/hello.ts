@@ -1,5 +1,6 @@
 /**
- * The text that a Hello signature covers: signer, peer, network, protocol, both nonces and the channel binding.
+ * Builds the text that each node signs in the handshake (the Hello): signer, peer, network, protocol, both nonces and
+ * the channel binding.
  *
  * The signature is therefore valid for one handshake only. It cannot be replayed to another peer, at another time or on
  * another connection, and it cannot be reflected to its signer.
@@ -8,7 +9,7 @@ import type { Content } from '#contracts/content.ts';
 import type { HelloFacts, HelloTranscript } from '#contracts/records.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 
-/** Domain separation: the signature of a Hello is never valid for a record, nor the other way round. */
+/** A tag for domain separation: the signature of a Hello is never valid for a record, nor the other way round. */
 const PURPOSE = 'icn/v1/hello';
 
 interface Direction {

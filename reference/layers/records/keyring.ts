@@ -7,13 +7,13 @@ import { accepted, type Outcome } from '#contracts/outcome.ts';
 import { decodeDid } from './did.ts';
 import { createVerifyingKey, type VerifyingKey } from './signature.ts';
 
-/** About 400 bytes each. */
+/** The most keys in the cache. Each takes about 400 bytes. */
 const KEYS_MAX = 4_096;
 
-/** Returns the key that a DID encodes. */
+/** Returns the key that a DID encodes. The key is shared through the cache, so the caller must not mutate it. */
 export type Keyring = (did: string) => Outcome<VerifyingKey, 'did_invalid'>;
 
-/** An empty keyring. */
+/** Makes an empty keyring. */
 export const createKeyring = (): Keyring => {
   const keys = new Map<string, VerifyingKey>();
   return (did) => {

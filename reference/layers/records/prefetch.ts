@@ -1,24 +1,28 @@
 /**
- * Prefetching of signature checks: the host verifies a batch on other cores, before `open` gets to its records.
+ * Checks signatures in advance: the host verifies a batch on other cores, before `open` in records.ts gets to its
+ * records.
  *
- * A result is only OpenSSL's answer, and signature.ts still decides. It counts for exactly the author, id and signature
- * that were checked. Nothing is kept after the batch.
+ * A result is only OpenSSL's answer, and signature.ts still decides. A result applies only to the author, id and
+ * signature that were checked. Nothing is kept after the batch.
  */
 import type { Json } from '#contracts/identifiers.ts';
 import type { CheckAhead, SignatureCheck, SignedRecord } from '#contracts/records.ts';
 import type { Keyring } from './keyring.ts';
 import { recordText, SIGNATURE_PATTERN } from './signature.ts';
 
-/** Smaller batches are checked on the main thread: the start of a thread costs as much as 300 checks. */
+/**
+ * The smallest batch that is checked on other cores. Smaller batches are checked on the main thread, because the start
+ * of a thread costs as much as 300 checks.
+ */
 export const PREFETCH_MIN = 32;
 const ID_CHARACTERS = 64;
 
 type Signed = Pick<SignedRecord, 'author' | 'id' | 'signature'>;
 
 export interface Prefetch {
-  /** See `Records.expecting`. */
+  /** Runs `work`, while other cores may check the signatures of these unverified records. See `Records.expecting`. */
   during<Result>(claims: readonly Json[], work: () => Result): Result;
-  /** OpenSSL's answer for the signature of a record; undefined if there is none. */
+  /** OpenSSL's answer for the signature of a record, or undefined if there is none. */
   answer(record: Signed): boolean | undefined;
 }
 

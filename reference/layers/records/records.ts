@@ -1,9 +1,9 @@
 /**
- * Signed records: the id of a record is the hash of its content, and its author signs the id.
+ * The layer of signed records: the id of a record is the hash of its content, and its author signs the id.
  *
- * `open` trusts nothing that it can compute. It does the cheap checks first: the shape (shape.ts), the network and the
- * id. The signature comes last, because it costs eight times as much as those together (110 us, and 1 ms if it is
- * invalid).
+ * `open` verifies a received record, and trusts no value that it can compute itself. It does the cheap checks first:
+ * the shape (shape.ts), the network and the id. The signature comes last, because it costs eight times as much as those
+ * together (110 microseconds, and 1 ms if it is invalid).
  */
 import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
@@ -15,13 +15,14 @@ import { createKeyring } from './keyring.ts';
 import { createReadShape } from './shape.ts';
 import { decodeSignature, encodeSignature, isSignature, recordText } from './signature.ts';
 
-// The keyring caches the public key of each DID. Both only cache pure functions, so all nodes of a process share them.
+// The keyring caches the public key of each DID, and `readShape` caches compiled schemas. Both cache only results of
+// pure functions, so all nodes of a process can share them.
 const keyring = createKeyring();
 const readShape = createReadShape((text) => keyring(text).ok);
 
 /** The reference implementation of layer 6. */
 export const create: CreateRecords = ({ content, network, verify: customVerify, checkAhead }) => {
-  // For a large batch, other cores ask OpenSSL in advance. Its answer is `fastAnswer`.
+  // For a large batch, OpenSSL checks the signatures in advance on other cores. Its result is `fastAnswer`.
   const prefetch = createPrefetch(keyring, checkAhead);
 
   const verify = (
@@ -86,7 +87,8 @@ export const create: CreateRecords = ({ content, network, verify: customVerify, 
 
     verify: (did, message, signature) => verify(did, message, signature),
 
-    // A Hello proves the key of a peer. The signature covers both DIDs, both nonces and the connection.
+    // In the handshake, a node proves that it has its key. The signature covers both DIDs, both nonces and the
+    // connection.
     proveHello({ mine, theirs, binding }, signer) {
       if (signer.did !== mine.did) {
         throw new Error(`expected the signer of ${mine.did}, came that of ${signer.did}`);

@@ -1,11 +1,11 @@
 /**
- * The shape of a record: which fields, of which form, and how they fit together.
+ * Validates the shape of a record: which fields it has, their form, and whether they are consistent with each other.
  *
  * These checks need neither a key nor another record. The ledger, not this file, checks whether amounts are positive
  * and lines balance.
  *
- * Every part has its bound, and together they keep a record below RECORD_BYTES_MAX: the widest one
- * is 58 KiB, and a test holds it there. So nothing needs to be measured.
+ * Every field has a limit, and together these limits keep a record below `RECORD_BYTES_MAX`: the largest valid record
+ * has 58 KiB, and a test checks that. So the total size does not need to be measured.
  */
 import * as z from 'zod';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
@@ -38,13 +38,16 @@ import {
 } from '#reference/layers/shared/schemas.ts';
 import { SIGNATURE_PATTERN } from './signature.ts';
 
-/** Reads a claim as a record, or says what is malformed about it. */
+/** Parses unverified JSON as a record, or returns why it is malformed. */
 export type ReadShape = (claim: Json) => Outcome<SignedRecord, 'malformed'>;
 
-/** A reader of shapes, given how to tell a DID. */
+/** Makes the validator. `isDid` returns whether a text is a valid DID. */
 export const createReadShape = (isDid: (text: string) => boolean): ReadShape => {
   const schemas = createSchemas(isDid);
-  /** Compiled at first use. That makes the shape of an entry six times faster, and zod still words each refusal. */
+  /**
+   * The schemas, each compiled at first use. Compiling makes the check of an entry six times faster, and zod still
+   * produces the message of each refusal.
+   */
   const compiled: { [Kind in RecordKind]?: z.ZodType<SignedRecord> } = {};
   const schemaOf = (kind: RecordKind): z.ZodType<SignedRecord> =>
     (compiled[kind] ??= z.compile(schemas[kind]));
@@ -70,7 +73,7 @@ const kindOf = (claim: Json): RecordKind | undefined => {
   return KINDS.find((known) => known === kind);
 };
 
-/** The links and the number of a record, among themselves. */
+/** Returns why the sequence number and the ids in a record are inconsistent, or undefined if they are consistent. */
 const refuseLinks = (record: SignedRecord): string | undefined => {
   const { id, sequence, previous, parents, certificate } = record;
   if ((sequence === 1) !== (previous === null)) {
@@ -88,7 +91,9 @@ const refuseLinks = (record: SignedRecord): string | undefined => {
   return undefined;
 };
 
-/** Which topics carry which kind: none may carry another's, or a note could stand in a chain of entries. */
+/**
+ * The topics in which each kind of record is allowed. Without this check, a note could appear in a chain of entries.
+ */
 const CARRIES: { readonly [Kind in RecordKind]: (topic: Topic) => boolean } = {
   'icn/entry/1': (topic) => LEDGER_TOPIC_PATTERN.test(topic),
   'icn/dispute/1': (topic) => LEDGER_TOPIC_PATTERN.test(topic),

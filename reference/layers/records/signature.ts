@@ -1,13 +1,14 @@
 /**
  * Ed25519 verification: the only place that decides whether a signature is valid.
  *
- * RFC 8032 leaves room: verifiers disagree on keys of small order, on non-canonical encodings of points, and on points
- * with a small-order component. Nodes that disagree on a signature would have different ledgers. So one verifier
- * defines validity: @noble/ed25519 without ZIP 215.
+ * RFC 8032 leaves some cases open: verifiers disagree on keys of small order, on non-canonical encodings of points, and
+ * on points with a small-order component. Nodes that disagree on a signature would have different ledgers. So one
+ * strict verifier defines validity: @noble/ed25519 without ZIP 215.
  *
- * It is slow (800 a second, where OpenSSL does 10 000), so OpenSSL is a fast path for ordinary keys and points. OpenSSL
- * checks S*B = R + k*A, which implies the equation of the strict verifier, 8*S*B = 8*R + 8*k*A. Only its "yes" is
- * final, because it refuses some points with a small-order component that the strict verifier accepts.
+ * That verifier is slow (800 signatures a second, where OpenSSL does 10 000), so OpenSSL is a fast path for ordinary
+ * keys and points. OpenSSL checks S*B = R + k*A, which implies the equation of the strict verifier, 8*S*B = 8*R +
+ * 8*k*A. Only OpenSSL's "yes" is final, because it refuses some points with a small-order component that the strict
+ * verifier accepts.
  */
 import { createHash, createPublicKey, verify as verifyFast, type KeyObject } from 'node:crypto';
 import { hashes, verify as verifyStrict } from '@noble/ed25519';
@@ -19,7 +20,9 @@ export interface VerifyingKey {
   readonly publicKey: Uint8Array;
   /** Whether the key is encoded canonically and is not of small order. */
   readonly isOrdinary: boolean;
-  /** OpenSSL's form of the key, made at first use: it costs 90 us, as much as a verification. */
+  /**
+   * Returns OpenSSL's form of the key. It is made at first use: that costs 90 microseconds, as much as a verification.
+   */
   prepared(): KeyObject;
 }
 
@@ -34,8 +37,8 @@ export const createVerifyingKey = (publicKey: Uint8Array): VerifyingKey => {
 };
 
 /**
- * Whether `signature` is a valid signature of `message` by `key`. `fastAnswer` is OpenSSL's answer for the same three,
- * if the caller has it already.
+ * Whether `signature` is a valid signature of `message` by `key`. If the caller passes `fastAnswer`, it must be
+ * OpenSSL's answer for the same key, message and signature.
  */
 export const isSignature = (
   key: VerifyingKey,
@@ -61,10 +64,13 @@ export const recordText = (id: string): string => `icn/v1/record:${id}`;
 export const encodeSignature = (signature: Uint8Array): string =>
   Buffer.from(signature).toString('base64url');
 
-/** 64 bytes are 86 characters; the last encodes only two bits. The pattern allows one text for each signature. */
+/**
+ * The text of a signature: 86 characters for 64 bytes. The last character encodes only two bits, so the pattern
+ * restricts it, and each signature has exactly one text.
+ */
 export const SIGNATURE_PATTERN = /^[A-Za-z0-9_-]{85}[AQgw]$/;
 
-/** The bytes of a signature's text. */
+/** Decodes the text of a signature. Returns undefined if the text does not match `SIGNATURE_PATTERN`. */
 export const decodeSignature = (text: string): Uint8Array | undefined =>
   SIGNATURE_PATTERN.test(text) ? Buffer.from(text, 'base64url') : undefined;
 
@@ -73,9 +79,9 @@ const POINT_BYTES = 32;
 /** The sizes of the field and of the group of Ed25519 (RFC 8032, 5.1). */
 const FIELD_PRIME = 2n ** 255n - 19n;
 const GROUP_ORDER = 2n ** 252n + 27742317777372353535851937790883648493n;
-/** The y of a point of order 8. */
+/** The y coordinate of a point of order 8. */
 const ORDER_8 = 0x05fc536d880238b13933c6d305acdfd5f098eff289f4c345b027b2c28f95e826n;
-/** The y of all eight points whose order divides 8; the sign of x tells the two of one y apart. */
+/** The y coordinates of the eight points whose order divides 8. Two points with the same y differ in the sign of x. */
 const SMALL_ORDER = new Set([0n, 1n, FIELD_PRIME - 1n, ORDER_8, FIELD_PRIME - ORDER_8]);
 
 /** Whether a point is encoded canonically and is not of small order. It may still be off the curve. */

@@ -1,12 +1,10 @@
-/**
- * A signer from a seed: the 32 secret bytes of an Ed25519 key (RFC 8032, 5.1.5). OpenSSL signs.
- */
+/** Makes a signer from a seed, the 32 secret bytes of an Ed25519 key (RFC 8032, 5.1.5). OpenSSL does the signing. */
 import { createPrivateKey, createPublicKey, sign } from 'node:crypto';
 import type { Signer } from '#contracts/records.ts';
 import { encodeDid } from './did.ts';
 
 const SEED_BYTES = 32;
-/** What PKCS #8 puts in front of the seed of an Ed25519 key (RFC 8410, 7). */
+/** The bytes that PKCS #8 puts in front of the seed of an Ed25519 key (RFC 8410, 7). */
 const PKCS8_PREFIX = Buffer.from('302e020100300506032b657004220420', 'hex');
 
 /** The signer whose secret is `seed`. Throws if the seed does not have 32 bytes. */
