@@ -1,8 +1,11 @@
-/** A freeze is a fork that the owner of a stolen key signs on purpose. Its two entries are known by their memos. */
+/**
+ * Recognises a _freeze_: a fork that the owner of a stolen key signs on purpose, to stop the account. Its two entries
+ * are identified by their memos.
+ */
 import type { ConflictView } from '#contracts/node.ts';
 import { netsOf, type SignedRecord } from '#contracts/records.ts';
 
-/** Every release with `freeze account` writes these memos. */
+/** The memos of the two entries of a freeze. Every release that has the command `freeze account` writes these texts. */
 export const FREEZE_MEMOS: readonly string[] = [
   'the owner stops this account: one of two',
   'the owner stops this account: two of two',
@@ -14,7 +17,7 @@ export const isFreeze = ({ body }: SignedRecord): boolean =>
   FREEZE_MEMOS.includes(body.memo ?? '') &&
   [...netsOf(body.accounts).values()].every((net) => net === 0n);
 
-/** Whether a fork is a freeze that holds. It does until the stewards choose one of its own entries. */
+/** Whether a fork is a freeze that is in force. A freeze ends if the stewards settle one of its own entries. */
 export const isFrozenBy = ({ records, decided }: Omit<ConflictView, 'conflict'>): boolean => {
   const entries = records.filter(isFreeze);
   return entries.length > 0 && entries.every(({ id }) => id !== decided);

@@ -1,4 +1,4 @@
-/** The schemas of fields that records share with the notices of the council. */
+/** The zod schemas of fields that occur both in records and in the notices (a kind of certificate) of the council. */
 import * as z from 'zod';
 import type { EntryLine } from '#contracts/bodies.ts';
 import {
@@ -16,17 +16,19 @@ import {
 } from '#contracts/identifiers.ts';
 import { LINES_MAX, MEMO_BYTES_MAX } from '#contracts/records.ts';
 
-/** The ledger checks sign and size. 40 digits are enough for an amount that is out of range. */
+/**
+ * The form of an amount. The ledger checks its sign and size, and 40 digits are enough to write one that is too large.
+ */
 const AMOUNT_PATTERN = /^-?(0|[1-9][0-9]{0,39})$/;
 
-/** A text that follows a pattern; `what` is the pattern in words, for the reason. */
+/** A schema for a text that matches a pattern. `what` describes the pattern in the error message. */
 export const matching = <Text extends string = string>(
   pattern: RegExp,
   what: string,
 ): z.ZodType<Text> =>
   z.custom<Text>((value) => typeof value === 'string' && pattern.test(value), `expected ${what}`);
 
-/** The length is checked first, because half a million items could each cause a validation error. */
+/** A schema for a bounded list. It checks the length first, because half a million items could each cause an error. */
 export const listOf = <Item>(item: z.ZodType<Item>, itemsMax: number): z.ZodType<Item[]> =>
   z
     .custom<unknown[]>(
@@ -46,7 +48,7 @@ export const textOf = (bytesMax: number): z.ZodType<string> =>
     .string()
     .refine((text) => Buffer.byteLength(text) <= bytesMax, `expected at most ${bytesMax} bytes`);
 
-/** A line of an entry or of a ruling. */
+/** A schema for a line of an entry or of a ruling. */
 export const lineOf = (account: z.ZodType<Did>): z.ZodType<EntryLine> =>
   z
     .strictObject({ account, debit: z.exactOptional(amount), credit: z.exactOptional(amount) })
@@ -55,7 +57,7 @@ export const lineOf = (account: z.ZodType<Did>): z.ZodType<EntryLine> =>
       'expected exactly one of debit and credit',
     );
 
-/** What a council may decide, as a union by kind. */
+/** A schema for the decisions of a council, as a union by `kind`. */
 export const decisionOf = (did: z.ZodType<Did>): z.ZodType<Decision> =>
   z.discriminatedUnion('kind', [
     z.strictObject({

@@ -1,8 +1,8 @@
 /** A token bucket: a rate limit that allows bursts. */
 
-/** Time is an argument, in milliseconds. A clock that goes back adds no tokens. */
+/** A token bucket that gets the time as an argument, in milliseconds. A clock that goes back adds no tokens. */
 export interface TokenBucket {
-  /** Takes a token if there is one. */
+  /** Takes a token if there is one, and returns whether there was one. */
   take(now: number): boolean;
 }
 

@@ -1,15 +1,16 @@
 /**
- * Columns: what a layer remembers of each record, as numbers in typed arrays. A record is a row.
+ * Columnar storage for the data that a layer keeps about each record: numbers in typed arrays. A record is a row.
  *
  * An object for each record costs a header, and eight bytes for every field and every pointer. The garbage collector
- * also has to visit it. A column costs four or eight bytes a row, and its bytes can be stored and read back as they are.
+ * also has to visit it. A column costs four or eight bytes a row, and its bytes can be stored and read back as they
+ * are.
  */
 
 type Numbers = Int32Array | Float64Array;
 
 const ROOM_MIN = 8;
 
-/** One number for each row. */
+/** A growing array with one number for each row. */
 export class Column<Values extends Numbers> {
   length = 0;
   private values: Values;
@@ -40,7 +41,7 @@ export class Column<Values extends Numbers> {
     this.length += values.length;
   }
 
-  /** The rows `from` up to, but without, `to`. It is no copy. */
+  /** The rows from `from` (inclusive) to `to` (exclusive). The result is a view of the column's memory, not a copy. */
   view(from: number, to: number): Values {
     return this.values.subarray(from, to) as Values;
   }
@@ -50,7 +51,7 @@ export class Column<Values extends Numbers> {
     return bytesOf(this.view(from, to)).toString('base64');
   }
 
-  /** Appends the rows that `pack` gave. */
+  /** Appends the rows that `pack` has serialized. */
   unpack(text: string): void {
     const count = Buffer.byteLength(text, 'base64') / this.values.BYTES_PER_ELEMENT;
     this.reserve(count);
@@ -72,18 +73,18 @@ const bytesOf = ({ buffer, byteOffset, byteLength }: Numbers): Buffer =>
 /** Some rows of `Lists`, as text. */
 export type PackedLists = { readonly ends: string; readonly items: string };
 
-/** A list of whole numbers for each row. All lists lie in one column, one after the other. */
+/** A list of whole numbers for each row. All lists are stored in one column, one after the other. */
 export class Lists {
   readonly items = new Column(Int32Array);
   /** Where the list of each row begins, and where the last one ends. */
   private readonly starts = new Column(Int32Array, [0]);
 
-  /** Where the list of a row begins in `items`. It ends where that of the next row begins. */
+  /** The index in `items` at which the list of a row begins. The list ends where that of the next row begins. */
   start(row: number): number {
     return this.starts.at(row);
   }
 
-  /** The list of a row. It is no copy. */
+  /** The list of a row. The result is a view of the column's memory, not a copy. */
   at(row: number): Int32Array {
     return this.items.view(this.start(row), this.start(row + 1));
   }
@@ -98,7 +99,7 @@ export class Lists {
     return { ends, items: this.items.pack(this.start(from), this.start(to)) };
   }
 
-  /** Appends the rows that `pack` gave. All rows before them must be here. */
+  /** Appends the rows that `pack` has serialized. The caller must have added all earlier rows, and no others. */
   unpack({ ends, items }: PackedLists): void {
     this.starts.unpack(ends);
     this.items.unpack(items);

@@ -1,8 +1,8 @@
 /**
- * Ids: the row of each record id, and the id of each row. Rows count from 1, so that 0 can mean none.
+ * A compact two-way map between record ids and row numbers. Rows count from 1, so that 0 can mean none.
  *
- * It answers as a Map does. An id is kept as its 32 bytes in a column, and found by an open hash table.
- * With strings in a Map, a start with 100 000 records took 0.70 s instead of 0.34 s.
+ * An id is kept as its 32 bytes in a column, and found through a hash table with open addressing. Lookups give the same
+ * results as a Map would. With strings in a Map, starting a node with 100 000 records took 0.70 s instead of 0.34 s.
  */
 import { Column } from './columns.ts';
 
@@ -15,11 +15,11 @@ const NIBBLES = Int8Array.from({ length: 128 }, (_, code) =>
   '0123456789abcdef'.indexOf(String.fromCharCode(code)),
 );
 
-/** The id that is looked for, as words. */
+/** A shared buffer for the id that is being looked up, added or read, as words of 32 bits. */
 const wanted = new Int32Array(WORDS);
 const wantedBytes = Buffer.from(wanted.buffer);
 
-/** Reads an id into `wanted`. False if it is not 64 lower-case hex digits. */
+/** Parses an id into `wanted`. Returns false if the id is not 64 lower-case hex digits. */
 const want = (id: string): boolean => {
   if (id.length !== DIGITS) return false;
   let all = 0;
@@ -34,12 +34,15 @@ const want = (id: string): boolean => {
 
 export class Ids<Id extends string> {
   private readonly words = new Column(Int32Array, new Int32Array(WORDS));
-  /** Rows, or FREE. At most half of the slots are used. */
+  /** The hash table. Each slot holds a row number or `FREE`, and at most half of the slots are used. */
   private slots = new Int32Array(16);
-  /** The first row without a slot. Rows get theirs at the next search, so a start fills the table once. */
+  /**
+   * The first row that has no slot yet. Rows get their slots at the next search, so a node that starts fills the table
+   * only once.
+   */
   private unindexed = 1;
   private readonly removed = new Set<number>();
-  /** Ids that are no hashes, as labs and tests have them. */
+  /** The rows of ids that are not hashes. Labs and tests use such ids. */
   private readonly oddRows = new Map<Id, number>();
   private readonly oddIds = new Map<number, Id>();
 
@@ -71,18 +74,18 @@ export class Ids<Id extends string> {
     return wantedBytes.toString('hex') as Id;
   }
 
-  /** False for a row whose id was removed. */
+  /** Whether the id of this row has not been removed. */
   isHeld(row: number): boolean {
     return !this.removed.has(row);
   }
 
-  /** The rows from this one on that have an id, ascending. */
+  /** The rows from `from` on whose ids have not been removed, in ascending order. */
   held(from = 1): number[] {
     const rows = Array.from({ length: this.next - from }, (_, offset) => from + offset);
     return this.removed.size === 0 ? rows : rows.filter((row) => this.isHeld(row));
   }
 
-  /** Gives a new id the next row. */
+  /** Gives an id the next row, and returns that row. The caller must not add an id that is in the map already. */
   add(id: Id): number {
     const row = this.next;
     if (!want(id)) {
@@ -93,15 +96,16 @@ export class Ids<Id extends string> {
     return row;
   }
 
-  /** The row stays, without an id. */
+  /** Removes the id of a row. The row stays, and its number is not used again. */
   remove(row: number): void {
     this.oddRows.delete(this.at(row));
     this.removed.add(row);
   }
 
   /**
-   * The first row and the bytes of ids whose rows follow each other. Undefined if they do not, and after any removal:
-   * the rows would have other numbers when they are read back.
+   * Serializes ids with consecutive rows, as their first row and their bytes. Returns undefined if the list is empty,
+   * if the rows are not consecutive, or if the map has an id that is not a hash. It also returns undefined after any
+   * removal, because the rows would have other numbers when they are read back.
    */
   pack(ids: readonly Id[]): PackedIds | undefined {
     const from = ids.length === 0 ? undefined : this.rowOf(ids[0]!);
@@ -110,7 +114,7 @@ export class Ids<Id extends string> {
     return { from, words: this.words.pack(from * WORDS, (from + ids.length) * WORDS) };
   }
 
-  /** Adds the ids that `pack` gave. Throws unless all rows before them are here. */
+  /** Adds the ids that `pack` has serialized. Throws unless their first row is the next row of this map. */
   unpack({ from, words }: PackedIds): void {
     if (from !== this.next) throw new Error(`row ${from} is not the next one`);
     this.words.unpack(words);
@@ -131,10 +135,11 @@ export class Ids<Id extends string> {
   }
 
   /**
-   * The first free slot for an id that begins with these words. A search ends sooner, at the slot of the wanted id.
+   * Returns the first free slot for an id that begins with these words. With `isSearch`, it stops earlier if it finds
+   * the slot of the id in `wanted`.
    *
-   * Three words choose the order of the slots, so nobody can sign many records that share one order. The step is odd and
-   * grows by a multiple of 4, so every slot comes once.
+   * The probe sequence depends on three words of the id, so an attacker cannot make many records that share one
+   * sequence. The step is odd and grows by a multiple of 4, so the sequence visits every slot once.
    */
   private slotOf(first: number, second: number, third: number, isSearch: boolean): number {
     const mask = this.slots.length - 1;

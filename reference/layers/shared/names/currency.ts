@@ -1,13 +1,13 @@
 /**
- * Currencies as people write them: `hours`, €, Stück.
+ * Finds a currency from the way in which people write it: `hours`, €, Stück.
  *
- * Topics, JSON and files name a currency by a code of the letters A to Z, digits, _ and -. People may write it
- * otherwise, and then both spellings find it.
+ * Topics, JSON and files name a currency by a code of the letters A to Z, digits, _ and -. People may use another
+ * spelling, and then both spellings find the currency.
  */
 import { CURRENCY_PATTERN } from '#contracts/identifiers.ts';
 import { foldedName, nameFault, normalName, plainName } from './names.ts';
 
-/** Letters of what people see. */
+/** The maximum length of a currency's displayed spelling (`shown`). */
 export const CURRENCY_LENGTH_MAX = 32;
 
 export interface Spelled {
@@ -15,7 +15,7 @@ export interface Spelled {
   readonly shown?: string;
 }
 
-/** Signs that stand for one currency, or mostly for one. */
+/** The code for each sign that stands for one currency, or mostly for one. */
 const SIGNS: ReadonlyMap<string, string> = new Map(
   Object.entries({
     '€': 'eur', '£': 'gbp', $: 'usd', '¥': 'jpy', '₹': 'inr', '₩': 'krw', '₽': 'rub', '₺': 'try', '₴': 'uah', '₪': 'ils',
@@ -25,8 +25,8 @@ const SIGNS: ReadonlyMap<string, string> = new Map(
 ); // prettier-ignore
 
 /**
- * The code of a currency, and how people write it if that is something else: `{ name: 'eur', shown: '€' }`. Undefined
- * for several words, and for a word without letters from A to Z.
+ * Returns the code for a currency's text, and the text as `shown` if it differs: `{ name: 'eur', shown: '€' }`. Returns
+ * undefined for several words, for an invalid or too long name, and for a word without Latin letters.
  */
 export const currencyOfText = (text: string): Spelled | undefined => {
   const shown = normalName(text);
@@ -39,7 +39,7 @@ export const currencyOfText = (text: string): Spelled | undefined => {
   return name === undefined ? undefined : { name, shown };
 };
 
-/** The currency with one of these folded spellings, unless several have one. */
+/** The currency that has one of these case-folded spellings, or undefined unless exactly one currency does. */
 const onlyOneOf = <Named extends Spelled>(
   currencies: readonly Named[],
   typed: readonly string[],
@@ -51,7 +51,7 @@ const onlyOneOf = <Named extends Spelled>(
   return found.length === 1 ? found[0] : undefined;
 };
 
-/** The currency that a text names, in any case, by its code or as people write it. */
+/** The currency that a text names, by its code or by its displayed spelling, in upper or lower case. */
 export const currencyNamed = <Named extends Spelled>(
   currencies: readonly Named[],
   text: string,
@@ -70,8 +70,9 @@ const pluralsOf = (word: string): readonly string[] => [
 ];
 
 /**
- * The currency that a person means: the named one, or else the only one with this singular. It is not for documents or
- * for the name of a new currency, where `hour` and `hours` are two currencies.
+ * The currency that a person means: the one that the text names, or else the only one whose name is the text's plural.
+ * The caller must not use it for documents or for the name of a new currency, where `hour` and `hours` are two
+ * currencies.
  */
 export const currencyMeant = <Named extends Spelled>(
   currencies: readonly Named[],

@@ -1,20 +1,20 @@
 /**
- * Names as people have them: Jörg, Zoë, O'Brien, 李, and a currency called €.
+ * Normalises, validates and compares Unicode names, such as Jörg, Zoë, O'Brien, 李, and a currency called €.
  *
- *   normalName   one spelling for one name: an ö is one letter, however it was typed
+ *   normalName   the canonical spelling of a name: an ö is one letter, however it was typed
  *   foldedName   the same without case, to compare what people type
- *   nameFault    why a text is no name, in words
- *   lookOf       what a name looks like, to refuse a second one that people would take for the first
- *   looksOf      the same, and how it is read if it has a capital I or a small l
- *   plainName    letters from A to Z, for `network.json`, whose names have no others
+ *   nameFault    why a text is not a valid name, in words
+ *   lookOf       the _look_ of a name: a text that is equal for confusable names, so that the second can be refused
+ *   looksOf      the look, and a second one if a capital I or a small l can be misread
+ *   plainName    the name in the letters A to Z, for `network.json`, whose names have no other letters
  */
 import { asTyped } from './as-typed.ts';
 
 export const NAME_LENGTH_MAX = 64;
 
 /**
- * NFC, with one kind of apostrophe and hyphen, and single spaces. Persian and Indian keyboards write U+200C and U+200D
- * between letters. Nobody sees them, so they are left out.
+ * Normalises a name to NFC, with one kind of apostrophe and hyphen, and single spaces. Persian and Indian keyboards
+ * write U+200C and U+200D between letters. These are invisible, so they are removed.
  */
 export const normalName = (text: string): string =>
   text
@@ -25,7 +25,10 @@ export const normalName = (text: string): string =>
     .replace(/\s+/gu, ' ')
     .trim();
 
-/** Two texts are the same name if this is equal. Σ has two small forms, and İ has a dot that i has anyway. */
+/**
+ * Folds the case of a name. Two texts are the same name if their results are equal. Two letters need extra care: Σ has
+ * two small forms, and İ in lower case is an i with a second dot.
+ */
 export const foldedName = (text: string): string =>
   normalName(normalName(text).toLowerCase().replaceAll('ς', 'σ').replaceAll('i\u0307', 'i'));
 
@@ -34,7 +37,7 @@ const SCRIPTS =
   'Latin Greek Cyrillic Armenian Georgian Hebrew Arabic Syriac Thaana Devanagari Bengali Gurmukhi Gujarati Oriya ' +
   'Tamil Telugu Kannada Malayalam Sinhala Thai Lao Tibetan Myanmar Khmer Mongolian Ethiopic Cherokee Tifinagh';
 
-/** Letters of each writing system. Japanese, Korean and Chinese mix several scripts. */
+/** A pattern for the letters of each writing system. Japanese, Korean and Chinese mix several scripts. */
 const SYSTEMS: readonly RegExp[] = [
   ['Han', 'Hiragana', 'Katakana'],
   ['Han', 'Hangul'],
@@ -45,7 +48,7 @@ const SYSTEMS: readonly RegExp[] = [
   return new RegExp(`[${classes.join('')}]`, 'u');
 });
 
-/** Whether no two letters are of different writing systems. Marks and signs that several of them share do not count. */
+/** Whether all letters are of one writing system. Marks and signs that several systems share do not count. */
 const isOneSystem = (name: string): boolean => {
   const letters = (name.match(/[\p{L}\p{M}]/gu) ?? []).filter(
     (letter) => !/[\p{Script=Common}\p{Script=Inherited}]/u.test(letter),
@@ -55,8 +58,9 @@ const isOneSystem = (name: string): boolean => {
 };
 
 /**
- * Why a text is no name; undefined if it is one. A later Unicode version has more letters, so two nodes may disagree
- * about a rare name: this is for what people type, and decides nothing between nodes.
+ * Returns why a text is not a valid name, or undefined if it is valid. A later Unicode version has more letters, so two
+ * nodes may disagree about a rare name. The caller must therefore use it only for what people type, and not for a
+ * decision on which nodes must agree.
  */
 export const nameFault = (text: string): string | undefined => {
   const name = normalName(text);
@@ -78,8 +82,8 @@ export const nameFault = (text: string): string | undefined => {
 };
 
 /**
- * Letters that look like others, after case and marks were taken away. Notices carry looks, so an entry of this table
- * never changes.
+ * Letters that look like others, after case and marks were removed. Notices (certificates of the council) contain the
+ * results of `lookOf`, so an entry of this table must never change.
  */
 const LOOK_ALIKES: ReadonlyMap<string, string> = new Map(
   Object.entries({
@@ -96,8 +100,8 @@ const LOOK_ALIKES: ReadonlyMap<string, string> = new Map(
 ); // prettier-ignore
 
 /**
- * Two names that people would confuse have the same look. Marks such as the dots of ö, case, and signs between letters
- * do not count. A sign between two digits counts, because `team 1-1` is not `team 11`.
+ * Returns the look of a name. Two names that people would confuse have the same look. Marks such as the dots of ö,
+ * case, and signs between letters do not count. A sign between two digits counts, because `team 1-1` is not `team 11`.
  */
 export const lookOf = (name: string): string =>
   Array.from(
@@ -111,21 +115,21 @@ export const lookOf = (name: string): string =>
     (letter) => LOOK_ALIKES.get(letter) ?? letter,
   ).join('');
 
-/** In print, a capital I is a small l: `AIice` is read as Alice, and `lan` as Ian. */
+/** The name as people may read it. A capital I looks like a small l, so `AIice` is read as Alice, and `lan` as Ian. */
 const asRead = (name: string): string =>
   normalName(name)
     .replace(/(?<=\p{L})I(?=I*\p{Ll})/gu, 'l')
     .replace(/(?<!\p{L})l/gu, 'I');
 
 /**
- * What a new name is compared by: people confuse two names that share one of these looks. `lookOf` does not take i for
- * l, because Maria is not Marla.
+ * The looks by which a new name is compared: people confuse two names that share one of them. `lookOf` alone does not
+ * treat i as l, because Maria is not Marla.
  */
 export const looksOf = (name: string): readonly string[] => [
   ...new Set([lookOf(name), lookOf(asRead(name))]),
 ];
 
-/** Letters that have no form without marks. */
+/** Replacements in the letters A to Z for letters that cannot be reduced to them by removing marks. */
 const SPELLED_OUT: ReadonlyMap<string, string> = new Map(
   Object.entries({
     ß: 'ss', ẞ: 'SS', æ: 'ae', Æ: 'Ae', œ: 'oe', Œ: 'Oe', ø: 'o', Ø: 'O', đ: 'd', Đ: 'D', ð: 'd', Ð: 'D', ł: 'l', Ł: 'L',
@@ -133,7 +137,9 @@ const SPELLED_OUT: ReadonlyMap<string, string> = new Map(
   }),
 ); // prettier-ignore
 
-/** The same name in the letters of `network.json`: `Jorg` for Jörg; undefined for 李. */
+/**
+ * Converts a name to the letters of `network.json`: `Jorg` for Jörg. Returns undefined if nothing is left, as for 李.
+ */
 export const plainName = (name: string): string | undefined => {
   const letters = Array.from(normalName(name), (letter) => SPELLED_OUT.get(letter) ?? letter);
   const plain = letters
