@@ -1,8 +1,9 @@
 /**
- * The first line of a snapshot: a magic string, the version, the length of the body, and a checksum.
+ * Writes and verifies the header of a snapshot. It is the first line, and has a magic string, the version, the length
+ * of the body, and a checksum.
  *
- * The checksum covers the body and the rest of the header. One strict pattern reads the header, so a flipped bit in it
- * is detected as surely as one in the body.
+ * The checksum covers the body and the rest of the header. One strict pattern parses the header, so a flipped bit in
+ * the header is detected as reliably as one in the body.
  */
 import type { Content } from '#contracts/content.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
@@ -14,7 +15,7 @@ export interface Body {
   readonly text: string;
 }
 
-/** Nine digits are enough for any length or version, and a double holds them exactly. */
+/** The form of the header. Nine digits are enough for any length or version, and a double holds them exactly. */
 const PATTERN = new RegExp(
   `^(\\{"magic":"${SNAPSHOT_MAGIC}","version":([1-9][0-9]{0,8}),"length":([1-9][0-9]{0,8}))` +
     `,"sha256":"([0-9a-f]{64})"\\}\\n`,

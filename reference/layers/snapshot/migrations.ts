@@ -1,13 +1,13 @@
 /**
- * Migrations: convert the state of an older version to the newest, one version at a time.
+ * Converts the state in a snapshot of an older version to the newest version, one version at a time.
  *
- * A released step is kept for ever. The result of the last step is validated like any state, so a step needs to know
- * only its own two versions. Version 1 is the only version, so the table is empty.
+ * A released step must be kept for ever. The result of the last step is validated like any state, so a step needs to
+ * know only its own two versions. Version 1 is the only version, so the table is empty.
  */
 import type { Json } from '#contracts/identifiers.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 
-/** From the version that is the key to the next. */
+/** The migration steps. The step under the key n converts a state of version n to version n + 1. */
 export interface Migrations {
   readonly [from: number]: (state: Json) => Json;
 }

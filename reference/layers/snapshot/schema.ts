@@ -1,9 +1,9 @@
 /**
- * The shape of a coordination state: the fields of the contract, their own keys alone, each list and
- * map sorted and bounded. An unknown policy is refused.
+ * The schema of the state in a snapshot (`CoordinationState`). It allows only the fields of the contract, and each list
+ * and map must be sorted and bounded. An unknown topic policy is refused.
  *
- * 16 MiB have room for eight million wrong members, and a validation error for each would cost gigabytes. So
- * the check of a long list stops at the first one.
+ * A snapshot of 16 MiB has room for eight million invalid items, and a validation error for each would cost gigabytes.
+ * So the check of a long list stops at the first invalid item.
  */
 import * as z from 'zod';
 import {
@@ -28,7 +28,7 @@ const isAscending = (names: readonly string[]): boolean =>
 const isMember = (pattern: RegExp) => (value: unknown) =>
   typeof value === 'string' && pattern.test(value);
 
-/** Texts that follow a pattern, each once, in order. */
+/** A schema for a sorted list of distinct texts that match a pattern. */
 const setOf = <Text extends string>(pattern: RegExp, what: string): z.ZodType<readonly Text[]> =>
   z.custom<readonly Text[]>(
     (value) =>
@@ -39,7 +39,7 @@ const setOf = <Text extends string>(pattern: RegExp, what: string): z.ZodType<re
     `expected at most ${SNAPSHOT_MEMBERS_MAX} ${what} in ascending order, each once`,
   );
 
-/** By hand, because a record schema silently skips a key `__proto__`. */
+/** A schema for a map with sorted keys. It is written by hand, because `z.record` silently skips a key `__proto__`. */
 const mapOf = <Value>(
   pattern: RegExp,
   value: z.ZodType<Value>,

@@ -1,9 +1,9 @@
 /**
- * The format of a snapshot: the state as canonical JSON, behind a header with a checksum (header.ts).
+ * The snapshot layer: encodes and decodes the state as canonical JSON, behind a header with a checksum (header.ts).
  *
- * The decoder prints what it has parsed and compares the two texts. So it refuses a duplicate key, white space or a
- * rounded number even if the checksum is right. It then migrates an older version (migrations.ts), and validates the
- * fields and their order (schema.ts). This layer touches no file: host/snapshot-file.ts stores the bytes.
+ * The decoder serializes the parsed value again and compares the two texts. So it refuses a duplicate key, white space
+ * or a rounded number even if the checksum is right. It then migrates an older version (migrations.ts), and validates
+ * the fields and their order (schema.ts). This layer touches no file: host/snapshot-file.ts stores the bytes.
  */
 import type { Content } from '#contracts/content.ts';
 import type { Json } from '#contracts/identifiers.ts';
@@ -23,7 +23,7 @@ import { stateSchema } from './schema.ts';
 export const create: CreateSnapshot = ({ content }) =>
   createFormat(content, SNAPSHOT_VERSION, MIGRATIONS);
 
-/** The format whose newest version is `version`. `migrations` lead there from each older one. */
+/** Makes the format whose newest version is `version`. `migrations` convert each older version to it. */
 export const createFormat = (
   content: Content,
   version: number,
