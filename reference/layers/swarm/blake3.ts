@@ -1,12 +1,12 @@
 /**
- * BLAKE3 for short inputs: a state, a vote, a leaf, a pair of hashes.
+ * A fast BLAKE3 hash for the short inputs of the swarm: a state, a vote, a leaf, a pair of hashes.
  *
- * The definition is the library's (@noble/hashes), and whatever is longer than one chunk goes there.
- * For one chunk its general machinery costs far more than the work: this compression, seven rounds
- * over sixteen local words, is about ten times faster, so that a million agents can check what they
- * accept. A test holds it equal to the official vectors and to the library at every length.
+ * The library @noble/hashes defines the correct result, and hashes every input that is longer than one chunk (1 024
+ * bytes). For one chunk, the library's overhead is far larger than the work itself. The compression function here,
+ * seven rounds over sixteen local variables, is about ten times faster, so that a million agents can check what they
+ * accept. A test compares it with the official test vectors, and with the library at every length.
  *
- * After the specification (O'Connor, Aumasson, Neves, Wilcox-O'Hearn, 2020), sections 2.1 to 2.4.
+ * The code follows the specification (O'Connor, Aumasson, Neves, Wilcox-O'Hearn, 2020), sections 2.1 to 2.4.
  */
 import { blake3 as ofAnyLength } from '@noble/hashes/blake3.js';
 
@@ -30,7 +30,7 @@ const INITIAL = Int32Array.of(
   0x5be0cd19,
 );
 
-/** The chaining value and the block at hand: one hash at a time, and none calls another. */
+/** The chaining value and the current block. All calls share them, which is safe because calls never overlap. */
 const chaining = new Int32Array(8);
 const block = new Int32Array(16);
 
@@ -40,8 +40,8 @@ const rotate8 = (word: number): number => (word >>> 8) | (word << 24);
 const rotate7 = (word: number): number => (word >>> 7) | (word << 25);
 
 /**
- * Mixes `block` into `chaining`. The counter of a first chunk is 0, so it takes no part. Words are
- * locals and the quarter rounds are written out: arrays and a loop over them cost four times as much.
+ * Mixes `block` into `chaining`. The counter of a first chunk is 0, so it is not a parameter. The words are local
+ * variables and the quarter rounds are written out, because arrays and a loop over them cost four times as much.
  */
 const compress = (length: number, flags: number): void => {
   let a0 = chaining[0]!;
@@ -77,7 +77,7 @@ const compress = (length: number, flags: number): void => {
   let m14 = block[14]!;
   let m15 = block[15]!;
   for (let round = 1; ; round++) {
-    // Columns.
+    // The first four quarter rounds mix the columns.
     a0 = (a0 + b0 + m0) | 0;
     d0 = rotate16(d0 ^ a0);
     c0 = (c0 + d0) | 0;
@@ -110,7 +110,7 @@ const compress = (length: number, flags: number): void => {
     d3 = rotate8(d3 ^ a3);
     c3 = (c3 + d3) | 0;
     b3 = rotate7(b3 ^ c3);
-    // Diagonals.
+    // The other four quarter rounds mix the diagonals.
     a0 = (a0 + b1 + m8) | 0;
     d3 = rotate16(d3 ^ a0);
     c2 = (c2 + d3) | 0;
@@ -144,7 +144,7 @@ const compress = (length: number, flags: number): void => {
     c1 = (c1 + d2) | 0;
     b0 = rotate7(b0 ^ c1);
     if (round === 7) break;
-    // The permutation of the message words (table 2): two cycles, turned by one.
+    // The permutation of the message words (table 2) consists of two cycles, and each is rotated by one position.
     const first = m0;
     m0 = m2;
     m2 = m3;
@@ -174,11 +174,11 @@ const compress = (length: number, flags: number): void => {
   chaining[7] = b3 ^ d3;
 };
 
-/** Four bytes, little-endian. */
+/** Reads four bytes as one little-endian word. */
 const wordAt = (bytes: Uint8Array, at: number): number =>
   bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24);
 
-/** Where a last block that is not full is laid out with its zeros. */
+/** A buffer in which an incomplete last block is padded with zeros. */
 const padded = new Uint8Array(BLOCK_BYTES);
 
 const load = (bytes: Uint8Array, from: number, length: number): void => {
@@ -203,7 +203,7 @@ const digest = (): Uint8Array => {
   return bytes;
 };
 
-/** As `set` would, which is slow for so few. */
+/** Resets the chaining value. It uses a loop, because `set` is slow for only eight words. */
 const begin = (): void => {
   for (let word = 0; word < 8; word++) chaining[word] = INITIAL[word]!;
 };
@@ -223,14 +223,17 @@ const hashChunk = (bytes: Uint8Array): void => {
   compress(length - from, flags | CHUNK_END | ROOT);
 };
 
-/** The 32 bytes that BLAKE3 makes of these, however many. */
+/** The BLAKE3 hash (32 bytes) of an input of any length. */
 export const blake3 = (bytes: Uint8Array): Uint8Array => {
   if (bytes.length > CHUNK_BYTES) return ofAnyLength(bytes);
   hashChunk(bytes);
   return digest();
 };
 
-/** Whether two hashes are equal. `every` with a closure costs ten times as much; no secret is compared. */
+/**
+ * Whether two hashes are equal. It uses a loop, because `every` with a closure costs ten times as much. It need not run
+ * in constant time, because no secret is compared.
+ */
 export const sameHash = (left: Uint8Array, right: Uint8Array): boolean => {
   for (let at = 0; at < HASH_BYTES; at++) if (left[at] !== right[at]) return false;
   return true;

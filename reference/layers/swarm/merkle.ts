@@ -1,30 +1,31 @@
 /**
- * The Merkle tree of RFC 6962, 2.1, over BLAKE3: 0x00 before a leaf, 0x01 before a node, and a node
- * without a neighbour goes up as it is. Pairing level by level with promotion gives the same tree as
- * the recursive cut at the largest power of two that the RFC describes.
+ * The Merkle tree of RFC 6962, section 2.1, with BLAKE3 as its hash. A leaf is hashed with the prefix 0x00, and an
+ * inner node with 0x01. A node without a sibling moves up a level unchanged. Pairing the nodes level by level in this
+ * way gives the same tree as the RFC's recursive split at the largest power of two.
  *
- * The original hashes leaves and nodes alike and doubles the odd one, so [a, b, c] and [a, b, c, c] have
- * one root (CVE-2012-2459), and so have [a, b, c, d] and the two nodes above them.
+ * Both rules prevent collisions. If a node without a sibling were duplicated, [a, b, c] and [a, b, c, c] would have the
+ * same root (CVE-2012-2459). Without the prefixes, [a, b, c, d] would have the same root as a tree whose leaves are the
+ * two nodes above them.
  */
 import assert from 'node:assert/strict';
 import type { Merkle, MerkleProof } from '#contracts/swarm.ts';
 import { blake3, HASH_BYTES } from './hash.ts';
 
-/** Leaves have numbers of 32 bits on the wire. */
+/** The most leaves in a tree. Messages carry the numbers of leaves in 32 bits. */
 export const LEAVES_MAX = 2 ** 32 - 1;
 
-/** A tree that is built once and asked often: 64 bytes a leaf. */
+/** A tree that is built once and gives many proofs. It takes 64 bytes of memory for each leaf. */
 export interface MerkleTree {
   readonly leaves: number;
   readonly root: Uint8Array;
   prove(leaf: number): MerkleProof;
 }
 
-/** Hashes the leaves and everything above them. */
+/** Builds the tree of these leaves. */
 export const createTree = (leaves: readonly Uint8Array[]): MerkleTree =>
   treeOver(leaves.length, (place) => leaves[place]!);
 
-/** The same for leaves that are made one at a time, so that they are never all in memory. */
+/** Builds a tree from leaves that `leafAt` makes one at a time, so that they need not all be in memory. */
 export const treeOver = (leaves: number, leafAt: (place: number) => Uint8Array): MerkleTree => {
   const levels = [hashLeaves(leaves, leafAt)];
   for (let level = levels[0]!; level.length > HASH_BYTES;) {
@@ -38,7 +39,7 @@ export const treeOver = (leaves: number, leafAt: (place: number) => Uint8Array):
   };
 };
 
-/** The root that a proof leads to; undefined where it has not the form of one. */
+/** Computes the root that a proof leads to. Returns undefined if the proof is malformed. */
 export const rootOf = (leaf: Uint8Array, proof: MerkleProof): Uint8Array | undefined => {
   const { leaf: place, leaves, siblings } = proof;
   if (!isPlace(place, leaves)) return undefined;
@@ -57,7 +58,7 @@ export const rootOf = (leaf: Uint8Array, proof: MerkleProof): Uint8Array | undef
   return taken === siblings.length ? hash : undefined;
 };
 
-/** How many siblings a proof of that leaf has: at most ceil(log2 leaves), fewer where a node went up alone. */
+/** The number of siblings in the proof of a leaf: at most ceil(log2 leaves), and fewer if a node had no sibling. */
 export const siblingsCount = (place: number, leaves: number): number => {
   let count = 0;
   for (let [at, width] = [place, leaves]; width > 1;) {
@@ -67,7 +68,7 @@ export const siblingsCount = (place: number, leaves: number): number => {
   return count;
 };
 
-/** See the contract. */
+/** The implementation of `Merkle` in contracts/swarm.ts. */
 export const merkle: Merkle = {
   root: (leaves) => createTree(leaves).root,
   prove: (leaves, leaf) => createTree(leaves).prove(leaf),

@@ -1,8 +1,8 @@
 /**
- * A state, its id, and who signed it.
+ * Hashes, signs and validates a _state_: the versioned value that the writer of a swarm broadcasts.
  *
- * The id is BLAKE3 over every field in a fixed layout, behind a tag: in the original the hash covers
- * the value alone, and anybody may rewrite version, source and time. No clock is among the fields.
+ * The id is the BLAKE3 hash of a domain tag and all fields, in a fixed layout. If it covered only the value, anybody
+ * could rewrite the other fields, such as the version and the writer. A state has no timestamp.
  */
 import assert from 'node:assert/strict';
 import {
@@ -17,10 +17,10 @@ import {
 import { blake3, fromHex, HASH_BYTES, isHash, toHex } from './hash.ts';
 import { MEMBERS_MAX } from './quorum.ts';
 
-/** 2^53 - 1 is no version: nothing exact follows it. */
+/** The highest version. 2^53 - 1 is excluded, because the number after it is not a safe integer. */
 export const VERSION_MAX = Number.MAX_SAFE_INTEGER - 1;
 
-/** Before anything was accepted, in an epoch with that writer. */
+/** The `Standing` of an agent that has accepted no state yet, in an epoch with this writer. */
 export const genesis = (writer: AgentNumber, epoch = 0): Standing => ({
   epoch,
   version: 0,
@@ -28,23 +28,23 @@ export const genesis = (writer: AgentNumber, epoch = 0): Standing => ({
   writer,
 });
 
-/** Why a state is not the next one, in order of precedence. */
+/** The results of `judgeSuccessor`: `fits`, or why a state is not the next one, in order of precedence. */
 export const STATE_STATUSES = [
-  /** It may follow. */
+  /** The state may follow the accepted one. */
   'fits',
   'malformed',
   'epoch_differs',
-  /** It is not this writer's turn. */
+  /** The state's writer is not the writer of this epoch. */
   'writer_differs',
-  /** Accepted already, or something newer. */
+  /** The agent has already accepted this version or a newer one. */
   'stale',
-  /** One above the accepted version is expected. */
+  /** The version is more than one above the accepted version. */
   'version_jumps',
   'link_differs',
 ] as const;
 export type StateStatus = (typeof STATE_STATUSES)[number];
 
-/** The bytes that are hashed: tag, epoch, version, previous hash, value hash, writer. */
+/** The bytes that are hashed: tag, epoch, version, previous hash, value hash, writer. Throws for a malformed state. */
 export const stateBytes = (state: VersionedState): Uint8Array => {
   assert(isWellFormed(state), `no state: ${JSON.stringify(state)}`);
   const bytes = Buffer.alloc(STATE_BYTES);
@@ -58,7 +58,7 @@ export const stateBytes = (state: VersionedState): Uint8Array => {
   return bytes;
 };
 
-/** See the contract. */
+/** The id of a state: the BLAKE3 hash of `stateBytes`, in hex. Throws for a malformed state. */
 export const stateId = (state: VersionedState): StateId => toHex(blake3(stateBytes(state)));
 
 /** Signs a state with the key of its writer. */
@@ -67,13 +67,16 @@ export const signState = (keys: SwarmKeys, state: VersionedState): SignedState =
   return { ...state, id, signature: keys.sign(state.writer, stateMessage(id)) };
 };
 
-/** Whether the id is that of the fields and the writer signed it; where it fits is not asked. */
+/** Whether the id matches the fields, and the writer signed it. It does not check that the state is the next one. */
 export const isAuthentic = (keys: SwarmKeys, state: SignedState): boolean =>
   isWellFormed(state) &&
   state.id === stateId(state) &&
   keys.verify(state.writer, stateMessage(state.id), state.signature);
 
-/** Whether a state is the next version, linked, by the right writer. It costs no hash: `isAuthentic` does the rest. */
+/**
+ * Checks that a state has the next version, links to the accepted state, and names the right writer. It computes no
+ * hash, so the caller must also check `isAuthentic`.
+ */
 export const judgeSuccessor = (standing: Standing, state: SignedState): StateStatus => {
   if (!isWellFormed(state)) return 'malformed';
   if (state.epoch !== standing.epoch) return 'epoch_differs';
@@ -83,7 +86,7 @@ export const judgeSuccessor = (standing: Standing, state: SignedState): StateSta
   return state.previousHash === standing.id ? 'fits' : 'link_differs';
 };
 
-/** Whether every field is one that the layout can hold. */
+/** Whether every field is valid and fits into the layout of `stateBytes`. */
 export const isWellFormed = (state: VersionedState): boolean =>
   isCount(state.epoch, VERSION_MAX) &&
   isCount(state.version, VERSION_MAX) &&
@@ -92,11 +95,11 @@ export const isWellFormed = (state: VersionedState): boolean =>
   isHash(state.valueHash) &&
   isCount(state.writer, MEMBERS_MAX - 1);
 
-/** What a writer signs. */
+/** The bytes that a writer signs: a domain tag and the id. */
 export const stateMessage = (id: StateId): Uint8Array =>
   Buffer.concat([STATE_SIGNATURE_TAG, fromHex(id)]);
 
-/** A whole number from 0 up to a bound. */
+/** Whether a value is a whole number from 0 to `max`. */
 export const isCount = (value: unknown, max: number): value is number =>
   Number.isSafeInteger(value) && (value as number) >= 0 && (value as number) <= max;
 

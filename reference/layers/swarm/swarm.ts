@@ -1,6 +1,6 @@
 /**
- * Layer 12 as its contract has it: quorum, tally, Merkle tree and the id of a state. The engines that run whole swarms
- * are in `swarm/engines/`, and their agents in `swarm/agents/`.
+ * Puts the swarm layer (layer 12) together from its parts: quorum, tally, Merkle tree and the id of a state. The
+ * engines that run whole swarms are in `swarm/engines/`, and their agents in `swarm/agents/`.
  */
 import type { CreateSwarm } from '#contracts/swarm.ts';
 import { merkle } from './merkle.ts';

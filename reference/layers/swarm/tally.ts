@@ -1,9 +1,10 @@
 /**
- * Counts votes by (epoch, version, id). The result depends only on the set of votes, never on their order. That is why
- * a member that votes for two states of one version counts for both. It is also listed as an equivocator.
+ * Counts the votes of a swarm by (epoch, version, id). The result depends only on the set of votes, never on their
+ * order. That is why a member that votes for two states of one version counts for both. It is also listed as an
+ * equivocator.
  *
- * A tally grows by one number for each vote, and its caller must bound that. An agent adds votes only for the states
- * that it has room for, and drops the tally with the version.
+ * A tally grows by one number for each vote, so its caller must limit the votes that it adds. An agent adds votes only
+ * for the states that it has room for, and drops the tally when it is done with the version.
  */
 import assert from 'node:assert/strict';
 import type { AgentNumber, Tally, Vote } from '#contracts/swarm.ts';
@@ -11,7 +12,7 @@ import type { AgentNumber, Tally, Vote } from '#contracts/swarm.ts';
 /** The votes of one version: for the id of each state, the members that voted for it. */
 type VotersById = Map<string, Set<AgentNumber>>;
 
-/** Creates an empty tally. The caller checks the signature of a vote before it adds the vote. */
+/** Creates an empty tally. The caller must check the signature of a vote before it adds the vote. */
 export const createTally: (electorate: {
   readonly members: number;
   readonly votesMin: number;
@@ -48,7 +49,7 @@ export const createTally: (electorate: {
       return 'equivocation';
     },
     voters: (epoch, version, id) => sorted(ofVersion(epoch, version)?.get(id) ?? []),
-    // Returns the states that have a quorum. There are two only if more members lie than the quorum tolerates.
+    // Two states can both have a quorum only if more members are Byzantine than the quorum tolerates.
     decided(epoch, version) {
       const found: string[] = [];
       for (const [id, { size }] of ofVersion(epoch, version) ?? []) {
@@ -60,7 +61,7 @@ export const createTally: (electorate: {
   };
 };
 
-/** This runs for every vote, so it builds no array. */
+/** Whether a member has voted for any of these states. It runs for every vote, so it builds no array. */
 const hasVoted = (ids: VotersById, voter: AgentNumber): boolean => {
   for (const voters of ids.values()) if (voters.has(voter)) return true;
   return false;
