@@ -1,7 +1,7 @@
 /** A bounded map. When it is full, it evicts the entry that was set least recently. */
 export interface BoundedMap<Key, Value> {
   get(key: Key): Value | undefined;
-  /** Also makes the entry the most recent one. */
+  /** Sets a value, and makes its entry the most recent one. */
   set(key: Key, value: Value): void;
   delete(key: Key): void;
   readonly size: number;

@@ -1,5 +1,6 @@
 /**
- * Conduct: penalty points for what a peer has done on its connections to us, with exponential decay.
+ * Rates the _conduct_ of each peer: penalty points for what it has done on its connections to us, with exponential
+ * decay.
  *
  * The points halve every ten minutes, whether or not the peer is connected, so reconnecting changes nothing. Valid
  * records reduce them too. A peer is blamed only for its own actions. An honest node verifies a record before it
@@ -10,15 +11,15 @@ import type { Did } from '#contracts/identifiers.ts';
 import { createBoundedMap } from './bounded-map.ts';
 
 export const CONDUCT_HALF_LIFE_MS = 600_000;
-/** Points are whole numbers before decay, so that their sums are exact. */
+/** The most points that a peer can have. Points are whole numbers before decay, so that their sums are exact. */
 const POINTS_MAX = 1_000;
-/** Above the first, a peer is served as a lower class. Above the second, it is ignored. */
+/** Above the first limit, a peer is served as a lower trust class. Above the second, it is ignored. */
 const POOR_ABOVE = 400;
 const IGNORED_ABOVE = 800;
 
 /**
- * Points for one deed. Five forgeries make the conduct poor, and after nine the peer is ignored. An unsolicited
- * response counts little, because a late response of an honest peer looks the same.
+ * The points for each kind of action. Five forgeries make the conduct poor, and after nine the peer is ignored. An
+ * unsolicited response counts little, because a late response of an honest peer looks the same.
  */
 const POINTS: { readonly [Each in Deed]: number } = {
   served: -2,
@@ -29,7 +30,7 @@ const POINTS: { readonly [Each in Deed]: number } = {
   overdrew: 20,
 };
 
-/** A peer with fewer points is not remembered. */
+/** A peer with fewer points is removed from the table. */
 const FORGOTTEN_BELOW = 1;
 
 interface Penalty {

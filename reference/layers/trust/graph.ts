@@ -1,9 +1,12 @@
 /**
- * The trust graph: each attestation is an edge from its author to its subject, and a peer's score follows from them.
+ * The trust graph, from which each peer's trust score is computed. An _attestation_ is a statement of how far its
+ * author trusts its subject, and is an edge from the author to the subject. A _voucher_ for a peer is an author whom we
+ * trust and who attests trust in that peer.
  *
- * The score is the larger of our own attestation and the best product along a path of two edges, which is capped. So
- * nobody becomes a Partner through vouchers alone. Many vouchers count no more than the best one, so a Sybil attack
- * with ten thousand keys that vouch for each other gains nothing. A further voucher never lowers a score.
+ * The score is the larger of our own attestation and the best product along a path of two edges. That product is
+ * capped, so nobody reaches the trust class Partner through vouchers alone. Many vouchers count no more than the best
+ * one, so a Sybil attack with ten thousand keys that vouch for each other gains nothing. A further voucher never lowers
+ * a score.
  *
  * A score is cached until one of its edges changes or expires. Computing it again reads only the edges to that peer.
  */
@@ -28,12 +31,15 @@ const GROUNDS_MAX = 8;
 /** One author's latest attestation of one subject. */
 interface Edge {
   readonly score: number;
-  /** Infinity in the genesis. */
+  /** The time at which the attestation expires, or Infinity for one from the genesis (the founding document). */
   readonly expiresAt: number;
-  /** The sequence of the record in its author's chain, or 0 in the genesis. */
+  /** The sequence number of the record in its author's chain, or 0 for an attestation from the genesis. */
   readonly sequence: number;
   readonly id: RecordId | undefined;
-  /** Whether the genesis has an edge between the two. Such an edge does not count towards the author's limit. */
+  /**
+   * Whether the genesis has an edge from this author to this subject. If so, it does not count towards the author's
+   * limit.
+   */
   readonly founding: boolean;
 }
 
@@ -64,13 +70,15 @@ const statementOf = (author: Did, { score, expiresAt }: Edge): Statement => ({
   expiresAt: expiresAt === Infinity ? undefined : expiresAt,
 });
 
-/** The attestations that this node knows, beginning with those of the genesis, and the scores that follow. */
+/** Makes the graph of one node. At first it has only the attestations of the genesis. */
 export const createGraph = ({ self, genesis, now }: Omit<TrustOptions, 'accessOf'>) => {
   /** The edges by author, and then by subject. */
   const outgoing = new Map<Did, Map<Did, Edge>>();
   /** The same edges by subject, and then by author. */
   const incoming = new Map<Did, Map<Did, Edge>>();
-  /** How many edges of an author the genesis does not know of; authors in order of their first one. */
+  /**
+   * The number of edges of each author that are not in the genesis. Authors are in the order of their first such edge.
+   */
   const edgeCounts = new Map<Did, number>();
   const founders = new Set<Did>(genesis.trust.map(({ from }) => from));
   const scores = createBoundedMap<Did, Score>(SCORES_MAX);
@@ -111,7 +119,7 @@ export const createGraph = ({ self, genesis, now }: Omit<TrustOptions, 'accessOf
     put(from, to, { score, expiresAt: Infinity, sequence: 0, id: undefined, founding: true });
   }
 
-  /** An author whose attestations count for nothing here. They are kept, because we may trust the author later. */
+  /** Whether an author's attestations have no effect here. They are kept, because we may trust the author later. */
   const isStranger = (author: Did): boolean =>
     author !== self &&
     !founders.has(author) &&
