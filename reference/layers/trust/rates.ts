@@ -1,16 +1,19 @@
 /**
- * Rate limiting: each peer has a token bucket, whose rate and burst depend on its trust class.
+ * Rate limiting in the trust layer: each peer has a token bucket, whose rate and burst depend on its trust class.
  *
  * A message costs one token. A change of class adds no tokens, and neither does a new connection. A peer whose class
  * changes again and again therefore gets no more than one that always has the better class, and no less than one that
  * always has the worse class.
  *
- * Keys cost nothing and memory is bounded, so an eviction must not add tokens either (a Sybil attack would use that).
- * A new peer gets a full bucket in place of one that has been idle for as long as any empty bucket takes to fill. A
- * full bucket alone is not enough: a busy peer of a high class has one within milliseconds, and each time it left and
- * returned, strangers would trade an empty bucket for a full one. If nobody is idle, a new peer evicts one of the lowest
- * class, and inherits its tokens if their classes are equal. A thousand keys in turn thus get no more than the
- * remembered ones. A busy peer is never evicted for a peer of a lower class.
+ * Keys cost nothing and the table of buckets is bounded, so an eviction must not add tokens either (a Sybil attack
+ * would use that). When the table is full, a new peer gets a full bucket by evicting an idle peer: one that has sent
+ * nothing for the longest time that an empty bucket can take to fill. A peer is not idle merely because its bucket is
+ * full. A busy peer of a high class has a full bucket within milliseconds, and each time it was evicted and returned,
+ * strangers would trade an empty bucket for a full one.
+ *
+ * If no peer is idle, a new peer evicts one of the lowest class, and inherits its tokens if their classes are equal. A
+ * thousand keys that are used in turn thus get no more tokens than the keys in the table. A busy peer is never evicted
+ * for a peer of a lower class.
  */
 import { BUDGETS, TRUST_CLASSES, type TrustClass } from '#contracts/trust.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -24,7 +27,7 @@ interface Bucket {
 /** The tolerance for floating-point errors: a token that lacks only this much counts as whole. */
 const EPSILON = 1e-9;
 
-/** A peer that has sent nothing for so long has a full bucket, whatever its class. */
+/** A peer that has sent nothing for this long has a full bucket, whatever its class. */
 const FULL_AFTER_MS = Math.max(
   ...Object.values(BUDGETS).map(
     (each) => (1_000 * each.messagesBurstMax) / each.messagesPerSecondMax,
@@ -49,7 +52,7 @@ const refilled = (now: number, bucket: Bucket, trustClass: TrustClass): Bucket =
 /** Takes a token for one message of a peer. Returns false if the message must be dropped. */
 export type Limiter = (now: number, peer: Did, trustClass: TrustClass) => boolean;
 
-/** A limit for each peer. It remembers at most `peersMax` peers. */
+/** Makes a rate limiter with a token bucket for each peer. It keeps at most `peersMax` buckets. */
 export const createLimiter = (peersMax: number): Limiter => {
   /** A map for each class, the lowest first. In each map, the least recently used bucket comes first. */
   const byClass = TRUST_CLASSES.map(() => new Map<Did, Bucket>());
@@ -60,12 +63,12 @@ export const createLimiter = (peersMax: number): Limiter => {
     return bucket;
   };
 
-  /** A bucket for a new peer. Undefined if all places are taken by busy peers of higher classes. */
+  /** A bucket for a new peer. Undefined if the table is full of busy peers of higher classes. */
   const bucketFor = (now: number, trustClass: TrustClass): Bucket | undefined => {
     const full = { tokens: BUDGETS[trustClass].messagesBurstMax, trustClass, at: now };
     if (byClass.reduce((sum, { size }) => sum + size, 0) < peersMax) return full;
     const oldest = byClass.flatMap(([first]) => (first ? [first] : []));
-    // A time in the future comes from a clock that was set back, and says nothing of a busy peer.
+    // A time in the future comes from a clock that was set back, so it does not show that the peer is busy.
     const idle = oldest.find(([, { at }]) => Math.abs(now - at) >= FULL_AFTER_MS);
     const [evicted, bucket] = idle ?? oldest[0]!;
     if (!idle && rankOf(bucket.trustClass) > rankOf(trustClass)) return undefined;

@@ -1,6 +1,7 @@
 /**
- * Trust: attestations give a peer a score, the score gives it a class, and the class gives it a budget. Bad conduct
- * lowers the class for a while. An unknown peer is not refused: it is Isolated, and is served slowly.
+ * The trust layer (layer 4): attestations (signed statements of trust) give a peer a score, the score gives it a class,
+ * and the class gives it a budget. Bad conduct lowers the class for a while. An unknown peer is not refused: it has the
+ * lowest class, Isolated, and is served slowly.
  *
  *   rates.ts        a token bucket for each peer
  *   graph.ts        computes the score of a peer from attestations
@@ -46,14 +47,14 @@ export const mayEnter = (access: TopicAccess | undefined, who: Did, trust: Trust
   }
 };
 
-/** The rules of this layer. They know nothing of attestations and conduct. */
+/** The rules of this layer, which lab 04 replaces with the learner's. They use neither attestations nor conduct. */
 export interface TrustRules {
   readonly classOf: (score: number) => TrustClass;
   readonly mayEnter: (access: TopicAccess | undefined, who: Did, trust: TrustClass) => boolean;
   readonly createLimiter: (peersMax: number) => Limiter;
 }
 
-/** Layer 4 with these rules. */
+/** Builds the trust layer around these rules. */
 export const trustWith =
   (rules: TrustRules): CreateTrust =>
   (options) => {
