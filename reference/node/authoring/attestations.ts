@@ -1,8 +1,9 @@
 /**
- * Attestations: members state how far they trust each other, in records of one topic. They change the trust layer.
+ * Handles attestations: the records of the trust topic, in which members state how far they trust each other. This file
+ * passes them to the trust layer, and prepares those that this node signs.
  *
- * The topic forgets records sooner than they expire. So the attestations by this node, and by authors whom it trusts,
- * are also stored apart.
+ * The topic deletes old records before they expire. So the attestations by this node, and by authors that it trusts,
+ * are also stored outside the topic.
  */
 import type { Content } from '#contracts/content.ts';
 import type { Host, Write } from '#contracts/host.ts';
@@ -15,8 +16,9 @@ import type { Gossips } from '../topics/gossips.ts';
 
 const DAY_MS = 86_400_000;
 /**
- * The newest attestation about each subject: by this node under SUBJECT, by others under AUTHOR/SUBJECT. In this order,
- * the trust of this node in an author is read before the attestations by that author.
+ * The prefix of the store keys for the newest attestation about each subject: `trust/SUBJECT` if this node signed it,
+ * and otherwise `trust/AUTHOR/SUBJECT`. Keys are read in sorted order, so this node's trust in an author is loaded
+ * before that author's attestations.
  */
 const KEY = 'trust/';
 
@@ -31,12 +33,19 @@ export interface AttestationsOptions {
 }
 
 export interface Attestations {
-  /** At start: reads what was stored apart, and then what the topic still has. */
+  /**
+   * Fills the trust layer at start, first from the separately stored attestations and then from the topic. The caller
+   * must have restored the topic before.
+   */
   load(): Promise<void>;
-  /** A record of a topic that is no ledger was delivered. Gives what is to be written in the same step. */
+  /**
+   * Handles a delivered record of any topic that is not a ledger. Returns writes, which the caller must commit in the
+   * same step as the record.
+   */
   onDelivered(record: SignedRecord): readonly Write[];
-  /** Why this node may not sign such an attestation; undefined if it may. */
+  /** The reason why this node may not sign such an attestation. Undefined if it may. */
   objection(subject: Did, score: number, days: number): Refused<AttestStatus> | undefined;
+  /** Makes the body of an attestation. The caller must have checked the arguments with `objection`. */
   body(subject: Did, score: number, days: number): TrustBody;
   view(peer: Did): TrustView;
 }
@@ -59,7 +68,10 @@ export const createAttestations = (options: AttestationsOptions): Attestations =
     return text.ok ? [{ key: `${KEY}${key}`, value: text.value }] : [];
   };
 
-  /** Reads the attestations by an author again. While it was a stranger, the trust layer did not keep them all. */
+  /**
+   * Adds an author's attestations to the trust layer again, and returns the writes that store them. The layer may have
+   * dropped some of them while the author was not trusted.
+   */
   const readAgain = (author: Did): readonly Write[] => {
     const knowledge = gossips.get(TRUST_TOPIC)?.knowledge;
     const ids = knowledge?.run(author, 1, knowledge.clock().get(author) ?? 0) ?? [];

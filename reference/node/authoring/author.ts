@@ -1,9 +1,9 @@
 /**
- * The author: turns what a person states into a signed record, and publishes it.
+ * Makes and signs this node's records, and publishes them through gossip.
  *
- * The receiver of a service signs the entry: the provider is debited, the author credited. Before it is published, the
- * author's own ledger judges it, because a refused entry would use up a number. Notes, attestations, proposals and
- * votes are signed here too, in topics of their own.
+ * The receiver of a service signs the entry: the provider is debited, and the author is credited. This node's ledger
+ * checks an entry before it is published, because a refused entry would use up a sequence number. Notes, attestations,
+ * proposals and votes are signed here too, in topics of their own.
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { Host } from '#contracts/host.ts';
@@ -44,12 +44,12 @@ export interface AuthorOptions {
   readonly network: Network;
   readonly signer: Signer;
   readonly records: Records;
-  /** Opens own records as peers will, without the check of the signature. */
+  /** Validates this node's records as peers will, except that it does not verify the signature. */
   readonly unsigned: Pick<Records, 'open'>;
   readonly gossips: Gossips;
   readonly ledger: Ledger;
   readonly read: Read;
-  /** The end of the own chain in a topic that forgets. */
+  /** The last record of this node's chain in a topic that deletes old records. */
   readonly ownTip: (topic: Topic) => OwnTip | undefined;
   readonly trust: Pick<Trust, 'mayPublish'>;
   /** Whether the stewards have replaced the key of this node. */
@@ -65,19 +65,23 @@ export interface Authored {
 
 type WriteStatus = Exclude<PublishStatus, 'topic_reserved'>;
 
+/**
+ * Each method signs one record and adds it to gossip. The caller must then perform the returned effects. The methods do
+ * not ask the signing guard, so call them through the publisher (`publisher.ts`), which does both.
+ */
 export interface Author {
   pay(payment: Payment): Outcome<Authored, PaymentStatus>;
-  /** An objection to an entry that names the author. */
+  /** Signs a dispute of an entry that involves this node's account. */
   dispute(topic: Topic, entry: RecordId, reason: string): Outcome<Authored, DisputeStatus>;
-  /** An entry with exactly these lines. */
+  /** Signs an entry with exactly these lines. */
   enter(currency: string, body: EntryBody): Outcome<Authored, PaymentStatus>;
-  /** A record of a topic that is no ledger. */
+  /** Signs a record in a topic that is not a ledger. */
   write<Kind extends RecordKind>(
     kind: Kind,
     topic: Topic,
     body: RecordBodies[Kind],
   ): Outcome<Authored, WriteStatus>;
-  /** A text in a topic that people opened. */
+  /** Signs a note: a text in a topic that is not built in. */
   note(topic: Topic, text: string): Outcome<Authored, PublishStatus>;
 }
 
@@ -91,19 +95,19 @@ export const createAuthor = (options: AuthorOptions): Author => {
       const open = [...gossips.keys()].filter(isLedger).map(currencyIn);
       return refused('currency_unknown', `expected one of ${open.join(', ')}, got ${currency}`);
     }
-    // The ledger would accept the payment, but the credit of this key belongs to the new one.
+    // The ledger would accept the payment, but the credit of this key belongs to the key that replaces it.
     if (isReplaced() && !isStopped(topic) && (netsOf(body.accounts).get(signer.did) ?? 0n) < 0n) {
       return refused('key_replaced', 'the stewards have replaced this key, so it pays no more');
     }
     return signIfAccepted('icn/entry/1', topic, body);
   };
 
-  /** Whether the own chain has a fork that the council has not decided. */
+  /** Whether this node's chain has a fork that the council has not decided. */
   const isStopped = (topic: Topic): boolean =>
     gossipOf(gossips, topic).knowledge.forked().includes(signer.did) &&
     settledEnd(topic) === undefined;
 
-  /** Signs and publishes a record of a ledger, if the own ledger accepts it. */
+  /** Signs and publishes a record of a ledger, if this node's ledger accepts it. */
   const signIfAccepted = <Kind extends RecordKind>(
     kind: Kind,
     topic: Topic,
@@ -121,8 +125,8 @@ export const createAuthor = (options: AuthorOptions): Author => {
   };
 
   /**
-   * If the own chain has forks and the council has decided all of them: the end of the branch that stands, where the
-   * author goes on. Else undefined.
+   * The tip of the branch that counts, if this node's chain has forks and the council has decided all of them. The next
+   * record follows that tip. In other cases the result is undefined.
    */
   const settledEnd = (topic: Topic): RecordId | undefined => {
     const own = new Set([signer.did]);
@@ -134,8 +138,9 @@ export const createAuthor = (options: AuthorOptions): Author => {
   };
 
   /**
-   * The newest certificate that grants credit to this node, unless a linked entry names it. An entry names no other
-   * certificate, because a peer without it would have to wait, and the verdict would be the same.
+   * The newest certificate that grants credit to this node, unless it is already in the causal history of the new
+   * entry. An entry refers to no other certificate: a peer that lacks it would have to wait, and the verdict would be
+   * the same.
    */
   const grantFor = (
     kind: RecordKind,
@@ -156,7 +161,7 @@ export const createAuthor = (options: AuthorOptions): Author => {
     const links = isDurable(topic)
       ? linksFor(gossip.knowledge, signer.did, read)
       : linksAfter(ownTip(topic), gossip.knowledge, signer.did, read);
-    // A note with addresses names no other one: peers may refuse that one, and this one would wait for it.
+    // A note with addresses lists no parents. A peer may refuse a parent, and the note would then wait for it.
     const parents = topic === ADDRESS_TOPIC ? [] : links.parents;
     return accepted(publish(sign(kind, topic, { ...links, parents }, body)));
   };
@@ -176,7 +181,10 @@ export const createAuthor = (options: AuthorOptions): Author => {
     );
   };
 
-  /** Throws if peers would refuse the record, because then they would refuse all later ones of this chain too. */
+  /**
+   * Adds a record to gossip. Throws if the record is malformed, because peers would refuse it and all later records of
+   * this chain.
+   */
   const publish = (record: SignedRecord): Authored => {
     const form = unsigned.open(asJson(record));
     if (!form.ok)
@@ -208,14 +216,14 @@ export const createAuthor = (options: AuthorOptions): Author => {
   };
 };
 
-/** The own ledger would accept such an entry, but it would count nowhere. */
+/** The reason for a refusal during an undecided fork. The ledger would accept the entry, but no node would count it. */
 const ownForkReason = ({ showConflicts, decideFork, replaceKey }: CommandLines): string =>
   'this key has signed two records with the same number, ' +
   'so nothing that it signs counts until the stewards choose one of them. ' +
   `"${showConflicts}" shows both. Ask a steward to type "${decideFork}", with the id of the right one. ` +
   `If somebody else has a copy of this key, ask for "${replaceKey}" instead`;
 
-/** After a loss, own records may arrive before the ones that they follow. */
+/** The reason for a refusal while records of this key wait for their ancestors, which can happen after a data loss. */
 const ownWaitsReason = ({ showTopics }: CommandLines): string =>
   'records of this key wait for earlier records. A new record could get a number that is already used. ' +
   `Link this node with a peer that has the missing records, and try again when "${showTopics}" shows none waiting`;

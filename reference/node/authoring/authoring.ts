@@ -1,19 +1,20 @@
 /**
- * Authoring: everything that is signed with the key of this node.
+ * Connects the parts of a node that sign records with its key. In this folder, "own" means signed with that key, and
+ * `home` is the node's data directory.
  *
- *   statements.ts        what people can sign: payments, disputes, notes, attestations
- *   publisher.ts         signs when all own records are known, and resolves when the record is durable
- *   author.ts            makes and signs the record, if the own ledger accepts it
- *   links.ts             which records the next own record names
- *   timestamps.ts        its date, also if the clock of this computer is ahead
- *   own-chain.ts         waits for what linked peers know of the own records, before the first signature
- *   signing-guard.ts     a copied or damaged home signs nothing before it knows what the key has signed
- *   witnesses.ts         the peers that such a home believes
- *   council-recovery.ts  a steward with such a home also waits for the answers of other stewards
- *   attestations.ts      whom members trust: what this node signs, and what others sign
- *   contest.ts           a dispute that every node accepts
- *   freezing.ts          the owner of a stolen key stops the account
- *   ../steward/          proposals and votes of a steward
+ *   statements.ts        the operations for a user: payments, disputes, notes, attestations
+ *   publisher.ts         signs when the node has all its own records, and resolves when the new record is durable
+ *   author.ts            makes and signs a record, if this node's ledger accepts it
+ *   links.ts             chooses `previous` and `parents` for the next record
+ *   timestamps.ts        chooses its timestamp, even if the clock of this computer is ahead
+ *   own-chain.ts         waits for the digests of connected peers before the first signature
+ *   signing-guard.ts     blocks signing from a copied or damaged directory until the key's records are recovered
+ *   witnesses.ts         chooses the peers whose answers count in that recovery
+ *   council-recovery.ts  makes a steward with such a directory also wait for the answers of other stewards
+ *   attestations.ts      handles statements of trust, both this node's and those of other members
+ *   contest.ts           files a dispute in a form that every node accepts
+ *   freezing.ts          lets the owner of a stolen key freeze the account
+ *   ../steward/          makes the proposals and votes of a steward
  */
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { CouncilLayer } from '#contracts/council.ts';
@@ -56,7 +57,7 @@ export interface AuthoringOptions {
   readonly settings: Pick<NodeSettings, 'gossip' | 'council'>;
   readonly commandLines: CommandLines;
   readonly records: Records;
-  /** Opens own records as peers will, without the check of the signature. */
+  /** Validates this node's records as peers will, except that it does not verify the signature. */
   readonly unsigned: Pick<Records, 'open'>;
   readonly store: Pick<RecordStore, 'read' | 'ownTip' | 'ownEnd' | 'missing' | 'accept'>;
   readonly ledger: Ledgers;
@@ -69,7 +70,7 @@ export interface AuthoringOptions {
   readonly home: Acknowledging;
   readonly effectRunner: Pick<EffectRunner, 'perform' | 'performAndWait' | 'write'>;
   readonly whenOwnChecked: ResumePointWriter['whenOwnChecked'];
-  /** Peers linked now. */
+  /** The peers that are connected at the moment. */
   readonly peers: () => readonly Did[];
   readonly send: Sending['send'];
   readonly emit: Events['emit'];
@@ -92,7 +93,7 @@ export const createAuthoring = (options: AuthoringOptions): Authoring => {
   const self = signer.did;
   const { read } = store;
 
-  // When this node may sign.
+  // These parts decide when this node may sign.
   const councilRecovery = createCouncilRecovery({
     council,
     home,
@@ -141,7 +142,7 @@ export const createAuthoring = (options: AuthoringOptions): Authoring => {
     isClaimed: guard.isClaimed,
   });
 
-  // How a record is signed and published.
+  // These parts sign and publish a record.
   const timestampFor = createTimestampFor(host, clocks, read);
   const author = createAuthor({
     host,
@@ -161,7 +162,7 @@ export const createAuthoring = (options: AuthoringOptions): Authoring => {
   const { perform, performAndWait } = effectRunner;
   const publish = createPublisher({ whenOwnChecked, ownChain, guard, perform });
 
-  // What members and stewards sign.
+  // These parts are the operations of members and stewards.
   const { keysOf } = council.succession;
   const { contest, dispute } = createContests({ self, author, publish, ledger, keysOf });
   const tags = createTags(host.store, effectRunner.write);

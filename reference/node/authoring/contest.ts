@@ -1,10 +1,12 @@
 /**
- * Contests: disputes that every node accepts, whatever they are about.
+ * Files disputes, including those that the ledger would refuse in their ordinary form. Such an indirect dispute is a
+ * _contest_, and every node accepts it.
  *
- * The ledger accepts a dispute only if the disputed entry stands in the past of the dispute and names its author. For
- * some entries that is never so: an entry beyond a decided fork, or one that names a key which was replaced. And a
- * notice of the council is about no entry at all. So the node signs an entry that changes no balance, and disputes that
- * one. The reason of the dispute states what it is really about.
+ * The ledger accepts a dispute only if the disputed entry counts in the causal history of the dispute, and involves the
+ * account of the dispute's author. Some entries never meet these conditions: an entry after a decided fork, or one that
+ * involves a replaced key. And a notice of the council (a new name, currency or key) is about no entry at all. So the
+ * node signs an entry that changes no balance, and disputes that entry. The reason of the dispute states what it is
+ * really about.
  */
 import type { HomeStatus } from '#contracts/acknowledged.ts';
 import { currencyIn, type Did, type RecordId, type Topic } from '#contracts/identifiers.ts';
@@ -17,13 +19,13 @@ import type { Author } from './author.ts';
 import type { Publish } from './publisher.ts';
 
 export interface Contests {
-  /** An objection to an entry that names this node or a key that it replaces, beyond a decided fork too. */
+  /** Disputes an entry that involves this node's key or a key that it replaces, even an entry after a decided fork. */
   readonly dispute: Node['dispute'];
-  /** A dispute that stewards can rule on; its reason states what it is about. */
+  /** Files an indirect dispute on which the stewards can rule. `reason` must state what it is about. */
   contest(topic: Topic, reason: string): Promise<Outcome<RecordId, DisputeStatus | HomeStatus>>;
 }
 
-/** An entry that is there to be named: it changes no balance. */
+/** The body of an entry that changes no balance. */
 export const movingNothing = (self: Did, memo: string): EntryBody => ({
   accounts: [
     { account: self, debit: '1' },
@@ -60,7 +62,7 @@ export const createContests = (options: ContestsOptions): Contests => {
     return refused(isOfPayments ? 'unauthorised' : status, entered.reason);
   };
 
-  /** Whether the entry counts. Then a dispute is refused only for the two reasons that `contest` avoids. */
+  /** Whether the entry counts. If so, a dispute of it is refused only for the two reasons that `contest` avoids. */
   const counts = (entry: RecordId): boolean =>
     ledger.verdict(entry)?.status === 'accepted' && ledger.standing(entry) === 'stands';
 
@@ -71,7 +73,7 @@ export const createContests = (options: ContestsOptions): Contests => {
       if (filed.ok || filed.status !== 'unauthorised' || !counts(entry)) return filed;
       const named = keysOf(self).find((key) => ledger.history(topic, key).includes(entry));
       if (named === undefined) return filed;
-      // The ledger knows no replaced keys: there the entry is named for people.
+      // The ledger does not know about replaced keys. For such a key, the reason gives the id as text for people.
       const about = named === self ? reasonAbout(entry, reason) : `entry ${entry}: ${reason}`;
       return contest(topic, about);
     },

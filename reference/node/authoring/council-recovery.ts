@@ -1,14 +1,15 @@
 /**
- * Council recovery: a restored steward signs nothing in the council until enough other stewards have answered.
+ * Council recovery: a steward whose data was restored from a backup signs nothing in the council's topic until enough
+ * other stewards have answered.
  *
  * One peer is not enough, because it may have missed the same decisions as the backup. So the node waits for a _read
- * quorum_: any n - quorum + 1 other stewards include one who has voted for each certificate.
+ * quorum_: with n stewards, any n - quorum + 1 of the others include a voter of each certificate.
  *
- * The answer is a digest of the council's topic, which nodes of every version send when a link opens. It counts when
- * this node holds all records that it lists. These may elect other stewards, whose answers are then needed. A steward
- * who lists records that do not exist loses only its own answer.
+ * The answer is a digest of the council's topic, which nodes of every version send when a connection opens. It counts
+ * when this node has all records that the digest lists. Those records may elect other stewards, whose answers are then
+ * needed. If a steward lists records that do not exist, the only effect is that its own answer does not count.
  *
- * A member who is no steward collects answers too, because the backup may be older than the member's election.
+ * A member who is not a steward collects answers too, because the backup may be older than the member's election.
  */
 import type { CouncilWait } from '#contracts/acknowledged.ts';
 import type { CouncilLayer } from '#contracts/council.ts';
@@ -22,24 +23,30 @@ export interface CouncilRecoveryOptions {
   readonly home: Pick<Acknowledging, 'answeredStewards' | 'saveAnswers'>;
   /** How many records of each author this node holds in the council's topic. */
   readonly clock: () => ReadonlyMap<Did, number>;
-  /** Peers linked now. */
+  /** The peers that are connected at the moment. */
   readonly peers: () => readonly Did[];
   readonly commandLines: Pick<CommandLines, 'claimHome' | 'dialPeer'>;
 }
 
 export interface CouncilRecovery {
-  /** A peer has sent its digest of the council's topic. */
+  /** Remembers a peer's digest. The caller must pass only digests of the council's topic. */
   onDigest(peer: Did, digest: Digest): void;
-  /** Notes new answers. With `mayEnd`, enough answers end the recovery, whichever stewards are elected later. */
+  /**
+   * Stores new answers. If `mayEnd` is true and there are enough answers, the recovery ends. Stewards who are elected
+   * after that need not answer.
+   */
   review(mayEnd: boolean): void;
-  /** Undefined if this node is no steward, or needs no further answer. */
+  /** The answers that are still missing. Undefined if this node is not a steward, or needs no further answer. */
   view(): CouncilWait | undefined;
 }
 
 export const createCouncilRecovery = (options: CouncilRecoveryOptions): CouncilRecovery => {
   const { council, home, clock, peers, commandLines } = options;
   const { self, chain, succession } = council;
-  /** From the last digest of each peer. Records that are still on their way may show that the peer is a steward. */
+  /**
+   * The version vector from each peer's last digest. Those of non-stewards are kept too, because records that have not
+   * arrived yet may show that the peer is a steward.
+   */
   const clocks = new Map<Did, Digest['clock']>();
 
   const others = (): readonly Did[] => chain.office.stewards.filter((did) => did !== self);

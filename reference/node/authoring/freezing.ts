@@ -1,8 +1,9 @@
 /**
- * Freezing: the owner of a stolen key stops the account, on nodes of every version.
+ * Freezes the account of a stolen key at its owner's request, in a way that nodes of every version respect.
  *
- * If a key signs two records after one, its account stops until the council decides the fork. So the owner signs two
- * entries after the last one. They change no balance, and what the thief signs after them does not count.
+ * If a key signs two records with the same `previous`, its account is frozen until the council decides the fork. So the
+ * owner forks the chain on purpose, with two entries that both follow the last one. They change no balance, and the
+ * records that the thief signs after them do not count.
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { Host } from '#contracts/host.ts';
@@ -36,7 +37,7 @@ export const createFreezing = (options: FreezingOptions): Node['freeze'] => {
   const { host, timestampFor, network, signer, records, gossips, ledger, read } = options;
   const self = signer.did;
 
-  /** Two entries that follow the same last one. */
+  /** Signs two entries with the same `previous`. */
   const forkIn = (topic: Topic): readonly SignedRecord[] => {
     const tips = ledger.tips(topic, new Set([self])).get(self) ?? [];
     const end = tips.find((id) => ledger.standing(id) === 'stands');

@@ -1,8 +1,8 @@
 /**
- * Links: which records the next own record names.
+ * Chooses the _links_ of the next record that this node signs: the ids of the earlier records that it refers to.
  *
- * `previous` is the last record of the own chain in the topic. `parents` are the newest records by others. Together
- * they show what the author had seen.
+ * `previous` is the last record of this node's chain in the topic. `parents` are the newest records by other authors.
+ * Together they show which records the author had seen.
  */
 import { Fault } from '#contracts/faults.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
@@ -10,14 +10,14 @@ import type { Knowledge } from '#contracts/knowledge.ts';
 import { PARENTS_MAX, type SignedRecord } from '#contracts/records.ts';
 import type { OwnTip } from '#contracts/snapshot.ts';
 
-/** The links of the next own record, with its number. */
+/** The links of this node's next record, with its sequence number. */
 export interface Links {
   readonly sequence: number;
   readonly previous: RecordId | null;
   readonly parents: readonly RecordId[];
-  /** The next timestamp may not be smaller: in a ledger, the one of `previous`; else 0. */
+  /** The lower bound for the next timestamp: that of `previous` in a topic that keeps all records, and otherwise 0. */
   readonly previousTimestamp: number;
-  /** In topics that forget: from this number on, a peer can get all own records from us. */
+  /** In a topic that deletes old records: the sequence number from which this node can send all its own records. */
   readonly floor?: number;
 }
 
@@ -25,8 +25,8 @@ export interface Links {
 export type Read = (id: RecordId) => SignedRecord | undefined;
 
 /**
- * The links in a topic that keeps everything. The record follows the end of the longest branch of the own chain. Of two
- * branches with one length, the smaller id wins. If `end` is given, the record follows that one.
+ * The links in a topic that keeps all records. The new record follows the tip of the longest branch of this node's
+ * chain. Between branches of equal length, the smaller id wins. If `end` is given, the record follows `end` instead.
  */
 export const linksFor = (knowledge: Knowledge, self: Did, read: Read, end?: RecordId): Links => {
   const length =
@@ -42,8 +42,9 @@ export const linksFor = (knowledge: Knowledge, self: Did, read: Read, end?: Reco
 };
 
 /**
- * The links in a topic that forgets, where `tip` is the end of the own chain. Peers wait for the record before this one
- * only if its number is not below the floor. So the floor is the first number from which we still hold all own records.
+ * The links in a topic that deletes old records, where `tip` is the last record of this node's chain. Peers wait for
+ * the previous record only if its sequence number is not below the floor. So the floor is the first number from which
+ * this node still has all its own records.
  */
 export const linksAfter = (
   tip: OwnTip | undefined,
@@ -61,18 +62,18 @@ export const linksAfter = (
     sequence,
     previous,
     parents: parentsOf(knowledge, self, read),
-    // Topics that forget need no order of time. With one, a clock that was hours ahead once would date all later
-    // records hours ahead too, and every node would refuse them until then.
+    // In these topics, timestamps need not increase. If they had to, a clock that was once hours ahead would put all
+    // later records hours ahead too, and every node would refuse them until that time.
     previousTimestamp: 0,
     ...(floor > 1 ? { floor } : {}),
   };
 };
 
-/** The newest records by others, as many as a record may name. */
+/** The heads of the topic that other authors have signed, at most `PARENTS_MAX` of them. */
 const parentsOf = (knowledge: Knowledge, self: Did, read: Read): readonly RecordId[] => {
   const held = heldIn(read);
   const parents: RecordId[] = [];
-  // One by one: there may be many heads, and each is read from the store.
+  // The loop ends early, because there may be many heads, and each is read from the store.
   for (const id of knowledge.heads()) {
     if (parents.length === PARENTS_MAX) break;
     if (held(id).author !== self) parents.push(id);

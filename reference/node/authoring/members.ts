@@ -1,4 +1,7 @@
-/** Members: the keys that belong to the cooperative, by the genesis and the certificates that this node has accepted. */
+/**
+ * Lists the members: the keys that belong to the cooperative according to the founding document and the certificates
+ * that this node has accepted.
+ */
 import type { CouncilLayer } from '#contracts/council.ts';
 import type { Did } from '#contracts/identifiers.ts';
 
@@ -23,7 +26,7 @@ const membersOf = ({ accepted, succession }: Council): Members => {
   return members;
 };
 
-/** Gives a function that lists the members. It computes them again only after a new certificate. */
+/** Makes a function that lists the members. It computes them again only after a new certificate. */
 export const createMembers = (council: Council): (() => Members) => {
   let cached: { readonly certificates: number; readonly members: Members } | undefined;
   return () => {

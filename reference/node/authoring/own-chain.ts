@@ -1,23 +1,24 @@
 /**
- * The own chain: a node must not sign one number twice, and its store cannot promise that alone.
+ * Delays the first signature after a start until peers have reported how long this node's own chain is. A node must not
+ * sign two records with the same sequence number, and its store alone cannot guarantee that.
  *
- * A disk that was restored from a backup lacks the last own records, but peers have them. So before its first record
- * after a start, a node waits for the digests of its linked peers. A digest shows how many records of each author the
- * peer has. If a peer claims more own records than this node has, the node waits until they arrive, but not longer than
- * CATCHING_UP_MS_MAX. So a liar can delay a node, and cannot stop it.
+ * A disk that was restored from a backup lacks the node's last records, but peers have them. So before its first record
+ * after a start, a node waits for the digests of its connected peers. A digest shows how many records of each author
+ * the peer has. If a peer claims more records of this key than this node has, the node waits until they arrive, but not
+ * longer than `CATCHING_UP_MS_MAX`. So a Byzantine peer can delay a node, but cannot stop it.
  *
- * If no peer is linked, a payment is signed at once. A vote is not, if there are other stewards: alone it decides
- * nothing, and a second vote for one number does harm. So in the council's topic, at least one peer must have answered,
- * unless the owner has claimed the home since the start.
+ * If no peer is connected, a payment is signed at once. A vote is not, if there are other stewards: one vote decides
+ * nothing, and a second vote for the same certificate number does harm. So in the council's topic, at least one peer
+ * must have answered, unless the owner has overruled the wait with the command `claim` since the start.
  */
 import { Fault } from '#contracts/faults.ts';
 import type { Cancel, Host } from '#contracts/host.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { Digest } from '#contracts/messages.ts';
 
-/** How long a node waits for the digests of linked peers before its first record. */
+/** How long a node waits for the digests of connected peers before its first record. */
 export const DIGEST_WAIT_MS_MAX = 2_000;
-/** How long it waits in all if a peer claims more own records than this node has. */
+/** How long a node waits in total if a peer claims more records of this key than the node has. */
 export const CATCHING_UP_MS_MAX = 10_000;
 /** How often the node checks whether it still has to wait. */
 const CHECK_MS = 100;
@@ -25,9 +26,9 @@ const CHECK_MS = 100;
 export interface OwnChainOptions {
   readonly self: Did;
   readonly host: Pick<Host, 'after' | 'monotonic' | 'log'>;
-  /** Peers linked now. */
+  /** The peers that are connected at the moment. */
   readonly peers: () => readonly Did[];
-  /** How many own records this node has. */
+  /** The length of this node's own chain in a topic. */
   readonly lengthOf: (topic: Topic) => number;
   /** Whether at least one peer must have sent its digest. */
   readonly needsWitness: (topic: Topic) => boolean;
@@ -38,32 +39,32 @@ export interface OwnChainOptions {
 }
 
 export interface OwnChain {
-  /** A peer has sent its digest. */
+  /** Takes note of a peer's digest. */
   onDigest(peer: Did, digest: Digest): void;
-  /** Whether a peer has sent its digest, or none has to. */
+  /** Whether a peer has sent its digest of the topic, or no digest is needed. */
   isWitnessed(topic: Topic): boolean;
   /**
-   * Calls `run` when there is nothing more to wait for. After the first time, and if no peer is linked, that is at
-   * once. If a digest is needed and none came within DIGEST_WAIT_MS_MAX, `run` is called too, and `isWitnessed` stays
-   * false. If the node stops before, `lost` is called instead.
+   * Calls `run` when there is nothing more to wait for. Usually that is at once if an earlier wait has succeeded, or if
+   * no peer is connected and no digest is needed. If a digest is needed and none arrives within `DIGEST_WAIT_MS_MAX`,
+   * `run` is called too, and `isWitnessed` stays false. If the node stops first, `lost` is called instead.
    */
   whenKnown(topic: Topic, run: () => void, lost: (error: Error) => void): void;
   stop(): void;
 }
 
-/** What the digests of peers show about the own chain in one topic. */
+/** The information that the digests of peers give about this node's chain in one topic. */
 interface Digests {
   readonly peers: Set<Did>;
-  /** The highest number of an own record that a peer claims to have. */
+  /** The highest sequence number of this node's key that a peer claims to have. */
   longest: number;
-  /** There is nothing more to wait for until the next start. */
+  /** Whether there is nothing more to wait for until the next start. */
   isKnown: boolean;
 }
 
 export const createOwnChain = (options: OwnChainOptions): OwnChain => {
   const { self, host, peers, lengthOf, needsWitness, isRecovering, isClaimed } = options;
   const digests = new Map<Topic, Digests>();
-  /** Signatures that wait, by the timer of their next check. */
+  /** The `lost` callback of each waiting call, keyed by the function that cancels its timer. */
   const waiting = new Map<Cancel, (error: Error) => void>();
 
   const digestsIn = (topic: Topic): Digests => {
@@ -90,7 +91,7 @@ export const createOwnChain = (options: OwnChainOptions): OwnChain => {
   return {
     onDigest(peer, { topic, clock }) {
       const found = digestsIn(topic);
-      // Also if the own chain is known: a single steward needs a witness as soon as there is a second steward.
+      // The peer is added even if the chain is known: a single steward needs a digest as soon as there is a second one.
       found.peers.add(peer);
       found.longest = Math.max(found.longest, clock[self] ?? 0);
     },

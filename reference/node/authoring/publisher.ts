@@ -1,5 +1,6 @@
 /**
- * The publisher: waits until all own records are known, signs the next one, and resolves when it is durable.
+ * The publisher: waits until the node has all records that its key has signed, signs the next one, and resolves when
+ * that record is durable.
  *
  * The steps are joined by callbacks. An `await` would let other work run between the last check and the signature.
  */
@@ -12,7 +13,10 @@ import type { OwnChain } from './own-chain.ts';
 import type { EffectRunner } from '../durable/effect-runner.ts';
 import type { ResumePointWriter } from '../durable/resume-point-writer.ts';
 
-/** Resolves when the record is durable; rejects with a Fault where that cannot be promised any more. */
+/**
+ * Calls `sign` when the node may sign, and commits the record. Resolves with the id when the record is durable, or with
+ * a refusal. Rejects with a Fault if the store fails or the node stops.
+ */
 export type Publish = <Status extends string>(
   topic: Topic,
   sign: () => Outcome<Authored, Status>,
@@ -35,7 +39,7 @@ export const createPublisher = (options: PublisherOptions): Publish => {
       afterOwnRecordsAreKnown(topic, () => signAndCommit(topic, sign, resolve, reject), reject);
     });
 
-  /** First the own records in the store are checked. Then peers get the time to send those that the store lacks. */
+  /** Waits until this node's records in the store are checked, and then gives peers time to send missing ones. */
   const afterOwnRecordsAreKnown = (topic: Topic, run: () => void, reject: Reject): void =>
     whenOwnChecked(() => ownChain.whenKnown(topic, run, reject), reject);
 

@@ -1,4 +1,7 @@
-/** What the operator reads while the recovery waits: for whom, why other peers do not count, and the way out. */
+/**
+ * Writes the message that the operator reads while the node waits to recover its own records (`recovery.ts`): which
+ * members it waits for, why other peers do not count, and how to end the wait.
+ */
 import type { Did } from '#contracts/identifiers.ts';
 import type { CommandLines } from '../command-lines.ts';
 import type { Members } from './members.ts';
@@ -11,7 +14,7 @@ export interface RecoveryWait {
   readonly isRunning: boolean;
   readonly members: Members;
   readonly isStale: (peer: Did) => boolean;
-  /** Peers linked now. */
+  /** The peers that are connected at the moment. */
   readonly peers: readonly Did[];
 }
 
@@ -23,7 +26,7 @@ const KEY_COPIED =
   'this key may have signed before, and this directory is new, so it may lack those records. ' +
   'A new record or vote could get the number of a missing one. If you have a backup, restore it.';
 
-/** The reason of the objection `home_copied`. */
+/** The reason that is shown with the refusal `home_copied`. */
 export const recoveryReason = (
   { self, isKeyCopied, isRunning, members, isStale, peers }: RecoveryWait,
   { claimAnyway, dialPeer }: Pick<CommandLines, 'claimAnyway' | 'dialPeer'>,

@@ -1,11 +1,13 @@
 /**
- * Recovery: a home that may lack own records asks peers for them.
+ * Recovery: a node whose data directory may lack records that its key has signed (its _own_ records) asks peers for
+ * them.
  *
- * The request is an ordinary pull for everything from the last own record on, so peers of every version answer it. If
- * an answer contains that last record and all that follows it, this node knows how many own records there are. If the
- * key has signed nothing in a topic, it is enough that a peer holds the same records as this node.
+ * The request is an ordinary pull for the last own record and all later ones, so peers of every version answer it. If
+ * an answer contains that last record and all that follow it, this node knows the length of its chain. If the key has
+ * signed nothing in a topic, it is enough that a peer has the same records as this node.
  *
- * Only a witness is believed (`witnesses.ts`). In a topic without any records, every peer is.
+ * Only the answer of a _witness_ counts: a member that can know what the key has signed (`witnesses.ts`). In a topic
+ * without any records, the answer of every peer counts.
  */
 import type { Host } from '#contracts/host.ts';
 import type { Did, Json, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -15,7 +17,7 @@ import type { RecordStore } from '../durable/record-store.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import type { Witnesses } from './witnesses.ts';
 
-/** Pause until the same peer is asked about the same topic again. */
+/** The pause before the same peer is asked about the same topic again. */
 const ASK_AGAIN_MS = 1_000;
 
 export interface RecoveryOptions {
@@ -25,28 +27,29 @@ export interface RecoveryOptions {
   readonly reconciliation: Pick<Reconciliation, 'summarise'>;
   readonly store: Pick<RecordStore, 'ownEnd'>;
   readonly witnesses: Witnesses;
-  /** Whether every node has a topic. A node need not follow an added currency. */
+  /** Whether this is a topic that every node has. A node need not follow an added currency. */
   readonly isFounding: (topic: Topic) => boolean;
-  /** Peers linked now. */
+  /** The peers that are connected at the moment. */
   readonly peers: () => readonly Did[];
   readonly send: (peer: Did, request: PullRequest) => void;
-  /** Bytes asked for in one pull. */
+  /** The maximum number of bytes that one pull asks for. */
   readonly pullBytesMax: number;
 }
 
 export interface Recovery {
-  /** A peer has sent its digest. Only such peers are asked. */
+  /** Remembers the fingerprint in a peer's digest. Only peers that have sent a digest are asked. */
   onDigest(peer: Did, digest: Digest): void;
-  /** Asks linked witnesses for the own records of a topic. */
+  /** Asks the connected witnesses for this node's own records in a topic. */
   request(topic: Topic): void;
   /**
-   * The message for gossip. Gossip did not send the request, so it would refuse the answer. The new records of the
-   * answer become an Announce.
+   * Returns the message that the caller must pass to gossip. An answer to a pull of the recovery becomes an Announce
+   * with its new records, because gossip did not send the request and would refuse the answer. Any other message is
+   * returned unchanged.
    */
   onResponse(peer: Did, message: TopicMessage): TopicMessage;
-  /** Whether this node has all own records of a topic, as far as a peer has confirmed. */
+  /** Whether this node has all its own records in a topic, as far as a peer has confirmed. */
   isComplete(topic: Topic): boolean;
-  /** Forgets what peers have confirmed. */
+  /** Forgets the chain lengths that peers have confirmed. */
   restart(): void;
 }
 
@@ -55,34 +58,34 @@ interface PendingPull {
   readonly topic: Topic;
   /** The record that the answer must contain. */
   readonly end: RecordId;
-  /** The first number that was asked for. */
+  /** The first sequence number that was requested. */
   readonly from: number;
   containsEnd: boolean;
-  /** The highest number that came. */
+  /** The highest sequence number that has arrived. */
   length: number;
 }
 
 export const createRecovery = (options: RecoveryOptions): Recovery => {
   const { self, host, gossips, store, witnesses, isFounding, peers } = options;
-  /** By nonce. */
+  /** The unanswered pulls, keyed by nonce. */
   const pulls = new Map<string, PendingPull>();
-  /** When a peer may be asked again, by topic and peer. */
+  /** The time at which a peer may be asked again, keyed by topic and peer. */
   const nextAt = new Map<string, number>();
-  /** From the last digest, by topic and peer. */
+  /** The fingerprint in the last digest, keyed by topic and peer. */
   const fingerprints = new Map<string, string>();
-  /** How many own records there are, by the complete answer of a peer. */
+  /** The length of this node's chain in each topic, according to a complete answer of a peer. */
   const lengths = new Map<Topic, number>();
 
   const knowledgeOf = (topic: Topic) => gossipOf(gossips, topic).knowledge;
   const lengthOf = (topic: Topic): number => knowledgeOf(topic).clock().get(self) ?? 0;
 
-  /** The last own record: the one in the topic, or else the one that was noted outside of the store. */
+  /** This node's last record: the one in the topic, or else the one in the tally that is kept outside the store. */
   const endOf = (topic: Topic): RecordId | undefined => {
     const length = lengthOf(topic);
     return knowledgeOf(topic).run(self, length, length)[0] ?? store.ownEnd(topic)?.id;
   };
 
-  /** Whether a peer is a witness, and has sent the digests that could show the opposite. */
+  /** Whether a peer is a witness, and has sent all the digests that could show that it is not. */
   const isBelieved = (peer: Did, topic: Topic): boolean =>
     witnesses.has(peer, topic) &&
     [topic, ...witnesses.topics().filter(isFounding)].every((each) =>

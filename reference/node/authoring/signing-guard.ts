@@ -1,16 +1,17 @@
 /**
- * The signing guard: a node signs nothing while it may have forgotten what its key has signed.
+ * The signing guard: stops a node from signing while it may lack records that its key has signed (its _own_ records).
  *
- * A home is the data directory of a node. If it was copied, damaged or restored from a backup, it may lack own records.
- * The next record would then get a number that was used before, and that stops the account. So the node first gets its
- * own records from a member who can know them (`recovery.ts`).
+ * If the data directory (`home`) was copied, damaged or restored from a backup, it may lack own records. The next
+ * record would then reuse a sequence number, and such a fork freezes the account. So the node first gets its own
+ * records from a member who can know them (`recovery.ts`).
  *
- * A key that was copied into a new home lacks all its records. So that node asks peers too, and waits for the answer.
+ * If a key was copied into a new directory, all its records are missing there. So that node also asks peers, and waits
+ * for the answer.
  *
  * For the council's topic, a steward also needs the answers of other stewards (`council-recovery.ts`).
  *
- * Two running copies cannot know which of them is the right one. So a node that meets its own key on another machine
- * stops signing, and the owner chooses the copy that goes on ("claim").
+ * Two running copies cannot know which of them is the right one. So a node that finds its own key on another machine
+ * stops signing, and the owner chooses the copy that continues, with the command `claim`.
  */
 import type { HomeStatus, HomeView } from '#contracts/acknowledged.ts';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
@@ -31,10 +32,10 @@ import type { Members } from './members.ts';
 import { recoveryReason } from './recovery-reason.ts';
 import { createRecovery, type RecoveryOptions } from './recovery.ts';
 
-/** How many different reasons one wait reports. Strangers who come and go must not fill the log. */
+/** The maximum number of different reasons that one wait reports. Strangers that reconnect must not fill the log. */
 const REPORTS_MAX = 16;
 
-/** Why nothing is signed, and what the operator can do. `claim` is the command that overrules the guard. */
+/** The messages that say why nothing is signed, and what to do. `claim` is the command that overrules the guard. */
 const reasonsWith = (
   claim: string,
 ): { readonly [Status in Exclude<HomeStatus, 'home_copied'>]: string } => ({
@@ -62,33 +63,42 @@ export interface SigningGuardOptions extends RecoveryOptions {
   readonly emit: (event: NodeEvent) => void;
   readonly commandLines: Pick<CommandLines, 'claimHome' | 'claimAnyway' | 'dialPeer'>;
   readonly members: () => Members;
-  /** Whether the key is that of a steward, by the certificates that this node has. */
+  /** Whether this node is a steward, according to the certificates that it has. */
   readonly isSteward: () => boolean;
-  /** Whether the own chain in the council's topic needs no more answer of a peer (`own-chain.ts`). */
+  /** Whether this node needs no further digest before it signs in the council's topic (`own-chain.ts`). */
   readonly isWitnessed: () => boolean;
 }
 
 export interface SigningGuard {
-  /** The node starts: reports what is wrong. A home without any note gets its first one. */
+  /**
+   * Reports any problems when the node starts. A directory without `acknowledged.json` gets that file, unless it may be
+   * a copy.
+   */
   start(): void;
-  /** Why nothing may be signed in a topic now; undefined if it may. */
+  /**
+   * The reason why nothing may be signed in a topic. Undefined if signing is allowed. The caller must ask directly
+   * before each signature.
+   */
   objection(topic: Topic): Refused<HomeStatus> | undefined;
-  /** Whether responses of peers may still end that objection. Sends them a request if one is due. */
+  /** Whether responses of peers may still end the objection. Also sends a request to peers if one is due. */
   isRecovering(topic: Topic): boolean;
-  /** A peer has sent its digest. */
+  /** Continues the recovery with a peer's digest. */
   onDigest(peer: Did, digest: Digest): void;
-  /** Gives the message for gossip: a response to a request of the recovery becomes an Announce. */
+  /** Returns the message that the caller must pass to gossip. A response to the recovery becomes an Announce. */
   onRecoveryResponse(peer: Did, message: TopicMessage): TopicMessage;
-  /** These effects are about to be performed. They come from a message of a peer, or from a file. */
+  /**
+   * Looks for own records among the effects of a peer's message or of an imported file. The caller must call it before
+   * it performs the effects.
+   */
   beforeRemoteEffects(effects: readonly Effect[]): void;
-  /** The effects of a peer's message were performed. */
+  /** Continues the recovery. The caller must call it after it has performed the effects of a peer's message. */
   afterRemoteEffects(): void;
-  /** Another node has proven that it has this node's key. */
+  /** Stops signing because another node has proven that it has this node's key, unless the owner has overruled that. */
   onDuplicateKey(): void;
   view(): HomeView;
-  /** The owner decides that this home goes on, whatever it lacks. Resolves when that is durable. */
+  /** Stores the owner's decision to sign from this directory, whatever it lacks. Resolves when that is durable. */
   claim(): Promise<void>;
-  /** Whether the owner has decided that since the start. */
+  /** Whether `claim` was called since the start. */
   isClaimed(): boolean;
 }
 
@@ -111,15 +121,15 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
   const reasons = reasonsWith(commandLines.claimHome);
   const startedAt = host.now();
   const durable = (): readonly Topic[] => [...gossips.keys()].filter(isDurable);
-  /** Topics in which all own records are known to be here. A later claim of a liar changes nothing. */
+  /** The topics in which the node is known to have all its own records. A later false digest changes nothing. */
   const known = new Set<Topic>();
   let reported: HomeStatus | undefined;
-  /** The reasons that were reported with that status. */
+  /** The reasons that were reported with the status in `reported`. */
   const reportedReasons = new Set<string>();
   let isRunning = false;
   let isClaimed = false;
 
-  /** Whether this home has no reason to ask peers for its own records. */
+  /** Whether this node has no reason to ask peers for its own records. */
   const isSettled = (): boolean => home.isOriginal && !home.isKeyCopied;
   const reasonFor = (status: HomeStatus): string => {
     if (status !== 'home_copied') return reasons[status];
@@ -142,7 +152,10 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
   };
   if (lacksOwnEnd(COUNCIL_TOPIC)) home.requireAnswers();
 
-  /** While own records may be missing, they may show that a sole steward has elected others. */
+  /**
+   * Counts the answers of stewards. The wait for them cannot end while own records may be missing, because those
+   * records may show that a sole steward has elected others.
+   */
   const countAnswers = (): void => {
     if (home.answeredStewards) councilRecovery.review(isSettled() && !lacksOwnEnd(COUNCIL_TOPIC));
   };
@@ -172,7 +185,7 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
     emit({ event: 'signing', status: reported, reason });
   };
 
-  /** Reports why a linked peer does not end the wait. */
+  /** Reports why a connected peer does not end the wait. */
   const explain = (peer: Did, topic: Topic): void => {
     if (reported !== 'home_copied' || witnesses.has(peer, topic)) return;
     const reason = reasonFor(reported);
@@ -190,7 +203,7 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
     report(status === undefined ? `this node signs again${exception}` : reasonFor(status));
   };
 
-  /** Asks peers about the topics in which own records may be missing. If there are none left, the node may sign. */
+  /** Asks peers about the topics in which own records may be missing. If no such topic is left, ends the recovery. */
   const proceed = (): void => {
     if (isSettled()) return;
     const open = durable().filter((topic) => !isKnown(topic));
@@ -206,23 +219,23 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
     review();
   };
 
-  /** The own records among those that came from outside. */
+  /** The own records that these effects store, in topics that keep all records. */
   const ownIn = (effects: readonly Effect[]): readonly SignedRecord[] =>
     effects
       .flatMap((effect) => (effect.effect === 'store' ? [effect.record] : []))
       .filter(({ author, topic }) => author === self && isDurable(topic));
 
-  /** Whether another machine signed a record: this node did not, and cannot have forgotten it. */
+  /** Whether another machine signed an own record: it is too new to be one that this node has signed and lost. */
   const isForeign = ({ topic, timestamp }: SignedRecord): boolean =>
-    // A restored steward expects its votes, and they may have the date of a clock that is ahead.
+    // A restored steward expects its earlier votes, and their timestamps may come from a clock that is ahead.
     !(topic === COUNCIL_TOPIC && home.answeredStewards) &&
     timestamp > Math.max(startedAt, store.missing().until);
 
-  /** Whether an own record comes after the last one that this home ever had. */
+  /** Whether an own record comes after the last one that this directory ever had. */
   const isBeyondOwnEnd = ({ topic, sequence }: SignedRecord): boolean =>
     sequence > (store.ownEnd(topic)?.sequence ?? 0);
 
-  /** The key has signed more than this home knew, so there may be still more. */
+  /** Starts the recovery again. The key has signed records that this directory did not know, so there may be more. */
   const doubt = (own: readonly SignedRecord[]): void => {
     known.clear();
     recovery.restart();
@@ -235,7 +248,7 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
   return {
     start() {
       isRunning = true;
-      // A crash or an earlier version may have left what a finished recovery had stored.
+      // A crash or an earlier version may have left the data of a finished recovery in the store.
       if (isSettled()) witnesses.clear();
       const loss = lossNow();
       if (loss) host.log('warn', 'records_lost', loss);
@@ -269,7 +282,7 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
       return recovery.onResponse(peer, message);
     },
     beforeRemoteEffects(effects) {
-      // A home that asks for its own records expects them.
+      // A node that is recovering expects to receive its own records.
       if (!home.isOriginal) return;
       const own = ownIn(effects);
       if (own.some(isForeign)) noteDuplicateKey();

@@ -1,4 +1,7 @@
-/** Statements: what a person can sign with the node. Each goes through the publisher. */
+/**
+ * The operations with which a user signs a record: payments and other entries, notes, attestations and disputes. Each
+ * goes through the publisher (`publisher.ts`).
+ */
 import { ledgerTopic, TRUST_TOPIC } from '#contracts/identifiers.ts';
 import type { AttestStatus, Node, PaymentStatus, PublishStatus } from '#contracts/node.ts';
 import type { Attestations } from './attestations.ts';
@@ -35,7 +38,7 @@ export const createStatements = ({
       return signed;
     });
     if (!payment.objection) return paying;
-    // The entry that an objection has found may still be lost with its commit.
+    // `paid_already` refers to an earlier entry, whose commit may still fail. So the refusal waits for that commit.
     return paying.then(async (paid) => {
       if (!paid.ok && paid.status === 'paid_already') await whenDurable();
       return paid;

@@ -1,6 +1,6 @@
 /**
  * Tags: short texts that this node stores beside its own payments, under `tag/ID`. They are not signed, and no peer
- * gets them. `pay from` recognizes the lines of a list by them.
+ * gets them. The command `pay from` uses them to recognise the lines of a list that are already paid.
  */
 import type { DurableStore } from '#contracts/host.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
@@ -13,7 +13,10 @@ export const createTags = (
   store: Pick<DurableStore, 'get'>,
   write: EffectRunner['write'],
 ): NodeTags => {
-  /** The history has a payment before its commit ends, so its tags must be readable by then too. */
+  /**
+   * The tags that are not durable yet. The history shows a payment before its commit ends, so its tags must be readable
+   * by then too.
+   */
   const uncommitted = new Map<RecordId, readonly string[]>();
   return {
     get: (entry) => uncommitted.get(entry) ?? store.get(PREFIX + entry)?.split(' ') ?? [],

@@ -1,11 +1,12 @@
 /**
- * Witnesses: the peers that can know what this key has signed since the backup.
+ * Decides which peers a restored node believes during its recovery (`recovery.ts`). A _witness_ is a peer that can know
+ * what this key has signed since the backup.
  *
- * A witness is a member that held the backup's own records when it first linked. A peer that lacked them is _stale_.
- * It soon gets them from this node, and then looks like any other peer. So the store remembers stale peers until the
- * recovery ends. That write is durable before the peer gets a record (`../durable/steps.ts`).
+ * A witness is a member that, when it first connected, had the records of this key that are in the backup. A peer that
+ * lacked them is _stale_. It soon gets them from this node, and then looks like any other peer. So the store remembers
+ * stale peers until the recovery ends. That write is durable before the peer gets a record (`../durable/steps.ts`).
  *
- * If the backup has no own records, a witness must have held the records of the other authors instead.
+ * If the backup has no records of this key, a witness must have had the records of the other authors instead.
  *
  * In the council's topic, a steward also believes stale stewards, because it waits for a read quorum of them
  * (`council-recovery.ts`).
@@ -23,10 +24,13 @@ import { isDurable } from '../topics/policies.ts';
 import type { Members } from './members.ts';
 
 const STORE_KEY = 'recovery/witnesses';
-/** Stale strangers are remembered too, because a certificate may still admit them. The oldest is forgotten first. */
+/**
+ * The maximum number of stale peers that are remembered although they are not members. A certificate may still admit
+ * them. The oldest is forgotten first.
+ */
 const STRANGERS_MAX = 256;
 
-/** For each topic, the vector clock that a witness must have reached. */
+/** For each topic, the version vector that a witness must have reached. */
 type Clocks = { readonly [topic: Topic]: Digest['clock'] };
 
 const storedSchema = z.object({
@@ -34,7 +38,7 @@ const storedSchema = z.object({
   stale: z.array(z.custom<Did>((did) => typeof did === 'string')),
 });
 
-/** Undefined if nothing is stored, or if the text is damaged. */
+/** Parses the stored state. Returns undefined if nothing is stored, or if the text is damaged. */
 const parseStored = (text: string | undefined): z.infer<typeof storedSchema> | undefined => {
   try {
     return text === undefined ? undefined : storedSchema.parse(JSON.parse(text));
@@ -50,33 +54,33 @@ export interface WitnessesOptions {
   readonly store: Pick<RecordStore, 'ownEnd'>;
   readonly write: EffectRunner['write'];
   readonly members: () => Members;
-  /** Whether a key is that of a steward, by the certificates that this node has. */
+  /** Whether a key belongs to a steward, according to the certificates that this node has. */
   readonly isSteward: (did: Did) => boolean;
 }
 
 export interface Witnesses {
-  /** Notes whether a message shows that its sender is stale. Call it before gossip gets the message. */
+  /** Marks the sender as stale if its message shows that. The caller must call it before gossip gets the message. */
   observe(peer: Did, message: TopicMessage): void;
-  /** A peer has answered that it lacks the own record with this number. */
+  /** Handles a peer's answer that it lacks the record of this key with this sequence number. */
   onOwnLacking(peer: Did, topic: Topic, sequence: number): void;
-  /** Whether a peer is a witness for a topic, by the messages that it has sent so far. */
+  /** Whether a peer is a witness for a topic, according to the messages that it has sent so far. */
   has(peer: Did, topic: Topic): boolean;
   /** The topics whose digests show whether a peer is stale. */
   topics(): readonly Topic[];
   isStale(peer: Did): boolean;
-  /** A peer has brought own records that this home never had. A witness must hold them. */
+  /** Requires a witness to have these records of this key, which a peer has sent and this directory never had. */
   require(own: readonly SignedRecord[]): void;
-  /** The recovery has ended. */
+  /** Forgets the requirements and the stale peers. The caller must call it when the recovery ends. */
   clear(): void;
 }
 
 export const createWitnesses = (options: WitnessesOptions): Witnesses => {
   const { self, host, gossips, store, write, members, isSteward } = options;
   const stored = parseStored(host.store.get(STORE_KEY));
-  /** It is fixed at the first message of a peer, so it includes what was imported before. */
+  /** The records that a witness must have. They are fixed at the first message of a peer, so they include imports. */
   let required: Clocks | undefined = stored?.required;
   const stale = new Set<Did>(stored?.stale);
-  /** The clock of the last digest, by topic and peer. */
+  /** The version vector in the last digest, keyed by topic and peer. */
   const listed = new Map<string, Digest['clock']>();
 
   const save = (): void => {
@@ -102,7 +106,10 @@ export const createWitnesses = (options: WitnessesOptions): Witnesses => {
     );
   };
 
-  /** Requests count too, because a digest may be lost, or list only some of the authors. */
+  /**
+   * Whether a message shows that its sender lacks records that `clock` counts. Requests can show that too, which
+   * matters because a digest may be lost, or list only some of the authors.
+   */
   const showsLack = (peer: Did, message: TopicMessage, clock: Digest['clock']): boolean => {
     if (message.type === 'digest') {
       const unlisted = Object.keys(message.clock).length >= CLOCK_COMPONENTS_MAX ? Infinity : 0;
@@ -111,7 +118,7 @@ export const createWitnesses = (options: WitnessesOptions): Witnesses => {
       );
     }
     if (message.type === 'pull-request') {
-      // A peer that recovers asks for a record of its own that it holds.
+      // A request for the peer's own records shows nothing: a recovering peer asks for one that it already has.
       return message.ranges.some(
         ({ author, from }) => author !== peer && from <= (clock[author] ?? 0),
       );
@@ -120,7 +127,7 @@ export const createWitnesses = (options: WitnessesOptions): Witnesses => {
     const ids = new Set(message.ids);
     const held = listed.get(`${message.topic} ${peer}`) ?? {};
     return Object.entries(clock).some(([author, length]) => {
-      // A probe asks for a record that its sender holds (`../delivery/holdings.ts`).
+      // The request may be a probe, which asks for a record that its sender has (`../delivery/holdings.ts`).
       if ((held[author as Did] ?? 0) >= length) return false;
       const [last] = knowledgeOf(message.topic).run(author as Did, length, length);
       return last !== undefined && ids.has(last);
