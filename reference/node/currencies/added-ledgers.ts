@@ -1,6 +1,7 @@
 /**
- * Added ledgers: the ledger of a currency that the stewards added is a topic that a node opens if it follows the
- * currency. If the node leaves the currency, the topic is closed, and its entries stay in the store.
+ * Opens and closes the ledgers of currencies that the stewards added after the network was founded. Each such ledger is
+ * a topic, which is open while the node follows the currency. If the node leaves the currency, the topic is closed, and
+ * its entries stay in the store.
  */
 import type { Gossip } from '#contracts/gossip.ts';
 import type { Topic } from '#contracts/identifiers.ts';
@@ -21,12 +22,14 @@ export interface AddedLedgersOptions {
 }
 
 export interface AddedLedgers {
-  /** Opens a ledger with its entries from the store. Gives those whose ancestors were lost. */
+  /**
+   * Opens a ledger with its stored entries. Returns those whose ancestors were lost. The caller must import them again.
+   */
   open(topic: Topic): readonly SignedRecord[];
   close(topic: Topic): void;
 }
 
-/** Takes entries as often as one more of them finds its ancestors. Gives the others. */
+/** Adds the entries whose ancestors are present, and repeats that until no more can be added. Returns the others. */
 const refill = (
   entries: readonly SignedRecord[],
   gossip: Gossip,

@@ -1,4 +1,7 @@
-/** What stewards can decide about entries, in any currency, in the form that they propose and vote for. */
+/**
+ * Builds the stewards' decisions about entries (checkpoints and rulings) in the form in which they are proposed and
+ * voted on. A decision about an added currency is wrapped in a notice, which nodes of earlier versions accept.
+ */
 import type { CouncilLayer } from '#contracts/council.ts';
 import type { NodeCurrencies } from '#contracts/currencies.ts';
 import type { Genesis } from '#contracts/genesis.ts';
@@ -21,7 +24,7 @@ export const createDecisions = (options: DecisionsOptions): NodeCurrencies['deci
   const foundingTopics = founding.currencies.map(({ name }) => ledgerTopic(name));
   const isFounding = (topic: Topic): boolean => foundingTopics.includes(topic);
 
-  /** The added ledger that has an entry. */
+  /** The topic of the added currency that contains this entry, if there is one. */
   const addedWith = (id: RecordId | undefined): Topic | undefined =>
     [...gossips.keys()]
       .filter((topic) => isLedger(topic) && !isFounding(topic))

@@ -1,11 +1,12 @@
 /**
- * Following: which currencies this node shows, and for which added ones it has a ledger.
+ * Manages the currencies that this node _follows_: it shows them, and keeps a ledger for each added one.
  *
  * A node follows every currency until its operator decides otherwise. The stewards may add a currency while the node
- * runs. Then its ledger is opened as soon as the certificate is durable, and peers bring the earlier entries. Checkpoints
- * cover all founding currencies, so a founding currency that is not followed is only hidden.
+ * runs. Then its ledger is opened as soon as the certificate is durable, and peers send the earlier entries.
+ * Checkpoints cover all currencies of the founding document, so such a currency is only hidden if the node does not
+ * follow it.
  *
- *   unfollowed/NAME    in the store: the operator does not want this currency
+ *   unfollowed/NAME    a key in the store: the operator does not want this currency
  */
 import type { CouncilLayer } from '#contracts/council.ts';
 import type { Genesis } from '#contracts/genesis.ts';
@@ -25,7 +26,7 @@ import type { TopicPeers } from '../topics/topic-peers.ts';
 
 const KEY = 'unfollowed/';
 
-/** The currencies that the operator does not want. */
+/** Reads the names of the currencies that the operator does not want. */
 export const readUnfollowed = async (store: DurableStore): Promise<Set<string>> =>
   new Set((await entriesUnder(store, KEY)).map(([name]) => name));
 
@@ -41,16 +42,16 @@ export interface FollowingOptions {
   readonly effectRunner: Pick<EffectRunner, 'forget' | 'perform' | 'write'>;
   readonly topicPeers: Pick<TopicPeers, 'onTopicOpened' | 'onTopicClosed'>;
   readonly watch: Events['watch'];
-  /** The list of open topics has changed. */
+  /** Is called when the list of open topics has changed. */
   readonly onChange: () => void;
 }
 
 export interface Following extends Pick<NodeCurrencies, 'currencies' | 'follow'> {
-  /** The founding document as it counts now, with the currencies that this node follows. */
+  /** The founding document with the current names of members, and with the currencies that this node follows. */
   genesis(): Genesis;
 }
 
-/** The added currencies that have a ledger as soon as this node has read its store. */
+/** The names of the currencies that the stewards have added to those of the founding document. */
 export const addedAmong = ({ currencies }: Genesis, founding: Genesis): readonly string[] => {
   const names = new Set(founding.currencies.map(({ name }) => name));
   return currencies.map(({ name }) => name).filter((name) => !names.has(name));
@@ -61,14 +62,14 @@ export const createFollowing = (options: FollowingOptions): Following => {
     options;
   const { topicPeers } = options;
   const all = (): Genesis => council.succession.genesis();
-  /** The last answer, and what it was made of. */
+  /** The cached result of `genesis`, and the value from which it was computed. */
   let last: { readonly all: Genesis; readonly followed: Genesis } | undefined;
 
   const genesis = (): Genesis => {
     const now = all();
     if (last?.all === now) return last.followed;
     const currencies = now.currencies.filter(
-      // Between a certificate and its commit, an added currency has no ledger.
+      // An added currency has no ledger until its certificate is durable.
       ({ name }) => !unfollowed.has(name) && gossips.has(ledgerTopic(name)),
     );
     const isAll = currencies.length === now.currencies.length;

@@ -1,9 +1,11 @@
 /**
- * Ledgers: the founding currencies have one ledger together, and each currency that the stewards added has its own.
+ * Combines the ledgers of a node behind one interface. The currencies of the founding document share one ledger, and
+ * each currency that the stewards added later has its own.
  *
  * A checkpoint covers everything in the ledger that it is computed from. Nodes of earlier versions have only the
- * founding currencies there. So ordinary checkpoints and rulings reach the founding ledger only, and all nodes compute
- * the same roots. Every ledger learns every certificate, because an entry names the one that grants its author credit.
+ * founding currencies in that ledger. So ordinary checkpoints and rulings apply to the founding ledger only, and all
+ * nodes compute the same root hashes. Every certificate is passed to `learn` of every ledger, because an entry refers
+ * to the certificate that grants its author credit.
  */
 import type { Certified } from '#contracts/certificates.ts';
 import type { AddedCurrencies, AddedCurrencyRules } from '#contracts/council.ts';
@@ -15,21 +17,21 @@ import { createQueue, type Queue } from './queue.ts';
 export interface LedgersOptions {
   readonly create: CreateLedger;
   readonly genesis: Genesis;
-  /** A function, because the council is made after the ledgers: it needs them. */
+  /** Returns the council's rules. It is a function because the council needs the ledgers, and so is made after them. */
   readonly rules: () => AddedCurrencyRules;
 }
 
-/** All ledgers of a node, as one. The ledger of an added currency is made when it is first asked for. */
+/** All ledgers of a node, as one. The ledger of an added currency is made when it is first used. */
 export interface Ledgers extends Ledger, AddedCurrencies {
-  /** This node follows an added currency. */
+  /** Marks an added currency as followed, and makes its ledger if it has none. */
   open(topic: Topic): void;
   /** Forgets the ledger of an added currency. */
   close(topic: Topic): void;
-  /** Whether an account may owe something, in any currency that has a ledger here. */
+  /** Whether an account has a credit limit above 0 in any currency that has a ledger on this node. */
   isGranted(account: Did): boolean;
-  /** Why the next decision about an added currency is not accepted. */
+  /** The reason why the next decision about an added currency cannot be applied. Undefined if no decision waits. */
   hindrance(topic: Topic): string | undefined;
-  /** Whether a certificate has a decision about an added currency that is not accepted. */
+  /** Whether a certificate contains a decision about an added currency that still waits to be applied. */
   isWaiting(certificate: RecordId): boolean;
 }
 
@@ -50,7 +52,7 @@ export const createLedgers = (options: LedgersOptions): Ledgers => {
   const foundingTopics = new Set(genesis.currencies.map(({ name }) => ledgerTopic(name)));
   const added = new Map<Topic, Added>();
   const learned: Certified[] = [];
-  /** Decisions about added currencies, also about those without a ledger here. */
+  /** The decisions about added currencies, including the currencies that have no ledger on this node. */
   const decided: { readonly topic: Topic; readonly certified: Certified }[] = [];
   const followed = new Set<Topic>();
 
@@ -71,13 +73,13 @@ export const createLedgers = (options: LedgersOptions): Ledgers => {
   const checkpointsIn = (topic: Topic): ReturnType<AddedCurrencyRules['checkpointsIn']> =>
     rules().checkpointsIn(topic, of(topic));
 
-  /** The ledger that has a record. */
+  /** The added ledger that contains a record, or else the founding ledger. */
   const having = (id: RecordId): Ledger => {
     for (const { ledger } of added.values()) if (ledger.verdict(id)) return ledger;
     return founding;
   };
 
-  /** A change of an added ledger, and what follows from it because decisions waited for these entries. */
+  /** A change of an added ledger, together with the changes by decisions that were waiting for its entries. */
   const withFreed = ({ queue }: Added, change: LedgerChange): LedgerChange => {
     const more = queue.arrived(change.verdicts.map(({ id }) => id));
     return more.length === 0 ? change : together([change, ...more]);

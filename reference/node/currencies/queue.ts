@@ -1,8 +1,10 @@
 /**
- * The queue of decisions about one added currency. They enter its ledger in the order of their certificates.
+ * The queue of the stewards' decisions about one added currency. They are applied to its ledger in the order of their
+ * certificates.
  *
- * A checkpoint waits until its heads are here. If this node's own fold gives another result, neither this checkpoint nor
- * any later decision about the currency is accepted. Other currencies go on.
+ * A checkpoint waits until this node has the heads that it lists. If the node then computes another result from its own
+ * entries, it accepts neither this checkpoint nor any later decision about the currency. Other currencies are not
+ * affected.
  */
 import type { Certified, Checkpoint } from '#contracts/certificates.ts';
 import type { Finding } from '#contracts/council.ts';
@@ -10,27 +12,37 @@ import type { RecordId } from '#contracts/identifiers.ts';
 import type { Ledger, LedgerChange } from '#contracts/ledger.ts';
 
 export interface Queue {
-  /** A decision was certified. Gives what it changed, if it could enter at once. */
+  /**
+   * Queues a certified decision, and returns its changes if it can be applied at once. The caller must add decisions in
+   * the order of their certificates.
+   */
   add(certified: Certified): readonly LedgerChange[];
-  /** Entries have come. Gives what the decisions that waited for them changed. */
+  /**
+   * Applies the decisions that waited for these entries, and returns their changes. The caller must have added the
+   * entries to the ledger.
+   */
   arrived(ids: readonly RecordId[]): readonly LedgerChange[];
-  /** Whether a decision has not entered the ledger. */
+  /** Whether the decision of this certificate is still in the queue. */
   isWaiting(certificate: RecordId): boolean;
-  /** Why the next decision is not accepted; undefined if there is none. */
+  /** The reason why the next decision cannot be applied. Undefined if the queue is empty. */
   readonly hindrance: string | undefined;
 }
 
-/** @param examine computes a checkpoint again from this ledger, and compares. */
+/**
+ * Makes the queue for the ledger of one added currency.
+ *
+ * @param examine computes a checkpoint again from this ledger, and compares the two.
+ */
 export const createQueue = (
   ledger: Ledger,
   examine: (checkpoint: Checkpoint) => Finding,
 ): Queue => {
   const waiting: Certified[] = [];
-  /** Heads that the first of them lacks. */
+  /** The missing heads for which the first decision in the queue waits. */
   const awaited = new Set<RecordId>();
   let hindrance: string | undefined;
 
-  /** Whether the first one may enter. */
+  /** Whether a decision can be applied. Also updates `hindrance` and `awaited`. */
   const isRight = ({ number, decision }: Certified): boolean => {
     const found = decision.kind === 'checkpoint' && examine(decision);
     hindrance = undefined;
