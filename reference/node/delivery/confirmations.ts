@@ -1,9 +1,10 @@
 /**
- * Confirmations: which own records of a ledger some other node is known to hold.
+ * Tracks which of this node's own records in a ledger are _confirmed_: some other node is known to have them.
  *
- * A node holds all ancestors of its records, so one confirmed record confirms the chain below it. A record is confirmed
- * if a peer has shown it, if a record of another author names it, or if another steward has voted to settle it. Only
- * the first kind needs a note, under `confirmed/TOPIC`. If that note is lost, the records are unconfirmed again.
+ * A node has all ancestors of its records, so one confirmed record confirms the chain before it. A record is confirmed
+ * if a peer has shown that it has the record (in a digest or a response), if a record of another author refers to it,
+ * or if another steward has voted to settle it. Only the first kind needs to be stored, under `confirmed/TOPIC`. If
+ * that value is lost, the records are unconfirmed again.
  */
 import type { NodeCouncil } from '#contracts/certificates.ts';
 import type { Write } from '#contracts/host.ts';
@@ -28,21 +29,21 @@ export interface ConfirmationsOptions {
 }
 
 export interface Confirmations {
-  /** A peer holds these own records. */
+  /** Marks these records of this node as confirmed, because a peer has them. The topic must be open. */
   confirm(topic: Topic, ids: readonly RecordId[]): void;
-  /** The ends of the own chain that no peer has shown. The cost does not grow with the ledger. */
+  /** The tips of this node's chain that no peer has shown. The cost does not grow with the ledger. */
   tipsNotShown(topic: Topic): readonly RecordId[];
-  /** The cost grows with the records since the newest confirmed one. */
+  /** This node's unconfirmed records. The cost grows with the number of records since the newest confirmed one. */
   unconfirmed(topic: Topic): ReadonlySet<RecordId>;
 }
 
-/** The ends of an author's chain: one, unless it is empty or forked. */
+/** The tips of an author's chain. There is exactly one, unless the chain is empty or forked. */
 export const tipsBy = (knowledge: Knowledge, author: Did): readonly RecordId[] =>
   knowledge.tips().flatMap((tip) => (tip.author === author ? tip.id : []));
 
 export const createConfirmations = (options: ConfirmationsOptions): Confirmations => {
   const { self, gossips, ledger, council, read, load, save } = options;
-  /** For each branch of the own chain, the newest record that a peer has shown. */
+  /** For each topic and each branch of this node's chain, the newest record that a peer has shown. */
   const shown = new Map<Topic, readonly string[]>();
   const cache = new Map<Topic, { readonly version: string; readonly ids: ReadonlySet<RecordId> }>();
 
@@ -54,7 +55,10 @@ export const createConfirmations = (options: ConfirmationsOptions): Confirmation
   const linksIn = (knowledge: Knowledge, id: RecordId): readonly RecordId[] =>
     knowledge.links?.(id) ?? linksOf(read(id)!);
 
-  /** Follows each own branch back to its newest record that `isEnd` accepts. `newer` has no ancestor of such an end. */
+  /**
+   * Follows each branch of this node's chain back to its newest record that `isEnd` accepts. Returns those records as
+   * `ends`, and the records after them as `newer`, which contains no ancestor of an end.
+   */
   const walkBack = (knowledge: Knowledge, isEnd: (id: RecordId) => boolean) => {
     const newer = new Set<RecordId>();
     const ends: RecordId[] = [];
@@ -71,7 +75,7 @@ export const createConfirmations = (options: ConfirmationsOptions): Confirmation
       if (id !== undefined) ends.push(id);
     }
     if (newer.size > 0 && knowledge.forked().includes(self)) {
-      // Branches share their beginning, so the end of one may cover a part of another.
+      // Branches share their beginning, so the end on one branch may have ancestors that `newer` has from another.
       const covered = new Set(ends);
       for (const id of knowledge.run(self, 1, Infinity).toReversed()) {
         if (!covered.has(id)) continue;
@@ -82,7 +86,10 @@ export const createConfirmations = (options: ConfirmationsOptions): Confirmation
     return { newer, ends };
   };
 
-  /** Makes a test for whether another author names a record. It reads their chains back only to that record's depth. */
+  /**
+   * Makes a test for whether a record of another author refers to a given record. The test reads the other chains back
+   * only to the depth of that record.
+   */
   const createIsNamed = (knowledge: Knowledge): ((id: RecordId) => boolean) => {
     const named = new Set<RecordId>();
     const cursors = [...knowledge.clock()]
@@ -104,7 +111,9 @@ export const createConfirmations = (options: ConfirmationsOptions): Confirmation
   const tipsNotShown = (topic: Topic): readonly RecordId[] =>
     tipsBy(gossipOf(gossips, topic).knowledge, self).filter((id) => !shownIn(topic).includes(id));
 
-  /** The ledger of a currency that this node has left is closed, but the store still has the own chain. */
+  /**
+   * The unconfirmed records in a currency that this node has left. The ledger is closed, so they come from the store.
+   */
   const unconfirmedInStore = (topic: Topic): ReadonlySet<RecordId> => {
     const ids = new Set<RecordId>();
     let id: RecordId | null | undefined = options.ownEnd(topic)?.id;
@@ -133,7 +142,7 @@ export const createConfirmations = (options: ConfirmationsOptions): Confirmation
       const version = [certificates.length, shownIn(topic), knowledge.heads()].join(' ');
       const cached = cache.get(topic);
       if (cached?.version === version) return cached.ids;
-      // A single steward can settle payments that have never left her computer.
+      // A sole steward can settle payments that have never left its computer, and that confirms nothing.
       const isWitnessed = certificates.every(({ votes }) =>
         votes.some(({ author }) => author !== self),
       );

@@ -1,11 +1,12 @@
 /**
- * Delivery: finds out whether own payments have reached a peer, and waits for that (`contracts/delivery.ts`).
+ * Delivery: finds out whether this node's payments have reached a peer, and waits for that (`contracts/delivery.ts`).
+ * To find out, it sends a _probe_: a request for a record that this node already has.
  *
- *   confirmations.ts  which own records some other node is known to hold, also after a restart
- *   holdings.ts       what each linked peer holds, by its digests and its answers to probes
- *   digest-tips.ts    which records a digest stands for
- *   exchange.ts       when `sync` is done
- *   lags.ts           which peers stay behind this node, or ahead of it
+ *   confirmations.ts  tracks which of this node's records another node is known to have, across restarts
+ *   holdings.ts       tracks which records each connected peer has, from its digests and its answers to probes
+ *   digest-tips.ts    finds out which records a digest describes
+ *   exchange.ts       decides when `sync` is done
+ *   lags.ts           finds the peers that stay behind this node, or ahead of it
  */
 import type { NodeDelivery } from '#contracts/delivery.ts';
 import { Fault } from '#contracts/faults.ts';
@@ -25,7 +26,7 @@ import { createLags } from './lags.ts';
 
 /** The time between two probes of a peer. It leaves half of a stranger's rate limit to gossip. */
 const ROUND_MS = 200;
-/** If nobody waits, the time between probes doubles up to this. After that, the node relies on digests. */
+/** While no caller waits, the time between probes doubles up to this limit. After that, the node relies on digests. */
 const BACK_OFF_MS_MAX = 3_200;
 
 export interface DeliveryOptions
@@ -36,26 +37,28 @@ export interface DeliveryOptions
   readonly ledger: Pick<Ledger, 'isSettled' | 'disputes'>;
   readonly effectRunner: Pick<EffectRunner, 'perform' | 'write'>;
   readonly topicPeers: Pick<TopicPeers, 'subscribers'>;
-  /** Peers linked now. */
+  /** The peers that are connected at the moment. */
   readonly peers: () => readonly Did[];
   readonly currencies: Node['currencies'];
   readonly watch: Node['watch'];
   /** Whether a restored node still waits for a member's answer. */
   readonly isRecovering: () => boolean;
-  /** See NodeOptions. */
+  /** Whether the node probes in the background and stores confirmations. See `NodeOptions`. */
   readonly tracksDelivery: boolean;
 }
 
 export interface Delivery extends NodeDelivery, Pick<NodeReplicas, 'lags'> {
   readonly holdings: Holdings;
-  /** See `Replica.probe`. */
+  /**
+   * Asks these peers whether they have a record. Resolves with those that answer that they lack it (`Replica.probe`).
+   */
   probe(
     topic: Topic,
     id: RecordId,
     peers: readonly Did[],
     timeoutMs: number,
   ): Promise<readonly Did[]>;
-  /** Ends all waits and timers. */
+  /** Cancels all timers, and rejects all waiting calls. */
   stop(): void;
 }
 
@@ -71,7 +74,7 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
     ownEnd: options.ownEnd,
     load: (key) => host.store.get(key),
     save(write) {
-      // A failed commit ends the node, which reports it.
+      // A failed commit stops the node, which reports the error.
       if (tracksDelivery) effectRunner.write([write]).catch(() => undefined);
     },
   });
@@ -87,7 +90,7 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
     send: (peer, message) =>
       effectRunner.perform(message.topic, [{ effect: 'send', peer, message }]),
   });
-  /** The next round of each wait, and how the wait is rejected. */
+  /** The `reject` of each waiting call, keyed by the function that cancels the timer of its next round. */
   const waits = new Map<Cancel, (error: Error) => void>();
   let background: { readonly cancel: Cancel; readonly delayMs: number } | undefined;
   /** When each peer was last probed about each ledger. */
@@ -96,7 +99,10 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
 
   const ledgers = (): readonly Topic[] => options.currencies().map(({ name }) => ledgerTopic(name));
 
-  /** Asks up to `peersMax` peers about own records, those first that have waited longest. Waits share the rounds. */
+  /**
+   * Asks up to `peersMax` peers about this node's records, beginning with the least recently asked. A peer that was
+   * just asked counts towards the limit and is skipped, so concurrent waits share their probes.
+   */
   const probeOwn = (peersMax: number, ask: Holdings['probe']): void => {
     const lastMs = (holding: Holding): number => probedAtMs.get(holding) ?? Number.MIN_SAFE_INTEGER;
     const all = holdings.all().filter(({ topic }) => isLedger(topic));
@@ -134,7 +140,7 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
     if (tracksDelivery && (isOwn || event.event === 'connected')) probeLater(ROUND_MS);
   });
 
-  /** Runs rounds until `isOver` holds. False after the timeout. */
+  /** Runs rounds until `isOver` returns true. Resolves to false after the timeout. */
   const repeat = async (
     timeoutMs: number,
     isOver: () => boolean,
@@ -157,7 +163,10 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
     }
   };
 
-  /** Gossip sends a digest to a peer that joins, within its rate limit. Joining again changes nothing else. */
+  /**
+   * Makes gossip send a digest, as it does to a peer that joins, within its rate limit. Calling `joined` again changes
+   * nothing else.
+   */
   const sendDigest = ({ peer, topic }: Holding): void => {
     if (!topicPeers.subscribers(topic).includes(peer)) return;
     effectRunner.perform(topic, gossipOf(gossips, topic).joined(host.monotonic(), peer));
@@ -220,7 +229,7 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
       });
       await repeat(timeoutMs, () => exchange.isOver() && !options.isRecovering(), exchange.round);
       const report = exchange.report();
-      // The fetched records and the confirmations are durable before anybody is told.
+      // The fetched records and the confirmations must be durable before the report is returned.
       await effectRunner.write([]);
       return report;
     },

@@ -1,8 +1,9 @@
 /**
- * Which records a digest stands for.
+ * Finds out from a peer's digest which records the peer has, by reconstructing the tips of its chains.
  *
- * A clock has only counts, and after a fork one count fits several branches. So this node looks up the tips that the
- * counts suggest, and believes them only if their hash is the fingerprint of the digest.
+ * The version vector (`clock`) of a digest has only counts, and after a fork one count can match several branches. So
+ * this node looks up the tips that the counts suggest, and accepts them only if their hash equals the fingerprint of
+ * the digest.
  */
 import type { Content } from '#contracts/content.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -10,14 +11,14 @@ import { tipsText, type Knowledge, type Tip } from '#contracts/knowledge.ts';
 import { CLOCK_COMPONENTS_MAX } from '#contracts/messages.ts';
 import type { Summary } from '#contracts/reconciliation.ts';
 
-/** Each branch that is tried costs one hash of all tips. */
+/** The maximum number of branches that are tried. Each costs one hash of all tips. */
 const BRANCHES_MAX = 16;
 
-/** A digest with the maximum number of authors may have left others out. */
+/** Whether a digest may have left authors out, because it lists the maximum number of them. */
 export const isPartial = ({ clock }: Summary): boolean =>
   Object.keys(clock).length >= CLOCK_COMPONENTS_MAX;
 
-/** Whether the clock of a digest counts records that this node lacks. */
+/** Whether the version vector of a digest counts records that this node lacks. */
 export const isBehind = (knowledge: Knowledge, digest: Summary): boolean => {
   const clock = knowledge.clock();
   return Object.entries(digest.clock).some(([did, count]) => count > (clock.get(did as Did) ?? 0));

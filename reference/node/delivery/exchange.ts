@@ -1,8 +1,9 @@
 /**
- * One run of `sync`. Gossip moves the records, and this file finds out when it has finished.
+ * One run of the command `sync`. Gossip moves the records, and this file finds out when gossip has finished.
  *
- * A link can be dead, and its last digest old. So each peer gets our digests, which it answers if it is ahead, and then
- * a _barrier_: a probe for a random id. A link keeps messages in order, so the peer's digests arrive before that answer.
+ * A connection can be dead, and its last digest old. So this node sends each peer its digests, which the peer answers
+ * if it is ahead. Then it sends a _barrier_: a request (probe) for a random id. A connection keeps messages in order,
+ * so the peer's digests arrive before its answer to the barrier.
  */
 import type { SyncReport } from '#contracts/delivery.ts';
 import type { Host } from '#contracts/host.ts';
@@ -13,7 +14,7 @@ import { isLedger } from '../topics/policies.ts';
 import { tipsBy, type Confirmations } from './confirmations.ts';
 import type { Holding, Holdings } from './holdings.ts';
 
-/** A complete exchange waits this long for a further peer that has not answered, or has stopped fetching. */
+/** How long a complete exchange waits for further peers that have not answered, or have stopped fetching. */
 const LINGER_MS = 3_000;
 
 export interface ExchangeOptions {
@@ -22,9 +23,9 @@ export interface ExchangeOptions {
   readonly gossips: Gossips;
   readonly holdings: Holdings;
   readonly confirmations: Pick<Confirmations, 'unconfirmed'>;
-  /** Peers linked now. */
+  /** The peers that are connected at the moment. */
   readonly peers: () => readonly Did[];
-  /** The ledgers of all currencies, also closed ones. */
+  /** The ledgers of all currencies, including closed ledgers. */
   readonly ledgers: () => readonly Topic[];
   readonly sendDigest: (holding: Holding) => void;
 }
@@ -45,13 +46,16 @@ export const createExchange = (options: ExchangeOptions): Exchange => {
   const turns = new Map<Holding, number>();
   let rounds = 0;
   let progress = { count: 0, atMs: host.monotonic() };
-  /** The tips of each topic when the exchange first looked. A busy node would never be done with its newest ones. */
+  /**
+   * The tips of each topic when the exchange first read them. They stay fixed, because an exchange on a busy node would
+   * never end if it had to deliver the newest tips.
+   */
   const goals = new Map<
     Topic,
     { readonly all: readonly RecordId[]; readonly own: readonly RecordId[] }
   >();
 
-  /** Addresses are fetched if there is time, but no exchange fails for them. */
+  /** The holdings that must be in sync. Addresses are fetched if there is time, but no exchange fails without them. */
   const required = (): readonly Holding[] =>
     holdings.all().filter(({ topic }) => topic !== ADDRESS_TOPIC);
 
@@ -72,7 +76,10 @@ export const createExchange = (options: ExchangeOptions): Exchange => {
   const peersOf = (some: readonly Holding[]): readonly Did[] =>
     [...new Set(some.map(({ peer }) => peer))].sort();
 
-  /** A topic that no linked peer has open needs no exchange, but a payment always needs a peer. */
+  /**
+   * Whether a peer has this node's records of a topic. A topic that no connected peer has open counts as delivered,
+   * unless it is a ledger with unconfirmed records.
+   */
   const isDelivered = (topic: Topic, all: readonly Holding[]): boolean => {
     const readers = all.filter((holding) => holding.topic === topic);
     if (readers.length > 0) return readers.some((each) => lackedBy(each, 'own').length === 0);

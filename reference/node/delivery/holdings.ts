@@ -1,8 +1,9 @@
 /**
- * Holdings: what each linked peer is known to hold, by the messages of this link.
+ * Tracks which records each connected peer is known to have (its _holdings_), from the messages of that connection.
  *
  * The next digest of a peer may be many seconds away. A _probe_ is faster: an ordinary Request for records that this
- * node has already. Peers of every version answer with those that they have stored, and list the others as missing.
+ * node already has. Peers of every version answer with the records that they have stored, and list the others as
+ * missing.
  */
 import type { VectorClock } from '#contracts/clock.ts';
 import type { Content } from '#contracts/content.ts';
@@ -17,10 +18,10 @@ import { isBehind, isPartial, tipsOfSender } from './digest-tips.ts';
 
 /** How many probed ids are remembered for each peer and topic. */
 const PROBED_MAX = 8 * BATCH_MAX;
-/** The holdings of so many peers are kept after their links have ended. */
+/** The maximum number of disconnected peers whose holdings are kept. */
 const DEPARTED_MAX = 128;
 
-/** One peer in one topic. It begins with the peer's first digest. */
+/** The known state of one peer in one topic. It is created when the peer's first digest arrives. */
 export interface Holding {
   readonly peer: Did;
   readonly topic: Topic;
@@ -28,7 +29,7 @@ export interface Holding {
   digest: Digest;
   /** When that digest arrived, in monotonic time. */
   receivedAtMs: number;
-  /** The tips that this digest stands for, once they are known. */
+  /** The tips that this digest describes, once they are known. */
   tips: ReadonlySet<RecordId> | undefined;
   /** Whether the peer has answered a pull completely since this digest. */
   isPulled: boolean;
@@ -49,23 +50,30 @@ export interface HoldingsOptions {
 }
 
 export interface Holdings {
-  /** Takes each message before gossip does. True if it answers a probe, so that gossip does not need it. */
+  /**
+   * Inspects a message. Returns true if it only answers a probe, so that gossip does not need it. The caller must pass
+   * each message here before gossip gets it.
+   */
   take(peer: Did, message: TopicMessage): boolean;
   /** Compares the peer's digest again, because gossip may have stored the records that it counts. */
   review(peer: Did, topic: Topic): void;
-  /** The peer has left these topics, by default all. */
+  /**
+   * Forgets a peer's holdings in these topics. Without `topics`, the peer has disconnected, and only `last` still
+   * returns its holdings.
+   */
   forget(peer: Did, topics?: readonly Topic[]): void;
   /** The holdings in open topics. */
   all(): readonly Holding[];
-  /** The holding of a peer, or the one that it had when its last link ended. */
+  /** The holding of a peer, or the one that it had when its last connection ended. */
   last(peer: Did, topic: Topic): Holding | undefined;
   holds(holding: Holding, id: RecordId): boolean;
-  /** The clock of the digest, raised by the records that the peer has shown in answers to probes. */
+  /** The version vector of the digest, raised to include the records that the peer has sent in answers to probes. */
   clockOf(holding: Holding): VectorClock;
-  /** Whether this node has fetched all that the peer's digest shows. */
+  /** Whether this node has fetched all records that the peer's digest counts. */
   isCaughtUp(holding: Holding): boolean;
+  /** Asks the peer whether it has these records. Only the first `BATCH_MAX` ids are sent. */
   probe(holding: Holding, ids: readonly RecordId[]): void;
-  /** Probes, or announces the ids that the last probe found missing: the push may have been lost. */
+  /** Announces the ids that the last probe found missing, as the push may have been lost. If there are none, probes. */
   offer(holding: Holding, ids: readonly RecordId[]): void;
 }
 
@@ -162,7 +170,7 @@ export const createHoldings = (options: HoldingsOptions): Holdings => {
     },
     isCaughtUp(holding) {
       if (tipsOf(holding)) return true;
-      // In a topic with a retention, a clock also counts records that nobody can send any more.
+      // In a topic that deletes old records, a version vector also counts records that no node can send any more.
       const { topic, digest, isPulled } = holding;
       return (
         !isDurable(topic) && (isPulled || !isBehind(gossipOf(gossips, topic).knowledge, digest))

@@ -1,9 +1,9 @@
 /**
- * Lags: finds the linked peers that stay behind this node, and those that it stays behind.
+ * Detects replication lag: finds the connected peers that stay behind this node, and those that stay ahead of it.
  *
  * Two version vectors differ all the time, because records are on their way and a digest can be a minute old. So a
- * difference is noted as a _goal_: the counters that one side has to reach. It is a lag if the goal is still not
- * reached after `LAG_MS_MIN`. For a peer, only a digest that arrives so late can show that.
+ * difference is remembered as a _goal_: the counters that one side has to reach. It is a lag if the goal is still not
+ * reached after `LAG_MS_MIN`. That a peer lags can only be seen from a digest that arrives after this time.
  */
 import type { VectorClock } from '#contracts/clock.ts';
 import type { Host } from '#contracts/host.ts';
@@ -14,7 +14,10 @@ import { isDurable } from '../topics/policies.ts';
 import { isPartial } from './digest-tips.ts';
 import type { Holding, Holdings } from './holdings.ts';
 
-/** Anti-entropy needs one digest to repair a loss, and after a change it sends two in about this time. */
+/**
+ * The time after which a difference counts as a lag. Anti-entropy needs one digest to repair a loss, and after a change
+ * it sends two in about this time.
+ */
 export const LAG_MS_MIN = 30_000;
 
 interface Goal {
@@ -31,9 +34,9 @@ interface Goals {
 type CounterOf = (author: Did) => number;
 
 export interface Lags {
-  /** A topic has got a record. */
+  /** Notes the time of a change. The caller must call it when a topic has received a record. */
   onChange(topic: Topic): void;
-  /** A holding has got a new digest. */
+  /** Updates the goals. The caller must call it when a holding has a new digest. */
   onDigest(holding: Holding): void;
   list(holdings: Pick<Holdings, 'all' | 'clockOf'>): readonly Lag[];
 }
@@ -46,7 +49,7 @@ const countersOf =
 const isOpen = (goal: Goal | undefined, counterOf: CounterOf): boolean =>
   goal?.counters.some(([author, count]) => counterOf(author) < count) ?? false;
 
-/** The earlier goal while it is open, or else the counters in which `leader` is ahead now. */
+/** The earlier goal while it is not reached, or else a goal with the counters in which `leader` is ahead. */
 const nextGoal = (
   earlier: Goal | undefined,
   leader: VectorClock,
@@ -64,7 +67,10 @@ export const createLags = (gossips: Gossips, monotonic: Host['monotonic']): Lags
   const goals = new WeakMap<Holding, Goals>();
   const changes = new Map<Topic, { readonly count: number; readonly atMs: number }>();
 
-  /** Since when this node holds all its records of a topic. A change is reported only after its commit. */
+  /**
+   * The time at which the records of a topic last changed. It also detects a change itself, because `onChange` is
+   * called only after the commit.
+   */
   const unchangedSinceMs = (topic: Topic): number => {
     const { count } = gossipOf(gossips, topic).knowledge;
     if (changes.get(topic)?.count !== count) changes.set(topic, { count, atMs: monotonic() });
