@@ -1,8 +1,9 @@
 /**
- * Acknowledging: a commit counts as durable only when the file `acknowledged.json` counts its records too.
+ * Keeps the file `acknowledged.json`, with which a node detects that its store has lost records. A commit counts as
+ * durable only when this file counts its records too.
  *
- * A damaged store can lose whole commits and still look consistent. To detect that, the node keeps a _note_ outside of
- * the store, with the count and checksum of its records (`tally.ts`). Every commit takes three steps:
+ * A damaged store can lose whole commits and still look consistent. So the node keeps this file, the _note_, outside of
+ * the store. It contains _tallies_: the count and checksum of the records (`tally.ts`). Every commit takes three steps:
  *
  *   1. the store syncs the writes
  *   2. the note with the new tallies is synced
@@ -23,9 +24,12 @@ type DuplicateKey = 'none' | 'met' | 'passed over';
 type Done = (error?: Error) => void;
 
 export interface Acknowledging {
-  /** Like the store's `commit`, but `done` also waits for the note. */
+  /** Commits like the store's `commit`, but `done` also waits for the note. */
   commit: DurableStore['commit'];
-  /** Adds writes that repair the store to the next commit. The tallies already include them. */
+  /**
+   * Adds writes that repair the store to the next commit. The tallies must already include them. A second call replaces
+   * the writes that are still queued.
+   */
   queueRepairs(writes: readonly Write[]): void;
   /** The tallies that the last run acknowledged. Undefined if there was no readable note. */
   readonly talliesAtStart: Tallies | undefined;
@@ -50,7 +54,7 @@ export interface Acknowledging {
    * needed (`authoring/council-recovery.ts`).
    */
   readonly answeredStewards: readonly Did[] | undefined;
-  /** Starts to collect answers, and keeps those that it has. The next note stores that. */
+  /** Starts to collect answers, and keeps any earlier ones. The change is stored with the next note. */
   requireAnswers(): void;
   /** Stores the stewards who have answered. Undefined ends the collection. */
   saveAnswers(stewards: readonly Did[] | undefined): void;
@@ -65,13 +69,16 @@ interface Note {
   readonly twin: DuplicateKey;
   /** The key that was made or confirmed in this directory, or null. Earlier versions do not write it. */
   readonly key?: Did | null;
-  /** Present only while answers are needed. Earlier versions ignore it, and drop it with their next note. */
+  /**
+   * The stewards who have answered. The field is present only while answers are needed. Earlier versions ignore it, and
+   * drop it with their next note.
+   */
   readonly answered?: readonly Did[];
 }
 
 const fieldsOf = (note: Json | undefined): Partial<Note> => (note ?? {}) as Partial<Note>;
 
-/** The note with another key, and without the answers for the old key. If there is no note, nothing is acknowledged. */
+/** The note with another key, and without the answers for the old key. If `note` is undefined, the tally is empty. */
 export const noteWithKey = (note: Json | undefined, key: Did | null): Json => {
   const { answered: _forOldKey, ...kept } = fieldsOf(note);
   return { tally: noteOf(NOTHING_YET), twin: 'none' satisfies DuplicateKey, ...kept, key };
@@ -138,7 +145,7 @@ export const createAcknowledging = (
   };
 
   const commit: DurableStore['commit'] = (writes, done) => {
-    // Read now: when the store is done, the tallies may already count records of a later commit.
+    // The tallies are read before the commit, because afterwards they may already count records of a later commit.
     const tallies = currentTallies();
     const withRepairs = [...repairs, ...writes];
     repairs = [];
@@ -153,8 +160,8 @@ export const createAcknowledging = (
   /** Writes the note although the tallies may be unchanged, because another of its fields has changed. */
   const rewriteNote = (done: Done): void => {
     lastTallies = undefined;
-    // The note must not count what the store lacks, so an empty commit first waits for pending commits and takes the
-    // repairs along. In a directory without an earlier note, the tallies do not depend on the repairs.
+    // The note must not count records that the store lacks. So an empty commit first waits for pending commits, and
+    // writes the repairs. In a directory without an earlier note, the tallies do not depend on the repairs.
     const isAheadOfStore =
       pending.commits > 0 || (talliesAtStart !== undefined && repairs.length > 0);
     if (isAheadOfStore) commit([], done);

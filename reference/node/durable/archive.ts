@@ -1,8 +1,11 @@
 /**
- * An archive: records that are never forgotten, in the order in which they were stored.
+ * An archive: the part of the store with the records of the ledgers and the council, which do not expire. Each stored
+ * record gets an _arrival_, a number that gives the order of storing. A _tally_ is the count and checksum of the
+ * arrivals (`tally.ts`).
  *
- * A node has two. Programs of earlier versions know the founding currencies only, and cannot open a store that has a
- * record of another one where they look. So records of added currencies are stored in the same way under a prefix.
+ * A node has two archives. Earlier versions know only the founding currencies, and cannot open a store that has a
+ * record of another currency under the keys that they read. So the records of added currencies are stored in the same
+ * way under a prefix.
  */
 import type { DurableStore, Write } from '#contracts/host.ts';
 import type { RecordId, Topic } from '#contracts/identifiers.ts';
@@ -26,31 +29,39 @@ import {
 } from './tally.ts';
 
 export interface Archive {
-  /** At start: visits every record in the order of arrival, except the first ones, whose tally is `skipped`. */
+  /**
+   * Visits every record in the order of arrival, except the first ones, whose tally is `skipped`. The caller must call
+   * it at start, before it adds a record.
+   */
   load(visit: Visit, skipped?: AcknowledgedCount): Promise<Omit<ReadBack, 'tally'>>;
-  /** Whether the arrivals of a tally are all there, and unchanged. Reads each of them. */
+  /** Whether all arrivals that a tally counts are present and unchanged. Reads each of them. */
   holds(tally: AcknowledgedCount): Promise<boolean>;
   /** The tally of all records, uncommitted ones included. */
   tally(): AcknowledgedCount;
-  /** Goes on without the missing records. The ends of the own chain are these, or undefined if there is none. */
+  /**
+   * Stops counting records as missing. `ends` gives the last record of this node's chain in each topic, or undefined if
+   * there is none.
+   */
   accept(ends: ReadonlyMap<Topic, OwnEnd | undefined>): void;
   /** The text of a committed record. */
   text(id: RecordId): string | undefined;
-  /** The id of the committed arrival with this number. A repair leaves numbers without one. */
+  /** The id of the committed arrival with this number. After a repair, some numbers have no id. */
   arrival(number: number): RecordId | undefined;
-  /** What an arrival of this record adds to the sum in the tally, also if the record was given up. */
+  /** The hash that an arrival of this record adds to the sum in the tally, even if `forget` has removed the record. */
   digest(id: RecordId): string | undefined;
   /**
-   * The records that were given up for the arrivals from the number `from` up to, but without, `to`, and not taken again.
-   * The store does not say when an earlier run gave one up, so all those count for the last arrival before this run.
+   * The records that `forget` removed while the number of the last arrival was at least `from` and less than `to`,
+   * except those that were added again. The store does not show when an earlier run removed a record, so all such
+   * removals count for the last arrival before this run.
    */
   forgotten(from: number, to: number): Promise<readonly RecordId[]>;
-  /** Each gives the writes that do it. */
+  /** Gives a record the next arrival. Returns the writes that store it, which the caller must commit. */
   add(record: SignedRecord, text: string): readonly Write[];
+  /** Returns the writes that remove a record and keep its hash. The caller must commit them. */
   forget(id: RecordId, text: string): readonly Write[];
 }
 
-/** The part of a store under a prefix, as if it were all of it. */
+/** A view of the keys under a prefix, as if they were the whole store. */
 const partOf = (store: DurableStore, prefix: string): RecordSource['store'] => ({
   get: (key) => store.get(`${prefix}${key}`),
   async *load(under, from = under) {
@@ -71,7 +82,7 @@ export const createArchive = (options: ArchiveOptions, prefix: string): Archive 
   let nextArrival = 0;
   /** Records that have no arrival, because their ancestors were lost. */
   const aside = new Set<RecordId>();
-  /** The records that this run has given up, by the number of the last arrival before that. */
+  /** The records that this run has removed, keyed by the number of the last arrival before the removal. */
   const givenUp = new Map<number, RecordId[]>();
   let lastAtStart = -1;
 

@@ -1,9 +1,9 @@
 /**
- * The effect runner: the effects of a layer become writes, messages and timers.
+ * The effect runner: turns the effects that a layer returns into writes, messages and timers.
  *
- * One call is one step, and one step is one commit. The commit holds what the effects store, and what follows from
- * that: the new balances of the ledger, the heads of the topic, and what quarantine keeps for the operator. Messages
- * and events wait until the commit is durable (`steps.ts`). Announcements may wait a moment longer
+ * One call is one step, and one step is one commit. The commit contains the records that the effects store, and the
+ * data that follows from them: the new balances of the ledger, the heads of the topic, and the items in the operator's
+ * quarantine. Messages and events wait until the commit is durable (`steps.ts`). Announcements may wait a moment longer
  * (`peers/announce-batcher.ts`).
  */
 import type { Effect } from '#contracts/effects.ts';
@@ -32,18 +32,18 @@ export interface EffectRunnerOptions {
   readonly ledger: Ledger;
   readonly quarantine: Quarantine;
   readonly store: RecordStore;
-  /** As the host's store. `done` runs when the commit is also noted outside of the store. */
+  /** Commits like the host's store, but `done` also waits for the tally outside the store (`acknowledging.ts`). */
   readonly commit: DurableStore['commit'];
   /** Sends a message of any length to each of these peers. */
   readonly send: (peers: readonly Did[], message: TopicMessage) => void;
-  /** Takes a record of a topic that is no ledger. Gives the writes that belong to it. */
+  /** Handles a record of a topic that is not a ledger. Returns the writes to commit with it. */
   readonly onDelivered: (record: SignedRecord) => readonly Write[];
   readonly council: Pick<CouncilLayer, 'add' | 'entryAdded'>;
   readonly emit: (event: NodeEvent) => void;
   readonly count: (event: NodeCount, fields: CountedFields) => void;
-  /** Takes the report on the entries of each step, also if none of them was news. */
+  /** Receives the merge report on the entries of each step, even if none of them was new. */
   readonly onMerged: (decision: MergeDecision) => void;
-  /** The store can promise nothing any more. Called once. */
+  /** Is called once, when a commit fails. No later step is committed. */
   readonly onFailure: (error: Error) => void;
 }
 
@@ -58,31 +58,31 @@ export interface EffectRunner {
     done?: () => void,
     lost?: (error: Error) => void,
   ): void;
-  /** As `perform`. Resolves where `done` runs, and rejects with the Fault where `lost` runs. */
+  /** Works like `perform`, but resolves in place of calling `done`, and rejects in place of calling `lost`. */
   performAndWait(topic: Topic, effects: readonly Effect[]): Promise<void>;
-  /** Calls `then` after each step of a topic. */
+  /** Calls `then` after each step of a topic, without waiting for the commit. Replaces the topic's earlier callback. */
   afterEachStep(topic: Topic, then: () => void): void;
-  /** A topic was closed: drops its timers, and announcements that still wait. */
+  /** Drops the timers and the waiting announcements of a topic. The caller must call it when it closes the topic. */
   forget(topic: Topic): void;
   /** Drops announcements that still wait for this peer. */
   onDisconnected(peer: Did): void;
-  /** Commits writes that follow from no effect, after all earlier steps. Resolves when they are durable. */
+  /** Commits writes that belong to no effect, after all earlier steps. Resolves when they are durable. */
   write(writes: readonly Write[]): Promise<void>;
-  /** No timer runs any more, and no later step is performed. */
+  /** Cancels all timers. No later step is performed. */
   stop(): void;
 }
 
-/** What one step has gathered so far. */
+/** The writes and actions that one step has collected so far. */
 interface Step {
   readonly writes: Write[];
-  /** By key, because only the last balance of an account has to be written. */
+  /** The writes of balances, by store key, because only the last balance of an account has to be written. */
   readonly balances: Map<string, Write>;
   /** Messages to peers and events for watchers. They run when the commit is durable. */
   readonly afterCommit: (() => void)[];
   readonly stored: RecordId[];
   /** Certificates that got their last vote in this step. Entries may wait for them. */
   readonly certified: RecordId[];
-  /** The report on entries of the ledger. The first entry of the step begins it. */
+  /** The merge report on the entries of this step. It is created with the first entry. */
   batch: MergeBatch | undefined;
 }
 
@@ -97,7 +97,7 @@ const newStep = (): Step => ({
 
 const nothing = (): void => undefined;
 
-/** Events about genuine records that did not enter the topic, or have to wait. */
+/** The events about records with a valid id and signature that did not enter the topic, or have to wait. */
 const GENUINE: ReadonlySet<NodeCount> = new Set([
   'ancestors_missing',
   'record_behind',
@@ -106,8 +106,8 @@ const GENUINE: ReadonlySet<NodeCount> = new Set([
 ]);
 
 /**
- * Effects in the topic of addresses that are not reported. A note is no event for people. And a refused author is no
- * fault, because nodes learn of an admission or a freeze at different times.
+ * Whether an effect in the topic of addresses is skipped. A note with addresses is of no interest to a user. A refused
+ * author is not an error there, because nodes learn of an admission or a freeze at different times.
  */
 const isUnreported = (topic: Topic, effect: Effect): boolean =>
   topic === ADDRESS_TOPIC &&
@@ -118,7 +118,7 @@ export const createEffectRunner = (options: EffectRunnerOptions): EffectRunner =
   const { host, gossips, ledger, quarantine, store, onDelivered, council, emit, count } = options;
   const batcher = createAnnounceBatcher({ host, send: options.send });
   const steps = createSteps({ commit: options.commit }, options.onFailure);
-  /** By topic and name: two gossips may use the same one. */
+  /** The running timers, keyed by topic and name, because two topics may use the same name. */
   const timers = new Map<string, Cancel>();
   const stepHooks = new Map<Topic, () => void>();
   let stopped = false;
@@ -137,7 +137,8 @@ export const createEffectRunner = (options: EffectRunnerOptions): EffectRunner =
       done();
     };
     steps.run(step.writes, committed, lost);
-    // Steps of their own, after the one that stores the votes: a restart finds them in this order.
+    // The released entries get their own steps, after the step that stores the votes, so a restart reads the votes
+    // first.
     for (const id of step.certified) release(id);
     stepHooks.get(topic)?.();
   };
@@ -171,13 +172,15 @@ export const createEffectRunner = (options: EffectRunnerOptions): EffectRunner =
         if (isLedger(topic)) {
           batchOf(step).note(effect.event, effect.claim, effect.peer, effect.detail ?? '');
         } else if (GENUINE.has(effect.event)) {
-          writes.push(...store.seen(effect.claim as unknown as SignedRecord)); // It was opened.
+          writes.push(...store.seen(effect.claim as unknown as SignedRecord)); // Gossip has validated it.
         }
         break;
     }
   };
 
-  /** Adds an entry to the ledger, which gives its verdict and the new balances. */
+  /**
+   * Passes an entry to the ledger, which gives its verdict and the new balances. Passes other records to `onDelivered`.
+   */
   const deliver = (record: SignedRecord, peer: Did | undefined, step: Step): void => {
     const { writes, afterCommit } = step;
     if (!isLedger(record.topic)) {
@@ -204,7 +207,7 @@ export const createEffectRunner = (options: EffectRunnerOptions): EffectRunner =
     }
   };
 
-  /** What certificates changed, in the same commit as the record that completed them. */
+  /** Adds the changes that certificates made to the commit of the record that completed these certificates. */
   const noteCouncil = ({ accepted, certified, changes, events }: CouncilStep, step: Step): void => {
     step.certified.push(...certified);
     if (changes.length > 0) step.writes.push(store.accepted(accepted));
@@ -215,20 +218,23 @@ export const createEffectRunner = (options: EffectRunnerOptions): EffectRunner =
     for (const event of events) step.afterCommit.push(() => emit(event));
   };
 
-  /** In a full topic a record may have left again in the same step. */
+  /**
+   * The depth to store with a record. It is 0 in a topic that keeps all records, and for a record that a full topic has
+   * evicted again in the same step.
+   */
   const depthOf = ({ topic, id }: SignedRecord): number => {
     const { knowledge } = gossipOf(gossips, topic);
     return !isDurable(topic) && knowledge.has(id) ? knowledge.depth(id) : 0;
   };
 
-  /** Adds the writes that only the whole step can give: last balances, marks, the merge report and heads. */
+  /** Adds the writes that depend on the whole step: final balances, chain marks, the merge report and heads. */
   const complete = (topic: Topic, { writes, balances, batch, afterCommit }: Step): void => {
     writes.push(...balances.values());
     const gossip = gossipOf(gossips, topic);
     const marks = gossip.marks?.();
     if (marks) writes.push(...store.marks(topic, marks));
     const merged = batch?.close(host.now());
-    // Duplicates are no news and write nothing, and they count too.
+    // A step with only duplicates has no writes, but its report is still passed on, so that they are counted.
     if (merged) afterCommit.push(() => options.onMerged(merged.decision));
     if (merged && merged.writes.length > 0) {
       writes.push(...merged.writes);
@@ -249,7 +255,7 @@ export const createEffectRunner = (options: EffectRunnerOptions): EffectRunner =
     timers.set(key, cancel);
   };
 
-  /** Lets in the entries that waited for a certificate. */
+  /** Releases the entries that waited for a certificate. */
   const release = (certificate: RecordId): void => {
     for (const [topic, gossip] of gossips) {
       const effects = gossip.certified?.(host.monotonic(), certificate) ?? [];

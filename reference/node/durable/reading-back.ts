@@ -1,10 +1,10 @@
 /**
- * Reading back: at start, every record of the store is visited in the order of arrival, causes first. If the
- * node resumes from a point (`resume-point.ts`), only the records after that point are.
+ * Reads the stored records when a node starts. It visits them in the order of arrival, so parents come first. If the
+ * node starts from a resume point (`resume-point.ts`), only the records after that point are visited.
  *
- * The store may hold less than was noted outside of it (`tally.ts`). Then it has lost something. Each record is opened
- * again, because it may be damaged. A record whose ancestors are lost is set aside: it enters its topic again later, as
- * if a peer had sent it.
+ * The node keeps a _tally_ (a count and checksum of its records) outside the store (`tally.ts`). If the store does not
+ * match it, the store has lost records. Then each record is validated again, because it may be damaged. A record whose
+ * ancestors are lost is set aside: it enters its topic again later, as if a peer had sent it.
  */
 import type { Content } from '#contracts/content.ts';
 import { Fault, messageOf } from '#contracts/faults.ts';
@@ -13,7 +13,10 @@ import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Records, SignedRecord } from '#contracts/records.ts';
 import { afterLoss, NOTHING_YET, withArrival, type AcknowledgedCount } from './tally.ts';
 
-/** Takes a record. False if its ancestors are not there, which can happen only after a loss (`isWhole` is false). */
+/**
+ * Receives one record. Returns false if its ancestors are missing, which can happen only after a loss (`isWhole` is
+ * false).
+ */
 export type Visit = (record: SignedRecord, isWhole: boolean) => boolean;
 
 export interface Found {
@@ -23,7 +26,7 @@ export interface Found {
   readonly repairs: readonly Write[];
 }
 
-/** What was read, and the tally of it. */
+/** The result of reading the store, with the tally of its records. */
 export interface ReadBack extends Found {
   /** False if the store has lost records. */
   readonly isWhole: boolean;
@@ -34,9 +37,9 @@ export interface RecordSource {
   readonly store: Pick<DurableStore, 'get' | 'load'>;
   readonly content: Content;
   readonly owner: Did;
-  /** Opens a record again if the store has lost something. */
+  /** Validates a record. It is used if the store has lost records. */
   readonly open: Records['open'];
-  /** What was noted outside of the store. */
+  /** The tally that was kept outside the store. */
   readonly noted?: AcknowledgedCount | undefined;
   /** The tally of the first arrivals, if these are not to be read. */
   readonly skipped?: AcknowledgedCount | undefined;
@@ -56,14 +59,17 @@ export const readBack = async (source: RecordSource, visit: Visit): Promise<Read
   return { isWhole, ...(await read(source, noted ?? skipped ?? NOTHING_YET, visit)) };
 };
 
-/** The hash of a record's text. A record that was given up leaves its hash and its arrival behind. */
+/** The hash of a record's text. For a record that was removed on purpose, the store keeps the hash and the arrival. */
 export const digestOf = (
   { store, content }: Pick<RecordSource, 'store' | 'content'>,
   id: RecordId,
   text: string | undefined,
 ): string | undefined => (text === undefined ? store.get(`forgotten/${id}`) : content.hash(text));
 
-/** Every arrival, with the text of its record if that is still there. A record that is taken again has two. */
+/**
+ * Yields each arrival after the skipped ones, with the text of its record if the store still has it. A record that was
+ * removed and added again has two arrivals.
+ */
 async function* arrivalsIn({ store, content, skipped = NOTHING_YET }: RecordSource) {
   const from = arrivalKey(skipped.arrival + 1);
   for await (const [key, value] of store.load(ARRIVALS, from)) {
@@ -75,7 +81,7 @@ async function* arrivalsIn({ store, content, skipped = NOTHING_YET }: RecordSour
   }
 }
 
-/** Whether the store holds everything that was noted. */
+/** Whether the store has all records that the tally `noted` counts. */
 export const holds = async (source: RecordSource, noted: AcknowledgedCount): Promise<boolean> => {
   let there = source.skipped ?? NOTHING_YET;
   for await (const { arrival, digest } of arrivalsIn(source)) {
@@ -87,7 +93,7 @@ export const holds = async (source: RecordSource, noted: AcknowledgedCount): Pro
   return there.records === noted.records && there.sum === noted.sum;
 };
 
-/** A stored text as the record of that id; undefined for anything else. */
+/** Parses and validates a stored text. Returns undefined unless it is a valid record with this id. */
 export const genuine = (
   { content, open }: Pick<RecordSource, 'content' | 'open'>,
   id: RecordId,
@@ -98,7 +104,7 @@ export const genuine = (
   return opened.ok && opened.value.id === id ? opened.value : undefined;
 };
 
-/** Reads a store that holds what was noted. It may hold more, because a commit is noted after it is durable. */
+/** Reads a store that has all records of the tally. It may have more, because the tally is written after the commit. */
 const readWhole = async (
   source: RecordSource,
   noted: AcknowledgedCount,
@@ -110,7 +116,7 @@ const readWhole = async (
   let tally = noted;
   for await (const { key, arrival, id, text, digest } of arrivalsIn(source)) {
     const record = text === undefined ? undefined : valueOf<SignedRecord>(`record/${id}`, text);
-    // An earlier version did not note what it gave up.
+    // An earlier version removed records without keeping their hashes.
     if (digest === undefined) repairs.push({ key, value: undefined });
     else if (arrival > noted.arrival)
       tally = withArrival(tally, { arrival, digest, record }, owner);
@@ -125,7 +131,7 @@ const readWhole = async (
   return { aside, repairs, tally };
 };
 
-/** Reads what is left of a store that has lost something. */
+/** Reads what is left of a store that has lost records. */
 const salvage = async (
   source: RecordSource,
   noted: AcknowledgedCount,
@@ -151,11 +157,13 @@ const salvage = async (
     if (record) aside.push(record);
     repairs.push(record ? { key: `aside/${id}`, value: '' } : { key, value: undefined });
   }
-  // By time, which is mostly causes first. So few of them have to wait for others at one moment.
+  // Sorting by timestamp puts most parents first, so few records have to wait for their parents at the same time.
   return { aside: aside.sort((one, other) => one.timestamp - other.timestamp), repairs, tally };
 };
 
-/** Parses a stored value. The node wrote it itself, so only damage makes it unreadable: that throws a Fault. */
+/**
+ * Parses a stored value. The node wrote it itself, so only damage makes it unreadable. In that case it throws a Fault.
+ */
 export const valueOf = <Value extends object>(key: string, text: string): Value => {
   try {
     const value = JSON.parse(text) as Value | null;
@@ -167,7 +175,7 @@ export const valueOf = <Value extends object>(key: string, text: string): Value 
   }
 };
 
-/** Everything under a prefix, without the prefix. */
+/** Reads all keys and values under a prefix. The keys are returned without the prefix. */
 export const entriesUnder = async (
   store: Pick<DurableStore, 'load'>,
   prefix: string,

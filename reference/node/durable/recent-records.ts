@@ -1,11 +1,11 @@
 /**
- * Recent records: what topics that forget still have, in memory and in the store.
+ * Keeps the current records of the topics that delete old records, in memory and in the store.
  *
  *   said/ID              a record
- *   left/TOPIC/AUTHOR    the last record of a chain that has left the topic
+ *   left/TOPIC/AUTHOR    a chain mark: the last record of an author that was deleted from the topic
  *
- * Peers can bring most of it again. So damage here never keeps a node from starting: each value begins with the hash of
- * the rest, and a value with another hash is dropped.
+ * Peers can send most of this data again, so damage here never keeps a node from starting. Each value begins with a
+ * checksum (the hash of the rest), and a value with a wrong checksum is dropped.
  */
 import type { Content } from '#contracts/content.ts';
 import { messageOf } from '#contracts/faults.ts';
@@ -23,20 +23,26 @@ interface RecentRecord {
   readonly record: SignedRecord;
 }
 
-/** What was stored of one topic. */
+/** The stored chain marks and records of one topic. */
 export interface Recalled {
   readonly marks: readonly ChainMark[];
-  /** Causes first. */
+  /** The records, sorted so that parents come first. */
   readonly kept: readonly RecentRecord[];
 }
 
 export interface RecentRecords {
-  /** At start: reads everything. Gives the keys of damaged values, and the reason if not all could be read. */
+  /**
+   * Reads all values. Returns the keys of damaged values, and the reason if not all could be read. The caller must call
+   * it at start, before `recall`.
+   */
   load(): Promise<{ readonly damaged: readonly string[]; readonly failure?: string }>;
-  /** What was found of a topic at start. Only the first call gives it. */
+  /** Returns the data that `load` found for a topic. A second call for the topic returns empty lists. */
   recall(topic: Topic): Recalled;
   get(id: RecordId): SignedRecord | undefined;
-  /** Each of these changes the memory, and gives the write that does the same to the store. */
+  /**
+   * Adds a record to memory, and returns the write that stores it. The caller must commit the writes that `keep`,
+   * `forget` and `mark` return.
+   */
   keep(record: SignedRecord, depth: number): Write;
   forget(id: RecordId): Write | undefined;
   mark(topic: Topic, author: Did, mark: ChainMark | undefined): Write;
@@ -51,7 +57,7 @@ export const createRecentRecords = (store: DurableStore, content: Content): Rece
     return `${content.hash(text)} ${text}`;
   };
 
-  /** Undefined if it is not what was stored. */
+  /** Verifies the checksum, and parses the value. Returns undefined if the checksum is wrong. */
   const unsealed = <Value>(value: string): Value | undefined => {
     const space = value.indexOf(' ');
     const text = value.slice(space + 1);
@@ -64,7 +70,7 @@ export const createRecentRecords = (store: DurableStore, content: Content): Rece
     return known;
   };
 
-  /** Visits what is stored under a prefix; gives the keys of what is damaged. */
+  /** Visits the values under a prefix, and adds the keys of damaged values to `damaged`. */
   const visit = async <Value>(
     prefix: string,
     take: (value: Value, rest: string) => void,

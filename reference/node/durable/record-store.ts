@@ -1,23 +1,24 @@
 /**
- * The record store: under which keys records are stored, and what is stored with them.
+ * The record store: defines the keys under which a node stores its records and the data that belongs to them. "Own"
+ * means signed with this node's key, and a topic "with a retention" deletes its old records.
  *
  *   format                    version of this layout, network and owner (store-identity.ts)
  *   record/ID                 the record, canonical JSON
- *   arrival/000000000042      ID: the order in which records were stored, causes first
- *   forgotten/ID              SHA-256 of a record that was given up, so that it does not count as lost
+ *   arrival/000000000042      ID: the order in which records were stored, parents first
+ *   forgotten/ID              SHA-256 of a record that was removed on purpose, so that it does not count as lost
  *   aside/ID                  marks a record whose ancestors were lost. It has no arrival until they are back
  *   added/record/ID ...       the same four for the currencies that the stewards added (archive.ts)
- *   balance/TOPIC/ACCOUNT     minor units. A check on the founding ledger, and never the source of a balance
- *   heads/TOPIC               ids that no record names yet. The same check for the links
- *   point, point/NUMBER       what was computed from the older records, for a quick start (resume-point.ts)
+ *   balance/TOPIC/ACCOUNT     minor units. Only used to check the founding ledger, never as the source of a balance
+ *   heads/TOPIC               ids that no record refers to yet. Used in the same way to check the graph of records
+ *   point, point/NUMBER       state that was computed from the older records, for a quick start (resume-point.ts)
  *   council/accepted          how many certificates this node accepted
- *   council/timer             when the current time-out of ordering began (../steward/automatic-ordering.ts)
+ *   council/timer             when the current timeout of ordering began (../steward/automatic-ordering.ts)
  *   recovery/witnesses        the peers that a restored node does not believe (../authoring/witnesses.ts)
- *   confirmed/TOPIC           the newest own records that a peer is known to hold (../delivery/confirmations.ts)
+ *   confirmed/TOPIC           the newest own records that a peer is known to have (../delivery/confirmations.ts)
  *   tag/ID                    the tags of an own payment (../authoring/tags.ts)
  *   peers/forgotten           learned addresses that are not dialled (../peer-exchange/peer-exchange.ts)
- *   own/TOPIC                 the end of the own chain in a topic that forgets, so that no number is signed twice
- *   said/ID, left/TOPIC/AUTHOR  what topics that forget still have (recent-records.ts)
+ *   own/TOPIC                 the last own record in a topic with a retention, so that no sequence is used twice
+ *   said/ID, left/TOPIC/AUTHOR  the current data of topics with a retention (recent-records.ts)
  *
  * One step is one commit, so after a crash the store holds whole steps. At start the records are read back in the order
  * of arrival (reading-back.ts) and added to the ledger again. The result is compared with the stored balances and heads
@@ -42,87 +43,111 @@ import {
 import { createRecentRecords, type Recalled } from './recent-records.ts';
 import type { OwnEnd, Tallies, AcknowledgedCount } from './tally.ts';
 
-/** Records in memory, besides those that are not durable yet. A peer that pulls asks for records that lie together. */
+/**
+ * The maximum number of cached records, not counting those that are not durable yet. A peer that pulls asks for
+ * neighbouring records.
+ */
 const CACHE_MAX = 4_096;
 
 const ACCEPTED = 'council/accepted';
 
+/**
+ * The store of a node's records. No method commits anything: the caller must commit the writes that a method returns.
+ */
 export interface RecordStore {
   /**
-   * At start: visits every stored record in the order of arrival, causes first. Those of added currencies wait for
-   * `entries`. Gives what else is stored, for a check of the result. Of the records before a resume point,
-   * it visits only those that no layer has packed.
+   * Visits the stored records of the founding ledger and the council in the order of arrival, so parents come first.
+   * Those of added currencies are left for `entries`. Of the records before a resume point, it visits only those that
+   * no layer has packed into the point. Returns the other stored data, for a check of the result. The caller must call
+   * it at start, before it keeps a record.
    */
   load(visit: Visit, resumed?: Resumed): Promise<Noted>;
-  /** The records that were visited or kept since the last answer; undefined while they are fewer than `countMin`. */
+  /**
+   * Returns the records that were visited or kept since it last returned some, except those of added currencies and of
+   * topics with a retention. Returns undefined while there are fewer than `countMin`.
+   */
   arrivals(countMin: number): Arrivals | undefined;
   /**
-   * Whether the arrivals of a resume point are all there, and unchanged. Reads each of them. Until they are
-   * known to be, `read` and `stored` give a record only if its text still has its id.
+   * Whether all arrivals that a resume point covers are present and unchanged. Reads each of them. Until this check has
+   * succeeded, `read` and `stored` return a record only if its text still matches its id.
    */
   holds(tally: AcknowledgedCount): Promise<boolean>;
-  /** The stored entries of an added currency, in the order of arrival. */
+  /**
+   * The stored entries of an added currency, in the order of arrival. It returns them only once, until `closed` is
+   * called for the topic.
+   */
   entries(topic: Topic): readonly SignedRecord[];
-  /** The ledger of an added currency was closed. Its entries stay here, in this order. */
+  /** Remembers the entries of an added currency whose ledger is being closed. `entries` returns them in this order. */
   closed(topic: Topic, ids: readonly RecordId[]): void;
   /** The tallies of all records, uncommitted ones included. */
   tallies(): Tallies;
   /** The archive that has the records of a durable topic, for reading. */
   archiveOf(topic: Topic): Pick<Archive, 'tally' | 'arrival' | 'digest' | 'forgotten'>;
-  /** The last own record that was ever noted in a topic. */
+  /** The last own record in a topic according to the tally, even if the store has lost it. */
   ownEnd(topic: Topic): OwnEnd | undefined;
-  /** Records that were acknowledged and are gone. */
+  /** The number of records that were acknowledged and are lost, and an upper bound for their timestamps. */
   missing(): AcknowledgedCount['missing'];
-  /** The owner goes on without the missing records. From now on nothing counts as lost. */
+  /**
+   * Accepts the loss of the missing records, so that nothing counts as lost. `ends` gives the last own record of each
+   * topic.
+   */
   accept(ends: ReadonlyMap<Topic, OwnEnd | undefined>): void;
   /** A stored record, uncommitted ones included. */
   read(id: RecordId): SignedRecord | undefined;
-  /** As `read`, but without the cache: what a restart would find, and what is not durable yet. */
+  /** Works like `read`, but without the cache: it finds committed records, and those that are not durable yet. */
   stored(id: RecordId): SignedRecord | undefined;
-  /** The writes that store a record. It can be read from now on. `depth` is its depth in the topic. */
+  /**
+   * The writes that store a record, which can be read at once. `depth` is its depth in the topic. The caller must call
+   * `durable` when the commit is durable.
+   */
   keep(record: SignedRecord, depth: number): readonly Write[];
-  /** The writes for a genuine record that is not stored. If it is an own record, its number must not be used again. */
+  /**
+   * The writes for a valid record that is not stored. For an own record in a topic with a retention, they prevent the
+   * reuse of its sequence number.
+   */
   seen(record: SignedRecord): readonly Write[];
-  /** The writes that give a record up. */
+  /** The writes that remove a record. */
   forget(id: RecordId): readonly Write[];
-  /** What was stored of a topic that forgets. Only the first call gives it. */
+  /** The stored data of a topic with a retention. A second call for the topic returns empty lists. */
   recall(topic: Topic): Recalled;
-  /** The writes that store the marks of such a topic, and delete those that are undefined. */
+  /** The writes that store the chain marks of a topic with a retention, and delete those that are undefined. */
   marks(topic: Topic, marks: ReadonlyMap<Did, ChainMark | undefined>): readonly Write[];
-  /** The end of the own chain of a topic that forgets, if it has begun. */
+  /** The last own record in a topic with a retention. Undefined if there is none. */
   ownTip(topic: Topic): OwnTip | undefined;
-  /** No writes for an added currency: nothing is compared with them. */
+  /** The write that stores a balance. There is none for an added currency, whose balances are not compared at start. */
   balance(topic: Topic, account: Did, balance: bigint): readonly Write[];
   heads(topic: Topic, heads: readonly RecordId[]): readonly Write[];
   accepted(certificates: number): Write;
   /** How many certificates this node accepted in earlier runs. */
   acceptedCount(): number;
-  /** The writes of `keep` are durable now. */
+  /** Moves these records to the cache. The caller must call it when the writes of `keep` are durable. */
   durable(ids: readonly RecordId[]): void;
 }
 
-/** What was found at start, with the balances and heads that the ledger and gossip are compared with. */
+/** The result of `load`, with the stored balances and heads against which the ledger and gossip are checked. */
 export interface Noted extends Found {
-  /** False if records were lost. Then balances and heads fit what there was, and not what is left. */
+  /** False if records were lost. Then the balances and heads describe the state before the loss. */
   readonly isWhole: boolean;
   readonly balances: ReadonlyMap<string, string>;
   readonly heads: ReadonlyMap<Topic, string>;
-  /** Keys of topics that forget whose values are damaged, and why not all could be read. */
+  /**
+   * The keys of damaged values in topics with a retention. If not all values could be read, `failure` is the reason.
+   */
   readonly damaged: readonly string[];
   readonly failure?: string;
 }
 
-/** Heads as they are stored. */
+/** The stored form of a list of heads. */
 export const headsText = (heads: readonly RecordId[]): string => JSON.stringify(heads);
 
-/** Key of a balance in `Noted.balances`. */
+/** The key of a balance in `Noted.balances`. */
 export const balanceKey = (topic: Topic, account: Did): string => `${topic}/${account}`;
 
-/** The account of such a key, if it is one of this topic. */
+/** The account in a key of `Noted.balances`. Undefined if the key belongs to another topic. */
 export const accountIn = (topic: Topic, key: string): Did | undefined =>
   key.startsWith(`${topic}/`) ? (key.slice(topic.length + 1) as Did) : undefined;
 
-/** Every record that was opened or signed has a canonical form. If one has none, that is a bug here. */
+/** The canonical JSON of a record. Every validated or signed record has one, so a failure is a bug and throws. */
 const canonical = (content: Content, record: SignedRecord): string => {
   const text = content.canonicalize(record);
   if (!text.ok) throw new Error(`a record has no canonical form: ${text.reason}`);
@@ -131,21 +156,23 @@ const canonical = (content: Content, record: SignedRecord): string => {
 
 export interface RecordStoreOptions extends Pick<RecordSource, 'content' | 'owner' | 'open'> {
   readonly store: DurableStore;
-  /** What was noted outside of the store. */
+  /** The tallies that were kept outside the store (`acknowledging.ts`). */
   readonly noted: Tallies | undefined;
-  /** As `open`, without the check of the signature. */
+  /** Validates a record like `open`, but does not verify the signature. */
   readonly openUnsigned: RecordSource['open'];
   /** Whether a topic keeps all its records. */
   readonly isDurable: (topic: Topic) => boolean;
   /** Whether a topic is the ledger of a currency that the stewards added. */
   readonly isAdded: (topic: Topic) => boolean;
-  /** Ends of the own chain that a snapshot kept. Of two ends, the longer chain counts. */
+  /**
+   * The last own record of each topic according to a snapshot. If the store has one too, the higher sequence counts.
+   */
   readonly ownTips: { readonly [topic: Topic]: OwnTip } | undefined;
 }
 
 export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
   const { store, content, owner, open, openUnsigned, isDurable, isAdded, noted } = options;
-  /** Written and perhaps not durable yet. */
+  /** The records that were passed to `keep` and may not be durable yet. */
   const uncommitted = new Map<RecordId, SignedRecord>();
   const cache = new Map<RecordId, SignedRecord>();
   const recent = createRecentRecords(store, content);
@@ -167,7 +194,7 @@ export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
     arrivals.topics.push(topic);
   };
 
-  /** Notes the end of the own chain; false where a longer one is noted already. */
+  /** Remembers the last own record of a topic. Returns false if one with the same or a higher sequence is known. */
   const noteOwn = (topic: Topic, tip: OwnTip): boolean => {
     if ((ownTips.get(topic)?.sequence ?? 0) >= tip.sequence) return false;
     ownTips.set(topic, tip);
@@ -297,7 +324,8 @@ export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
     durable(ids) {
       for (const id of ids) {
         const record = uncommitted.get(id);
-        // The newest records are read next: by their author, whose next record names them, and by peers.
+        // The newest records are likely to be read soon: by their author, whose next record refers to them, and by
+        // peers.
         if (record) addToCache(record);
         uncommitted.delete(id);
       }
