@@ -1,4 +1,7 @@
-/** The API of a node: which part serves each member of `Node`. What each one promises is in `contracts/node.ts`. */
+/**
+ * Builds the API of a node: connects each member of `Node` to the part that implements it. The members are documented
+ * in `contracts/node.ts`.
+ */
 import type { NodeDelivery } from '#contracts/delivery.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Ledger } from '#contracts/ledger.ts';
@@ -64,7 +67,7 @@ export const createApi = (options: ApiOptions): Node => {
   const { network, store, ledger, trust, attestations, events, resumePointWriter } = options;
   const { clocks, guard, statements, queries, named, privateTopics, snapshotter } = options;
   const { following, peering, delivery, foreigners, lifecycle, merges } = options;
-  /** What discovery has reported last. */
+  /** Where discovery searches for peers, according to its latest report. */
   let search: Search | undefined;
 
   return {
@@ -80,7 +83,7 @@ export const createApi = (options: ApiOptions): Node => {
     start: lifecycle.start,
     stop: lifecycle.stop,
 
-    // What this node signs.
+    // Records that this node signs.
     pay: statements.pay,
     tags: statements.tags,
     enter: statements.enter,
@@ -136,7 +139,7 @@ export const createApi = (options: ApiOptions): Node => {
       await snapshotter.save();
     },
 
-    // Peers, and the search for them.
+    // Peers and discovery.
     peers: peering.peers,
     peerExchange: options.peerExchange,
     meet: peering.add,
@@ -149,7 +152,7 @@ export const createApi = (options: ApiOptions): Node => {
     },
     foreigners: foreigners.list,
     unlike(did, address) {
-      // Somebody else may claim to be a peer that this node is linked with.
+      // The announcement is unverified: another machine may be using the DID of a connected peer.
       if (peering.peers().some((peer) => peer.did === did)) return;
       foreigners.meet({ did, address, proven: false, side: 'dialler', network: undefined });
     },
@@ -162,7 +165,7 @@ export const createApi = (options: ApiOptions): Node => {
       return search;
     },
 
-    // Whether own payments have reached a peer.
+    // Delivery of this node's payments to its peers.
     unconfirmed: delivery.unconfirmed,
     waitForDelivery: delivery.waitForDelivery,
     sync: delivery.sync,

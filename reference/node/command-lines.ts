@@ -1,22 +1,23 @@
 /**
- * What an operator types to solve a problem. Some refusals and warnings of the node end with such advice. The node
- * knows no command line, so the program that makes it passes these (`operations/shared/command-lines.ts`).
+ * The type of the commands that the node suggests to an operator at the end of some refusals and warnings. The node
+ * does not know the command line, so the program that creates it passes these texts
+ * (`operations/shared/command-lines.ts`).
  */
 import type { Topic } from '#contracts/identifiers.ts';
 
 export interface CommandLines {
-  /** Lets this data directory go on signing, whatever it lacks. */
+  /** Lets the node continue to sign from this data directory, whatever records it lacks. */
   readonly claimHome: string;
-  /** The same, with the word that accepts the risk. */
+  /** The same command as `claimHome`, with the word that accepts the risk. */
   readonly claimAnyway: string;
-  /** Links with another node. It contains a placeholder for the address. */
+  /** Connects to another node. It contains a placeholder for the address. */
   readonly dialPeer: string;
   readonly showConflicts: string;
   readonly showCouncil: string;
   readonly showTopics: string;
-  /** For a steward: proposes which branch of a fork stands. It contains the placeholder ID. */
+  /** Lets a steward propose which branch of a fork counts. It contains the placeholder ID. */
   readonly decideFork: string;
-  /** For a steward: proposes to replace a key. */
+  /** Lets a steward propose to replace a key. */
   readonly replaceKey: string;
   followCurrency(currency: string): string;
   openTopic(topic: Topic, scope: 'local' | 'public'): string;
