@@ -1,10 +1,12 @@
 /**
- * Restoring: at start the stored records enter gossip, ledger and council again.
+ * Restores the state of a node at start: replays the stored records into gossip, the ledger and the council.
  *
- * They do so in the order of arrival, as on the day when they came. Then balances and heads are compared with those
- * that were committed with the records. Each step was one commit, so only damage can make them differ.
+ * The records are replayed in their original order of arrival. The resulting balances and heads are then compared with
+ * those that were committed with the records. Each step of the node was one atomic commit, so only damage can make them
+ * differ.
  *
- * With a resume point (`resume-point.ts`), gossip and ledger begin with what it has, and only the later records enter.
+ * If there is a resume point (`resume-point.ts`), gossip and the ledger begin with the state that it holds, and only
+ * the later records are replayed into them.
  */
 import type { CouncilLayer } from '#contracts/council.ts';
 import { Fault, messageOf } from '#contracts/faults.ts';
@@ -24,17 +26,20 @@ const inconsistent = (what: string, cause?: unknown): Fault =>
     { cause },
   );
 
-/** What a start found. */
+/** The result of `restore`: the damage that it found, and the writes that repair it. */
 export interface RestoreReport extends Pick<Noted, 'aside'> {
-  /** Writes for the first commit, which repair the store. */
+  /** The writes that repair the store. The caller must put them into the first commit. */
   readonly repairs: readonly Write[];
-  /** How many values of topics that forget were damaged, or did not fit. */
+  /** The number of damaged or rejected values in non-durable topics (those that delete old records). */
   readonly damaged: number;
-  /** Why not all of those values could be read. */
+  /** The error that stopped the reading of those values, if there was one. */
   readonly failure: string | undefined;
 }
 
-/** Fills the gossip of a topic that forgets from the store. Gives the writes that delete records which do not fit. */
+/**
+ * Fills the gossip of a non-durable topic from the store. Returns the writes that delete the records which gossip
+ * rejects.
+ */
 export const recall = (
   store: Pick<RecordStore, 'recall' | 'forget'>,
   topic: Topic,
@@ -53,8 +58,11 @@ export const recall = (
 };
 
 /**
- * Fills gossip, ledger and council from the store. If all records are there and the results differ, it rejects with a
- * Fault `store_inconsistent`. If some records were lost, it takes those that have all their ancestors.
+ * Fills gossip, the ledger and the council from the store. If the store has lost no record but contradicts itself, it
+ * rejects with a `Fault` `store_inconsistent`. If some records were lost, it restores those that still have all their
+ * ancestors.
+ *
+ * The caller must pass layers that hold no records, or only those of the resume point `resumed`.
  */
 export const restore = async (
   store: RecordStore,
@@ -90,7 +98,7 @@ export const restore = async (
   return { aside, repairs, damaged: misfits.length, failure };
 };
 
-/** Writes the heads and balances of the records that are left. */
+/** Returns the writes that store new heads and balances, computed from the records that are left after a loss. */
 const notesOf = (store: RecordStore, gossips: Gossips, ledger: Ledger, noted: Noted): Write[] =>
   [...gossips]
     .filter(([topic]) => isDurable(topic))
@@ -115,7 +123,7 @@ const compareHeads = (topic: Topic, heads: readonly RecordId[], noted: Noted): v
 
 const compareBalances = (topic: Topic, ledger: Ledger, noted: Noted): void => {
   for (const account of accountsOf(topic, ledger, noted)) {
-    // An account whose balance never changed has no stored one.
+    // The store has no balance for an account whose balance never changed.
     const written = noted.balances.get(balanceKey(topic, account)) ?? '0';
     const balance = String(ledger.balance(topic, account));
     if (written !== balance) {

@@ -1,11 +1,11 @@
 /**
- * The writer of the resume point (`resume-point.ts`): moves it on while records arrive, and checks the records that a
- * start did not read.
+ * Advances the node's resume point (`resume-point.ts`) while records arrive, and checks the stored records that the
+ * node skipped at start because the point covers them.
  *
- * The own records are checked first, and nothing is signed before that. Then the hashes of all records are summed, and
- * compared with the tally of the point. If anything is missing or has changed, the point is dropped and the node ends:
- * it has announced to peers that it holds these records. The next start reads all records, and gets the lost ones from
- * peers.
+ * The node's own records are checked first, and the node signs nothing until that is done. Then the hashes of all
+ * records are summed, and compared with the point's tally (count and checksum). If a record is missing or has changed,
+ * the point is deleted and the node stops, because it has announced to its peers that it holds these records. The next
+ * start reads all records, and gets the lost ones from peers.
  */
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Host } from '#contracts/host.ts';
@@ -16,29 +16,32 @@ import type { RecordStore } from './record-store.ts';
 import type { Events } from '../operator/events.ts';
 import { isLedger } from '../topics/policies.ts';
 
-/** Own records that are checked before other work gets its turn. */
+/** The number of own records that are checked before the check yields to other work. */
 const SLICE_RECORDS = 64;
 
 export interface ResumePointWriterOptions extends Packers {
   readonly self: Did;
   readonly host: Pick<Host, 'store' | 'log'>;
   readonly store: Pick<RecordStore, 'arrivals' | 'tallies' | 'stored' | 'holds'>;
-  /** The point from which the node started. */
+  /** The point from which the node started. Undefined if it read all records. */
   readonly point: ResumePoint | undefined;
-  /** The point moves when so many records have arrived after it. */
+  /** The number of records in a page. The point advances when this many records have arrived after it. */
   readonly pageRecords: number;
   readonly write: EffectRunner['write'];
   readonly events: Pick<Events, 'emit' | 'watch'>;
 }
 
 export interface ResumePointWriter {
-  /** The node starts: moves the point if it is behind, and begins the check. */
+  /** Advances the point if it is behind, and begins the check. Call it when the node starts. */
   start(): void;
   /** Whether the node started from a point, and has not checked all records before it. */
   isChecking(): boolean;
-  /** Begins the check if need be. Resolves at its end, to false if the store is damaged. */
+  /** Begins the check unless it has begun. Resolves when the check ends, with false if the store is damaged. */
   check(): Promise<boolean>;
-  /** Calls `run` when the own records are checked: at once if they are. Otherwise `lost` gets a Fault. */
+  /**
+   * Calls `run` once the node's own records are checked, immediately if they already are. If the check fails, it calls
+   * `lost` with a `Fault` instead.
+   */
   whenOwnChecked(run: () => void, lost: (error: Error) => void): void;
   stop(): void;
 }
@@ -47,7 +50,7 @@ export const createResumePointWriter = (options: ResumePointWriterOptions): Resu
   const { self, host, store, gossips, write, events, pageRecords, point: resumed } = options;
   const packers: Packers = { content: options.content, gossips, ledger: options.ledger };
   let point = resumed;
-  /** False after arrivals that no page has: a later page would leave a gap. */
+  /** Becomes false if some arrivals could not be packed into a page, because a later page would leave a gap. */
   let canMove = true;
   let unchecked: 'own' | 'others' | undefined = resumed && 'own';
   let checks: { readonly own: Promise<void>; readonly all: Promise<boolean> } | undefined;
@@ -60,7 +63,7 @@ export const createResumePointWriter = (options: ResumePointWriterOptions): Resu
     canMove = moved !== undefined;
     if (!moved) return;
     ({ point } = moved);
-    // A store that fails ends the node, and reports that itself.
+    // The error can be ignored here: a failed commit stops the node, and is reported elsewhere.
     write(moved.writes).catch(() => undefined);
   };
 
@@ -92,7 +95,10 @@ export const createResumePointWriter = (options: ResumePointWriterOptions): Resu
     return true;
   };
 
-  /** Ends the node, unless it has ended: then that was the reason. */
+  /**
+   * Deletes the point and stops the node. If the node has already stopped, that is why the check failed, and the point
+   * stays.
+   */
   const fail = async (cause: unknown): Promise<never> => {
     if (isStopped) throw new Fault('node_not_running', 'the node has stopped');
     canMove = false;

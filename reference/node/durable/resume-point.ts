@@ -1,12 +1,13 @@
 /**
- * The resume point: what ledger and gossip have computed from the older records, so that a start need not read them.
+ * The resume point: a stored copy of the state that the ledger and gossip have computed from the older records. With
+ * it, a node can start without reading those records. It has these keys in the store:
  *
- *   point/000000 ...   pages: what the layers packed of some arrivals (contracts/packing.ts)
- *   point              the hash of each page, and the tally of the arrivals that they cover
+ *   point/000000 ...   pages: each has the layers' packed state for a run of records (contracts/packing.ts)
+ *   point              the hash of each page, and the tally (count and checksum) of the records that the pages cover
  *
- * A page is written once, so the cost for a record does not grow with the store. The point is only a short cut: if it
- * does not fit the store in any way, the node reads all records. The records that it covers are checked after the
- * start (`resume-point-writer.ts`). Added currencies have no point.
+ * A page is written once, so the cost per record does not grow with the store. The point is only an optimisation: if it
+ * disagrees with the store in any way, the node reads all records. The records that it covers are checked after the
+ * start (`resume-point-writer.ts`). It does not cover currencies that were added after the founding of the network.
  */
 import type { Content } from '#contracts/content.ts';
 import type { DurableStore, Write } from '#contracts/host.ts';
@@ -16,21 +17,24 @@ import { noteOf, tallyOf, type AcknowledgedCount } from './tally.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import { isLedger } from '../topics/policies.ts';
 
-/** Records in a page. A start reads fewer than this one by one. */
+/** The number of records in a page. A start replays fewer records than this after the point. */
 export const PAGE_RECORDS = 4_096;
 
-/** Raise it when a page or a verdict changes. A point of another version is written again from the records. */
+/**
+ * Increase this version when the format of a page or the rule for a verdict changes. A point of another version is
+ * rebuilt from the records.
+ */
 export const POINT_VERSION = 1;
 const HEAD = 'point';
 const PAGES = 'point/';
 const PAGE_DIGITS = 6;
 
-/** The write after which the next start reads all records. */
+/** The write that deletes the point, so that the next start reads all records. */
 export const DROP_POINT: Write = { key: HEAD, value: undefined };
 
-/** The pages so far. */
+/** A summary of the pages that were written so far. */
 export interface ResumePoint {
-  /** The SHA-256 of each. */
+  /** The SHA-256 hash of each page. */
   readonly pages: readonly string[];
   readonly tally: AcknowledgedCount;
 }
@@ -38,11 +42,14 @@ export interface ResumePoint {
 /** A point from which the layers have resumed. */
 export interface Resumed {
   readonly point: ResumePoint;
-  /** The records of the stewards before it, in order. They have to enter again. */
+  /** The stewards' records that the point covers, in order. They are not packed, so they must be replayed. */
   readonly others: readonly RecordId[];
 }
 
-/** Records of the founding currencies and of the stewards, in the order of arrival. Both lists have one length. */
+/**
+ * Records of the founding currencies and of the stewards, in the order of arrival. `topics[i]` is the topic of
+ * `ids[i]`.
+ */
 export interface Arrivals {
   readonly ids: RecordId[];
   readonly topics: Topic[];
@@ -51,12 +58,12 @@ export interface Arrivals {
 type Page = {
   /** The records of the stewards, in order. The council packs nothing. */
   readonly others: readonly RecordId[];
-  /** Null if the page has no entry. */
+  /** The packed state of the ledger, or null if the page has no ledger entry. */
   readonly ledger: Json;
   readonly logs: { readonly [topic: Topic]: Json };
 };
 
-/** The layers whose state a point has. */
+/** The layers whose state a point holds, and the hash function for its pages. */
 export interface Packers {
   readonly content: Pick<Content, 'hash'>;
   readonly gossips: Gossips;
@@ -68,7 +75,7 @@ const keyOf = (page: number): string => `${PAGES}${String(page).padStart(PAGE_DI
 const idsIn = ({ ids, topics }: Arrivals, isWanted: (topic: Topic) => boolean): RecordId[] =>
   ids.filter((_, index) => isWanted(topics[index]!));
 
-/** Undefined if a layer cannot pack these records. */
+/** Packs these records into a page. Returns undefined if a layer cannot pack them. */
 const pageOf = ({ gossips, ledger }: Packers, arrivals: Arrivals): Page | undefined => {
   const entries = idsIn(arrivals, isLedger);
   const packed = entries.length === 0 ? null : ledger.packing?.pack(entries);
@@ -83,8 +90,10 @@ const pageOf = ({ gossips, ledger }: Packers, arrivals: Arrivals): Page | undefi
 };
 
 /**
- * Moves a point over the arrivals after it, in pages of `pageRecords`. `tally` is that of all arrivals. Gives the new
- * point and its writes, or undefined if a layer cannot pack them.
+ * Extends the point `before` by the records that arrived after it, in pages of at most `pageRecords`. Returns the new
+ * point and the writes that store it, or undefined if a layer cannot pack the records.
+ *
+ * The caller must pass the tally of all arrivals, including those that `before` covers.
  */
 export const advancePoint = (
   packers: Packers,
@@ -110,7 +119,10 @@ export const advancePoint = (
 export const hasPoint = (store: Pick<DurableStore, 'get'>): boolean =>
   store.get(HEAD) !== undefined;
 
-/** Fills empty layers from the point. Throws if the point cannot be used. The layers are then of no use either. */
+/**
+ * Fills gossip and the ledger from the stored point. The caller must pass empty layers. Throws if the point cannot be
+ * used, and the caller must then discard the layers.
+ */
 export const resumeFromPoint = (packers: Packers, store: Pick<DurableStore, 'get'>): Resumed => {
   const { content, gossips, ledger } = packers;
   const head = JSON.parse(store.get(HEAD)!) as Omit<ResumePoint, 'tally'> & {
@@ -122,7 +134,7 @@ export const resumeFromPoint = (packers: Packers, store: Pick<DurableStore, 'get
   const others: RecordId[] = [];
   for (const [index, sha256] of head.pages.entries()) {
     const text = store.get(keyOf(index)) ?? '';
-    // Before it is unpacked: a damaged length in a column could take all memory.
+    // The hash is checked before unpacking, because a damaged length in the packed data could use up all memory.
     if (content.hash(text) !== sha256) throw new Error(`${keyOf(index)} is damaged or missing`);
     const page = JSON.parse(text) as Page;
     if (page.ledger !== null) packingOf(ledger).unpack(page.ledger);

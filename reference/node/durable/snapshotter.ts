@@ -1,39 +1,40 @@
 /**
- * The snapshotter: saves snapshots when topics have changed, once a minute, and at the end.
+ * Decides when the node saves a snapshot: when its topics have changed, once a minute, and when it stops.
  *
- * Only one save runs at a time. All requests that come during a save are served by the next one. A state that was saved
- * last is not written again. If a save fails, that is counted and logged, and the node goes on: the next save may work.
+ * Only one save runs at a time. All requests that arrive during a save share the next one. A state that equals the last
+ * saved state is not written again. If a save fails, the failure is counted and logged, and the node goes on, because
+ * the next save may work.
  */
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Cancel, Host } from '#contracts/host.ts';
 import type { NodeCount } from '#contracts/node.ts';
 import type { CoordinationState, SnapshotStore } from '#contracts/snapshot.ts';
 
-/** Pause between saves. A crash can lose so much of what is known about other authors. */
+/** The interval between periodic saves. A crash can lose what the node learned about other authors during this time. */
 export const SAVE_INTERVAL_MS = 60_000;
 
 export interface SnapshotterOptions {
   readonly host: Pick<Host, 'after' | 'log'>;
-  /** Undefined: nothing is saved. */
+  /** The store for snapshots. If it is undefined, nothing is saved. */
   readonly snapshots: SnapshotStore | undefined;
   readonly state: () => CoordinationState;
   readonly count: (event: NodeCount, fields: { readonly [name: string]: unknown }) => void;
 }
 
 export interface Snapshotter {
-  /** From now on snapshots are saved by themselves. */
+  /** Starts the automatic saves. */
   start(): void;
-  /** The topics have changed. Starts a save that nobody waits for. */
+  /** Reports that the topics have changed. After `start`, this begins a save in the background. */
   markDirty(): void;
-  /** Saves now; resolves when it is durable, rejects with the Fault. */
+  /** Saves the current state. Resolves when it is durable, and rejects with a `Fault` if the save fails. */
   save(): Promise<void>;
-  /** Saves a last time if it had begun; never rejects. Safe to call twice. */
+  /** Ends the automatic saves with one last save, if they were started. Never rejects, and is safe to call twice. */
   stop(): Promise<void>;
 }
 
 export const createSnapshotter = (options: SnapshotterOptions): Snapshotter => {
   const { host, snapshots, state, count } = options;
-  /** The state of the last save; undefined if that is not certain. */
+  /** The last saved state as JSON. Undefined if it is not certain which state is on disk. */
   let saved: string | undefined;
   let running: Promise<void> | undefined;
   let next: Promise<void> | undefined;
@@ -71,7 +72,7 @@ export const createSnapshotter = (options: SnapshotterOptions): Snapshotter => {
     return next;
   };
 
-  /** For saves that nobody waits for. `write` has already reported a failure. */
+  /** Saves in the background. It ignores a failure, because `write` has already reported it. */
   const saveQuietly = (): Promise<void> => save().catch(() => undefined);
 
   const tick = (): void => {

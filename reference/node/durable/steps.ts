@@ -1,13 +1,13 @@
 /**
- * Steps: nothing is sent before it is stored.
+ * Runs the steps of a node in order, so that nothing is sent before it is stored.
  *
- * Every input of the node is one step. Its writes are committed first. Its messages are sent when the disk has
- * confirmed the commit. A step without writes waits for the steps before it, because its messages may name what they
- * wrote.
+ * A step is all that the node does for one input. Its writes are committed first. Its messages are sent when the disk
+ * has confirmed the commit. A step without writes waits for the steps before it, because its messages may refer to what
+ * they wrote.
  */
 import type { DurableStore, Write } from '#contracts/host.ts';
 
-/** Commits in order, and what follows each commit. */
+/** Commits the writes of each step in order, and runs a callback after each commit. */
 export interface Steps {
   /**
    * Commits the writes and then calls `then`, after all earlier steps. If the store fails, it calls `lost` instead.
@@ -15,12 +15,12 @@ export interface Steps {
   run(writes: readonly Write[], then: () => void, lost: (error: Error) => void): void;
 }
 
-/** `failed` is called once, when a commit fails. After that, every step is lost. */
+/** Calls `failed` once, when the first commit fails. From then on, every step calls its `lost` callback. */
 export const createSteps = (
   store: Pick<DurableStore, 'commit'>,
   failed: (error: Error) => void,
 ): Steps => {
-  /** Commits under way. */
+  /** The number of commits in progress. */
   let pending = 0;
   let broken: Error | undefined;
 

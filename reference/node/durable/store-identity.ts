@@ -1,4 +1,4 @@
-/** The identity of a store: its layout, network and owner stand under the key `format`. */
+/** Checks that a store belongs to this node. The key `format` holds the store's layout version, network and owner. */
 import { Fault } from '#contracts/faults.ts';
 import type { DurableStore, Write } from '#contracts/host.ts';
 import type { Did, NetworkId } from '#contracts/identifiers.ts';
@@ -16,7 +16,8 @@ interface Format {
 export const isNewStore = (store: DurableStore): boolean => store.get('format') === undefined;
 
 /**
- * Gives the first write of a new store. Throws a Fault if the store has another network or owner, or a newer layout.
+ * Returns the write that records the identity of a new store, or no write for a used one. Throws a `Fault` if the store
+ * has another network or owner, or a newer layout.
  */
 export const checkStoreIdentity = (
   store: DurableStore,
@@ -43,7 +44,10 @@ export const checkStoreIdentity = (
   return [];
 };
 
-/** Released versions made a new key beside the store of a lost one. The stewards may know the new key, so it is kept. */
+/**
+ * Makes the error for a store that belongs to another key. Earlier releases created a new key beside the store of a
+ * lost key. The stewards may already know that new key, so the advice keeps it.
+ */
 const otherOwner = (stored: Did, present: Did): Fault => {
   const sentences = [
     `the store belongs to owner ${stored}, not ${present}`,

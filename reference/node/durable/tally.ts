@@ -1,30 +1,31 @@
 /**
- * The tally: how many records this node has acknowledged. It is noted outside of the store.
+ * The tally: the count and checksum of the records that this node has acknowledged. A copy is kept outside the store.
  *
- * A damaged database can lose whole commits, and the rest then looks complete. The tally shows the loss. It counts
- * every record that ever arrived, also those that were given up later, so it only grows. The sum of their hashes does
- * not depend on the order, and two different sets never have the same one by accident.
+ * A damaged database can lose whole commits, and the rest then looks complete. The tally reveals the loss. It counts
+ * every arrival (a record that was added to the store), even if the record was deleted later, so it only grows. The
+ * checksum is the sum of the records' hashes. It does not depend on their order, and in practice two different sets
+ * never have the same sum by accident.
  */
 import type { Did, Json, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 
-/** The last record of the own chain in a topic. */
+/** The last record of this node's own chain in a topic. */
 export interface OwnEnd {
   readonly sequence: number;
   readonly id: RecordId;
 }
 
 export interface AcknowledgedCount {
-  /** Number of the last arrival; -1 if there is none. */
+  /** The number of the last arrival, counted from 0. It is -1 if there is none. */
   readonly arrival: number;
   /** How many arrivals there are up to that one. */
   readonly records: number;
-  /** Sum of the SHA-256 of their texts, modulo 2^256. */
+  /** The sum of the SHA-256 hashes of the records' texts, modulo 2^256. */
   readonly sum: bigint;
   /** The latest timestamp of a record. */
   readonly newest: number;
   readonly own: ReadonlyMap<Topic, OwnEnd>;
-  /** Records that were acknowledged and are gone, none of them dated later than `until`. */
+  /** The number of acknowledged records that the store has lost. None of them has a timestamp later than `until`. */
   readonly missing: { readonly records: number; readonly until: number };
 }
 
@@ -37,13 +38,13 @@ export const NOTHING_YET: AcknowledgedCount = {
   missing: { records: 0, until: 0 },
 };
 
-/** The tallies of both archives (`archive.ts`). */
+/** The tallies of both archives (`archive.ts`). `added` is for the currencies that the stewards added later. */
 export interface Tallies {
   readonly founding: AcknowledgedCount;
   readonly added: AcknowledgedCount;
 }
 
-/** An arrival: the SHA-256 of the record's text, and the record unless it was given up since. */
+/** An arrival: its number, the SHA-256 hash of the record's text, and the record unless it has been deleted. */
 export interface Arrival {
   readonly arrival: number;
   readonly digest: string;
@@ -58,7 +59,10 @@ const ownWith = (
 ): AcknowledgedCount['own'] =>
   (own.get(topic)?.sequence ?? 0) < sequence ? new Map(own).set(topic, { sequence, id }) : own;
 
-/** Adds an arrival. If records are missing, one that is not newer than they are counts as one of them. */
+/**
+ * Returns the tally with one more arrival. If records are missing, a record that is not newer than `missing.until` is
+ * assumed to be one of them.
+ */
 export const withArrival = (
   tally: AcknowledgedCount,
   { arrival, digest, record }: Arrival,
@@ -76,13 +80,19 @@ export const withArrival = (
   };
 };
 
-/** A record was given up. If it was the last own record, it must not count as missing. */
+/**
+ * Returns the tally after the node has deleted the record `id` on purpose. If that was the end of an own chain, it is
+ * removed from `own`, so that it does not count as missing.
+ */
 export const withoutEnd = (tally: AcknowledgedCount, id: RecordId): AcknowledgedCount => {
   const own = new Map([...tally.own].filter(([, end]) => end.id !== id));
   return own.size < tally.own.size ? { ...tally, own } : tally;
 };
 
-/** The tally with which a store is read that has lost something. At first, all its records count as missing. */
+/**
+ * Returns the initial tally for reading a store that has lost records. All records count as missing until they are
+ * read.
+ */
 export const afterLoss = ({
   arrival,
   records,
@@ -97,14 +107,17 @@ export const afterLoss = ({
   missing: { records: records + missing.records, until: Math.max(newest, missing.until) },
 });
 
-/** The tally as JSON, for a note. */
+/** Converts a tally to JSON, so that it can be stored. */
 export const noteOf = ({ sum, own, ...counts }: AcknowledgedCount): Json => ({
   ...counts,
   sum: sum.toString(16),
   own: Object.fromEntries([...own].map(([topic, end]) => [topic, { ...end }])),
 });
 
-/** The tally of a note. Its checksum was right, so `noteOf` has made it. */
+/**
+ * The inverse of `noteOf`. It validates nothing, so the caller must know that `noteOf` made the value, for example from
+ * a checksum.
+ */
 export const tallyOf = (note: Json): AcknowledgedCount => {
   const { sum, own, ...counts } = note as unknown as Omit<AcknowledgedCount, 'sum' | 'own'> & {
     readonly sum: string;
