@@ -1,4 +1,6 @@
-/** The cursor of the change feed: how far a reader has come, as a text that the reader stores. */
+/**
+ * Encodes and decodes the cursor of the change feed (`feed.ts`): a string that the reader stores to mark its position.
+ */
 import type { Did } from '#contracts/identifiers.ts';
 
 const VERSION = 1;
@@ -7,35 +9,46 @@ const CURSOR = /^(?:\d{1,20}\.){8}(?:did:key:\w+\.\d+\.\d+\.)?[0-9a-f]{16}$/;
 /** A part of an author's chain that is reported again, on all its branches. */
 export interface ChainRange {
   readonly author: Did;
-  /** The first and the last sequence. After a fork, `to` is Infinity. */
+  /** The first sequence number of the range. `to` is the last one, or Infinity after a fork. */
   readonly from: number;
   readonly to: number;
 }
 
-/** How far a reader has come in the arrivals and in the certificates. */
+/** A reader's position in the feed's two lists: the records in order of arrival, and the certificates. */
 export interface Position {
-  /** How many arrivals are read. */
+  /** The number of arrivals that have been read. */
   readonly arrivals: number;
-  /** The checksum of the first `summed` arrivals: the low bits of the sum in the store's tally. */
+  /**
+   * The number of arrivals that `sum` covers. `sum` is their checksum: the low bits of the sum in the store's tally.
+   */
   readonly summed: number;
   readonly sum: bigint;
-  /** The number of the last certificate that is begun, and how many of its heads are read. */
+  /** The number of the last certificate that the reader has reached. `heads` counts its heads that have been read. */
   readonly certificate: number;
   readonly heads: number;
-  /** What is left to report of the last arrival or head. */
+  /** The entries that still have to be reported for the last arrival or head. */
   readonly range: ChainRange | undefined;
 }
 
-/** A position, and how many arrivals and certificates the node had. The items so far show the state after these. */
+/**
+ * A position, and the numbers of arrivals and certificates that the node had when it made the cursor. The items that
+ * were returned so far reflect all of those.
+ */
 export interface Cursor {
   readonly position: Position;
   readonly seen: { readonly arrivals: number; readonly certificates: number };
 }
 
-/** Gives 16 hex digits that depend on this text, and on the records that the store has at the places of the cursor. */
+/**
+ * Computes the checksum of a cursor: 16 hex digits that depend on `text`, and on the records that the store has at the
+ * cursor's positions.
+ */
 export type Seal = (text: string, cursor: Cursor) => string;
 
-/** The version, the fields of `seen` and of `position` in their order, and the seal. A range without an end has 0 for it. */
+/**
+ * Joins the version, the fields of `seen` and of `position` in their order, and the checksum. An endless range has 0 as
+ * its end.
+ */
 export const encodeCursor = (cursor: Cursor, seal: Seal): string => {
   const { seen, position } = cursor;
   const { arrivals, summed, sum, certificate, heads, range } = position;
@@ -45,7 +58,7 @@ export const encodeCursor = (cursor: Cursor, seal: Seal): string => {
   return `${text}.${seal(text, cursor)}`;
 };
 
-/** The result is undefined if the text is not a cursor, or if its seal does not fit. */
+/** Returns undefined if the text is not a cursor, or if its checksum is wrong. */
 export const decodeCursor = (text: string, seal: Seal): Cursor | undefined => {
   if (!CURSOR.test(text)) return undefined;
   const fields = text.split('.').slice(1, -1);

@@ -1,13 +1,13 @@
 /**
- * The change feed of an account (`contracts/feed.ts`). Nothing is stored for it: it follows two lists that only grow.
+ * Serves the change feed of an account (`contracts/feed.ts`). The feed stores nothing: it reads two append-only lists.
  *
- *   arrivals      the order in which the store took its records. Each gives an entry, and may reveal a fork
- *   certificates  those that this node has accepted. Each gives a ruling, or the heads of a checkpoint
+ *   arrivals      the records in the order in which they were stored. Each yields an entry, and may reveal a fork
+ *   certificates  those that this node has accepted. Each yields a ruling, or the heads of a checkpoint
  *
- * After a fork or a head, a range of that author's chain is reported again (ranges.ts). A position in both lists is a
- * cursor (cursor.ts). A restored or damaged store may have other records before that position, which the reader would
- * never get, or lack records whose effect the reader has seen. So the cursor names the records at its position and at
- * the ends of both lists, and has a checksum of the arrivals.
+ * After a fork or a checkpoint's head, a range of that author's chain is reported again (ranges.ts). A cursor is a
+ * position in both lists (cursor.ts). A restored or damaged store may have other records before that position, which
+ * the reader would never get, or lack records whose effect the reader has seen. To detect this, the cursor depends on
+ * the ids of the records at its position and at the ends of both lists, and has a checksum of the arrivals.
  */
 import type { Decision } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
@@ -49,7 +49,10 @@ export const createFeed = (options: FeedOptions): ReadFeed => {
   const foundingTopics = options.founding.currencies.map(({ name }) => ledgerTopic(name));
   const read = (id: RecordId): SignedRecord => store.read(id)!;
 
-  /** What an accepted certificate means for a ledger. A notice carries the decisions about an added currency. */
+  /**
+   * The decision of an accepted certificate, as it applies to the ledger `topic`. A decision about an added currency is
+   * wrapped in a notice, and is unwrapped here.
+   */
   const decisionFor = (topic: Topic, number: number): Decision | undefined => {
     const decision = council.accepted[number - 1]?.decision;
     if (!decision || foundingTopics.includes(topic)) return decision;
@@ -57,7 +60,7 @@ export const createFeed = (options: FeedOptions): ReadFeed => {
     return carried?.topic === topic ? carried.decision : undefined;
   };
 
-  /** The number of the certificate that has each head, for the first `indexed` certificates. */
+  /** Maps each head to the number of the certificate that lists it, for the first `indexed` certificates. */
   const headNumbers = new Map<RecordId, number>();
   let indexed = 0;
   const isHeadBefore = (number: number, id: RecordId): boolean => {
@@ -69,7 +72,10 @@ export const createFeed = (options: FeedOptions): ReadFeed => {
     return (headNumbers.get(id) ?? number) < number;
   };
 
-  /** Takes the steps of one page, without a pause. `end` is the number of arrivals, which all are in the store. */
+  /**
+   * Reads one page synchronously. `end` is the number of arrivals, and the caller must make sure that all are
+   * committed.
+   */
   const readPage = ({ topic, accounts, stepsMax }: FeedQuery, start: Position, end: number) => {
     const archive = store.archiveOf(topic);
     const held = gossipOf(gossips, topic).knowledge;
@@ -104,7 +110,7 @@ export const createFeed = (options: FeedOptions): ReadFeed => {
 
     const nextHead = (at: Position, head: RecordId): Position => {
       const isEarlierHead = (id: RecordId): boolean => isHeadBefore(at.certificate, id);
-      // The founding currencies share their checkpoints.
+      // The founding currencies share their checkpoints, so the head may belong to another topic.
       const range = held.has(head) ? settledBy(chains, read(head), isEarlierHead) : undefined;
       return { ...at, heads: at.heads + 1, range };
     };
@@ -123,7 +129,7 @@ export const createFeed = (options: FeedOptions): ReadFeed => {
       return { ...at, certificate, heads: 0 };
     };
 
-    /** The result is undefined at the end of the feed. */
+    /** Advances the position by one step. Returns undefined at the end of the feed. */
     const step = (at: Position): Position | undefined => {
       if (at.range) return nextOfRange(at, at.range);
       if (at.arrivals < end) return nextArrival(at);
@@ -170,7 +176,7 @@ export const createFeed = (options: FeedOptions): ReadFeed => {
     }
     const seen = { arrivals: archive.tally().arrival + 1, certificates: council.accepted.length };
 
-    // The ledger is ahead of the store. A state that a crash can take back must not reach the reader.
+    // The ledger in memory is ahead of the store, and the reader must not see a state that a crash could undo.
     await whenDurable();
     const cursor = encodeCursor({ position, seen }, seal);
     const removed = await archive.forgotten(start.arrivals, position.arrivals);

@@ -1,8 +1,9 @@
 /**
- * Which earlier entries can change their state when a record arrives, or when a checkpoint is accepted.
+ * Finds the earlier entries that the change feed must report again, because a new record or a checkpoint may have
+ * changed their state.
  *
- * A verdict never changes. Only a fork and a checkpoint change the state of an entry, and both affect one range of one
- * author's chain. The ranges here may be too wide, because an item that comes again does no harm.
+ * A verdict never changes. Only a fork or a checkpoint changes the state of an entry, and each affects one range of one
+ * author's chain. The ranges here may be too wide, because reporting an item again does no harm.
  */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
@@ -17,7 +18,7 @@ export interface Chains {
   readonly read: (id: RecordId) => SignedRecord;
 }
 
-/** The records with this sequence that share their `previous` with another one. */
+/** The author's conflicting entries at this sequence number: those that share their `previous` with another one. */
 const rivalsAt = ({ held, read }: Chains, author: Did, sequence: number): readonly RecordId[] => {
   const ids = held.run(author, sequence, sequence);
   if (ids.length < 2) return [];
@@ -28,8 +29,9 @@ const rivalsAt = ({ held, read }: Chains, author: Did, sequence: number): readon
 };
 
 /**
- * The range that a record may have displaced. Only the first undecided fork of a chain matters: its winner stands, and
- * is not settled. The range of an earlier fork, or of the checkpoint that decided this one, covers all other cases.
+ * The range of entries that a new record may have displaced, if any. Only the first undecided fork of a chain matters.
+ * It is recognised by its winner, which counts by the fork choice and is not settled. Any other fork is covered by the
+ * range of an earlier fork, or by the range of the checkpoint that decided it.
  */
 export const displacedBy = (chains: Chains, record: SignedRecord): ChainRange | undefined => {
   const { id, author, sequence } = record;
@@ -43,8 +45,8 @@ export const displacedBy = (chains: Chains, record: SignedRecord): ChainRange | 
 };
 
 /**
- * The range that a head of a checkpoint settles: it begins after the author's head in an earlier checkpoint. If a fork
- * lies in it, the checkpoint also changes which of the later records stand.
+ * The range that one head of a checkpoint settles. It begins after the author's head in an earlier checkpoint. If it
+ * contains a fork, the checkpoint also changes which later records count, so the range has no end.
  */
 export const settledBy = (
   chains: Chains,
