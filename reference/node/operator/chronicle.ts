@@ -1,13 +1,14 @@
 /**
- * The chronicle of a topic: its records in the order in which they were signed, as far as anybody can know.
+ * Computes the chronicle of a topic: its records in the estimated order of signing, even if some timestamps are wrong.
  *
- * A timestamp is what the clock of the author showed. If that clock was ahead once, all later entries of the author
- * carry the wrong date, because no entry may be dated before the last one. But a record was signed before all records
- * that cite it, and after all that it cites. So a date is wrong if it contradicts such records by two other authors.
- * One alone may have the wrong clock. It counts if the date is in the future.
+ * A timestamp comes from the author's clock. If that clock was ahead once, the author's later entries have wrong
+ * timestamps too, because no entry may be dated before the previous one. But causal order gives bounds: a record was
+ * signed after its ancestors and before its descendants. So a timestamp counts as wrong if it contradicts such records
+ * by two other authors. One author is not enough, because that author's clock may be the wrong one. A timestamp in the
+ * future needs no second author to count as wrong.
  *
- * A record with a wrong date gets the time of the newest record that it cites. That never changes, and no later record
- * stands before it.
+ * A record with a wrong timestamp gets the time of its newest parent. That time does not change, and no record that was
+ * signed later is placed before it.
  */
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
@@ -15,23 +16,23 @@ import type { Chronicle, Node } from '#contracts/node.ts';
 import { linksOf, type SignedRecord } from '#contracts/records.ts';
 import { CLOCKS_DIFFER_MS_MAX } from '../peers/clocks.ts';
 
-/** A date that an author gave. */
+/** The timestamp of a record, as evidence about the signing time of its ancestors and descendants. */
 interface Witness {
   readonly author: Did;
   readonly timestamp: number;
 }
 
-/** What the chronicle needs of a record. */
+/** The fields of a record that the chronicle needs. `links` are its parents. */
 interface Dated extends Witness {
   readonly id: RecordId;
   readonly links: readonly RecordId[];
 }
 
-/** Two witnesses besides the author of the record itself. */
+/** Three witnesses are kept, so that two remain if one is the record's own author. */
 const WITNESSES_MAX = 3;
 const NOBODY: readonly Witness[] = [];
 
-/** Keeps the earliest witnesses, one for each author; the latest ones if `sign` is -1. */
+/** Makes a reducer that keeps the earliest witnesses, one for each author, or the latest ones if `sign` is -1. */
 const keeping =
   (sign: 1 | -1) =>
   (witnesses: readonly Witness[], one: Witness): readonly Witness[] => {
@@ -47,7 +48,7 @@ const keeping =
 const withEarliest = keeping(1);
 const withLatest = keeping(-1);
 
-/** Records that were signed before their date, with the time before which that was. */
+/** Finds the records whose timestamp is too late. Maps each to an upper bound for its real signing time. */
 const datedAhead = (records: readonly Dated[], now: number): ReadonlyMap<RecordId, number> => {
   const ahead = new Map<RecordId, number>();
   const witnesses = new Map<RecordId, readonly Witness[]>();
@@ -66,7 +67,7 @@ const datedAhead = (records: readonly Dated[], now: number): ReadonlyMap<RecordI
   return ahead;
 };
 
-/** Records that were signed after their date. Those that are dated ahead are no witnesses. */
+/** Finds the records whose timestamp is too early. Records in `ahead` are not used as witnesses. */
 const datedBehind = (
   records: readonly Dated[],
   ahead: ReadonlyMap<RecordId, number>,
@@ -83,7 +84,10 @@ const datedBehind = (
   return behind;
 };
 
-/** Where each record stands in time: at its date, and not before those that it cites. */
+/**
+ * The time by which each record is sorted: its timestamp, but not earlier than the time of its parents. The timestamps
+ * of records in `ahead` are ignored.
+ */
 const placesOf = (
   records: readonly Dated[],
   ahead: ReadonlyMap<RecordId, number>,
@@ -99,10 +103,13 @@ const placesOf = (
 
 const NONE: ReadonlyMap<RecordId, number> = new Map();
 
-/** `records`: each after those that it cites. `now`: the latest time that it may be. */
+/**
+ * Computes the chronicle. The caller must pass `records` in causal order, parents first. `now` is an upper bound for
+ * the current time.
+ */
 export const chronicleOf = (records: readonly Dated[], now: number): Chronicle => {
   const signed = placesOf(records, NONE);
-  // Mostly no date contradicts another one, and nobody has to be asked.
+  // Usually no timestamp contradicts another one, and the search for witnesses can be skipped.
   const isDoubtful = records.some(
     ({ id, timestamp }) =>
       Math.max(signed.get(id)! - timestamp, timestamp - now) > CLOCKS_DIFFER_MS_MAX,
@@ -110,7 +117,7 @@ export const chronicleOf = (records: readonly Dated[], now: number): Chronicle =
   const ahead = isDoubtful ? datedAhead(records, now) : NONE;
   const wrong = isDoubtful ? [...ahead.keys(), ...datedBehind(records, ahead)] : [];
   const places = isDoubtful ? placesOf(records, ahead) : signed;
-  // Records with equal places keep the causal order.
+  // The sort is stable, so records with equal times stay in causal order.
   const ids = records.map(({ id }) => id);
   return {
     ids: ids.sort((left, right) => places.get(left)! - places.get(right)!),
@@ -124,10 +131,13 @@ interface ChroniclesOptions {
   readonly latestNow: () => number;
 }
 
-/** Each record is read once, because a topic may have more of them than the record store keeps in memory. */
+/**
+ * Makes the node's `chronicle` method. It caches the fields that it needs, so that repeated calls for one topic read
+ * each record once. A topic may have more records than the record store keeps in memory.
+ */
 export const createChronicles = (options: ChroniclesOptions): Node['chronicle'] => {
   const { knowledge, read, latestNow } = options;
-  /** Of the topic that was asked for last. */
+  /** The cached records of the topic that was requested last. */
   let latest: { readonly topic: Topic; readonly records: ReadonlyMap<RecordId, Dated> } | undefined;
 
   const dated = (held: Knowledge, id: RecordId): Dated => {

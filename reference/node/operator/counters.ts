@@ -1,8 +1,8 @@
 /**
- * Counters: metrics of what passes between the layers and the outside.
+ * Records the node's metrics for traffic, commits and events.
  *
- * Layers know nothing of telemetry. So the node counts bytes at the links, writes at the store, and messages and events
- * where they pass.
+ * The layers know nothing about telemetry. So the node counts bytes at the connections, writes at the store, and
+ * messages and events as they enter or leave the layers.
  */
 import type { DurableStore, Host } from '#contracts/host.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -19,16 +19,16 @@ export interface CountedFields {
 }
 
 export interface Counters {
-  /** The same link, with its bytes counted. */
+  /** Wraps a connection so that its bytes are counted. */
   link(link: Link): Link;
-  /** The same store, with its commits timed. */
+  /** Wraps a store so that its commits are timed. */
   store(store: DurableStore): DurableStore;
-  /** A message went out to so many peers, in a frame of so many bytes. */
+  /** Counts a message that was sent to `peers` in a frame of `frameBytes` bytes. */
   onSent(peers: readonly Did[], message: GossipMessage, frameBytes: number): void;
   onReceived(peer: Did, message: GossipMessage): void;
   onCounted(event: NodeCount, peer: Did | undefined): void;
   onEvent(event: NodeEvent): void;
-  /** What became of the ledger entries of one step. */
+  /** Counts the discarded, quarantined and conflicting entries in the merge report of one step. */
   onMerged(decision: MergeDecision): void;
 }
 
@@ -51,7 +51,7 @@ const RECEIVED: { readonly [Type in GossipMessage['type']]?: Counter } = {
   'pull-response': 'icn_gossip_pull_responses_received_total',
 };
 
-/** Pulls that are measured at one time. Further ones are only counted. */
+/** The maximum number of pulls that are traced at the same time. Further pulls are only counted. */
 const PULLS_MAX = 64;
 
 interface PullUnderWay {
@@ -61,11 +61,14 @@ interface PullUnderWay {
   bytes: number;
 }
 
-/** The chance of a false positive: each of the k bits of an id is set with 1 - e^(-k n / m) (Bloom 1970). */
+/**
+ * The false positive rate of a Bloom filter. Each of the k bits of an id is set with probability 1 - e^(-k n / m)
+ * (Bloom 1970).
+ */
 const falsePositivesOf = ({ bits, hashes, count }: Filter): number =>
   (1 - Math.exp((-hashes * count) / bits)) ** hashes;
 
-/** Without telemetry, links and stores are used directly. */
+/** The counters of a node without telemetry. They count nothing, and wrap neither connections nor stores. */
 const noCounters: Counters = {
   link: (link) => link,
   store: (store) => store,
@@ -76,13 +79,13 @@ const noCounters: Counters = {
   onMerged: () => undefined,
 };
 
-/** The counters of a node, and its host with a store whose commits are timed. */
+/** Returns the counters of a node, and a host like `plain` whose store has its commits timed. */
 export const withMetrics = (
   plain: Host,
   self: Did,
 ): { readonly host: Host; readonly counters: Counters } => {
   const counters = createCounters(self, plain);
-  // A spread would lose what a wrapped host inherits.
+  // An object spread would lose the properties that the host inherits from its prototype.
   const host = Object.assign(Object.create(plain) as Host, { store: counters.store(plain.store) });
   return { host, counters };
 };
@@ -92,7 +95,7 @@ const createCounters = (
   { telemetry, monotonic }: Pick<Host, 'telemetry' | 'monotonic'>,
 ): Counters => {
   if (telemetry === noTelemetry) return noCounters;
-  /** By the nonce of the request. */
+  /** The pulls in progress, by the nonce of their request. */
   const pulls = new Map<string, PullUnderWay>();
 
   const endPull = (nonce: string, pull: PullUnderWay, failure?: string): void => {
@@ -106,7 +109,7 @@ const createCounters = (
 
   const onPullResponse = (peer: Did, { nonce, records, done }: PullResponse): void => {
     const pull = pulls.get(nonce);
-    // This peer was not asked. Gossip refuses the answer too.
+    // No such request to this peer is being traced. If the peer was not asked, gossip refuses the answer too.
     if (pull?.peer !== peer) return;
     const bytes = Buffer.byteLength(JSON.stringify(records));
     telemetry.count('icn_gossip_bytes_pulled_total', bytes);

@@ -1,6 +1,6 @@
 /**
- * Events: `emit` passes an event to everybody who watches the node. `count` is for small faults, such as a refused
- * record: they are counted and logged, and the trust layer learns which peer caused them.
+ * Distributes the events of a node. `emit` passes an event to all watchers. `count` is for minor faults, such as a
+ * refused record: it counts and logs them, and reports to the trust layer which peer caused them.
  */
 import type { Cancel, Host } from '#contracts/host.ts';
 import type { Node, NodeCount, NodeEvent } from '#contracts/node.ts';
@@ -20,7 +20,7 @@ export interface Events extends Pick<Node, 'watch'> {
   readonly count: (event: NodeCount, fields: CountedFields) => void;
 }
 
-/** Counted events that the owner must see. */
+/** The counted events that are logged as warnings, because the node's owner must see them. */
 export const WARNINGS: ReadonlySet<NodeCount> = new Set(['records_overdue', 'records_expired']);
 
 export const createEvents = ({ host, counters, conductReports }: EventsOptions): Events => {

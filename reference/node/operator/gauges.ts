@@ -1,8 +1,8 @@
 /**
- * Gauges: the current state of a node as metrics. Each value is computed when somebody reads it.
+ * Registers the gauges: metrics of the node's current state. Each value is computed when it is read.
  *
- * Strangers can make any number of peers, so only those with the largest deficit have a metric of their own, named by
- * the end of their DID. All others share one.
+ * An attacker can create any number of peers. So only the peers with the least byte quota left have a value of their
+ * own, labelled with the end of their DID. All others share one value.
  */
 import type { CouncilLayer } from '#contracts/council.ts';
 import { LEDGER_TOPIC_PATTERN, type Did, type Topic } from '#contracts/identifiers.ts';
@@ -15,21 +15,24 @@ export interface GaugesOptions {
   readonly telemetry: Telemetry;
   readonly gossips: Gossips;
   readonly ledger: Ledger;
-  /** Peers linked now. */
+  /** The peers that are currently connected. */
   readonly peers: () => readonly Did[];
-  /** Items in quarantine. */
+  /** The number of items in quarantine. */
   readonly quarantined: () => number;
   readonly council: Pick<CouncilLayer, 'chain' | 'accepted' | 'evidence'>;
-  /** Bytes that a peer may still be sent: negative if it took more than its share. */
+  /** The number of bytes that may still be sent to a peer. Negative if the peer has exceeded its quota. */
   readonly quotaLeft: (peer: Did) => number;
 }
 
-/** Peers named in a metric. */
+/** The maximum number of peers that have their own label in a metric. */
 export const PEERS_NAMED_MAX = 16;
-/** Characters from the end of a DID. So many are never equal by chance. */
+/** The number of characters from the end of a DID that make a label. A collision by chance is very unlikely. */
 const DID_END = 12;
 
-/** The lowest values by name. `other` has the lowest of the rest, so an alert on it is always about a peer. */
+/**
+ * Returns the lowest values, each with its peer's label. The label `other` has the minimum of the rest, so that an
+ * alert on it always describes a single peer.
+ */
 export const lowestOf = (deficits: ReadonlyMap<Did, number>): ReadonlyMap<string, number> => {
   const sorted = [...deficits].sort(([, left], [, right]) => left - right);
   const named = sorted

@@ -1,15 +1,17 @@
-/** History: the entries that name an account, and how each changed its balance. */
+/**
+ * Answers the query for an account's history: the entries that involve the account, and how each changed its balance.
+ */
 import { Fault } from '#contracts/faults.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { HistoryRow, Ledger } from '#contracts/ledger.ts';
 import type { Node } from '#contracts/node.ts';
 import { netsOf, type SignedRecord } from '#contracts/records.ts';
 
-/** The change of an account by an entry, in minor units. */
+/** The amount by which an entry changes the balance of an account, in minor units. */
 const changeOf = ({ body }: SignedRecord, account: Did): bigint =>
   ('accounts' in body ? netsOf(body.accounts).get(account) : undefined) ?? 0n;
 
-/** A record with the state that the ledger gives it now. */
+/** Returns a record together with its current state in the ledger. */
 export const judgedBy = (
   ledger: Pick<Ledger, 'verdict' | 'standing' | 'isSettled'>,
   record: SignedRecord,
@@ -37,7 +39,7 @@ export const createHistory = (
   };
   return (topic, account, since = -Infinity, count = Infinity) => {
     const ids = ledger.history(topic, account, since, count);
-    // From the end, because most queries are about the last days of many years.
+    // The search begins at the end, because most queries are about the last days of a history of many years.
     const before =
       since === -Infinity ? -1 : ids.findLastIndex((id) => stored(id).timestamp < since);
     return ids.slice(Math.max(before + 1, ids.length - count)).map((id) => row(account, id));

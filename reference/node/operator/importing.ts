@@ -1,4 +1,4 @@
-/** Importing: records from a file pass the same checks as those of a peer. */
+/** Imports records from a file into a node. They go through the same checks as records from a peer. */
 import type { Effect, GossipEvent } from '#contracts/effects.ts';
 import type { Host } from '#contracts/host.ts';
 import { ledgerTopic, type Json, type RecordId, type Topic } from '#contracts/identifiers.ts';
@@ -8,7 +8,7 @@ import { gossipOf, type Gossips } from '../topics/gossips.ts';
 export interface ImportingOptions {
   readonly host: Pick<Host, 'monotonic'>;
   readonly gossips: Gossips;
-  /** Performs the effects. Resolves when they are durable and their messages are on their way. */
+  /** Performs the effects. Resolves when their writes are durable and their messages are on their way. */
   readonly performAndWait: (topic: Topic, effects: readonly Effect[]) => Promise<void>;
   readonly currencies: Node['currencies'];
 }
@@ -17,7 +17,7 @@ type Log = Effect & { readonly effect: 'log' };
 
 const isLog = (effect: Effect): effect is Log => effect.effect === 'log';
 
-/** Whether an effect of an import says that a record may not enter. */
+/** Whether a log effect of an import reports a refused record. */
 const isRefusal = ({ event }: Log): boolean =>
   event.startsWith('record_') && !['record_duplicate', 'record_given_up'].includes(event);
 
@@ -34,7 +34,9 @@ export const createImporting =
       return isUnfollowed ? 'currency_not_followed' : event;
     };
     const gossip = gossipOf(gossips, topic);
-    /** Counts records of other topics. If a certificate is imported, entries that waited for it enter too. */
+    /**
+     * Counts the records of all other topics, because an imported certificate also delivers entries that waited for it.
+     */
     const countOthers = (): number =>
       [...gossips.values()].reduce((sum, { knowledge }) => sum + knowledge.count, 0) -
       gossip.knowledge.count;
@@ -52,7 +54,8 @@ export const createImporting =
       reasons: [...new Set(refusals.map(reasonOf))].sort(),
       outside: claims.flatMap((claim, index) => {
         const why = refusedAs.get(claim) ?? 'ancestors_missing';
-        // These two may still have entered. Other refused claims have not, even if a record with their id is here.
+        // In these two cases the record may have been stored after all. Any other refused input was not stored, even if
+        // the node has a record with the same id.
         const mayBeHeld = ['ancestors_missing', 'record_surplus_child'].includes(why);
         return mayBeHeld && isHeld(claim) ? [] : [{ index, why }];
       }),

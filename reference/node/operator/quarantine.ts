@@ -1,8 +1,9 @@
 /**
- * Quarantine for the operator: lists the items, and releases or drops them.
+ * The operator's access to the quarantine, which holds forged entries and entries that do not count. It lists the
+ * items, and releases or drops them.
  *
- * To release an item is to check its claim again from the beginning. If it is a genuine record that the ledger does not
- * hold, it is offered to its topic, like a record from a file. The item leaves quarantine only if the record then
+ * Releasing an item checks its record again from the beginning. If it is a genuine record that the ledger does not
+ * hold, it is imported into its topic, like a record from a file. The item leaves quarantine only if the record then
  * counts.
  */
 import type { Effect } from '#contracts/effects.ts';
@@ -22,11 +23,11 @@ export interface NodeQuarantineOptions {
   readonly gossips: Gossips;
   /** Resolves when the writes are durable. */
   readonly write: (writes: readonly Write[]) => Promise<void>;
-  /** Resolves when the effects are durable and their messages are on their way. */
+  /** Performs the effects. Resolves when their writes are durable and their messages are on their way. */
   readonly performAndWait: (topic: Topic, effects: readonly Effect[]) => Promise<void>;
 }
 
-/** Reads quarantine from the store. Gives the writes that remove damaged items, and their number. */
+/** Loads the quarantine from the store. Returns the number of damaged items, and the writes that remove them. */
 export const restoreQuarantine = async (
   store: DurableStore,
   quarantine: Quarantine,
@@ -45,11 +46,14 @@ export const createNodeQuarantine = (
   /** Keys of items that are being released. */
   const underWay = new Set<string>();
 
-  /** A forgery does not count, even if it has the id of a record that does. */
+  /**
+   * Whether the item's record counts in the ledger. A forgery never does, even if it has the id of a record that
+   * counts.
+   */
   const counts = ({ id, proven }: QuarantineItem): boolean =>
     proven && ledger.verdict(id)?.status === 'accepted' && ledger.standing(id) === 'stands';
 
-  /** Offers a record to its topic. */
+  /** Imports a record into its topic, if that topic is open. */
   const offer = async (record: SignedRecord): Promise<void> => {
     const claim = asJson(record);
     const effects = gossips.get(record.topic)?.import(host.monotonic(), [claim]);

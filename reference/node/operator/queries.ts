@@ -1,4 +1,4 @@
-/** Queries: what an operator can read from a node. Nothing here changes anything. */
+/** The read-only queries that an operator can make to a node, such as history, conflicts, export and verification. */
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
 import type { CouncilLayer } from '#contracts/council.ts';
@@ -25,14 +25,14 @@ export interface QueriesOptions {
   readonly reconciliation: Reconciliation;
   readonly council: Pick<CouncilLayer, 'accepted' | 'chain'>;
   readonly history: Node['history'];
-  /** The latest time that it may be. */
+  /** Returns an upper bound for the current time. */
   readonly latestNow: () => number;
   /** Makes an empty ledger and an empty council, to which all records can be added again. */
   readonly createLedgerAndCouncil: () => {
     readonly ledger: Ledger;
     readonly council: CouncilLayer;
   };
-  /** `verify` reads with `stored`, as a restart would. All others use `read`, which has a cache. */
+  /** `verify` reads with `stored`, which bypasses the cache as a restart would. All other queries use `read`. */
   readonly store: Pick<RecordStore, 'read' | 'stored'>;
 }
 
@@ -50,10 +50,10 @@ export type Queries = Pick<
   | 'verify'
 >;
 
-/** Records that `verify` opens at once. The node does nothing else for that time, about 10 ms. */
+/** The number of records that `verify` checks in one batch. A batch blocks the node for about 10 ms. */
 const REOPENED_MAX = 128;
 
-/** Verdict and standing of a record, as text. */
+/** Describes a record's state in a ledger: its verdict, its standing, and whether it is settled. */
 const stateIn = (ledger: Ledger, id: RecordId): string =>
   `${ledger.verdict(id)?.status ?? 'unknown'}, ${ledger.standing(id) ?? 'nowhere'}, ${ledger.isSettled(id) ? 'settled' : 'provisional'}`;
 
@@ -63,7 +63,7 @@ const contradictions = (ids: readonly RecordId[], left: Ledger, right: Ledger): 
     .filter((id) => stateIn(left, id) !== stateIn(right, id))
     .map((id) => `${id}: ${stateIn(left, id)} held, ${stateIn(right, id)} recomputed`);
 
-/** The certificates that a new council does not accept. */
+/** Compares the certificates that the node's council has accepted with those that a recomputed council accepts. */
 const certificateProblems = (
   held: Pick<CouncilLayer, 'accepted'>,
   { accepted, hindrance }: Pick<CouncilLayer, 'accepted' | 'hindrance'>,
@@ -97,7 +97,9 @@ export const createQueries = (options: QueriesOptions): Queries => {
     return record;
   };
 
-  /** Reads stored records and opens them again, in batches, so that other cores can check signatures too. */
+  /**
+   * Reads stored records and validates them again. It works in batches, so that other cores can check signatures too.
+   */
   function* reopened(
     ids: readonly RecordId[],
   ): Generator<readonly [RecordId, ReturnType<Records['open']>]> {
@@ -158,14 +160,16 @@ export const createQueries = (options: QueriesOptions): Queries => {
     *verify() {
       const problems: string[] = [];
       const { ledger: fresh, council } = options.createLedgerAndCouncil();
-      // Of two certificates with one number, a council keeps the first. The new one must keep the same as this node.
+      // Of two certificates with the same number, a council keeps the first. So the new council gets this node's
+      // certificates first, and keeps the same one.
       const { chain } = options.council;
       for (const { proposal, votes } of chain.broken ? chain.certificates() : []) {
         for (const record of [proposal, ...votes]) council.add(record);
       }
       const checked = new Set<RecordId>();
       function* checkNew(): Generator<{ readonly checked: number }> {
-        // Records of other topics are checked at start. The council comes first, because entries name certificates.
+        // Non-durable topics are left out, because their records are checked at start. The council's topic comes first,
+        // because entries refer to certificates.
         const unchecked = [...gossips.keys()]
           .filter(isDurable)
           .sort((a, b) => Number(a !== COUNCIL_TOPIC) - Number(b !== COUNCIL_TOPIC))
@@ -187,7 +191,8 @@ export const createQueries = (options: QueriesOptions): Queries => {
         }
       }
       yield* checkNew();
-      // A running node has taken more records meanwhile. From here on there is no pause, so both sides have the same.
+      // A running node may have received more records meanwhile. From here on the code does not yield, so both ledgers
+      // have the same records.
       Array.from(checkNew());
       problems.push(...certificateProblems(options.council, council));
       for (const topic of [...gossips.keys()].filter(isLedger)) {

@@ -1,4 +1,7 @@
-/** Replicas: collects what the parts of a node know about each topic and each peer (`contracts/replicas.ts`). */
+/**
+ * Collects what a node knows about the replicas of each topic: its own, and those of its peers
+ * (`contracts/replicas.ts`).
+ */
 import { Fault } from '#contracts/faults.ts';
 import type { Gossip } from '#contracts/gossip.ts';
 import type { Host } from '#contracts/host.ts';
@@ -51,7 +54,7 @@ export const createReplicas = (options: ReplicasOptions): NodeReplicas['replicas
 
   const holds = (knowledge: Knowledge, holding: Holding, record: SignedRecord): boolean => {
     const { id, author, sequence } = record;
-    // A topic that forgets may have gaps, so a later record proves nothing there.
+    // A non-durable topic deletes old records, so a peer that holds a later record may still lack this one.
     const isChain = isDurable(holding.topic) && !knowledge.forked().includes(author);
     const proofs = isChain ? knowledge.run(author, sequence, Infinity) : [id];
     return knowledge.has(id) && proofs.some((each) => holdings.holds(holding, each));
