@@ -1,13 +1,13 @@
 /**
- * Neighbours: which members a node dials.
+ * Chooses which members a node dials in peer exchange, and when.
  *
- * Each node puts the members into a random order, and wants links with the first `NEIGHBOURS` that answer. A graph in
- * which every node has three random neighbours is almost surely connected. A member who does not answer keeps its place
- * and is dialled again with backoff. So two groups that formed during a partition find each other after it, although
- * each node has enough links by then.
+ * Each node puts the members into a random order, and tries to connect to the first `NEIGHBOURS` that answer. A graph
+ * in which every node has three random neighbours is almost surely connected. A member that does not answer keeps its
+ * position in the order, and is dialled again with backoff. So two groups that formed during a partition find each
+ * other afterwards, although each node has enough connections by then.
  *
- * A new note does not end the backoff, because its author could then make others dial without a pause. A member who has
- * moved dials by itself.
+ * A new address note does not reset the backoff, because its author could then make others dial without a pause. A
+ * member whose address has changed dials its own neighbours instead.
  */
 import type { Host } from '#contracts/host.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -16,31 +16,34 @@ import { DIALS_PER_MINUTE_MAX, NEIGHBOURS } from '#contracts/peer-exchange.ts';
 const MINUTE_MS = 60_000;
 /** The pause after the first attempt: as long as a dial can take. It doubles up to a minute. */
 const BACKOFF_MS_MIN = 5_000;
-/** A link that lasts so many rounds ends the backoff. A peer that has cut this node closes a link at once. */
+/**
+ * A connection that lasts this many rounds resets the backoff. A shorter one proves nothing, because a peer that blocks
+ * this node closes the connection at once.
+ */
 const STABLE_ROUNDS = 5;
 
 export interface NeighboursOptions {
   readonly host: Pick<Host, 'monotonic' | 'random'>;
-  /** The other nodes that have written a note. */
+  /** The other nodes that have published an address note. */
   readonly authors: () => readonly Did[];
-  /** The addresses that may be dialled now. */
+  /** The addresses of a member that may be dialled now. */
   readonly addressesOf: (member: Did) => readonly string[];
-  /** Peers linked now. */
+  /** The peers that are currently connected. */
   readonly peers: () => readonly Did[];
-  /** Dials once. False if no dial was made. */
+  /** Dials once. Returns false if no dial was made. */
   readonly dial: (address: string, member: Did) => boolean;
 }
 
 export interface Neighbours {
   /** Dials at most `NEIGHBOURS` addresses. Call it about once a second. */
   round(): void;
-  /** Ends every backoff, because this node is in another network now. */
+  /** Resets every backoff. Call it when this node's own addresses change, because it may be in another network. */
   reset(): void;
 }
 
 interface Member {
   readonly did: Did;
-  /** An attempt dials each address of the member, one in a round. */
+  /** The number of completed attempts. An attempt dials each address of the member, one per round. */
   attempts: number;
   nextAddress: number;
   dueAt: number;
@@ -64,7 +67,10 @@ export const createNeighbours = (options: NeighboursOptions): Neighbours => {
     }
   };
 
-  /** The members to dial now, those first that have waited longest. An untried member is expected to answer. */
+  /**
+   * The members to dial now, sorted by how long they have been due. An untried member is expected to answer, so it
+   * counts towards `NEIGHBOURS` like a connected one.
+   */
   const dueMembers = (now: number): readonly Member[] => {
     const linked = new Set(peers());
     const due: Member[] = [];

@@ -1,4 +1,7 @@
-/** Who takes part in peer exchange. A replaced or frozen key may be a thief's, who must not learn where members are. */
+/**
+ * Decides who may read and write addresses in peer exchange. A replaced or frozen key is excluded, because a thief may
+ * have it, and must not learn the members' addresses.
+ */
 import type { CouncilLayer } from '#contracts/council.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Conflict, Ledger } from '#contracts/ledger.ts';
@@ -14,7 +17,7 @@ export interface ParticipantsOptions {
   readonly read: Read;
 }
 
-/** Gives a function that tells whether a key is a member's, and neither replaced nor frozen. */
+/** Returns a function that checks whether a key belongs to a member, and is neither replaced nor frozen. */
 export const createParticipants = (options: ParticipantsOptions): ((did: Did) => boolean) => {
   const { council, ledger, policies, read } = options;
   const members = createMembers(council);

@@ -1,5 +1,6 @@
 /**
- * Peer exchange (`contracts/peer-exchange.ts`): reads the members' notes, and runs a round each second.
+ * Implements peer exchange (`contracts/peer-exchange.ts`), in which members publish their addresses in notes. Once a
+ * second, it updates this node's note if necessary, and dials members at the addresses in their notes.
  *
  *   participants.ts  who may read and write notes
  *   own-note.ts      when this node writes one
@@ -27,9 +28,12 @@ import { isDialable } from './dialable.ts';
 import { createNeighbours } from './neighbours.ts';
 import { createOwnNote, type OwnNoteOptions } from './own-note.ts';
 
-/** The first round comes after this time too, so addresses that a person gave are dialled before it. */
+/**
+ * The interval between rounds. The first round also waits this long, so that addresses that a person gave are dialled
+ * first.
+ */
 const ROUND_MS = 1_000;
-/** In every such round, the node looks at its own addresses. */
+/** The node looks up its own addresses once in this many rounds. */
 const ROUNDS_PER_LOOK = 5;
 /** The key of the forgotten addresses in the store. They are separated by spaces, the oldest first. */
 const FORGOTTEN = 'peers/forgotten';
@@ -45,14 +49,14 @@ export interface PeerExchangeOptions extends Pick<OwnNoteOptions, 'author' | 'pu
   /** How many certificates this node has accepted. */
   readonly certificates: () => number;
   readonly peering: Pick<Peering, 'dialOnce' | 'dials' | 'cutPeers'>;
-  /** Peers linked now. */
+  /** The peers that are currently connected. */
   readonly peers: () => readonly Did[];
   /** The address at which the node listens; undefined before its start. */
   readonly listening: () => string | undefined;
   readonly write: EffectRunner['write'];
 }
 
-/** An address without the hash of a certificate, which changes from time to time. */
+/** An address without the hash of its TLS certificate, because that hash changes from time to time. */
 const hostAndPortOf = (address: string): string => address.replace(/\/.*/, '');
 
 export const createPeerExchange = (
@@ -72,7 +76,9 @@ export const createPeerExchange = (
   const authors = (): readonly Did[] =>
     [...(gossips.get(ADDRESS_TOPIC)?.knowledge.clock().keys() ?? [])].filter((did) => did !== self);
 
-  /** The addresses in the note that counts. Of two notes with one sequence, that is the one with the smaller id. */
+  /**
+   * The addresses in the author's current note: the one with the highest sequence number, and in a tie the smallest id.
+   */
   const notedBy = (author: Did): readonly string[] => {
     const { knowledge } = gossipOf(gossips, ADDRESS_TOPIC);
     const last = knowledge.run(author, 1, Infinity).at(-1);
@@ -82,7 +88,7 @@ export const createPeerExchange = (
     return body && 'text' in body && body.text ? body.text.split(' ', MEMBER_ADDRESSES_MAX) : [];
   };
 
-  /** An address stays forgotten unless a person has given it again. */
+  /** Whether an address is forgotten. It stays forgotten unless a person has given it again. */
   const isForgotten = (address: string): boolean => {
     const place = hostAndPortOf(address);
     return (
@@ -120,7 +126,8 @@ export const createPeerExchange = (
     open();
     if (ownAddresses && round % ROUNDS_PER_LOOK === 0) void look(ownAddresses);
     timer = host.after(ROUND_MS, () => {
-      // A newcomer gets the notes soon after its admission, because its inviter may not stay for long.
+      // A certificate may admit a new member. That member should get the notes at once, because the node that invited
+      // it may not stay online for long.
       if (certificates !== options.certificates()) topicPeers.review();
       certificates = options.certificates();
       ownNote.review();
