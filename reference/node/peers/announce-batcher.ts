@@ -1,34 +1,36 @@
 /**
- * The announce batcher: announcements that follow each other closely go to a peer in one message.
+ * Batches the announcements (pushes of new records) that a node sends to a peer in quick succession into one message.
  *
- * A peer takes only so many messages a second, and a batch of records counts as one (`rates.ts`). An author may sign a
- * thousand entries a second. If each had a message of its own, most would be dropped, and the peer would get the
- * entries only after the next digest. So the first announcement goes at once. All that follow within a window go
- * together at its end. Requests by id are joined in the same way. The order of records stays.
+ * A peer accepts only a limited number of messages a second, and a batch of records counts as one (`rates.ts`). An
+ * author may sign a thousand entries a second. If each had a message of its own, most would be dropped, and the peer
+ * would get the entries only after the next digest. So the first announcement is sent at once, and all that follow
+ * within a time window are sent together at its end. Requests by id are batched in the same way. The order of records
+ * is preserved.
  *
- * All windows of a topic end at the same time. So a message that several peers get is encoded once.
+ * The windows of all peers in a topic end at the same time, so a message for several peers is encoded once.
  */
 import type { Cancel, Host } from '#contracts/host.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import { BATCH_MAX, type Announce, type Request, type TopicMessage } from '#contracts/messages.ts';
 
 /**
- * At most forty messages a second to one peer about one topic. A peer takes fifty a second from a Known sender, and a
- * hundred from a Partner, so there is room for others. A person does not notice 25 ms.
+ * This window gives about forty batches a second for one peer and one topic. A peer accepts fifty messages a second
+ * from a sender of the trust class Known, and a hundred from a Partner, so there is room for other messages. A person
+ * does not notice 25 ms.
  */
 export const ANNOUNCE_WINDOW_MS = 25;
 
-/** Messages that can be joined. */
+/** The messages that can be batched. */
 type Batchable = Announce | Request;
 
 /** The messages of one kind for one peer in one topic. */
 interface Queue {
   readonly peer: Did;
-  /** In the order of the calls, with the number of the call. */
+  /** The queued messages in order, each with the serial number of the `enqueue` call that added it. */
   waiting: { readonly number: number; readonly message: Batchable }[];
-  /** How many records and ids wait. */
+  /** The number of records and ids in `waiting`. */
   items: number;
-  /** When the last message was sent. */
+  /** The monotonic time at which the last message was sent. */
   sentAt: number;
 }
 
@@ -38,16 +40,15 @@ interface Window {
   cancel: Cancel;
 }
 
-/** The batcher needs a clock, timers, and a function that sends. */
 export interface AnnounceBatcherOptions {
   readonly host: Pick<Host, 'after' | 'monotonic'>;
   /** Sends a message of any length to each of these peers. */
   readonly send: (peers: readonly Did[], message: TopicMessage) => void;
 }
 
-/** Joins messages on their way from the effect runner to the peers. */
+/** Batches messages on their way from the effect runner to the peers. */
 export interface AnnounceBatcher {
-  /** Sends a message now, or joined with the next ones of its kind within ANNOUNCE_WINDOW_MS. */
+  /** Sends a message at once, or within `ANNOUNCE_WINDOW_MS` in a batch with others of its kind. */
   send(peers: readonly Did[], message: TopicMessage): void;
   /** Drops the messages that wait for this peer. */
   onDisconnected(peer: Did): void;
@@ -61,7 +62,7 @@ const isBatchable = (message: TopicMessage): message is Batchable =>
 const itemsIn = (message: Batchable): number =>
   message.ids.length + (message.type === 'announce' ? message.records.length : 0);
 
-/** Joins messages of one kind. There is at least one. */
+/** Merges messages into one. The caller must pass at least one message, and all must be of the same kind. */
 const joined = (messages: readonly Batchable[]): Batchable => {
   const [first] = messages;
   const ids = [...new Set(messages.flatMap((message) => message.ids))];
@@ -74,12 +75,11 @@ const joined = (messages: readonly Batchable[]): Batchable => {
 
 const keyOf = (peer: Did, type: Batchable['type']): string => `${type} ${peer}`;
 
-/** Makes a batcher that has sent nothing. */
 export const createAnnounceBatcher = ({ host, send }: AnnounceBatcherOptions): AnnounceBatcher => {
   const windows = new Map<Topic, Window>();
   let calls = 0;
 
-  /** Sends what waits in these queues. Peers that get the same messages are served together. */
+  /** Sends the messages in these queues. Peers with the same queued messages share one call of `send`. */
   const flush = (queues: Iterable<Queue>): void => {
     const alike = new Map<string, { readonly peers: Did[]; readonly messages: Batchable[] }>();
     for (const queue of queues) {
@@ -97,11 +97,11 @@ export const createAnnounceBatcher = ({ host, send }: AnnounceBatcherOptions): A
     for (const { peers, messages } of alike.values()) send(peers, joined(messages));
   };
 
-  /** Whether nothing was sent in this queue for the length of a window. */
+  /** Whether the queue is empty and has sent nothing for the length of a window. */
   const isQuiet = ({ waiting, sentAt }: Queue): boolean =>
     waiting.length === 0 && host.monotonic() - sentAt >= ANNOUNCE_WINDOW_MS;
 
-  /** Ends a window. The next one begins if a message was sent lately. */
+  /** Ends a window and sends its queued messages. The next window begins unless all queues are quiet. */
   const endWindow = (topic: Topic, { queues }: Window): void => {
     windows.delete(topic);
     for (const [key, queue] of queues) if (isQuiet(queue)) queues.delete(key);
@@ -146,7 +146,8 @@ export const createAnnounceBatcher = ({ host, send }: AnnounceBatcherOptions): A
         enqueue(peers, message);
         return;
       }
-      // A digest names what is announced. If it came first, the peer would ask for those records.
+      // Queued announcements are sent before a digest. The digest covers their records, so if it arrived first, the
+      // peer would request them.
       if (message.type === 'digest') {
         const queues = windows.get(message.topic)?.queues;
         for (const peer of peers) {

@@ -1,40 +1,42 @@
 /**
- * Byte quotas: how many bytes each peer may still get from this node.
+ * Limits how many bytes each peer may fetch from this node.
  *
- * Every byte of an answer is charged to the peer, whatever the topic. The debt falls at a steady pace. A peer that owes
- * more than two pulls has to wait: first for the shortest back-off of its class, and then twice as long each time,
- * until half of the debt is gone. Each pull also counts as open for the shortest back-off after its answer. So many
- * small pulls are limited as well as a few large ones.
+ * Every byte of an answer is charged to the peer, whatever the topic. This debt falls at a constant rate. A peer that
+ * owes more than the size of two full pulls has to wait: first for the shortest backoff of its trust class, and then
+ * twice as long each time, until half of the debt is gone. Each pull also counts as open for the shortest backoff after
+ * its answer, and the number of open pulls is limited. This limits many small pulls as well as a few large ones.
  *
- * No peer is refused for ever, and no peer waits for another. A new link does not clear the debt.
+ * No peer is refused for ever, and no peer waits for another. Reconnecting does not clear the debt.
  */
 import type { Did } from '#contracts/identifiers.ts';
 import type { PullRequest, PullResponse } from '#contracts/messages.ts';
 import type { Trust } from '#contracts/trust.ts';
 
-/** Accounts in memory. Those without debt are dropped first. */
+/** The maximum number of peers whose accounts are kept in memory. Accounts without debt are evicted first. */
 const ACCOUNTS_MAX = 4_096;
-/** Largest debt before a peer has to wait, in full pulls. */
+/** The largest debt that a peer may have without waiting, in units of one full pull. */
 const PULLS_OWED_MAX = 2;
 
 interface Account {
   /** The debt in bytes, at `updatedAt`. */
   owed: number;
   updatedAt: number;
-  /** The last back-off; 0 if the next one is the shortest again. */
+  /** The last backoff, or 0 if the next one is the shortest again. */
   backOffMs: number;
   retryAfter: number;
-  /** For each open pull, when it stops to count as open. */
+  /** For each open pull, the time at which it stops counting as open. */
   open: readonly number[];
-  /** The same for pulls that got the answer to wait. */
+  /** The same times for the pulls that were answered with `wait`. */
   deferred: readonly number[];
 }
 
-/** The answer to a pull. `silence`: the peer had to wait and has asked again too often, so it gets no answer. */
+/**
+ * The answer to a pull. With `silence`, nothing is sent, because the peer asked again too often while it had to wait.
+ */
 export type PullAnswer =
   { readonly answer: 'served' | 'silence' } | { readonly answer: 'wait'; readonly waitMs: number };
 
-/** The answer to a pull that has to wait: no records now, ask again after `waitMs`. */
+/** The response to a pull that has to wait. It has no records, and tells the peer to ask again after `waitMs`. */
 export const deferred = ({ topic, nonce }: PullRequest, waitMs: number): PullResponse => ({
   type: 'pull-response',
   topic,
@@ -46,20 +48,20 @@ export const deferred = ({ topic, nonce }: PullRequest, waitMs: number): PullRes
 });
 
 export interface ByteQuotas {
-  /** A peer pulls. If it is served, the pull counts as open. */
+  /** Decides how to answer a peer's pull. If the pull is served, it counts as open. */
   pull(now: number, peer: Did): PullAnswer;
   /** Whether the peer may get records by id. */
   mayRequest(now: number, peer: Did): boolean;
-  /** The peer was sent so many bytes. */
+  /** Adds `bytes` to the peer's debt. The caller must charge every answer that it sends. */
   charge(now: number, peer: Did, bytes: number): void;
-  /** Bytes that the peer may still get before it has to wait; negative if it already got more. */
+  /** The number of bytes that the peer may still get before it has to wait. Negative if it already got more. */
   left(now: number, peer: Did): number;
 }
 
 export const createByteQuotas = (trust: Pick<Trust, 'budget'>): ByteQuotas => {
   const accounts = new Map<Did, Account>();
 
-  /** Makes room: drops accounts without debt and back-off, or else the oldest one. */
+  /** If the table is full, evicts all accounts without debt and backoff, or else the oldest account. */
   const makeRoom = (now: number): void => {
     if (accounts.size < ACCOUNTS_MAX) return;
     for (const peer of accounts.keys()) {
@@ -84,7 +86,7 @@ export const createByteQuotas = (trust: Pick<Trust, 'budget'>): ByteQuotas => {
     return account;
   };
 
-  /** The account of a peer as of now. */
+  /** Returns the account of a peer, updated to the time `now`. Creates it if there is none. */
   const accountOf = (now: number, peer: Did): Account => {
     const account = accounts.get(peer) ?? open(now, peer);
     const { pullBytesMax, backOffMsMax } = trust.budget(peer);

@@ -1,12 +1,14 @@
 /**
- * Clocks: compares the clock of this computer with those of linked peers.
+ * Estimates the clock skew between this computer and its peers, so that the node can warn its owner and date its
+ * records correctly.
  *
- * The nonces of a peer contain the time there (nonces.ts). Two of them that fit each other are a reading. One alone may
- * be random, or may have waited in a buffer while this computer slept. A peer can claim any time, so the median
- * decides, and strangers count only until there are readings of two members. A new network has hardly any.
+ * A peer's nonces contain the time on its clock (nonces.ts). Two nonces that show about the same skew make a _reading_.
+ * A single nonce is not enough: it may be random, or may have waited in a buffer while this computer slept. A peer can
+ * claim any time, so the median of the readings decides. A new network has hardly any members, so strangers count too,
+ * but only until there are readings from two members.
  *
- * If one peer alone has another time, one of the two clocks is wrong. The time at which the kit was made is a witness
- * that needs no link: a clock that shows less is behind.
+ * If only one peer has a different time, either of the two clocks may be wrong. The time at which the kit was made is a
+ * lower bound that needs no connection: a clock that shows an earlier time is behind.
  */
 import type { Host } from '#contracts/host.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -14,50 +16,54 @@ import type { NodeEvent } from '#contracts/node.ts';
 import type { ClockView, DateCause } from '#contracts/surroundings.ts';
 import { timeOf } from './nonces.ts';
 
-/** The first of January 2027, shortly before this version of the kit was made. Each release sets it anew. */
+/** The first of January 2027, shortly before this version of the kit was made. Each release updates it. */
 const MADE_MS = 1_798_761_600_000;
 /**
- * Clocks that differ by no more agree. It is half of what others accept in a topic that forgets, so the owner is warned
- * before notes are refused. No link that lives delays a nonce for so long.
+ * Two clocks agree if they differ by at most this much. It is half of the skew that other nodes accept in a non-durable
+ * topic, so the owner is warned before notes are refused. No live connection delays a nonce for so long.
  */
 export const CLOCKS_DIFFER_MS_MAX = 300_000;
-/** Two nonces of one reading differ by no more, after the time between them. Slow links need some of it. */
+/**
+ * The skews that the two nonces of a reading show differ by at most this much. The margin allows for slow connections.
+ */
 const READING_DIFFERS_MS_MAX = 30_000;
-/** Two nonces of one reading arrive at least so far apart. Those from a buffer arrive together. */
+/** The two nonces of a reading arrive at least this far apart. Nonces that waited in a buffer arrive together. */
 const READING_SPACING_MS = 1_000;
-/** A reading counts for so long, so that a payment after the end of a link has the right date too. */
+/** A reading is valid for this long, so that a payment after the end of a connection also gets the right timestamp. */
 const READING_AGE_MS_MAX = 3_600_000;
-/** Peers whose clocks are remembered. */
+/** The maximum number of peers whose readings are kept. */
 const PEERS_MAX = 128;
 
 export interface ClocksOptions {
   readonly host: Pick<Host, 'now' | 'nowMsMin' | 'monotonic' | 'log'>;
-  /** No member, and nobody whom this node trusts. */
+  /** Whether a peer is a stranger: neither a member nor trusted by this node. */
   readonly isStranger: (peer: Did) => boolean;
   readonly emit: (event: NodeEvent) => void;
 }
 
 export interface Clocks {
-  /** A proven peer sent a nonce that it has just made. */
+  /** Processes a nonce that a peer has just made. The caller must have authenticated the peer. */
   onNonce(peer: Did, nonce: string): void;
-  /** What is known now. */
+  /** The current estimate of the skew. */
   view(): ClockView;
   /**
-   * Between which times it is now. They are equal unless one peer alone has another time than this computer, and
-   * `latest` is Infinity if nobody knows better than a clock that is behind.
+   * Bounds for the true current time. They are equal unless it is unclear which clock is right, for example if only one
+   * peer has a different time. `latest` is Infinity if this computer's clock is behind and no peer has sent its time.
    */
   possible(): { readonly earliest: number; readonly latest: number };
   dateCause(timestamp: number): DateCause | undefined;
-  /** Reports if our clock is behind while no peer sends its time. To be called now and then. */
+  /** Reports if this computer's clock is behind while no peer sends its time. The caller must call it periodically. */
   review(): void;
 }
 
-/** How far our clock is ahead of one of a peer. */
+/** A measurement of how far this computer's clock is ahead of a peer's clock. */
 interface Reading {
   readonly aheadMs: number;
-  /** Monotonic. */
+  /** The monotonic time of the measurement. */
   readonly atMs: number;
-  /** The wall clock less the monotonic one. It changes when somebody sets the clock, and when the computer sleeps. */
+  /**
+   * The wall clock minus the monotonic clock. It changes when somebody sets the clock, and when the computer sleeps.
+   */
   readonly baseMs: number;
 }
 
@@ -66,14 +72,14 @@ const AGREED: ClockView = { aheadMs: undefined, peers: [], isSure: false };
 const differ = (left: number, right: number, byMs: number): boolean =>
   Math.abs(left - right) > byMs;
 
-/** The middle one. Our own clock, which is 0 ahead of itself, makes an even number odd. */
+/** The median of the skews. If their number is even, this computer's own clock is added as the value 0. */
 const medianOf = (values: readonly number[]): number => {
   const odd = values.length % 2 === 1 ? values : [...values, 0];
   return odd.toSorted((left, right) => left - right)[(odd.length - 1) / 2]!;
 };
 
 export const createClocks = ({ host, isStranger, emit }: ClocksOptions): Clocks => {
-  /** The last nonce of each peer, and the last one that fitted the one before. */
+  /** The skew in each peer's last nonce. `readings` has the last skew that agreed with the one before it. */
   const claims = new Map<Did, Reading>();
   const readings = new Map<Did, Reading>();
   const { nowMsMin = MADE_MS } = host;
@@ -101,13 +107,16 @@ export const createClocks = ({ host, isStranger, emit }: ClocksOptions): Clocks 
     return { aheadMs, peers: peers.sort(), isSure: isConfirmed || host.now() < nowMsMin };
   };
 
-  /** Reports what has changed for the owner: whether the clock is wrong, by how much, and whether that is sure. */
+  /**
+   * Emits an event if there is news for the owner: whether the clock is wrong, by how much, or that this is certain.
+   */
   const compare = (): void => {
     const now = view();
     const isNews =
       (now.aheadMs === undefined) !== (reported.aheadMs === undefined) ||
       (now.isSure && !reported.isSure) ||
-      // Without peers, it is only known that the clock is behind, and the number changes all the time.
+      // Without peers, the amount is ignored. It is only known that the clock is behind, and the number changes all the
+      // time.
       (now.peers.length > 0 &&
         differ(now.aheadMs ?? 0, reported.aheadMs ?? 0, CLOCKS_DIFFER_MS_MAX));
     if (!isNews) return;
@@ -120,7 +129,7 @@ export const createClocks = ({ host, isStranger, emit }: ClocksOptions): Clocks 
     const now = host.now();
     const { aheadMs = 0, peers, isSure } = view();
     const theirs = now - aheadMs;
-    // Strangers can only make a date earlier, because one in the future would stay for good.
+    // Strangers may only make a timestamp earlier, because a timestamp in the future could never be corrected.
     const isTrusted = aheadMs > 0 || peers.every((peer) => !isStranger(peer));
     if (isSure && isTrusted) {
       return { earliest: theirs, latest: peers.length > 0 ? theirs : Infinity };
@@ -144,7 +153,7 @@ export const createClocks = ({ host, isStranger, emit }: ClocksOptions): Clocks 
       if (fits && atMs - before.atMs < READING_SPACING_MS) return;
       setLatest(claims, peer, claim);
       if (!fits) {
-        // One of the two clocks was set.
+        // No earlier nonce confirms this one, for example because one of the two clocks was set.
         readings.delete(peer);
         return;
       }
@@ -164,7 +173,7 @@ export const createClocks = ({ host, isStranger, emit }: ClocksOptions): Clocks 
   };
 };
 
-/** The peer that was read longest ago makes room. */
+/** Stores a peer's reading. If the map is full, it evicts the peer that was updated least recently. */
 const setLatest = (readings: Map<Did, Reading>, peer: Did, reading: Reading): void => {
   readings.delete(peer);
   readings.set(peer, reading);

@@ -1,9 +1,9 @@
 /**
- * Conduct reports: the trust layer learns what each peer did (a `Deed`), and rates the peer's conduct by it.
+ * Reports the good and bad actions of each peer (each a `Deed`) to the trust layer, which rates the peer's conduct.
  *
- * Only what the peer did itself is reported. A copy of a known record is nobody's fault, and neither is a record that
- * waits for others. A topic may be unknown only here, and whether an author may publish is this node's own opinion. An
- * entry that the ledger refuses is reported only if its author sent it.
+ * A peer is blamed only for its own actions. It is not blamed for a duplicate record, or for a record that waits for
+ * its ancestors. Nor is it blamed for a topic that is not open here, or for an author who may not publish, because
+ * other nodes may judge both differently. An entry that the ledger refuses is reported only if its author sent it.
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { Host } from '#contracts/host.ts';
@@ -25,7 +25,7 @@ const DEEDS: { readonly [Event in NodeCount]?: Deed } = {
   filter_refused: 'malformed',
 };
 
-/** Frames of an answer that came too late and are forgiven, for each pull that was given up. */
+/** After a pull has timed out, this many unsolicited frames are tolerated, because they may be its late answer. */
 const LATE_FRAMES_MAX = 32;
 
 export interface ConductReportsOptions {
@@ -37,9 +37,11 @@ export interface ConductReportsOptions {
 }
 
 export interface ConductReports {
-  /** An event was counted. `peer` caused it, if it is a DID. */
+  /** Handles a counted event. If `peer` is a DID, that peer caused the event. */
   onCounted(event: NodeCount, peer: unknown): void;
-  /** A message of a peer led to these effects, and they are performed. */
+  /**
+   * Rates the effects of a peer's message. The caller must have performed them, so that the ledger has its verdicts.
+   */
   afterRemoteEffects(peer: Did, effects: readonly Effect[]): void;
   onDisconnected(peer: Did): void;
 }
@@ -50,7 +52,7 @@ export const createConductReports = ({
   monotonic,
   verdict,
 }: ConductReportsOptions): ConductReports => {
-  /** Late frames that each peer is still forgiven. */
+  /** The number of late frames that are still tolerated from each peer. */
   const late = new Map<Did, number>();
 
   const note = (peer: Did, deed: Deed): void => trust.noted(monotonic(), peer, deed);
@@ -69,7 +71,7 @@ export const createConductReports = ({
 
   return {
     onCounted(event, who) {
-      // Records from a file come from ourselves.
+      // Records that are imported from a file have this node as their source.
       if (typeof who !== 'string' || who === self) return;
       const peer = who as Did;
       if (event === 'pull_timed_out') late.set(peer, LATE_FRAMES_MAX);

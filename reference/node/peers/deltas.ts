@@ -1,9 +1,10 @@
 /**
- * Deltas: a digest on a link carries only the counts that differ from a clock which the peer has.
+ * Delta compression for the digests on one connection. A delta carries only those counts of the version vector
+ * (`clock`) that differ from a vector which the peer already has.
  *
- * That clock is the *base*. It is the clock of the peer's own last digest of the topic, so it needs no acknowledgement.
- * A delta names its base by hash. The peer therefore finds exactly that clock among those that it has sent, or none.
- * Gossip sends and receives only whole digests.
+ * That vector is the *base*. It comes from the peer's own last digest of the topic, so it needs no acknowledgement. A
+ * delta identifies its base by hash. The peer therefore finds exactly that vector among those that it has sent, or
+ * none. The gossip layer sends and receives only whole digests.
  */
 import type { Content } from '#contracts/content.ts';
 import type { Topic } from '#contracts/identifiers.ts';
@@ -16,11 +17,15 @@ import {
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { createTokenBucket } from '#reference/layers/shared/token-bucket.ts';
 
-/** Sent clocks that a link keeps for each topic. A base is unknown only if so many newer clocks have not arrived. */
+/**
+ * The number of sent vectors that a connection keeps for each topic. A peer refers to an evicted base only if this many
+ * newer vectors have not reached it.
+ */
 export const BASES_MAX = 4;
 
 /**
- * Deltas that a link takes: so many at once, then one in so much time. A small delta can cost as much as a full clock.
+ * The rate limit for incoming deltas: a burst of `DELTAS_MAX`, then one every `DELTA_SPACING_MS`. A small delta can
+ * cost as much work as a whole vector.
  */
 export const DELTAS_MAX = 128;
 export const DELTA_SPACING_MS = 100;
@@ -30,29 +35,35 @@ const OMITTED_MIN = 2;
 
 type Clock = Digest['clock'];
 
-/** A clock as two lists, which take a quarter of the memory of an object. */
+/** A version vector as two lists, which take a quarter of the memory of an object. */
 interface SentClock {
   readonly authors: readonly string[];
   readonly counts: readonly number[];
 }
 
 interface Bases {
-  /** The last different clocks that were sent, by hash, oldest first. */
+  /** The last distinct vectors that were sent, by hash, oldest first. */
   readonly sent: Map<string, SentClock>;
-  /** The last clock that was received. */
+  /** The last vector that was received. */
   received: Clock | undefined;
 }
 
-/** Why a delta does not become a digest. */
+/** The reasons why a delta cannot be expanded to a digest. */
 export type DeltaStatus = 'session_too_often' | 'digest_base_unknown' | 'message_malformed';
 
-/** The clocks that one link remembers. */
+/** Compresses and expands the digests of one connection, and remembers their version vectors. */
 export interface Deltas {
-  /** Remembers the clock of a digest that is sent now. Returns a delta if the peer reads one and it is shorter. */
+  /**
+   * Returns a delta if the peer supports deltas and one is shorter, or else the digest itself. The caller must pass
+   * every digest that it sends, because its vector is remembered as a possible base.
+   */
   shorten(now: number, digest: Digest, peerReadsDeltas: boolean): DigestOnLink;
-  /** Returns the whole digest that the peer has sent, and remembers its clock. */
+  /** Returns the whole digest that the peer has sent, and remembers its vector. */
   expand(now: number, digest: DigestOnLink): Outcome<Digest, DeltaStatus>;
-  /** The peer did not find a base. Digests of this topic are whole until its next digest arrives. */
+  /**
+   * Call this when the peer did not find a base. Digests of this topic are sent whole until the peer's next one
+   * arrives.
+   */
   forget(topic: Topic): void;
 }
 
@@ -73,18 +84,18 @@ const changesFrom = (base: Clock, clock: Clock): Clock | undefined => {
   return counts.length - changes.length >= OMITTED_MIN ? Object.fromEntries(changes) : undefined;
 };
 
-/** The authors are sorted, as they are in a clock that arrives whole. */
+/** Applies a delta to its base. The authors are sorted, as they are in a vector that arrives whole. */
 const withChanges = ({ authors, counts }: SentClock, changes: Clock): Clock => {
   const clock = new Map(authors.map((author, index) => [author, counts[index]!]));
   for (const [author, count] of Object.entries(changes)) clock.set(author, count);
   return Object.fromEntries([...clock].sort(([left], [right]) => (left < right ? -1 : 1)));
 };
 
-/** The deltas of a new link, which has no base. */
+/** Makes the state for a new connection, which has no base. The caller must not share it between connections. */
 export const createDeltas = (content: Pick<Content, 'id'>): Deltas => {
   /** Only a digest that this node sends adds a topic, so a peer cannot fill this map. */
   const topics = new Map<Topic, Bases>();
-  // Half of the peer's limit, because the network may deliver many deltas at once.
+  // The burst for sending is half of the peer's limit, because the network may deliver many deltas at once.
   const sending = createTokenBucket(DELTA_SPACING_MS, DELTAS_MAX / 2);
   const receiving = createTokenBucket(DELTA_SPACING_MS, DELTAS_MAX);
 

@@ -1,7 +1,8 @@
 /**
- * Dialling: the addresses that a node knows, and the next attempt at each.
+ * Keeps the addresses that a node knows, and schedules the next dial of each.
  *
- * An address is dialled again and again until its peer is linked, with a pause that doubles and is jittered.
+ * An address is either given by a person or announced by discovery. It is dialled again and again until its peer is
+ * connected, with exponential backoff and jitter.
  */
 import type { Cancel, Candidate, Host } from '#contracts/host.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -12,54 +13,59 @@ import { OWN_ADDRESS } from './handshake.ts';
 import type { Session } from './session.ts';
 
 /**
- * Pause between dials that can hardly lead to a lasting link:
+ * The pause between dials that are unlikely to lead to a lasting connection. There are three such cases:
  *
- * - Another machine has the same key. A peer keeps only one link with a key, so the two machines push each other out.
- * - The address was announced by a node of another network. If that node joins this network, it dials by itself. An
- *   address that a person gave is dialled as often as others, because nobody else may know the two nodes.
- * - A name leads to this node itself. It can lead to another one later.
+ * - Another machine has the same key. A peer keeps only one connection for each key, so the two machines keep replacing
+ *   each other.
+ * - The address was announced by a node of another network. If that node joins this network, it will dial this node. An
+ *   address that a person gave keeps the normal backoff, because the two nodes may have no other way to meet.
+ * - A host name resolves to this node itself. It may resolve to another node later.
  */
 const HOPELESS_REDIAL_MS = 60_000;
 
-/** If an address that a person gave has led to no link for so long, that is reported. */
+/** If an address that a person gave has led to no connection for this long, `onUnanswered` reports it. */
 const UNANSWERED_MS = 2_000;
 
-/** Announced addresses of one peer. Anybody can announce more, so the oldest one goes. */
+/** The maximum number of announced addresses of one peer. Anybody can announce more, so the oldest one is evicted. */
 const ANNOUNCED_MAX = 4;
 
-/** What dialling needs from the node. */
 export interface DiallingOptions {
   readonly self: Did;
   readonly host: Pick<Host, 'after' | 'monotonic' | 'random' | 'log' | 'transport'>;
   readonly settings: PeeringSettings;
-  /** Whether another node with the same key was met. */
+  /** Whether another node with the same key was detected. */
   readonly hasDuplicateKey: () => boolean;
-  /** Whether this peer lacks a link and may have one. */
+  /** Whether this peer is not connected, and is allowed to connect. */
   readonly isWanted: (peer: Did) => boolean;
-  /** Whether one more link has a place: with this peer, if the address belongs to a known one. */
+  /** Whether there is room for one more connection. `peer` is the peer at the address, if it is known. */
   readonly hasRoom: (peer?: Did) => boolean;
-  /** Makes a session of a link that was dialled. */
+  /** Opens a session on a connection that this node has dialled. */
   readonly openSession: (link: Link, expected: Did | undefined) => Session;
-  /** Once for each address that a person gave, if no dial leads to a link. */
+  /** Called once for each address that a person gave, if no dial leads to a connection. */
   readonly onUnanswered: (address: string, reason: string) => void;
 }
 
-/** The addresses of one node. */
+/** The addresses that one node dials. The caller must report its sessions with `onEstablished` and `onEnded`. */
 export interface Dialling {
-  /** An address to dial, from now on. */
+  /** Adds an address to dial. It counts as announced if it has a DID, and otherwise as given by a person. */
   add(candidate: Candidate): void;
-  /** Dials a peer once. False if no dial was made: the address is dialled anyway, or the link would not be kept. */
+  /**
+   * Dials a peer once, without retries. Returns false if no dial was made, because the address is dialled anyway or the
+   * connection would not be kept.
+   */
   dialOnce(address: string, peer: Did): boolean;
   /**
-   * Forgets an address that this peer has announced, by default all. An address that a person gave is forgotten only
-   * without a peer.
+   * Forgets an address that `peer` has announced, by default all of them. If `peer` is undefined, it forgets addresses
+   * that a person gave instead.
    */
   drop(peer: Did | undefined, address?: string): void;
-  /** The peer of a session is proven. If the session was dialled, its address is this peer's. */
+  /** Reports a successful handshake. If this node dialled the session, the address is recorded as this peer's. */
   onEstablished(session: Session, peer: Did): void;
-  /** A session has ended. If it was dialled and its peer never proven, the address is dialled later. */
+  /**
+   * Reports the end of a session. If this node dialled it and the handshake did not succeed, another dial is scheduled.
+   */
   onEnded(session: Session): void;
-  /** Dials the addresses of a peer again; after the shortest pause if the last link was a good one. */
+  /** Schedules new dials of a peer's addresses. If the last connection `wasGood`, the backoff is reset first. */
   redial(peer: Did, wasGood: boolean): void;
   /** Dials every address at once. */
   redialAll(): void;
@@ -72,26 +78,26 @@ export interface Dialling {
 export interface GivenAddress {
   readonly address: string;
   readonly did: Did | undefined;
-  /** Why the last dial led to no link; undefined if it did, or before the first result. */
+  /** Why the last dial led to no connection. Undefined if it succeeded, and before the first result. */
   readonly failure: string | undefined;
   readonly foreigner: Foreigner | undefined;
 }
 
 interface Target {
   readonly address: string;
-  /** It came from discovery, with a DID. */
+  /** Whether the address came from discovery, with a DID. */
   announced: boolean;
   did: Did | undefined;
   failure: string | undefined;
-  /** The node there belongs to another network. */
+  /** The node at this address, if it belongs to another network. */
   foreigner: Foreigner | undefined;
-  /** When it is reported that nobody answers; undefined if it was, or need not be. */
+  /** The time from which a failed dial is reported with `onUnanswered`. Undefined if no report is needed any more. */
   unansweredAt: number | undefined;
   attempts: number;
-  /** Until the Hello is through or the link has ended. */
+  /** True from the start of a dial until the handshake has succeeded or the attempt has failed. */
   dialling: boolean;
   retry: Cancel | undefined;
-  /** Forgotten: no more dials. */
+  /** Whether the address was forgotten, so that it is not dialled again. */
   gone: boolean;
 }
 
@@ -108,12 +114,11 @@ const targetAt = (address: string, did: Did | undefined): Target => ({
   gone: false,
 });
 
-/** Knows no address at first. */
 export const createDialling = (options: DiallingOptions): Dialling => {
   const { self, host, settings, hasDuplicateKey, isWanted, hasRoom, openSession, onUnanswered } =
     options;
   const targets = new Map<string, Target>();
-  /** Links we dialled whose Hello is not through yet. */
+  /** The sessions that this node has dialled and whose handshake is still in progress. */
   const greeting = new Map<Session, Target>();
   let stopped = false;
 
@@ -132,7 +137,8 @@ export const createDialling = (options: DiallingOptions): Dialling => {
 
   const onDialResult = (target: Target, result: DialResult): void => {
     if (result.status === 'open' && target.did !== undefined && !isWanted(target.did)) {
-      // The peer has dialled this node meanwhile, so this link is late. If it ends, the peer is dialled again.
+      // The peer has dialled this node meanwhile, so this connection is not needed. If the other one ends, the peer is
+      // dialled again.
       target.dialling = false;
       result.link.close();
       return;
@@ -147,27 +153,29 @@ export const createDialling = (options: DiallingOptions): Dialling => {
     onDialFailed(target, result.status === 'open' ? refusal : result.reason, session);
   };
 
-  /** A dial has led to no link with a proven peer. */
+  /** Handles a dial that did not lead to an authenticated connection. */
   const onDialFailed = (target: Target, reason: string, session?: Session): void => {
     target.failure = reason;
     target.foreigner = session?.foreigner;
     retryLater(target);
     const { address, announced, foreigner, gone, unansweredAt = Infinity } = target;
-    // That a node belongs to another network is an event of its own.
+    // A node of another network is not reported here, because it has an event of its own.
     if (stopped || gone || announced || foreigner || host.monotonic() < unansweredAt) return;
     target.unansweredAt = undefined;
     onUnanswered(address, reason);
   };
 
-  /** The session that a dial has led to; undefined if it failed, or comes too late. */
+  /**
+   * Opens the session for the result of a dial. Returns undefined if the dial failed or the connection cannot be kept.
+   */
   const sessionOf = (target: Target, result: DialResult): Session | undefined => {
     if (result.status !== 'open') {
       host.log('debug', 'dial_failed', { address: target.address, reason: result.reason });
-      // A person gave the address without a DID, so any peer there is right.
+      // A person gave the address without a DID, so the next dial accepts any peer there.
       if (result.status === 'wrong_identity' && !target.announced) target.did = undefined;
       return undefined;
     }
-    // Many dials may have been under way for the last free place.
+    // Several dials may have been in progress for the last free slot.
     if (stopped || !hasRoom()) {
       result.link.close();
       return undefined;
@@ -189,7 +197,7 @@ export const createDialling = (options: DiallingOptions): Dialling => {
     target.retry = host.after(delayMs, () => dial(target));
   };
 
-  /** The dial that led to this session is over, one way or the other. */
+  /** Marks the dial that led to this session as finished, successful or not, and returns its target. */
   const settle = (session: Session): Target | undefined => {
     const target = greeting.get(session);
     greeting.delete(session);
@@ -203,9 +211,11 @@ export const createDialling = (options: DiallingOptions): Dialling => {
     targets.delete(target.address);
   };
 
-  /** A person gives an address that is known already, and wants to know at once whether it answers. */
+  /**
+   * Handles a known address that a person gives. It is dialled at once, because the person wants to know if it answers.
+   */
   const give = (target: Target): void => {
-    // Whose address it is was only claimed, and a person means whoever is there.
+    // The announced DID was unverified, and the person wants whichever node is at the address.
     if (target.announced) target.did = undefined;
     target.announced = false;
     target.failure = undefined;
@@ -235,8 +245,8 @@ export const createDialling = (options: DiallingOptions): Dialling => {
       others.slice(0, 1 - ANNOUNCED_MAX).forEach(forget);
       const target = { ...targetAt(address, did), unansweredAt: host.monotonic() + UNANSWERED_MS };
       targets.set(address, target);
-      // When both sides learn of each other at once, the larger DID gives way for a moment. A further address of a peer
-      // gives way to those before it, so that a peer in two networks is not linked twice.
+      // When both sides discover each other at the same time, the one with the larger DID waits a moment. Each further
+      // address of a peer waits longer than those before it, so that a peer in two networks is not connected twice.
       const yields = (did !== undefined && self > did ? 1 : 0) + others.length;
       target.retry = host.after(yields * settings.redialMsMin, () => dial(target));
     },

@@ -1,25 +1,27 @@
 /**
- * Foreigners: nodes that this node has met and cannot link with, because their network or their transport is another
- * one.
+ * Tracks foreigners: nodes that this node has met but cannot connect to, because they belong to another network or use
+ * another transport.
  *
- * Either mistake looks like a network that stops packets. So each of these nodes is reported, once.
- * Anybody can make new keys, so both the memory and the number of reports are limited.
+ * To the operator, either mistake looks as if packets were being dropped, so each such node is reported once. Anybody
+ * can make new keys, so both the memory and the number of reports are limited.
  */
 import type { Host } from '#contracts/host.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Foreigner } from '#contracts/surroundings.ts';
 import { createTokenBucket } from '#reference/layers/shared/token-bucket.ts';
 
-/** Foreigners in memory. The one that was met longest ago is forgotten first. */
+/** The maximum number of foreigners in memory. The one that was met least recently is evicted first. */
 export const FOREIGNERS_MAX = 64;
-/** So many are reported at once, then one in so much time. */
+/** The rate limit for reports: a burst of `FOREIGN_REPORTS_MAX`, then one every `FOREIGN_REPORT_SPACING_MS`. */
 export const FOREIGN_REPORTS_MAX = 16;
 export const FOREIGN_REPORT_SPACING_MS = 60_000;
 /** A foreigner that is still there is met again within a minute or two. After this time, it counts as gone. */
 export const FOREIGNER_MS_MAX = 300_000;
 
 export interface ForeignersOptions {
-  /** A node with this key is not reported: its owner has joined a second network with it. */
+  /**
+   * This node's DID. A foreigner with the same key is not reported, because its owner uses the key in a second network.
+   */
   readonly self: Did;
   readonly monotonic: Host['monotonic'];
   /** Called once for each node and network. */
@@ -27,11 +29,14 @@ export interface ForeignersOptions {
 }
 
 export interface Foreigners {
-  /** A link has ended because the peer belongs to another network, or discovery found one with another transport. */
+  /**
+   * Records a foreigner, after a connection has ended because the peer belongs to another network, or after discovery
+   * has found a node with another transport.
+   */
   meet(foreigner: Foreigner): void;
-  /** This node is a peer now. */
+  /** Removes a node from the list. Call it when that node has become a peer. */
   forget(did: Did): void;
-  /** Those that were met in the last minutes, the latest first. */
+  /** The foreigners that were met within `FOREIGNER_MS_MAX`, the most recent first. */
   list(): readonly Foreigner[];
 }
 
@@ -46,7 +51,7 @@ export const createForeigners = ({
   monotonic,
   onNewForeigner,
 }: ForeignersOptions): Foreigners => {
-  /** By DID and network, the latest last. */
+  /** The foreigners by DID and network, the most recent last. */
   const known = new Map<string, Met>();
   const reports = createTokenBucket(FOREIGN_REPORT_SPACING_MS, FOREIGN_REPORTS_MAX);
 

@@ -1,21 +1,25 @@
 /**
- * Fragmentation: a long message becomes several messages that each fit a frame.
+ * Splits a long gossip message into several messages that each fit into a frame.
  *
- * Gossip gives messages of any length. A message on a link has a limit of records and ids, and a frame has a limit of
- * bytes. The fragments contain everything once, in the same order.
+ * The gossip layer produces messages of any length. But a message on a connection has a limit on its records and ids,
+ * and a frame has a limit on its bytes. The fragments contain every record and id once, in the original order.
  */
 import type { Json } from '#contracts/identifiers.ts';
 import { BATCH_MAX, sizeOf, type TopicMessage } from '#contracts/messages.ts';
 
-/** Bytes of records in one fragment: half of what a frame may hold, so that one more record fits. */
+/**
+ * The maximum number of bytes of records in one fragment. It is half the size of a frame, so that one more record fits.
+ */
 export const FRAGMENT_BYTES_MAX = 524_288;
 
-/** Cuts a list into runs of at most BATCH_MAX items and PART_BYTES_MAX bytes; one item always fits. */
+/**
+ * Splits a list into runs of at most `BATCH_MAX` items and `FRAGMENT_BYTES_MAX` bytes. A larger item gets its own run.
+ */
 const cut = <Item>(
   items: readonly Item[],
   bytesOf: (item: Item) => number,
 ): (readonly Item[])[] => {
-  // Most messages have one record. To measure it would mean to encode it.
+  // Most messages have one record. Its size is not measured, because that would require encoding it.
   if (items.length === 1) return [items];
   const runs: Item[][] = [];
   let run: Item[] = [];
@@ -32,7 +36,7 @@ const cut = <Item>(
   return runs;
 };
 
-/** Records and ids side by side, as many of each as one fragment may hold; at least one fragment. */
+/** Distributes records and ids over fragments, with as many of each as a fragment may hold. Returns at least one. */
 const sideBySide = <Id>(records: readonly Json[], ids: readonly Id[]) => {
   const [recordRuns, idRuns] = [cut(records, sizeOf), cut(ids, () => 0)];
   return Array.from({ length: Math.max(1, recordRuns.length, idRuns.length) }, (_, index) => ({
@@ -42,8 +46,9 @@ const sideBySide = <Id>(records: readonly Json[], ids: readonly Id[]) => {
 };
 
 /**
- * The fragments of a message, in order; itself if it is short enough. Of an answer to a pull only the last
- * fragment is `done`, and has the fields that belong to the whole answer. A Digest and a PullRequest are never cut.
+ * Returns the fragments of a message, in order. A short message has one fragment. In a pull response, only the last
+ * fragment can be `done`, and only it has the fields that describe the whole response. A `Digest` and a `PullRequest`
+ * are never split.
  */
 export const fragmentsOf = (message: TopicMessage): readonly TopicMessage[] => {
   switch (message.type) {

@@ -1,8 +1,8 @@
 /**
- * The handshake of a session: both sides send a Hello, and each proves that it has the key of its DID.
+ * The handshake on a new connection: both sides send a Hello, and each proves that it has the secret key of its DID.
  *
- * The proof is a signature over both Hellos, with their nonces, and over the binding of the link. So a recorded proof
- * fits no other link. If this node dialled a DID, it accepts no other one.
+ * The proof is a signature over both Hellos, with their nonces, and over the channel binding of the connection. So a
+ * recorded proof cannot be replayed on another connection. If this node dialled a particular DID, it accepts no other.
  */
 import type { Did, NetworkId } from '#contracts/identifiers.ts';
 import { PROTOCOL, type Hello, type HelloProof } from '#contracts/messages.ts';
@@ -10,7 +10,7 @@ import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import type { HelloFacts, Records, Signer } from '#contracts/records.ts';
 import type { Link } from '#contracts/transport.ts';
 
-/** Why a node refuses its own Hello. */
+/** The reason with which a node refuses its own Hello, after it has dialled itself. */
 export const OWN_ADDRESS = 'this is the address of this node itself';
 
 export interface HandshakeOptions {
@@ -23,24 +23,32 @@ export interface HandshakeOptions {
   readonly twins?: Twins | undefined;
 }
 
-/** Finds out whether a peer with this node's key is this node itself or another one. */
+/**
+ * The state for detecting a twin: another node with this node's key, as opposed to a connection to this node itself.
+ */
 export interface Twins {
   /** The nonces of this node's own Hellos. */
   readonly nonces: Set<string>;
-  /** Another node has proven that it has this node's key. */
+  /** Called when another node has proven that it has this node's key. */
   readonly onDuplicateKey: () => void;
 }
 
 export interface Handshake {
-  /** The content of our Hello. */
+  /** The content of this node's Hello. */
   readonly mine: HelloFacts;
-  /** Takes their Hello. Returns our proof: signed once, however often they repeat their Hello. */
+  /**
+   * Checks the peer's Hello, and returns this node's proof. The proof is signed once, even if the peer repeats its
+   * Hello.
+   */
   answer(hello: Hello): Outcome<HelloProof, 'hello_refused'>;
-  /** Takes their proof, after their Hello. Returns the DID that it proves. */
+  /**
+   * Checks the peer's proof, and returns the DID that it proves. The caller must wait until `answer` has accepted a
+   * Hello.
+   */
   verify(proof: HelloProof): Outcome<Did, 'hello_refused'>;
 }
 
-/** `nonce` is new for every link. */
+/** Makes the handshake of one connection. The caller must pass a fresh `nonce` for every connection. */
 export const createHandshake = (options: HandshakeOptions, nonce: string): Handshake => {
   const { link, records, signer, network, expected, twins } = options;
   const mine: HelloFacts = { did: signer.did, network, protocol: PROTOCOL, nonce };
@@ -68,7 +76,10 @@ export const createHandshake = (options: HandshakeOptions, nonce: string): Hands
     return undefined;
   };
 
-  /** In another network the same key does no harm, because each record names its network. */
+  /**
+   * Whether the Hello is from another node with this node's key. The same key in another network does no harm, because
+   * each record names its network.
+   */
   const isTwin = (hello: Hello): boolean =>
     hello.did === signer.did &&
     hello.network === network &&
@@ -83,7 +94,7 @@ export const createHandshake = (options: HandshakeOptions, nonce: string): Hands
         if (isTwin(hello)) twins?.onDuplicateKey();
         return refused('hello_refused', reason);
       }
-      // Without `type`, because both sides must sign the same facts.
+      // The field `type` is left out, because both sides must sign the same facts.
       const { did, protocol } = hello;
       theirs = { did, network: hello.network, protocol, nonce: hello.nonce };
       const transcript = { mine, theirs, binding: link.binding };
@@ -95,7 +106,7 @@ export const createHandshake = (options: HandshakeOptions, nonce: string): Hands
       return accepted(proof);
     },
     verify(given) {
-      // The session calls this only after their Hello.
+      // `theirs` is set, because the session calls `verify` only after the peer's Hello.
       const transcript = { mine, theirs: theirs!, binding: link.binding };
       const { did } = transcript.theirs;
       if (given.nonce === nonce && records.checkHello(transcript, given.signature)) {

@@ -1,28 +1,31 @@
 /**
- * The keepalive of a link: when its last bytes came, and whether it is time for a Ping.
+ * The keepalive of a connection: decides when to send a Ping, and when the connection has failed.
  *
- * A silent peer is sent a Ping. A link ends if the peer is silent for several intervals, or if a frame comes
- * in so slowly that it may never be whole.
+ * A silent peer is sent a Ping. A connection ends if the peer is silent for several intervals, or if a frame arrives so
+ * slowly that it may never be complete.
  */
 import { refused, type Refused } from '#contracts/outcome.ts';
 import type { SessionSettings } from '#contracts/settings.ts';
 
 export interface Keepalive {
-  /** Bytes came. `beginsFrame`: no frame was under way before them. */
+  /** Records that bytes have arrived. `beginsFrame` is true if they do not merely continue an incomplete frame. */
   onBytes(now: number, beginsFrame: boolean): void;
-  /** Why the link must end; undefined if it is well. `pendingBytes`: of the frame under way. */
+  /**
+   * Returns the reason why the connection must end, or undefined if it is healthy. `pendingBytes` is the number of
+   * bytes that have arrived of an incomplete frame.
+   */
   failure(now: number, pendingBytes: number): Refused<'frame_stalled' | 'peer_silent'> | undefined;
   isPingDue(now: number): boolean;
   onPingSent(now: number, nonce: string): void;
   onPong(now: number, nonce: string): void;
-  /** Round trip of the last Ping; undefined before the first answer. */
+  /** The round-trip time of the last answered Ping. Undefined before the first answer. */
   readonly roundTripMs: number | undefined;
 }
 
 export const createKeepalive = (settings: SessionSettings, openedAt: number): Keepalive => {
   const { pingIntervalMs, pingMissesMax, frameTimeoutMs } = settings;
   let receivedAt = openedAt;
-  /** When the first byte of the frame under way came. */
+  /** The time at which the first byte of the current frame arrived. */
   let frameBeganAt = openedAt;
   let ping: { readonly nonce: string; readonly sentAt: number } | undefined;
   let roundTripMs: number | undefined;
@@ -46,7 +49,7 @@ export const createKeepalive = (settings: SessionSettings, openedAt: number): Ke
       }
       return undefined;
     },
-    // A link in use needs no Ping; the first one is for the round trip that operators see.
+    // A busy connection needs no Ping, except a first one that measures the round-trip time for the operator.
     isPingDue: (now) => now - receivedAt >= pingIntervalMs / 2 || roundTripMs === undefined,
     onPingSent(now, nonce) {
       ping = { nonce, sentAt: now };
