@@ -1,17 +1,17 @@
-/** The trust between members from the first day, as far as the founding document has room for it. */
+/** Adds the initial trust between members to a network's founding document, as far as its size limit allows. */
 import { CONTENT_BYTES_MAX } from '#contracts/content.ts';
 import type { Genesis, TrustEdge } from '#contracts/genesis.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { networkText } from './genesis.ts';
 
-/** Members of one cooperative trust each other as Partners from the first day. */
+/** The initial trust score. It puts the members of one cooperative into the trust class Partner. */
 const FOUNDING_TRUST = 0.6;
 
-/** With more members, everybody's trust in everybody has no room: it grows with their square. */
+/** With more members, trust between all pairs does not fit into the document, because it grows quadratically. */
 const MUTUAL_MEMBERS_MAX = 70;
 
-/** The best choice first. */
+/** Yields the possible sets of trust edges, the best one first. */
 function* choicesFor(members: readonly Did[], steward: Did): Generator<TrustEdge[]> {
   const edge = (from: Did, to: Did): TrustEdge => ({ from, to, score: FOUNDING_TRUST });
   const othersThan = (one: Did): Did[] => members.filter((each) => each !== one);
@@ -19,15 +19,15 @@ function* choicesFor(members: readonly Did[], steward: Did): Generator<TrustEdge
   if (members.length <= MUTUAL_MEMBERS_MAX) {
     yield members.flatMap((from) => othersThan(from).map((to) => edge(from, to)));
   }
-  // The first steward vouches for everybody, and everybody trusts the first steward.
+  // The first steward trusts everybody, and everybody trusts the first steward.
   yield othersThan(steward).flatMap((each) => [edge(steward, each), edge(each, steward)]);
-  // Without any trust, a member is still Known by its grant.
+  // Even without trust edges, a member has the trust class Known, because it has a grant of credit.
   yield [];
 }
 
 /**
- * The document with trust among these members. Refused if there are more members than it has room for;
- * the reason says how many it has room for.
+ * Returns the document with trust edges among these members. Refuses if the document is too large even without any
+ * edges. The reason then estimates how many members would fit.
  */
 export const withFoundingTrust = (
   genesis: Genesis,

@@ -1,4 +1,7 @@
-/** The founding document of a network: read strictly, hashed once, never changed. */
+/**
+ * Parses and validates the founding document (genesis) of a network, the file `network.json`. The document never
+ * changes, and its hash is the id of the network.
+ */
 import * as z from 'zod';
 import type { Content } from '#contracts/content.ts';
 import { Fault } from '#contracts/faults.ts';
@@ -41,17 +44,17 @@ const schema = z.strictObject({
   names: z.record(z.string().regex(/^[A-Za-z][A-Za-z0-9_-]{0,31}$/), did),
 });
 
-/** A genesis as its file has it, for people to read; `readNetwork` takes at most CONTENT_BYTES_MAX of it. */
+/** Formats a genesis as the indented text of its file. `readNetwork` accepts at most `CONTENT_BYTES_MAX` bytes. */
 export const networkText = (genesis: Genesis): string => `${JSON.stringify(genesis, null, 2)}\n`;
 
-/** The id of a genesis: the hash of its canonical form. */
+/** Returns the genesis with its id, the hash of its canonical form. Throws a `Fault` if it has no canonical form. */
 export const networkOf = (genesis: Genesis, content: Content): Network => {
   const outcome = content.canonicalize(genesis);
   if (!outcome.ok) throw new Fault('network_invalid', `network.json: ${outcome.reason}`);
   return { genesis, id: content.hash(outcome.value) as NetworkId };
 };
 
-/** Each once: a member is named in many places, and a key is slow to decode. */
+/** The DIDs in a genesis, without duplicates, because a member appears in many places and a key is slow to decode. */
 const everyDid = (genesis: Genesis): ReadonlySet<Did> =>
   new Set([
     ...genesis.stewards,
@@ -61,9 +64,9 @@ const everyDid = (genesis: Genesis): ReadonlySet<Did> =>
   ]);
 
 /**
- * Reads a `network.json`. Throws Fault `network_invalid` naming the place: a wrong shape, a DID that
- * spells no key, a grant in a currency that does not exist, a quorum that the stewards cannot reach,
- * a currency, a steward or a name that is there twice.
+ * Parses a `network.json`. Throws a `Fault` `network_invalid` that names the problem: a wrong shape, a DID that encodes
+ * no key, a grant in an unknown currency, a quorum that the stewards cannot reach, or a duplicate currency, steward or
+ * name.
  */
 export const readNetwork = (
   bytes: Uint8Array,
@@ -82,7 +85,7 @@ export const readNetwork = (
     const issue = checked.error.issues[0];
     throw invalid(`${issue?.path.join('.') || 'document'}: ${issue?.message ?? 'wrong shape'}`);
   }
-  const genesis = checked.data as unknown as Genesis; // The shape was checked; the DIDs are, below.
+  const genesis = checked.data as unknown as Genesis; // The shape is valid. The DIDs are checked below.
   for (const each of everyDid(genesis)) {
     const key = publicKey(each);
     if (!key.ok) throw invalid(`${each}: ${key.reason}`);
@@ -96,7 +99,7 @@ export const readNetwork = (
   if (genesis.quorum > Math.max(1, stewards)) {
     throw invalid(`a quorum of ${genesis.quorum} is more than the number of stewards, ${stewards}`);
   }
-  // People type names in any case; nobody may be paid in another's place.
+  // People type names in upper or lower case, so two such names could send a payment to the wrong member.
   const names = Object.keys(genesis.names);
   if (new Set(names.map((each) => each.toLowerCase())).size < names.length) {
     throw invalid('two names differ only in upper and lower case');

@@ -1,4 +1,4 @@
-/** The lifecycle of a node: start, what it does from time to time, and stop. */
+/** Starts and stops the parts of a node in the right order, and runs its periodic checks. */
 import type { HomeNotes } from '#contracts/acknowledged.ts';
 import type { Cancel, Host } from '#contracts/host.ts';
 import type { Node } from '#contracts/node.ts';
@@ -57,7 +57,7 @@ export const createLifecycle = (options: LifecycleOptions): Lifecycle => {
     });
   };
 
-  /** Ends everything that runs by itself. Called if the store fails, and when the node stops. */
+  /** Stops the background work of the node's parts. It is called if the store fails, and when the node stops. */
   const end = (): void => {
     reviewing?.();
     resumePointWriter.stop();

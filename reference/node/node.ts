@@ -1,28 +1,29 @@
 /**
- * The node: layers that decide, and around them a store, links to peers, and an operator.
+ * Assembles the reference node. Its layers make the decisions, and the parts around them connect the layers to a store,
+ * to peers and to the operator.
  *
- * `createNode` makes the parts of a node in six stages, and each call lists all that its part gets. The host and the
- * layers are arguments: the simulator passes another host, and a learner passes a layer of a lab.
+ * `createNode` makes the parts in six stages, and each call lists all dependencies of its part. The host (clock, disk
+ * and network) and the layers are arguments: the simulator passes another host, and a learner passes a layer of a lab.
  *
- * One payment, from `npm run node pay` on Bob's node to a balance on Alice's:
+ * The path of one payment, from `npm run node pay` on Bob's node to a balance on Alice's:
  *
  *   commands/node/payments/             parses the command, and sends it to Bob's running node
  *   operations/payments/pay.ts          turns names and amounts into DIDs and minor units, and calls `pay`
- *   api.ts                              shows which part serves `pay`, and each other member of a node
+ *   api.ts                              shows which part implements `pay`, and each other method of a node
  *   authoring/statements.ts             chooses what to sign, and the topic
- *   authoring/publisher.ts              waits until the node knows all records that Bob's key has signed. If two
- *                                       records had one number, Bob's account would stop
+ *   authoring/publisher.ts              waits until the node knows all records that Bob's key has signed. Two records
+ *                                       with one sequence number would be a fork, and would block Bob's account
  *   authoring/author.ts                 signs the payment as a record, if Bob's own ledger accepts it
  *   layers/gossip/gossip.ts             `publish` turns the record into effects: store, deliver, broadcast
- *   durable/effect-runner.ts            performs the effects. To deliver an entry is to add it to the ledger, which
- *                                       gives the new balances. All writes are collected
+ *   durable/effect-runner.ts            performs the effects. Delivering an entry adds it to the ledger, which
+ *                                       computes the new balances. All writes are collected
  *   durable/steps.ts                    commits the writes together, and only then sends messages
- *   durable/acknowledging.ts            notes each commit outside of the store too, so that a later loss is noticed
- *   peers/announce-batcher.ts           joins announcements that follow each other closely
+ *   durable/acknowledging.ts            also records each commit outside the store, so that a later loss is detected
+ *   peers/announce-batcher.ts           batches announcements that follow each other closely
  *   peers/sending.ts                    encodes the message as frames, for peers that may read the topic
  *
- *   host/transport/stream-link.ts       bytes arrive on Alice's node
- *   peers/session.ts                    cuts them into messages. The peer has proven its DID before (Hello)
+ *   host/transport/stream-link.ts       receives the bytes on Alice's node
+ *   peers/session.ts                    splits them into messages. The peer has proven its DID in the handshake
  *   topics/receiving.ts                 checks that the topic is open, and that the peer is within its limits
  *   layers/gossip/gossip.ts             `receive` checks each record and turns it into effects again. They are
  *                                       performed as above, and Alice's ledger has the new balances
@@ -51,13 +52,16 @@ import { createPeers } from './peers/peers.ts';
 import { restoreStack } from './startup.ts';
 import { createTopics } from './topics/topics.ts';
 
-/** Reads back what the store holds, checks it, and makes a node of it. Rejects with Faults of the store. */
+/**
+ * Reads and checks the store, and makes a node from it. Rejects with a `Fault` if the store cannot be used. The node
+ * does not listen or dial until the caller calls `start`.
+ */
 export const createNode = async (options: NodeOptions): Promise<Node> => {
   const { network, signer, layers, settings, commandLines, notes, snapshots } = options;
   const self = signer.did;
   const { host, counters } = withMetrics(options.host, self);
 
-  // 1. The layers, with what they knew when this node stopped.
+  // 1. Layers: they are restored to the state that they had when this node stopped.
   const { stack, restored } = await restoreStack({
     host,
     network,
@@ -73,7 +77,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
   const { ledger, council, trust, quarantine } = stack;
   const { gossips, attestations } = restored;
 
-  // 2. Output: what the layers decide goes first to the store, and then to the network.
+  // 2. Output: the effects of the layers go first to the store, and then to the network.
   const output = createOutput({
     self,
     host,
@@ -94,7 +98,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
   });
   const { effectRunner, resumePointWriter, events, sending, byteQuotas, home, peers } = output;
 
-  // 3. Authoring: signs records with the key of this node. Their dates depend on the clocks of peers too.
+  // 3. Authoring: the node signs records with its key. Their timestamps also depend on the clocks of peers.
   const isStranger = (peer: Did): boolean => trust.classOf(peer) === 'Isolated';
   const clocks = createClocks({ host, isStranger, emit: events.emit });
   const { guard, ownChain, author, publish, statements, freeze, steward } = createAuthoring({
@@ -121,7 +125,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     emit: events.emit,
   });
 
-  // 4. Topics: what they hold, which ones are open, and who takes part. Each added currency is a topic too.
+  // 4. Topics: their records, which ones are open, and which peers take part. Each added currency is a topic too.
   const queries = createQueries({
     content,
     records,
@@ -172,7 +176,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     onChange: snapshotter.markDirty,
   });
 
-  // 5. Peers: links, the messages that arrive on them, and what those show about the delivery of own payments.
+  // 5. Peers: connections, incoming messages, and what these show about the delivery of this node's payments.
   const delivery = createDelivery({
     self,
     host,
@@ -235,7 +239,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     write: effectRunner.write,
   });
 
-  // 6. The operator: starts and stops the node, watches it, and gives it orders.
+  // 6. Operator: the parts that start and stop the node, monitor it, and carry out commands.
   const lifecycle = createLifecycle({
     host,
     notes,
@@ -294,7 +298,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     },
   });
 
-  // Stored records whose ancestors were lost try to enter again. They may have to wait for them.
+  // Stored records whose ancestors were lost are imported again. They may have to wait for those ancestors.
   for (const [topic, gossip] of gossips) {
     const aside = restored.aside.filter((record) => record.topic === topic).map(asJson);
     if (aside.length > 0) effectRunner.perform(topic, gossip.import(host.monotonic(), aside));

@@ -1,4 +1,6 @@
-/** The arguments of a node. The simulator passes another host, and a learner passes a layer of a lab. */
+/**
+ * The options of `createNode` (`node.ts`). The simulator passes another host, and a learner passes a layer of a lab.
+ */
 import type { HomeNotes } from '#contracts/acknowledged.ts';
 import type { Host } from '#contracts/host.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
@@ -18,19 +20,22 @@ export interface NodeOptions {
   readonly settings: NodeSettings;
   /** The commands that refusals and warnings recommend to the operator. */
   readonly commandLines: CommandLines;
-  /** See RecordsOptions. The simulator remembers checked signatures. */
+  /** Replaces the signature check (see `RecordsOptions`). The simulator uses it to cache the results. */
   readonly verify?: Records['verify'] | undefined;
-  /** From the last snapshot: topics, subscriptions, and the ends of the own chain. */
+  /** The state from the last snapshot: topics, subscriptions, and the last records of this node's own chains. */
   readonly coordination?: CoordinationState | undefined;
   /** Stores the next snapshots. By default none are made. */
   readonly snapshots?: SnapshotStore;
-  /** Notes next to the store. Without them, a node does not notice lost records or a copied directory. */
+  /**
+   * The bookkeeping that is kept outside the store. Without it, a node does not detect lost records or a copied data
+   * directory.
+   */
   readonly notes?: HomeNotes | undefined;
   /**
    * Whether the node asks a peer about each own payment, and stores the confirmation (`delivery/delivery.ts`). The
    * simulator leaves it off, so that its runs count only the messages and commits of the protocol.
    */
   readonly tracksDelivery?: boolean;
-  /** Records in a page of the resume point (`durable/resume-point.ts`). Tests make it small. */
+  /** The number of records in a page of the resume point (`durable/resume-point.ts`). Tests make it small. */
   readonly pageRecords?: number;
 }

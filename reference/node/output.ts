@@ -1,13 +1,13 @@
 /**
- * Output: what the layers decide is stored first, and then sent and reported.
+ * Assembles the output side of a node: the effects of the layers are stored first, and then sent and reported.
  *
- *   durable/effect-runner.ts        effects become writes, messages and timers
- *   durable/acknowledging.ts        notes each commit outside of the store too
- *   durable/resume-point-writer.ts  stores what makes the next start quick, and checks what this start skipped
- *   peers/sending.ts                messages become frames for linked peers
- *   peers/pacing.ts                 they are sent no faster than the peers take them
- *   peers/conduct-reports.ts        what a peer did wrong is reported to the trust layer
- *   operator/events.ts              events go to watchers, counters and the log
+ *   durable/effect-runner.ts        turns effects into writes, messages and timers
+ *   durable/acknowledging.ts        also records each commit outside the store
+ *   durable/resume-point-writer.ts  stores state for a quick start, and checks the records that this start skipped
+ *   peers/sending.ts                turns messages into frames for connected peers
+ *   peers/pacing.ts                 keeps the messages within the rate limits of the peers
+ *   peers/conduct-reports.ts        reports a peer's misbehaviour to the trust layer
+ *   operator/events.ts              passes events to watchers, counters and the log
  */
 import type { HomeNotes } from '#contracts/acknowledged.ts';
 import type { Content } from '#contracts/content.ts';
@@ -38,7 +38,7 @@ export interface OutputOptions {
   readonly host: Pick<Host, 'after' | 'now' | 'monotonic' | 'log' | 'store'>;
   readonly counters: Counters;
   readonly notes: HomeNotes | undefined;
-  /** Records in a page of the resume point; undefined for the usual number. */
+  /** The number of records in a page of the resume point. Default: `PAGE_RECORDS`. */
   readonly pageRecords: number | undefined;
   readonly content: Pick<Content, 'hash'>;
   readonly frames: Pick<Frames, 'encode'>;
@@ -56,11 +56,11 @@ export interface OutputOptions {
 }
 
 export interface Output {
-  /** The session of each linked peer. `peers/peering.ts` changes this map, and messages are sent by it. */
+  /** The session of each connected peer. `peers/peering.ts` updates this map, and sending looks sessions up in it. */
   readonly sessions: Map<Did, Session>;
-  /** Peers linked now. */
+  /** The peers that are currently connected, sorted. */
   readonly peers: () => readonly Did[];
-  /** What is noted about the home, the data directory of this node. */
+  /** The bookkeeping about this node's data directory (its "home"), which is kept outside the store. */
   readonly home: Acknowledging;
   readonly conductReports: ConductReports;
   readonly events: Events;
@@ -77,7 +77,7 @@ export const createOutput = (options: OutputOptions): Output => {
   const { gossips, attestations, repairs, point } = options;
   const { monotonic } = host;
 
-  // To the operator, and to the trust layer.
+  // Output to the operator and to the trust layer.
   const conductReports = createConductReports({
     self,
     trust,
@@ -86,7 +86,7 @@ export const createOutput = (options: OutputOptions): Output => {
   });
   const events = createEvents({ host, counters, conductReports });
 
-  // To peers.
+  // Output to peers.
   const sessions = new Map<Did, Session>();
   const peers = (): readonly Did[] => [...sessions.keys()].sort();
   const session = (peer: Did): Session | undefined => sessions.get(peer);
@@ -95,7 +95,8 @@ export const createOutput = (options: OutputOptions): Output => {
     host,
     classAt(peer) {
       if (!ledger.isGranted(self)) return 'Isolated';
-      // Trust is mutual as a rule, and a grant gives at least Known.
+      // This estimates our trust class at the peer. Trust is usually mutual, and a grant of credit gives at least
+      // Known.
       const mutual = trust.classOf(peer);
       return mutual === 'Isolated' ? 'Known' : mutual;
     },
@@ -110,7 +111,7 @@ export const createOutput = (options: OutputOptions): Output => {
     session,
   });
 
-  // To the store, and then to both of the above.
+  // Output to the store, which comes before the two kinds above.
   const home = createAcknowledging(self, host.store, notes, store.tallies);
   home.queueRepairs(repairs);
   const effectRunner = createEffectRunner({
@@ -127,7 +128,7 @@ export const createOutput = (options: OutputOptions): Output => {
     onDelivered: attestations.onDelivered,
     onMerged: counters.onMerged,
     onFailure(error) {
-      // It ends the node, and the command that runs it ends with this reason.
+      // The event stops the node, and the command that runs the node exits with this reason.
       host.log('debug', 'store_failed', { reason: error.message });
       events.emit({ event: 'failed', reason: error.message });
     },
