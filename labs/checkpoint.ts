@@ -107,11 +107,11 @@ export interface PlayedQuestion<Input = unknown> {
   /** Steps that an answer may have, as one text. */
   readonly examples: string;
   readonly stepsMax: number;
-  /** The answer stands under this name in the export that `place` names. */
+  /** Returns the key under which the learner writes the answer, in the export that the check's `place` names. */
   nameOf(input: Input): string;
-  /** Returns what the steps must bring about. */
+  /** Describes the outcome that the steps must cause. */
   goalOf(input: Input): string;
-  /** Returns why an answer may not have this step. */
+  /** Returns why an answer may not have this step, or undefined if the step is allowed. */
   refusalOf(input: Input, step: string): string | undefined;
   /** Plays the steps on the faulty nodes or on correct ones. `ending` also has the steps that the question adds. */
   play(

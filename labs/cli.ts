@@ -1,4 +1,4 @@
-/** `npm run lab`: the learner's command line. What each command does is a file in `harness/commands/`. */
+/** The entry point of `npm run lab`, the learner's command line. The commands themselves are in `harness/commands/`. */
 import { answerFlags } from '#reference/commands/dashes.ts';
 import { closeEnvelope, openEnvelope } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
@@ -18,7 +18,7 @@ openEnvelope(typed, optionSpec);
 const isData = ['json', 'text', 'mermaid'].some((word) => typed.includes(word));
 const context = openContext(isData);
 
-/** Whoever reads no further (`| head`) wants no more of it. */
+/** A reader that closes the pipe early (`| head`) is not an error. */
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   process.exit(error.code === 'EPIPE' ? EXIT.ok : EXIT.failed);
 });
@@ -27,7 +27,7 @@ const main = async (): Promise<number> => {
   try {
     if (await answerFlags('lab', flags, optionSpec)) return EXIT.ok;
     const request = readRequest(withLabOfFile(typed, context.places), labDefaults(context));
-    // These have processes to end in order, and listen to the signals themselves.
+    // These commands handle signals themselves, because they must stop their processes in an orderly way.
     const isOrderly =
       request.isPlayed || request.isStaying || ['graft', 'versus'].includes(request.action);
     if (!isOrderly) endOnSignals();
@@ -44,5 +44,5 @@ const main = async (): Promise<number> => {
 };
 
 const code = closeEnvelope(await main());
-// What still runs beside us ends with us; to wait for it would be seen.
+// The process exits as soon as its output is flushed. Waiting for background work would cause a noticeable delay.
 process.stdout.write('', () => process.exit(code));
