@@ -1,12 +1,13 @@
 /**
- * Makes a book for the browser from the Markdown of the kit. It works as files, without a network.
- * `npm run lab read` writes it as it is, and `npm run docs` adds the workbench, the playground and the API.
+ * Builds the book: the kit's Markdown pages as HTML files, which work in a browser without a network.
+ * `npm run lab read` writes the plain book. `npm run docs` builds the site, which adds the workbench (the labs in a
+ * browser), the playground and the API pages.
  *
- *   contents.ts   the pages, in order
- *   markdown.ts   their text as HTML;  links.ts   where its links lead;  glossary.ts   its terms
- *   exercises.ts  a sheet of questions for each week;  chapter.ts   finds them in a chapter
- *   layout.ts     what stands around the text;  front.ts   the first page;  embed.ts   a page with a program
- *   page/         what runs in the browser: search, definitions, diagrams, printing and the style
+ *   contents.ts   lists the pages, in order
+ *   markdown.ts   turns their text into HTML;  links.ts   resolves its links;  glossary.ts   marks its terms
+ *   exercises.ts  makes a sheet of questions for each week;  chapter.ts   finds the questions in a chapter
+ *   layout.ts     the header and the navigation;  front.ts   the first page;  embed.ts   a page with a program
+ *   page/         the code that runs in the browser: search, definitions, diagrams, printing and the style
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -36,7 +37,7 @@ export interface Additions extends FrontAdditions {
   readonly drawings?: ReadonlyMap<string, string>;
   /** The addresses of pages that the site makes itself, by the path of their source. */
   readonly elsewhere?: ReadonlyMap<string, string> | undefined;
-  /** Each gets a link in the header. */
+  /** Extra HTML pages. Each of them gets a link in the header. */
   readonly sheets?: readonly Sheet[];
 }
 
@@ -49,7 +50,7 @@ export interface Book {
   readonly broken: readonly string[];
 }
 
-/** Each term is a link into the glossary, and its definition is a hidden element at the end. */
+/** Turns the terms in a page's HTML into links to the glossary, and appends their definitions as hidden elements. */
 export const withDefinitions = (
   { path, url }: Page,
   html: string,
@@ -77,7 +78,7 @@ const entriesOf = (page: Page, sections: readonly Section[], terms: readonly Ter
     return { url: page.url + anchor, page: page.title, title, text, explains };
   });
 
-/** Only the page of a module has a group. */
+/** Returns the group of an API page, with all its pages. Only the page of a module has a group. */
 const groupOf = (page: Page, api: readonly ApiPage[]): Part | undefined => {
   const title = api.find((each) => each === page)?.group;
   return title ? { title, pages: api.filter(({ group }) => group === title) } : undefined;
@@ -86,7 +87,7 @@ const groupOf = (page: Page, api: readonly ApiPage[]): Part | undefined => {
 const SEARCH = `<h1>Search</h1><noscript><p>The search needs scripts.</p></noscript>
 <div id="_results"></div><script src="search-index.js"></script>`;
 
-/** mermaid for a browser, with its licence. */
+/** Returns the mermaid script for a browser, with its licence. */
 export const mermaidScript = (): string => {
   const ofMermaid = (file: string): string =>
     readFileSync(createRequire(import.meta.url).resolve(`@mermaid-js/tiny/${file}`), 'utf8');
@@ -101,7 +102,11 @@ const assets = async (): Promise<Files> => {
   return { 'book.js': script, 'book.css': style, 'mermaid.js': mermaidScript() };
 };
 
-/** @param root The folder of the kit. */
+/**
+ * Builds all files of the book in memory.
+ *
+ * @param root The folder of the kit.
+ */
 export const makeBook = async (
   root: string,
   contents: readonly Part[],
@@ -137,7 +142,7 @@ export const makeBook = async (
     ...Object.fromEntries([...links.copies].map((path) => [path, readFileSync(join(root, path))])),
     ...Object.fromEntries(sheets.map((sheet) => [sheet.url, documentOf(sheet, tabs)])),
     ...(await assets()),
-    // A script, because a page that is opened as a file may not fetch data.
+    // The index is a script, because a page that is opened as a file may not fetch data.
     'search-index.js': `const searchIndex = ${JSON.stringify(index)};\n`,
   };
   return { files, broken: [...exercises.broken, ...links.broken] };

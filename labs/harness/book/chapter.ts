@@ -5,7 +5,7 @@ import { idOf } from './markdown.ts';
 /** A paragraph, or another element at the top level of a text. A `run` is the output of a program. */
 export interface Block {
   readonly kind: 'figure' | 'table' | 'listing' | 'run' | 'text';
-  /** That of a run begins with the comment that names its program. */
+  /** The Markdown of the block. For a `run`, it begins with the HTML comment that names the program. */
   readonly markdown: string;
 }
 
@@ -47,7 +47,7 @@ export const blocksOf = (markdown: string): Block[] => {
   return blocks;
 };
 
-/** The questions of a section. The introduction is what stands before `**1.`, and concerns them all. */
+/** Returns the questions of a section. The introduction is the text before `**1.`, and applies to all questions. */
 export const questionsIn = (section: string): { introduction: string; questions: Question[] } => {
   const start = Math.max(0, section.search(/^\*\*1\./m));
   // The list alternates between a question and its answer, and ends with the text after the last answer.

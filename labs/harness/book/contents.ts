@@ -1,6 +1,6 @@
 /**
- * The pages of the book, in the order in which they are read. The plan of the course and the first page of the manual
- * give that order by their tables.
+ * Lists the pages of the book (the kit's Markdown as HTML) in reading order. The order comes from the tables in the
+ * plan of the course and on the first page of the manual.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
@@ -9,16 +9,16 @@ import { allLabs, type Lab } from '#labs/catalog.ts';
 export interface Page {
   /** Its file, from the root of the kit. Its links are relative to this path. */
   readonly path: string;
-  /** Markdown. */
+  /** The text of the page, as Markdown. */
   readonly text: string;
-  /** Its first heading, without a subtitle. That of a chapter names its lab: `Network and Gossip (lab 07)`. */
+  /** The page's first heading, without a subtitle. A chapter's title names its lab: `Network and Gossip (lab 07)`. */
   readonly title: string;
-  /** From the root of the book. */
+  /** The address of the page, relative to the root of the book. */
   readonly url: string;
 }
 
 export interface Part {
-  /** In lower case, it is the folder of its pages. */
+  /** The title of the part. In lower case, it is also the name of the folder with the part's pages. */
   readonly title: string;
   readonly pages: readonly Page[];
 }
@@ -67,7 +67,10 @@ export const chapterTitleOf = (root: string, { chapter }: Lab): string | undefin
     ? withoutLab(titleOf(chapter, readText(root, chapter)))
     : undefined;
 
-/** The parts of the book. Pages that this kit lacks are left out: a class's kit has none for teachers. */
+/**
+ * Reads the parts of the book. Pages that this kit lacks are left out: the kit that a class gets has no pages for
+ * teachers.
+ */
 export const readContents = (root: string): readonly Part[] => {
   const withItsTable = (path: string): string[] => {
     const rows = readText(root, path).match(/^\| \[.*$/gm) ?? [];

@@ -1,16 +1,19 @@
-/** Puts a program into a page of the site, as the workbench and the playground need it. */
+/**
+ * Embeds a bundled program and its data in a page of the site, for the workbench (the labs in a browser) and the
+ * playground.
+ */
 import { escaped, type PageBundle } from '#reference/picture/document.ts';
 
 /**
- * HTML with a script that draws into the element `page`, and finds JSON in the element `data`.
- * @param whileLoading Text that stands in for the page until the script has drawn something.
+ * Returns HTML with a script that draws into the element `page`, and finds its JSON in the element `data`.
+ * @param whileLoading The text that is shown until the script has drawn something.
  */
 export const embed = (
   { script, style }: PageBundle,
   data: unknown,
   whileLoading = 'Loading …',
 ): string => {
-  // No text of the data may end its element.
+  // Escaping `<` keeps a string in the data from closing the script element.
   const json = JSON.stringify(data).replaceAll('<', '\\u003c');
   return `<style>${style}</style>
 <noscript><p>This page needs scripts. The chapters work without them.</p></noscript>

@@ -7,7 +7,7 @@ import { blocksOf, questionsIn, textUnder } from './chapter.ts';
 import { TEACHING, withoutLab, type Page, type Part } from './contents.ts';
 
 export interface Exercises {
-  /** The parts of the book. In the plan, each week now links to its two sheets. */
+  /** The parts of the book. In their copy of the teaching plan, each week links to its two sheets. */
   readonly parts: readonly Part[];
   /** For each week, a sheet without the answers and one with them. */
   readonly pages: readonly Page[];
@@ -45,7 +45,7 @@ const sectionOf = (chapter: Page, choice: string, hasAnswers: boolean): string |
     .replaceAll(LINK_WITHIN_PAGE, `](${file}#$1)`);
 };
 
-/** A kit without the page for teachers has no sheets. */
+/** Makes the exercise sheets, and links to them from the plan. A kit without the page for teachers has no sheets. */
 export const withExercises = (contents: readonly Part[]): Exercises => {
   const chapters = new Map(contents.flatMap((part) => part.pages).map((page) => [page.path, page]));
   const pages: Page[] = [];

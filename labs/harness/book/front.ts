@@ -18,13 +18,13 @@ export interface FrontAdditions {
 /** Returns the URL of the page with this path, or undefined if the kit lacks the page. */
 type UrlOf = (path: string) => string | undefined;
 
-/** `10 minutes`, or `1.5 hours` to the next half. */
+/** Formats the total time of the labs: `10 minutes`, or `1.5 hours`, rounded up to half an hour. */
 export const timeOf = (labs: readonly Lab[]): string => {
   const minutes = labs.reduce((sum, lab) => sum + lab.minutes, 0);
   return minutes < 60 ? counted(minutes, 'minute') : counted(Math.ceil(minutes / 30) / 2, 'hour');
 };
 
-/** Without a URL, the HTML stays plain text. */
+/** Wraps the HTML in a link. Without a URL, the HTML is returned unchanged. */
 const linked = (url: string | undefined, html: string): string =>
   url === undefined ? html : `<a href="${escaped(url)}">${html}</a>`;
 
@@ -44,7 +44,7 @@ export const groupOf = ({ isWarmUp, isElective, phase }: Lab): string => {
 
 const labsOf = (labs: readonly Lab[], urlOfLab: (lab: Lab) => string | undefined): string => {
   const found = labs.filter(({ name }) => CORE_PATH.includes(name));
-  // A part of the core path makes no ledger, so a kit that lacks one of its labs does not offer it.
+  // An incomplete core path does not build a ledger, so a kit that lacks one of its labs does not offer the path.
   const core = found.length === CORE_PATH.length ? found : [];
   const numbers = core.map((lab) => linked(urlOfLab(lab), escaped(lab.number)));
   const corePath = `<p class="core-path">If you have little time, take the <mark>core path</mark>: labs
@@ -73,7 +73,7 @@ const OTHER_READERS = [
   },
 ];
 
-/** The kit of a class lacks the page for teachers. */
+/** Returns the links for teachers and operators. The kit that a class gets lacks the page for teachers. */
 const otherReadersOf = (urlOf: UrlOf): string => {
   const items = OTHER_READERS.filter(({ path }) => urlOf(path)).map(
     ({ path, title, text }) => `<p>${linked(urlOf(path), title)} ${text}</p>`,
@@ -82,8 +82,10 @@ const otherReadersOf = (urlOf: UrlOf): string => {
 };
 
 /**
+ * Builds the first page.
+ *
  * @param pages The pages of the book.
- * @param labs In the order in which the page shows them.
+ * @param labs The labs, in the order in which the page shows them.
  */
 export const frontSheet = (
   pages: readonly Page[],

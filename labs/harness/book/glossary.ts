@@ -1,24 +1,29 @@
-/** Reads the glossary, and finds its terms in the text of a page. */
+/**
+ * Reads the glossary, and finds its terms in the pages of the book, so that they can be linked to their definitions.
+ */
 import { allLabs } from '#labs/catalog.ts';
 import { linksOf, type Page } from './contents.ts';
 import { idOf } from './markdown.ts';
 
 export interface Term {
-  /** As in the glossary: `gate (of a node)`. */
+  /** The term's heading in the glossary: `gate (of a node)`. */
   readonly heading: string;
-  /** Of that heading. */
+  /** The HTML id of that heading. */
   readonly id: string;
-  /** As in a text: `gate`. */
+  /** The term as it appears in a text: `gate`. */
   readonly word: string;
-  /** Markdown. It ends with a link to the section that explains the term. */
+  /** The definition, as Markdown. It ends with a link to the section that explains the term. */
   readonly definition: string;
   /** The page of that section, from the root of the kit. */
   readonly path: string;
-  /** Of that section, with `#`. Empty for a whole page. */
+  /** The anchor of that section, with `#`. It is empty if the link leads to a whole page. */
   readonly anchor: string;
 }
 
-/** Terms that are also everyday words, or have another meaning in another chapter. So does every term with brackets. */
+/**
+ * Terms that are also everyday words, or have another meaning in another chapter. Every term with brackets in its
+ * heading counts as ambiguous too.
+ */
 const AMBIGUOUS = new Set(
   `account, agreement, approval, asynchronous, authentication, author, balance, batch, body, branch, budget, burst,
   capacity, certificate, chain, challenge, chunk, collision, component, concurrent, conduct, connection, correct,
@@ -51,18 +56,24 @@ export const termsOf = (glossary: Page): Term[] =>
 
 const isAmbiguous = ({ heading, word }: Term): boolean => heading !== word || AMBIGUOUS.has(word);
 
-/** Also the plural, and a capital at the start of a sentence. "DID" is never "did". */
+/**
+ * Returns the spellings of a term: singular and plural, each also with a capital first letter. "DID" never matches
+ * "did".
+ */
 const spellingsOf = ({ word }: Term): string[] =>
   [word, `${word}s`, `${word}es`, word.replace(/y$/, 'ies')].flatMap((form) => [
     form,
     form.charAt(0).toUpperCase() + form.slice(1),
   ]);
 
-/** Matches these spellings. A list of them all would be too long for V8 to optimize, and take seconds for a book. */
+/**
+ * Builds a pattern that matches these spellings. A list of them all would be too long for V8 to optimise, and would
+ * take seconds for a book.
+ */
 const patternOf = (terms: readonly Term[]): RegExp => {
   const stems = new Set(terms.flatMap(({ word }) => [word, word.replace(/y$/, 'ies')]));
   const choice = [...stems]
-    // The longest is first: "hash graph" goes before "hash".
+    // The longest stem comes first, so that "hash graph" is tried before "hash".
     .sort((a, b) => b.length - a.length)
     .map((stem) =>
       stem

@@ -1,4 +1,7 @@
-/** The HTML around the text of a page: the header, the contents, and the links to the previous and the next page. */
+/**
+ * Builds the HTML around the text of a page of the book: the header, the contents, and the links to the previous and
+ * the next page.
+ */
 import { escaped } from '#reference/picture/document.ts';
 import { hrefFrom, labelOf, withoutLab, type Page, type Part } from './contents.ts';
 import type { Section } from './markdown.ts';
@@ -6,9 +9,12 @@ import type { Section } from './markdown.ts';
 /** A file of the book, as a link names it. */
 export type Place = Pick<Page, 'title' | 'url'>;
 
-/** A file of the book, with what stands below its header. */
+/** An HTML file of the book, with the content below its header. */
 export interface Sheet extends Place {
-  /** HTML. Its element `main` has the id `_main`. The underscore keeps such ids apart from those of headings. */
+  /**
+   * The HTML below the header. Its `main` element has the id `_main`. The underscore keeps such ids apart from those of
+   * headings.
+   */
   readonly body: string;
   /** Its Content Security Policy. */
   readonly policy?: string;
@@ -17,7 +23,7 @@ export interface Sheet extends Place {
 const linkTo = ({ title, url }: Place, from: string, isCurrent = url === from): string =>
   `<a href="${escaped(hrefFrom(from, url))}"${isCurrent ? ' aria-current="true"' : ''}>${escaped(title)}</a>`;
 
-/** The pages of a part, with the sections of the page at `from`. A lab stands below its chapter. */
+/** Lists the pages of a part, with the sections of the page at `from`. A lab is listed below its chapter. */
 const listOf = (
   pages: readonly Place[],
   from: string,
@@ -31,7 +37,10 @@ const listOf = (
   return `<ul>${items.join('\n')}</ul>`;
 };
 
-/** Beside the text. In a narrow window, a button opens it. The reader's own page is always in it. */
+/**
+ * Builds the table of contents beside the text. In a narrow window, a button opens it. It always lists the current
+ * page.
+ */
 const contentsOf = (
   parts: readonly Part[],
   page: Place,
@@ -64,7 +73,7 @@ ${link('prev', 'Previous', pages[place - 1])}${link('next', 'Next', pages[place 
 };
 
 /**
- * A page for reading. A source file has long lines, and so no contents beside it.
+ * Builds a page for reading. A source file gets no table of contents beside it, because it has long lines.
  * @param group The page and its siblings, if no part lists them. The contents show them below the parts.
  */
 export const textSheet = (
@@ -79,7 +88,7 @@ export const textSheet = (
 <main id="_main"><article>${html}</article>${neighboursOf(parts, page.url)}</main></div>`,
 });
 
-/** A whole file. The header has a link to each of `tabs`. */
+/** Returns a complete HTML document. The header has a link to each of `tabs`. */
 export const documentOf = ({ title, url, body, policy }: Sheet, tabs: readonly Place[]): string => {
   const root = hrefFrom(url, '');
   const [folder] = url.split('/');

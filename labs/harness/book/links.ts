@@ -1,17 +1,23 @@
-/** Leads the links of the Markdown files to files of the book. A source file that a page links to gets a page too. */
+/**
+ * Resolves the links in the kit's Markdown files to files of the book. A source file that a page links to gets a page
+ * of its own.
+ */
 import { existsSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { unescape } from 'node:querystring';
 import { hrefFrom, readText, type Page } from './contents.ts';
 
 export interface Links {
-  /** By their paths. Following a link can add one. */
+  /** The pages by their paths. Following a link can add a page. */
   readonly pages: ReadonlyMap<string, Page>;
-  /** The paths of pictures and other files that the book needs as they are. It has them at the same paths. */
+  /** The paths of pictures and other files that are copied into the book unchanged, under the same paths. */
   readonly copies: ReadonlySet<string>;
   /** Each link to a file that this kit lacks, as `PAGE: TARGET`. */
   readonly broken: readonly string[];
-  /** The address for a link in the file `path`, shown at `url`. A broken link has none, nor has one to a folder. */
+  /**
+   * Returns the address for a link in the file `path`, which is shown at `url`. Returns undefined for a broken link,
+   * and for a link to a folder.
+   */
   follow(from: Pick<Page, 'path' | 'url'>, target: string, label?: string): string | undefined;
 }
 
@@ -24,7 +30,10 @@ const sourcePage = (root: string, path: string): Page => {
   return { path, text, title: path, url: `source/${path}.html` };
 };
 
-/** If a link's label is a name in backticks: a text fragment, with which the browser marks the line that declares it. */
+/**
+ * If a link's label is a name in backticks, returns a URL text fragment with which the browser highlights the line that
+ * declares the name.
+ */
 const declarationOf = (label: string, source: string): string => {
   const [, name] = /^`(\w+)`$/.exec(label) ?? [];
   if (name === undefined) return '';

@@ -9,7 +9,7 @@ export interface Surroundings {
   readonly hrefOf: (target: string, label?: string) => string | undefined;
   /** Diagrams as SVG, by their mermaid code. The reader's browser draws the others. */
   readonly drawings?: ReadonlyMap<string, string> | undefined;
-  /** Matches the start of the HTML that is passed on. Other tags are then shown as text. */
+  /** Matches the start of the HTML that is passed through. If it is set, other tags are shown as text. */
   readonly keptHtml?: RegExp;
 }
 
@@ -23,7 +23,7 @@ export interface Section {
 
 const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"' };
 
-/** What a reader sees of this HTML, without its diagrams and its folded answers. */
+/** Returns the visible text of this HTML, without its diagrams and its folded answers. */
 const plainOf = (html: string): string =>
   html
     .replaceAll(/<(figure|details).*?<\/\1>|<!--.*?-->|<[^>]*>/gs, '')
@@ -45,7 +45,7 @@ const coloured = ({ type, value }: ParsedToken): string =>
     ? `<span class="${type}">${escaped(value)}</span>`
     : escaped(value);
 
-/** Markdown as the value of an attribute. An entity such as `&amp;` is left for the browser to read. */
+/** Escapes Markdown for use as the value of an attribute. An entity such as `&amp;` is left for the browser to read. */
 const attributeOf = (markdown: string): string =>
   markdown.replaceAll(/&(?!#?\w+;)|[<>"']/g, escaped);
 
@@ -57,14 +57,17 @@ const codeHtml = (code: Tokens.Code): string => {
   const lines = /^m?[jt]sx?$/.test(lang)
     ? parse(text, typescript).lines.map(({ tokens }) => tokens.map(coloured).join(''))
     : [escaped(text)];
-  // What can scroll must be in reach of the keyboard.
+  // `tabindex` lets keyboard users reach the block and scroll it.
   return `<pre tabindex="0" data-language="${escaped(lang)}"><code>${lines.join('\n')}</code></pre>`;
 };
 
-/** A cell of this length has a sentence. On a phone, it needs the whole width. */
+/** A table cell of at least this length counts as a sentence. On a phone, it needs the whole width. */
 const SENTENCE_CHARACTERS_MIN = 40;
 
-/** On a phone, `text.css` shows each row of a table with sentences as a block. There a cell repeats its heading. */
+/**
+ * Renders a table. On a phone, `text.css` shows each row of a table with sentences as a block, in which each cell
+ * repeats its heading.
+ */
 const tableHtml = ({ header, rows }: Tokens.Table, inline: (tokens: Token[]) => string): string => {
   const headings = header.map(({ tokens }) => inline(tokens));
   const cellOf = ({ tokens, header: isHeading, align }: Tokens.TableCell, column: number) => {
@@ -79,10 +82,13 @@ const tableHtml = ({ header, rows }: Tokens.Table, inline: (tokens: Token[]) => 
 <thead>${rowOf(header)}</thead><tbody>${rows.map(rowOf).join('')}</tbody></table></div>\n`;
 };
 
-/** By default, all HTML in the Markdown is passed on: its author is the author of the kit. */
+/**
+ * Renders Markdown as HTML. By default, all HTML in the Markdown is passed through, because its author is the author of
+ * the kit.
+ */
 export const htmlOf = (markdown: string, { hrefOf, drawings, keptHtml }: Surroundings): string => {
   const uses = new Map<string, number>();
-  // For `false`, marked reads the HTML as usual. For `undefined`, it sees none.
+  // If a tokenizer returns `false`, marked parses the HTML as usual. If it returns `undefined`, marked sees no HTML.
   const ifKept = (source: string) => (keptHtml?.test(source) === false ? undefined : false);
   return new Marked({
     tokenizer: { html: ifKept, tag: ifKept },
@@ -104,7 +110,7 @@ export const htmlOf = (markdown: string, { hrefOf, drawings, keptHtml }: Surroun
         const href = hrefOf(target, text);
         const html = this.parser.parseInline(tokens);
         if (href === undefined) return html;
-        // An autolink has no entities: its address is meant as it stands.
+        // An autolink has no entities, so its address is taken literally.
         return `<a href="${autolink ? escaped(href) : attributeOf(href)}">${html}</a>`;
       },
       image({ href, tokens }) {
@@ -126,7 +132,7 @@ export const htmlOf = (markdown: string, { hrefOf, drawings, keptHtml }: Surroun
   }).parse(markdown, { async: false });
 };
 
-/** The sections of what `htmlOf` has returned, down to the third level. */
+/** Splits the HTML that `htmlOf` returned into sections, at the headings of levels 1 to 3. */
 export const sectionsOf = (html: string): Section[] =>
   [...html.matchAll(/<h([1-3]) id="(.*?)">(.*?)<\/h\1>(.*?)(?=<h[1-3] |$)/gs)].map(
     ([, level, id = '', title = '', text = '']) => ({

@@ -1,14 +1,17 @@
-/** Shows the definition of a term next to it: under the pointer, at the focus of the keyboard, or after a tap. */
+/** Shows the definition of a glossary term as a tooltip in the book: on hover, on keyboard focus, or after a tap. */
 
 /** The least distance from the edge of the window. */
 const MARGIN_PX = 8;
-/** A pointer that only passes over a term opens nothing, and one on its way into a definition closes nothing. */
+/**
+ * With this delay, a pointer that only passes over a term opens nothing, and one on its way into a definition closes
+ * nothing.
+ */
 const DELAY_MS = 200;
 
 let shown: HTMLElement | undefined;
 let timer: number | undefined;
 
-/** Without a term, it only hides the last definition. */
+/** Hides the open definition, and shows that of `term` if there is a term. */
 const show = (term: Element | null): void => {
   clearTimeout(timer);
   if (shown) shown.hidden = true;

@@ -1,6 +1,8 @@
-/** How mermaid draws, both in the reader's browser and in mermaid-cli. */
+/** The style of the book's mermaid diagrams, both in the reader's browser and in mermaid-cli. */
 
-/** SVG text and no HTML in it, so that the style of the page around it changes nothing. */
+/**
+ * The settings for mermaid. Labels are SVG text instead of HTML, so that the style of the page does not affect them.
+ */
 export const MERMAID = {
   theme: 'base',
   fontFamily: 'Arial, Helvetica, sans-serif',
@@ -19,6 +21,9 @@ export const MERMAID = {
   },
 } as const;
 
-/** A diagram shrinks only as far as its text can be read. Then it scrolls. `print.css` reads `--width`. */
+/**
+ * Gives a diagram a minimum width, so that its text stays readable. In a narrower window it scrolls. `print.css` reads
+ * `--width`.
+ */
 export const withLeastWidth = (svg: string): string =>
   svg.replace(/max-width: ([\d.]+px);/, '$& --width: $1; min-width: calc(0.65 * $1);');

@@ -1,7 +1,7 @@
-/** Draws the diagrams that the build has left as code. */
+/** Draws, in the reader's browser, the mermaid diagrams that the build of the book has left as code. */
 import { MERMAID, withLeastWidth } from './diagram-style.ts';
 
-/** From `mermaid.js`. */
+/** The script `mermaid.js` defines this global. */
 declare const mermaid: {
   initialize(settings: object): void;
   render(id: string, code: string): Promise<{ readonly svg: string }>;
@@ -9,7 +9,10 @@ declare const mermaid: {
 
 let drawnCount = 0;
 
-/** Mermaid is large, so only a page that has such a diagram loads it. It lies beside `book.js`. */
+/**
+ * Draws the diagrams of this page. Mermaid is large, so only a page that has such a diagram loads it, from the folder
+ * of `book.js`.
+ */
 export const drawDiagrams = (): void => {
   const blocks = [...document.querySelectorAll('.diagram pre')];
   if (blocks.length === 0) return;

@@ -8,7 +8,7 @@ import './book.css';
 // oxlint-disable-next-line import/no-unassigned-import -- it comes last, so that its rules win
 import './print.css';
 
-/** For commands and programs. Their output has the language `text`. */
+/** Adds a "Copy" button to commands and programs. Their output has the language `text`, and gets no button. */
 const addCopyButtons = (): void => {
   for (const block of document.querySelectorAll('article .listing pre:not([data-language=text])')) {
     const button = document.createElement('button');
@@ -24,7 +24,7 @@ const addCopyButtons = (): void => {
   }
 };
 
-/** The contents show the reader's place, and close when the reader leaves them. */
+/** Scrolls the table of contents to the current page, and closes it when the reader leaves it. */
 const startContents = (contents: HTMLElement): void => {
   const showPlace = (): void => {
     const here = contents.querySelector<HTMLElement>('[aria-current]');
@@ -49,7 +49,7 @@ addEventListener('keydown', (event) => {
   // The workbench hides the header, and has a field of its own.
   for (const each of document.querySelectorAll<HTMLElement>('[role=search] input')) each.focus();
 });
-// The fragment of the address must stay as it is: the predictions keep their place in it.
+// The skip link must not change the URL's fragment, because the page of predictions stores its position there.
 document.querySelector('.skip')!.addEventListener('click', (event) => {
   event.preventDefault();
   Object.assign(document.querySelector('main')!, { tabIndex: -1 }).focus();

@@ -1,4 +1,4 @@
-/** On paper, nobody can unfold an answer. */
+/** Prepares a page of the book for printing, because nobody can unfold an answer on paper. */
 
 /** Opens the folded answers for printing, and folds them again afterwards. Those that the reader opened stay open. */
 export const unfoldForPrint = (): void => {

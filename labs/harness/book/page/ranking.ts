@@ -1,4 +1,4 @@
-/** Which sections a search finds, and in which order. */
+/** Finds and ranks the sections of the book that match a search query. */
 
 /** A section that can be found. */
 export interface Entry {
@@ -13,10 +13,13 @@ export interface Entry {
 
 /** The words of a question that say nothing about its subject. */
 const STOP_WORDS = 'a an are can do does how i is my the to what why'.split(' ');
-/** What may stand between two words of a phrase. */
+/** The pattern for the text that may separate two words of a phrase. */
 const GAP = `[^a-z0-9]+(?:(?:${STOP_WORDS.join('|')}) )*`;
 
-/** In lower case, and without the ending of a plural. They have only letters and digits. */
+/**
+ * Splits a text into words of letters and digits, in lower case and without plural endings. Stop words are dropped,
+ * unless the text has no other words.
+ */
 const wordsOf = (text: string): string[] =>
   (text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [])
     .filter(
@@ -55,7 +58,7 @@ export const rank = (entries: readonly Entry[], query: string): Entry[] => {
   const scoreOf = (entry: Entry): number => {
     const { title, text, explains } = entry;
     if (explains.some(isQuery) || isPageFor(query, entry)) return 1000;
-    // The chapter of lab 08 has both words of "chapter 08", and is not meant.
+    // The chapter of lab 08 has both words of the query "chapter 08", but is not the page that the reader wants.
     if (CHAPTER.test(query)) return count(phrase, text);
     // "bloom" finds `createBloomFilter`.
     const name = `${title} ${title.replaceAll(/(?<=[a-z])(?=[A-Z])/g, ' ')}`;

@@ -1,8 +1,8 @@
-/** The page of search results. It follows what is typed into the field of the header. */
+/** The book's page of search results. It updates them while the reader types into the search field of the header. */
 import { render } from 'preact';
 import { excerptOf, rank, type Entry } from './ranking.ts';
 
-/** From `search-index.js`. */
+/** The script `search-index.js` defines this global. */
 declare const searchIndex: { readonly book: readonly Entry[]; readonly api: readonly Entry[] };
 
 const SHOWN_MAX = 20;
