@@ -1,6 +1,7 @@
 /**
- * A real day: three processes with real links on loopback. yours is cut off, a member lies, a steward settles payments, and
- * yours is killed while it saves.
+ * The scenario of the capstone's stage "real nodes", called the day: three processes with real connections on loopback.
+ * The learner's node (`yours`) is cut off by a partition, a member double-spends, a steward settles payments, and the
+ * learner's node is killed while it saves.
  */
 import { Fault } from '#contracts/faults.ts';
 import type { EntryBody, SignedRecord } from '#contracts/records.ts';
@@ -15,15 +16,17 @@ import { killAt, killedAt } from '#labs/lab-10-snapshot/killing.ts';
 import type { Narrator } from './narrator.ts';
 import { ROLES } from './roles.ts';
 
-/** For a node that hangs: what is told at once arrives within 100 ms, and the rest with the next digest. */
+/**
+ * The timeout for a node that hangs. A pushed entry arrives within 100 ms, and the others arrive with the next digest.
+ */
 const AGREE_MS = 30_000;
 const TOPIC = 'garden:plans';
-/** The first calls of a save change files. */
+/** The disk call of a save at which the node is killed, counted from 1. The first calls of a save change files. */
 const KILLED_AT_CALL = 2;
 
 const hoursOf = (sums: Sums, name: string): number => Number(sums[name] ?? 0);
 
-/** `yours +7.00, ann -5.00`. */
+/** Formats balances: `ann -5.00, yours +7.00`. */
 const textOf = (sums: Sums): string =>
   Object.entries(sums)
     .filter(([name]) => name !== 'sum')
@@ -56,7 +59,7 @@ const showing =
   (sums: Sums): boolean =>
     Object.entries(expected).every(([name, hours]) => hoursOf(sums, name) === hours);
 
-/** Two first entries of dan: one pays the one, and one the other. */
+/** Signs two conflicting first entries of dan, one for each payee. */
 const signTwice = async ({ ann, absent }: Cast, payees: readonly Actor[]) => {
   const [dan] = absent as [Actor];
   const { signer } = await readIdentity(dan.home);
@@ -84,7 +87,7 @@ const signTwice = async ({ ann, absent }: Cast, payees: readonly Actor[]) => {
 const accepted = async (actor: Actor): Promise<number> =>
   (await actor.ask('council.status')).accepted;
 
-/** What a scene is played with. `say` begins the scene. */
+/** The nodes and helpers that each scene (a step of the scenario) gets. Calling `say` begins the scene. */
 interface Day extends Cast {
   readonly narrator: Narrator;
   /** Resolves when all three are connected. */
@@ -150,7 +153,7 @@ const countingIn = (sums: Sums): string => {
   return `only his payment to ${toYours ? 'you' : 'ben'} counts`;
 };
 
-/** Gives the balances on which all agree. */
+/** Ends the partition, and returns the balances on which all nodes agree. */
 const healing = async (day: Day): Promise<Sums> => {
   const { yours, actors, say, narrator } = day;
   say('Evening. The partition ends, and the nodes exchange their entries.');
@@ -174,7 +177,10 @@ const healing = async (day: Day): Promise<Sums> => {
   return sums;
 };
 
-/** The second save has an order to be killed. Only a save of lab 10 follows it, and one with few calls ends before. */
+/**
+ * Saves twice, and orders the node to kill itself during the second save. Only a save of lab 10 follows this order, and
+ * a save with few disk calls ends before the kill.
+ */
 const saving = async ({ yours, say, narrator }: Day): Promise<void> => {
   say(`Night. You save a new topic, ${TOPIC}, and open a second one.`);
   await yours.ask('gossip.open', { topic: TOPIC });
@@ -188,7 +194,7 @@ const saving = async ({ yours, say, narrator }: Day): Promise<void> => {
     .catch((error: unknown) => error);
   const call = killedAt(yours.home.snapshotPath);
   if (failure instanceof Error && call === undefined) throw failure;
-  await yours.kill(); // It waits for the end of the process.
+  await yours.kill(); // This waits for the process to end.
   const when =
     call === undefined ? 'right after that' : `in the middle of your next save, at "${call}"`;
   narrator.result(`SIGKILL ends your node ${when}`);
@@ -215,7 +221,11 @@ const returning = async (day: Day, before: Sums): Promise<void> => {
   narrator.result(`all agree: ${textOf(sums)}`);
 };
 
-/** @param hasDiscovery they find each other by themselves */
+/**
+ * Builds the scenario.
+ *
+ * @param hasDiscovery Whether the nodes find each other by mDNS, without being given addresses.
+ */
 export const dayOf = (hasDiscovery: boolean, narrator: Narrator): Story => ({
   // Nodes with different rules for forks would show different balances.
   everywhere: ['quarantine'],

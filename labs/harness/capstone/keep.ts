@@ -1,4 +1,6 @@
-/** The command that leads from a passed capstone to a node that the learner keeps. */
+/**
+ * Chooses the command that a passed capstone suggests, with which the learner runs a permanent node with their layers.
+ */
 import { existsSync } from 'node:fs';
 import type { Lab } from '#labs/catalog.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
@@ -6,9 +8,10 @@ import { quoted } from '#reference/terminal/text.ts';
 import { objectionTo } from '../graft/layer-labs.ts';
 
 /**
- * Starts the node, or first makes what its home lacks. Undefined if no own node can run any of these labs.
+ * Returns the command that starts the node, or that first creates what its data directory (`home`) lacks. Returns
+ * undefined if such a node can run none of these labs.
  *
- * @param areAll whether these are all labs that the learner has passed
+ * @param areAll Whether these are all labs that the learner has passed.
  */
 export const keepCommand = (
   labs: readonly Lab[],
@@ -19,7 +22,8 @@ export const keepCommand = (
   if (layers.length === 0) return undefined;
   const words = `with ${areAll ? 'mine' : quoted(layers.join(','))}`;
   if (existsSync(home.networkPath)) return `npm run node start ${words}`;
-  // A key without a network may wait for the file of a founder, and a home can never change its network.
+  // A key without a network may be waiting for a founder's network file, and a data directory can never change its
+  // network. In that case the practice network gets a directory of its own.
   const data = existsSync(home.keyPath) ? ' data practice' : '';
   return `npm run node init network practice ${words}${data}`;
 };

@@ -1,8 +1,8 @@
 /**
- * A long run in the simulator, for layers that are right only while the history is short. One node has the learner's
- * layers, and each step needs the oldest entries as much as the newest.
+ * The capstone's long run in the simulator. It finds layers that are correct only while the history is short. One node
+ * (`yours`) has the learner's layers, and each step needs the oldest entries as much as the newest.
  *
- * The fork comes last, because the reference ledger takes over from that of lab 05 after a fork.
+ * The fork comes last, because after a fork the reference ledger takes over from the ledger of lab 05.
  */
 import type { NodeLayers } from '#contracts/layers.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
@@ -18,21 +18,24 @@ import {
 } from '#reference/sim/cluster.ts';
 import type { Place } from '#checkpoint';
 
-/** Payments while yours is online, and while it is offline. Together they exceed the histories of lab 05. */
+/**
+ * The number of payments while the learner's node is online, and while it is offline. Together they exceed the
+ * histories of lab 05.
+ */
 const PAYMENTS = { online: 100, offline: 500 };
 export const LONG_RUN_PAYMENTS = PAYMENTS.online + PAYMENTS.offline;
 
-/** Small, so that a node needs many pulls to catch up. */
+/** The limit is small, so that a node needs many pulls to catch up. */
 const PULL_BYTES_MAX = 8_192;
 /** Virtual time without progress after which a node is stuck: three times the longest digest interval. */
 const DEADLINE_MS = 240_000;
-/** On a faster link, so many pulls would exceed the rate limit of the peer. */
+/** The delay of a message. On a faster connection, the many pulls would exceed the rate limit of the peer. */
 const DELAY_MS = 150;
 const STEP_MS = 100;
 
 interface Law {
   readonly because: string;
-  /** By layer: where to begin to read, if that layer is at fault. */
+  /** The function at which the learner should begin to read, for each layer that may be at fault. */
   readonly places: { readonly [layer: string]: Place };
 }
 
@@ -70,13 +73,13 @@ const LAWS = {
   },
 } satisfies { readonly [name: string]: Law };
 
-/** The law that a long run has broken, and at which step. */
+/** The property that a long run has violated, and the step at which that happened. */
 export interface LongRunFailure extends Law {
   readonly after: string;
   readonly saw: string;
 }
 
-/** Ends the run. */
+/** The error that ends the run when a property is violated. */
 class Violated extends Error {
   readonly law: Law;
   constructor(law: Law, saw: string) {
@@ -91,7 +94,7 @@ const countOn = ({ node }: NodePlace): number => node!.knowledge(TOPIC).count;
 const balanceOn = (place: NodePlace, { did }: NodePlace): bigint =>
   place.balances(TOPIC).get(did) ?? 0n;
 
-/** Lets time pass; false if the deadline comes first. */
+/** Advances virtual time until `isDone` holds. Returns false if the deadline comes first. */
 const runUntil = async (cluster: Cluster, isDone: () => boolean): Promise<boolean> => {
   for (let elapsedMs = 0; elapsedMs < DEADLINE_MS; elapsedMs += STEP_MS) {
     cluster.runFor(STEP_MS);
@@ -130,7 +133,7 @@ const pay = async (
   );
 };
 
-/** The log of yours still has each entry that it has delivered. */
+/** Checks that the log of the learner's node still has each entry that it has delivered. */
 const checkKept = (yours: NodePlace, other: NodePlace): void => {
   const log = yours.node!.knowledge(TOPIC);
   const ids = other.node!.knowledge(TOPIC).ordered();
@@ -175,7 +178,7 @@ const agree = async (
   }
 };
 
-/** Two entries that both follow the last one of `author`, and pay `payee`. */
+/** Signs two conflicting entries that both follow the last entry of `author`, and pay `payee`. */
 const signTwice = (author: NodePlace, payee: NodePlace): readonly SignedRecord[] => {
   const records = [...payee.exported(TOPIC)].map((line) => JSON.parse(line) as SignedRecord);
   const { id, signature: _, ...last } = records.findLast((each) => each.author === author.did)!;
@@ -234,7 +237,10 @@ const playSteps = async (cluster: Cluster, begin: (step: string) => void): Promi
   }
 };
 
-/** Plays it with these layers in the node of yours; undefined if all laws held. Rejects with what a layer throws. */
+/**
+ * Runs the long run with these layers in the learner's node. Returns undefined if all properties held, and rejects if a
+ * layer throws.
+ */
 export const playLongRun = async (
   seed: string,
   layers: NodeLayers,

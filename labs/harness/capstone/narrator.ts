@@ -1,4 +1,7 @@
-/** Tells the real day as it happens, with the functions of the learner's that the node of yours has called. */
+/**
+ * Prints the progress of the capstone's run on real processes (the day), and which of the learner's functions were
+ * called.
+ */
 import type { Actor } from '#reference/commands/node-process.ts';
 import { counted, hanging, type Paint } from '../context/layout.ts';
 import { blame } from '../grading/others.ts';
@@ -7,28 +10,28 @@ import type { Grafted } from '../graft/trouble.ts';
 
 /** Where a stage prints. */
 export interface Output {
-  /** Lines of the report. */
+  /** Prints lines of the report. */
   tell(...lines: readonly string[]): void;
-  /** A line beside the report. */
+  /** Prints a remark that is not part of the report. */
   note(line: string): void;
   readonly paint: Paint;
 }
 
-/** What a function does in a scene, after its name. */
+/** A function of a layer, with the text that is printed after its name to say what it does in a scene. */
 export type Role = readonly [layer: string, name: string, text: string];
 
 export interface Narrator {
-  /** A scene begins. */
+  /** Prints the title of a scene (a step of the run) when it begins. */
   scene(title: string): void;
-  /** Tells the roles whose function is the learner's, and was called since roles were last told. */
+  /** Prints each role whose function the learner wrote, if it was called since the last call of `roles`. */
   roles(yours: Actor, roles: readonly Role[]): Promise<void>;
-  /** What the nodes have shown. */
+  /** Prints a result that was observed on the nodes. */
   result(text: string): void;
-  /** A line for each layer that had no role. */
+  /** Prints a line for each layer for which no role was printed. */
   end(): void;
 }
 
-/** For a replay. */
+/** A narrator that prints nothing. It is used when the run is repeated to find the faulty layer. */
 export const silent: Narrator = {
   scene: () => {},
   roles: () => Promise.resolve(),
@@ -39,7 +42,7 @@ export const silent: Narrator = {
 const INDENT = ' '.repeat(8);
 const FUNCTIONS_MAX = 2;
 
-/** A layer with the functions that were called most: `your swarm: 82 calls of vouch(), 76 calls of accepts()`. */
+/** Formats a layer with its most called functions: `your swarm: 82 calls of vouch(), 76 calls of accepts()`. */
 export const busiestLines = (
   layer: string,
   counts: Iterable<readonly [string, number]>,
@@ -70,7 +73,7 @@ export const createNarrator = (grafts: readonly Grafted[], { tell, paint }: Outp
   const untold = new Set(grafts.map(({ lab }) => lab.layer));
   const ofDay: Called[] = [];
 
-  /** Leaves out what the kit gives: it is in the same bundle. */
+  /** Keeps a function only if the learner wrote it. The kit's own code is in the same bundle, and is left out. */
   const ownOf = ({ frame, count }: FunctionCount): Called[] => {
     const found = blame(frame, grafts);
     const name = found?.where.symbol;

@@ -1,4 +1,7 @@
-/** The functions that each scene of the real day can name. A text says what a function is asked, because its answer is not measured. */
+/**
+ * The learner's functions that the capstone can name in each scene of its run on real processes. Each text describes
+ * the function's job and not its result, because the result is not measured.
+ */
 import type { Role } from './narrator.ts';
 
 export const ROLES = {
@@ -28,7 +31,7 @@ export const ROLES = {
     ['reconciliation', 'lacking', 'looks for gaps in the version vector'],
     ['reconciliation', 'portion', 'chooses the entries for a pull response'],
     ['gossip', 'addReady', 'delivers the missed entries, parents first'],
-    // The stubs of earlier releases have this name for it.
+    // The stubs of earlier releases have this name for `addReady`.
     ['gossip', 'settle', 'delivers the missed entries, parents first'],
     ['quarantine', 'standing', "decides which of dan's entries count"],
     ['quarantine', 'add', 'puts an entry into the quarantine inbox'],

@@ -1,4 +1,7 @@
-/** The four stages of the capstone. Each gives what it proved, or what failed and the layers at fault. */
+/**
+ * The four stages of the capstone, the final test of all the learner's layers together: lab checks, simulation, real
+ * nodes and swarm. Each stage returns what it proved, or else what failed and which layers are at fault.
+ */
 import { Fault } from '#contracts/faults.ts';
 import { chooseTransport } from '#reference/commands/local-cluster.ts';
 import { fittedMessage, terminalColumns } from '#reference/terminal/fitted.ts';
@@ -24,15 +27,15 @@ import { busiestLines, createNarrator, silent, type Narrator, type Output } from
 import { suspectsByHalves, suspectsOneByOne, type Suspects } from './suspects.ts';
 import { checkpoint as weekly, weeksOf, type Week } from './week.ts';
 
-/** A layer that a report names. */
+/** A layer that a report names as being at fault. */
 export interface Culprit {
   readonly lab: Naming['lab'];
-  /** `labs/mine/lab-07-gossip-sync/gossip.ts:41  receive`. */
+  /** The location in the learner's code: `labs/mine/lab-07-gossip-sync/gossip.ts:41  receive`. */
   readonly where: string;
 }
 
 export interface StageFailure {
-  /** The last thing that happened before. */
+  /** The last thing that happened before the failure. */
   readonly after?: string;
   readonly saw: string;
   readonly because?: string;
@@ -42,7 +45,7 @@ export interface StageFailure {
 
 /** How a stage ended. */
 export interface StageOutcome {
-  /** In a few words. */
+  /** The outcome in a few words. */
   readonly text: string;
   readonly failure?: StageFailure;
   readonly calls?: Calls;
@@ -51,7 +54,10 @@ export interface StageOutcome {
 const textOf = ({ pathOf }: Pick<Grafted, 'pathOf'>, { file, line, symbol }: SourceLine): string =>
   `${pathOf(file)}:${line}${symbol === undefined ? '' : `  ${symbol}`}`;
 
-/** The line that a stack leads to, if it is of this layer; else `place`, or the main function of the lab. */
+/**
+ * Locates a fault in a layer: at its topmost line in the stack trace, or else at `place`, or else at the lab's main
+ * function.
+ */
 const culpritOf = async (graft: Grafted, stack = '', place?: Place): Promise<Culprit> => {
   const { lab, subject, bundle } = graft;
   const where =
@@ -62,13 +68,13 @@ const culpritOf = async (graft: Grafted, stack = '', place?: Place): Promise<Cul
 // --- 1: lab checks --------------------------------------------------------------------------------------
 
 export interface RollCall extends StageOutcome {
-  /** Layers that go into nodes. */
+  /** The learner's layers that the later stages use. */
   readonly ready: readonly Grafted[];
-  /** Layers that the reference fills, because a task is not written. */
+  /** The layers that the reference supplies, because a task of their lab is not written yet. */
   readonly unfinished: readonly { readonly lab: Naming['lab']; readonly task: string }[];
 }
 
-/** One layer by itself: the checks of its lab that look at code. */
+/** Tests one layer alone, with those checks of its lab that test code. */
 const callOne = async ({ lab, subject: { name, folder, pathOf } }: Naming) => {
   const found = await withLoaded(nodeHost, { lab, subject: name, folder }, async (loaded) => ({
     graft: { lab, folder, pathOf, subject: loaded.code.subject, bundle: loaded.bundle },
@@ -80,7 +86,7 @@ const callOne = async ({ lab, subject: { name, folder, pathOf } }: Naming) => {
   return { problem: { saw: reason, culprits: [{ lab, where: place }], how: 'alone' } as const };
 };
 
-/** Two at a time, in their order. */
+/** Tests the layers two at a time, and returns the results in the order of `namings`. */
 const callAll = async (namings: readonly Naming[]) => {
   const found: Awaited<ReturnType<typeof callOne>>[] = [];
   const queue = namings.entries();
@@ -91,7 +97,7 @@ const callAll = async (namings: readonly Naming[]) => {
   return found;
 };
 
-/** Each layer does its own work. */
+/** Checks that each layer passes the checks of its own lab. */
 export const rollCall = async (namings: readonly Naming[]): Promise<RollCall> => {
   const ready: Grafted[] = [];
   const unfinished: { lab: Naming['lab']; task: string }[] = [];
@@ -124,11 +130,13 @@ export const rollCall = async (namings: readonly Naming[]): Promise<RollCall> =>
 
 // --- 2: simulation ----------------------------------------------------------------------------------------
 
-/** Runs with one node of the learner's, and with all nodes the learner's. */
+/**
+ * The number of runs in which one node has the learner's layers (`among`), and in which all nodes have them (`alone`).
+ */
 const RUNS = { among: 12, alone: 4 };
 /** A run takes about a second; a slow layer on a busy machine needs more. */
 const LIMITS = { replyMs: 40_000, memoryMB: 512 };
-/** No simulated node has them. */
+/** The layers that a simulated node does not have. */
 const NOT_SIMULATED = ['mailbox', 'snapshot', 'discovery', 'hierarchy'];
 
 type Seen = Pick<StageFailure, 'after' | 'saw' | 'because'> & {
@@ -136,7 +144,7 @@ type Seen = Pick<StageFailure, 'after' | 'saw' | 'because'> & {
   readonly places?: LongRunFailure['places'];
 };
 
-/** What a run shows, if it fails. */
+/** Returns the failure that the reply of a run shows, or undefined if the run passed. */
 const seenIn = (
   reply: Reply,
   judge: (observation: unknown) => Seen | undefined,
@@ -209,7 +217,10 @@ const failureOf = async (
   return { ...seen, culprits: await Promise.all(culprits), how };
 };
 
-/** Simulated nodes: weeks with faults and a liar, then a long run. `note` is told before it begins. */
+/**
+ * Runs simulated nodes: first short runs ("weeks") with faults and a Byzantine member, then a long run. Calls `note`
+ * before it begins.
+ */
 export const badWeek = async (
   all: readonly Grafted[],
   seed: string,
@@ -257,7 +268,7 @@ export const badWeek = async (
 
 // --- 3: real nodes ------------------------------------------------------------------------------------------
 
-/** Of the learner's layers: the one whose line or function the trouble names. */
+/** Returns the learner's layer whose line or function is named in the trouble, if there is one. */
 const blamed = (trouble: Trouble, grafts: readonly Grafted[]): Grafted | undefined => {
   if ('stack' in trouble) return blame(trouble.stack, grafts)?.code;
   const words = troubleWords(trouble, grafts);
@@ -276,9 +287,10 @@ const isOfNode = ({ lab }: Grafted): boolean =>
   lab.adapter !== undefined && lab.layer !== 'hierarchy';
 
 /**
- * Three real nodes, of which one runs the learner's layers. The day is told as it happens; a replay is only noted.
+ * Runs three real nodes, of which one runs the learner's layers. The progress of this run (the day) is printed as it
+ * happens. A repetition to find the faulty layer prints only a note.
  *
- * @param afterPass is awaited after a day that has passed, while the three nodes still run.
+ * @param afterPass Is awaited after a run that has passed, while the three nodes still run.
  */
 export const realDay = async (
   all: readonly Grafted[],
@@ -313,7 +325,7 @@ export const realDay = async (
     );
     return { ending, after };
   };
-  // A day that has failed can go on for a sentence or two.
+  // After a failure, the scenario can go on for a line or two. Those lines are not printed.
   let isOver = false;
   const tell: Output['tell'] = (...lines) => {
     if (!isOver) output.tell(...lines);
@@ -347,7 +359,7 @@ export const realDay = async (
 
 // --- 4: the swarm ---------------------------------------------------------------------------------------------
 
-/** Many agents in one process, for the labs that have a story of them. */
+/** Runs many simulated agents in one process, for the labs that have a `swarmStory`. */
 export const swarm = async (all: readonly Grafted[], { tell }: Output): Promise<StageOutcome> => {
   const grafts = all.filter(({ lab }) => lab.swarmStory);
   if (grafts.length === 0) return { text: 'skipped: a swarm does not use these layers' };

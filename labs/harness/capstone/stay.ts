@@ -1,4 +1,7 @@
-/** `npm run lab capstone stay`: after a pass, the nodes of the real day run on with the demo's page until Ctrl-C. */
+/**
+ * Implements `npm run lab capstone stay`: after a pass, the three real nodes keep running until Ctrl-C, with the demo's
+ * live page.
+ */
 import { setTimeout } from 'node:timers/promises';
 import { controlsOf, startDemoPage } from '#reference/commands/demo-page.ts';
 import type { Actor } from '#reference/commands/node-process.ts';
@@ -24,12 +27,15 @@ import type { StageOutcome } from './stages.ts';
 const POLL_MS = 100;
 const INDENT = '     ';
 
-/** Plays the real day. If it passes, its nodes run until `afterPass` resolves. */
+/** Runs the stage with real nodes (the day). If it passes, its nodes run until `afterPass` resolves. */
 type Day = (
   afterPass?: (cast: Cast, outcome: StageOutcome) => Promise<void>,
 ) => Promise<StageOutcome>;
 
-/** Returns the outcome of a day with these layers. If the day has passed, its nodes still run. `keep` is from `keepCommand`. */
+/**
+ * Runs `day` with these layers, and returns its outcome. If it has passed, its nodes still run. `keep` is the result of
+ * `keepCommand`.
+ */
 export type KeepNodes = (
   grafts: readonly Grafted[],
   day: Day,
@@ -44,7 +50,7 @@ interface KeptNodes {
   stop(): Promise<unknown>;
 }
 
-/** Undefined for a node that runs, and for one that a person has stopped. */
+/** Returns why a node has failed. Returns undefined for a node that runs, and for one that a person has stopped. */
 const troubleOf = (actor: Actor): Trouble | undefined =>
   actor.lastWords().map(readTrouble).find(Boolean) ?? troubleOfEnd(actor.ended, NODE);
 
@@ -105,7 +111,10 @@ const serve = async (
   }
 };
 
-/** Plays the capstone, and stays if all its stages pass. Returns the exit code: 0 after Ctrl-C while the nodes stay. */
+/**
+ * Runs the capstone, and keeps its nodes running if all stages pass. Returns the exit code, which is 0 if Ctrl-C then
+ * stops the nodes.
+ */
 export const stayAfter = async (
   capstone: (keepNodes: KeepNodes) => Promise<number>,
   context: CommandContext,

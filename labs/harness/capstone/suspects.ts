@@ -1,13 +1,16 @@
-/** Which layers are at fault: the learner's go into reference nodes, a few at a time, and the same is played again. */
+/**
+ * Finds the layers at fault after a failure in the capstone. It repeats the failed run with only a few of the learner's
+ * layers at a time, and the reference's layers for the rest.
+ */
 
-/** Plays again with these layers of the learner's, and the reference's in all other places. */
+/** Repeats the run with these layers of the learner and the reference's other layers, and returns whether it fails. */
 type Fails<Layer> = (layers: readonly Layer[]) => Promise<boolean>;
 
 export interface Suspects<Layer> {
   readonly layers: readonly Layer[];
   /**
-   * `alone`: each of them fails without the others. `together`: they fail only together. `unsure`: the failure did not
-   * come again.
+   * `alone`: each of the layers fails without the others. `together`: they fail only together. `unsure`: the failure
+   * could not be reproduced.
    */
   readonly how: 'alone' | 'together' | 'unsure';
 }
@@ -16,8 +19,9 @@ const pairsOf = <Layer>(layers: readonly Layer[]): (readonly [Layer, Layer])[] =
   layers.flatMap((one, index) => layers.slice(index + 1).map((other) => [one, other] as const));
 
 /**
- * For runs that are quick and always the same. One layer at a time names both of two faults; to take one at a time out
- * of a failing node does not, because the other fault is still there.
+ * Tries each layer alone, and then each pair. It is for runs that are quick and deterministic. If two layers are
+ * faulty, trying one at a time finds both. Removing one at a time from the failing node would not, because the other
+ * fault would still be there.
  */
 export const suspectsOneByOne = async <Layer>(
   layers: readonly Layer[],
@@ -33,7 +37,10 @@ export const suspectsOneByOne = async <Layer>(
   return { layers, how: 'together' };
 };
 
-/** For runs that take long and can differ: names one layer after few runs, and says if it is not sure. */
+/**
+ * Finds one faulty layer by bisection, and reports if it is not sure. It is for runs that are slow and not
+ * deterministic.
+ */
 export const suspectsByHalves = async <Layer>(
   layers: readonly Layer[],
   fails: Fails<Layer>,

@@ -1,6 +1,7 @@
 /**
- * A bad week in the simulator: four nodes pay each other while frames are lost, the network falls apart, nodes lose
- * power and a member lies. Laws that must always hold are judged.
+ * The short runs of the capstone's stage "simulation", each called a bad week. Four nodes pay each other while frames
+ * are lost, the network is partitioned, nodes lose power and one member is Byzantine. The check judges properties that
+ * must always hold.
  *
  * It is a check like those of a lab, so the learner's layers run in the process in which labs are graded.
  */
@@ -16,21 +17,27 @@ import { playLongRun } from './long-run.ts';
 /** One run. */
 export interface Week {
   readonly seed: string;
-  /** So many of the four nodes run the learner's layers. */
+  /** How many of the four nodes run the learner's layers. */
   readonly yours: number;
 }
 
 const NODES = 4;
 const PAYMENTS = 30;
-/** Lab 07 allows a gossip that asks for one entry at a time. It sends more than the reference may, and for longer. */
+/**
+ * Looser limits on traffic. Lab 07 allows a gossip layer that asks for one entry at a time, which sends more than the
+ * reference may, and for longer.
+ */
 const PACE = { framesPerLinkSecondMax: 400, drainMs: 30_000 };
 /**
- * Nobody signs more than two entries with one number. Of more, a node of the reference keeps two, and no lab asks for
- * that.
+ * The Byzantine behaviours to choose from. In none of them does a member sign more than two entries with the same
+ * sequence number. A reference node would keep only two of those, and no lab requires that behaviour.
  */
 const LIES = ['forge', 'flood', 'replay', 'digest', 'unsolicited'];
 
-/** `among`: one node of the learner's among three of the reference. `alone`: all four are the learner's. */
+/**
+ * Returns `among` runs in which one of the four nodes has the learner's layers, and then `alone` runs in which all four
+ * have them.
+ */
 export const weeksOf = (seed: string, among: number, alone: number): readonly Week[] =>
   Array.from({ length: among + alone }, (_, index) => ({
     seed: `${seed}.${index + 1}`,
@@ -52,7 +59,7 @@ const planOf = ({ seed }: Week): Plan =>
 
 type Seen = Pick<SimulationReport, 'verdict' | 'violations' | 'acknowledged'>;
 
-/** What must hold, in the words of a report. */
+/** The properties that must hold, as a report words them. */
 const LAWS: { readonly [law in Violation['law']]: string } = {
   conserved: 'on every node, the balances add up to zero at every moment',
   kept: 'a payment that was confirmed to its payer reaches every node, and none loses it',
@@ -98,7 +105,7 @@ export const checkpoint: Checkpoint = {
           ...(isStalled ? ['the nodes never agree, although all faults have ended'] : []),
           ...(violation ? [`${violation.node}: ${violation.detail}`] : []),
         ].join('; ');
-        // The first node is the learner's, if only one is.
+        // If only one node has the learner's layers, it is the first node.
         const saw = yours === 1 ? detail.replaceAll('node-1', 'your node') : detail;
         return {
           diagnosis: isStalled ? 'stalled' : violation.law,
