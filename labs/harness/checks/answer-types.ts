@@ -1,4 +1,7 @@
-/** Handles an answer of an unexpected type: converts it if its meaning is clear, and otherwise explains the error. */
+/**
+ * Handles an answer in `answers.ts` that has an unexpected type: converts it if its meaning is clear, and otherwise
+ * explains the error.
+ */
 import type { Finding } from '#checkpoint';
 import { hasObjectAsBody, PARENTHESES } from './parentheses.ts';
 

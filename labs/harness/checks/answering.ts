@@ -177,7 +177,10 @@ interface WitnessingTask<Input, Witness> extends QuestionTask<Input> {
     readonly text: string;
     readonly isMet: (harms: readonly string[], witness: Witness) => boolean;
   };
-  /** With this, a witness that is a list of steps can be found in a play. The task needs `nameOf`. */
+  /**
+   * Lets the learner find a witness that is a list of steps by hand, on the page of `play`. The task must have
+   * `nameOf`.
+   */
   readonly byHand?: Pick<PlayedQuestion, 'verbs' | 'examples' | 'stepsMax'> & {
     /** Works like `play`, but adds no steps at the end, and returns the run for a picture. */
     readonly record: (input: Input, witness: Witness, fault?: string) => Omit<Recording, 'title'>;

@@ -1,4 +1,4 @@
-/** Draws entries with arrows to their parents, small enough for a phone. */
+/** Draws ledger entries with arrows to their parents, for the pictures of a lab's checks. The graph fits a phone. */
 import type { Finding } from '#checkpoint';
 import type { Box, Graph } from '#reference/picture/drawing.ts';
 import { counted } from '../context/layout.ts';
