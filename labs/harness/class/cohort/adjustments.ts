@@ -1,4 +1,7 @@
-/** What turns the raw points of a student's labs into a mark: weights and penalties, as numbers and in words. */
+/**
+ * Computes the weights and late penalties that turn a student's raw points into a mark in `npm run grade cohort`, and
+ * describes them in words.
+ */
 import { capital } from '#reference/terminal/words.ts';
 import type { Lab } from '#labs/catalog.ts';
 import { listed } from '../../context/layout.ts';
@@ -12,14 +15,14 @@ import { latenessOf, penaltyPercentOf } from './lateness.ts';
 export interface Adjustment extends Lateness {
   readonly lab: Lab;
   readonly weight: number;
-  /** 0 for a lab whose points the teacher has set. */
+  /** The penalty is 0 for a lab whose points the teacher has set. */
   readonly penaltyPercent: number;
 }
 
 export const lessPenalty = (points: number, { penaltyPercent }: Adjustment): number =>
   rounded((points * (100 - penaltyPercent)) / 100);
 
-/** One for each lab that counts, in their order. */
+/** Returns a student's adjustment for each lab that counts, in the order of the labs. */
 export const adjustmentsOf = (
   entrant: Entrant,
   setting: Pick<Entrants, 'labs' | 'classFile'>,
@@ -34,7 +37,9 @@ export const adjustmentsOf = (
   });
 };
 
-/** Each text once, and the labs that it is about: `01 and 02`, or nothing if these are all. */
+/**
+ * Returns each distinct text with the labs that it applies to: `01 and 02`, or an empty string if it applies to all.
+ */
 const byText = (all: readonly Adjustment[], textOf: (each: Adjustment) => string | undefined) =>
   [...grouped(all, (each) => [textOf(each) ?? []].flat())].map(([text, some]) => ({
     text,
@@ -55,15 +60,18 @@ const lateTextOf = (
   return lateMinutes > 0 ? lateText(lateMinutes) + source + cost : undefined;
 };
 
-/** `lab 02: 25 minutes late by the student's own commit time, which costs 10%`. */
+/** Describes the late labs: `lab 02: 25 minutes late by the student's own commit time, which costs 10%`. */
 export const lateTexts = (all: readonly Adjustment[]): string[] =>
   notesOf(all, (each) => lateTextOf(each, "the student's"));
 
-/** `lab 02: the punctual version counts, with 100 points, and not the later one, with 80 points`. */
+/**
+ * Describes which version counts: `lab 02: the punctual version counts, with 100 points, and not the later one, with 80
+ * points`.
+ */
 export const versionTexts = (all: readonly Adjustment[]): string[] =>
   notesOf(all, ({ versions }) => versions?.text);
 
-/** Both, as the student reads them. */
+/** Describes the late labs and the versions that count, in sentences for the student. */
 export const lateSentences = (all: readonly Adjustment[]): string[] => [
   ...byText(all, (each) => lateTextOf(each, 'your')).map(({ labs, text }) =>
     labs ? `Lab ${labs} came ${text}.` : `Handed in ${text}.`,
@@ -74,11 +82,11 @@ export const lateSentences = (all: readonly Adjustment[]): string[] => [
 export const doubtTexts = (all: readonly Adjustment[]): string[] =>
   notesOf(all, ({ doubt }) => doubt);
 
-/** `2 for lab 07`; empty if each weight is 1. */
+/** Lists the weights, such as `2 for lab 07`. The text is empty if each weight is 1. */
 export const weightsText = (all: readonly Adjustment[]): string =>
   listed(all.flatMap(({ lab, weight }) => (weight === 1 ? [] : `${weight} for lab ${lab.number}`)));
 
-/** `20% for lab 07`; empty if no lab has a penalty. */
+/** Lists the penalties, such as `20% for lab 07`. The text is empty if no lab has a penalty. */
 export const penaltiesText = (all: readonly Adjustment[]): string =>
   listed(
     all.flatMap(({ lab, penaltyPercent }) =>

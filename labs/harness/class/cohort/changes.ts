@@ -1,4 +1,4 @@
-/** Which marks differ from those of the last run, and why. */
+/** Finds the marks that differ from the last run of `npm run grade cohort`, and explains why they differ. */
 import { capital } from '#reference/terminal/words.ts';
 import { listed } from '../../context/layout.ts';
 import { penaltiesText, weightsText } from './adjustments.ts';
@@ -35,9 +35,9 @@ export const decidedOf = (students: readonly GradedStudent[]): History['decided'
 const labsOf = ({ labs }: Result): string => listed(labs.map(({ lab }) => lab));
 
 /**
- * All that can have given other points.
+ * Lists the possible causes of a change in the raw points.
  *
- * @param punctual the labs of which an earlier version counts
+ * @param punctual The labs for which an earlier version counts.
  */
 const resultCauses = (
   last: Result,
@@ -74,7 +74,10 @@ const adjustmentCauses = (last: Standing, now: Standing): string[] =>
     return before === after ? [] : `${kind}: now ${after}, before ${before}`;
   });
 
-/** None if nothing has changed. New work behind an override is listed too, so that the teacher can decide again. */
+/**
+ * Lists the causes of a student's change, or none if nothing has changed. New work is listed even if an override hides
+ * it, so that the teacher can decide again.
+ */
 const causesOf = (last: Standing, graded: GradedStudent): readonly string[] => {
   const now = standingOf(graded);
   if (now.mark === null) return last.mark === null ? [] : whyEmpty(graded);
@@ -100,7 +103,7 @@ const causesOf = (last: Standing, graded: GradedStudent): readonly string[] => {
     : ['the earlier result is deleted, so the cause is not known'];
 };
 
-/** What the bare marks do not show: another highest mark, and the grades on the scale of a platform. */
+/** Returns the changes that the marks alone do not show: a different maximum, and the grades on a platform's scale. */
 const scalesOf = (
   { mark: before, markMax: beforeMax }: Standing,
   graded: GradedStudent,
@@ -120,7 +123,7 @@ const scalesOf = (
   return { ...(pointsMax && { pointsMax }), ...(grade && { grade }) };
 };
 
-/** None after the first run. */
+/** Returns the changes since the last run. The first run has none. */
 export const changesSince = (
   lastRun: readonly Standing[],
   students: readonly GradedStudent[],
@@ -153,7 +156,7 @@ export const changesSince = (
 const fromTo = (before: number | string, after: number | string): string =>
   before === after ? `still ${after}` : `from ${before} to ${after}`;
 
-/** `from 65 to 100: new work; on Moodle's scale of 20, from 13 to 20`. */
+/** Describes a change: `from 65 to 100: new work; on Moodle's scale of 20, from 13 to 20`. */
 export const changeText = ({ before, after, causes, pointsMax, grade }: Change): string => {
   const marks = pointsMax
     ? fromTo(`${before} of ${pointsMax.before}`, `${after} of ${pointsMax.after}`)

@@ -69,7 +69,7 @@ const marksOf = (out: string, { students, strays = [], changes = [] }: Cohort) =
   changes,
 });
 
-/** Reads the class, the teacher's decisions and the last run. It refuses what is unclear before anything is written. */
+/** Reads the class, the teacher's decisions and the last run. Unclear input is refused before anything is written. */
 const readClass = async (request: CohortRequest) => {
   const { out, platform } = request;
   checkTimesReadable(request.list, request.classFile);
@@ -141,7 +141,7 @@ const run: Command['run'] = async (args, { places, note, say }) => {
     })),
     withSemicolon,
   };
-  // A grade is in the history before it is in a file that can be uploaded.
+  // A grade is written to the history before it is written to a file that can be uploaded.
   const written = writtenAfter(before.written, uploads);
   writeHistory(out, { ...before, written });
   replaced.push(...(await writeReport(out, graded)));
@@ -170,7 +170,7 @@ const run: Command['run'] = async (args, { places, note, say }) => {
       `     open      ${shown(places, result.report)}`,
     );
   }
-  // The last run is forgotten only after its differences are printed.
+  // The marks of the last run leave the history only after the differences are printed.
   writeHistory(out, { labs: before.labs, punctual, written, decided: decidedOf(students) });
   return EXIT.ok;
 };

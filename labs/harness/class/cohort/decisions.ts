@@ -1,6 +1,7 @@
 /**
- * The table in which a teacher overrides points and grants extensions. It lies in the folder of the marks, because it
- * belongs to one assignment. The kit writes its heading once, and then only reads it.
+ * Reads `decisions.csv`, the table in which a teacher overrides points and grants extensions for
+ * `npm run grade cohort`. It is in the folder of the marks, because it belongs to one assignment. The kit writes its
+ * heading once, and then only reads it.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
@@ -23,19 +24,19 @@ import { isReadable, savedDay } from './saved-day.ts';
 
 export const DECISIONS_FILE = 'decisions.csv';
 const COLUMNS = ['student', 'lab', 'points', 'due', 'reason'];
-/** What a spreadsheet or an editor may call the table when it saves it. */
+/** The file names that a spreadsheet or an editor may give to the table when it saves it. */
 const SAVED_AS = /^decisions.*\.(?:csv|txt|xlsx?|ods|numbers)$/;
 
 /** One row of the table. */
 export interface Decision {
   readonly line: number;
-  /** Those that the row names, or else all that count. */
+  /** The labs that the row names, or else all labs that count. */
   readonly labs: readonly Lab[];
   /** An override: the points of these labs together, or the whole weighted mark if the row names no lab. */
   readonly points?: number;
-  /** The row gives the maximum too, as in `12 of 15`. */
+  /** Whether the row gives the maximum too, as in `12 of 15`. */
   readonly hasScale: boolean;
-  /** An extension for these labs: ISO 8601. */
+  /** The extended deadline for these labs, in ISO 8601. */
   readonly due?: string;
   /** The row in words. Only the teacher reads it, because the reason may name other students. */
   readonly text: string;
@@ -48,10 +49,14 @@ export interface Decisions {
   readonly unused: readonly string[];
 }
 
-/** To two decimals, as platforms show grades. */
+/** Rounds to two decimals, because platforms show grades that way. */
 export const rounded = (points: number): number => Math.round(100 * points) / 100;
 
-/** @param classFile has the weights, if they apply */
+/**
+ * Returns the maximum points of these labs together.
+ *
+ * @param classFile The class file with the weights, or undefined if weights do not apply.
+ */
 const pointsMaxOf = async (
   labs: readonly Lab[],
   classFile: ClassFile | undefined,
@@ -64,7 +69,7 @@ const pointsMaxOf = async (
   return rounded(sum);
 };
 
-/** `80`, or a grade of the platform such as `12 of 15`. */
+/** Parses a cell with points, such as `80`, or with a grade on the platform's scale, such as `12 of 15`. */
 const pointsIn = (cell: string, pointsMax: number): number => {
   const [, points, scale = pointsMax] =
     /^(\d+(?:\.\d\d?)?)(?: of ([1-9]\d*(?:\.\d\d?)?))?$/i.exec(cell.replaceAll(',', '.')) ?? [];
@@ -198,9 +203,9 @@ const decisionsIn = async (
 };
 
 /**
- * The decisions in a folder of marks. Throws Fault `usage` with the line if a row is unclear.
+ * Reads the decisions in a folder of marks. Throws Fault `usage` with the line number if a row is unclear.
  *
- * @param labs those that count
+ * @param labs The labs that count.
  */
 export const readDecisions = async (
   out: string,

@@ -1,4 +1,7 @@
-/** The files of everybody in a class, and which labs they worked on. */
+/**
+ * Collects the files of every student for `npm run grade cohort`, and finds the labs that the class worked on. An
+ * entrant is a student together with the files that are graded.
+ */
 import path from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
@@ -13,34 +16,34 @@ import type { Listed } from './list.ts';
 import { deliveriesIn, type Delivery, type Folder, onlyArchiveIn } from './owners/download.ts';
 import { type Claim, type Opened, type Owner, type Owners, ownersOf } from './owners/owners.ts';
 
-/** A class before anything is opened. */
+/** The download and the settings of a class, before any submission is opened. */
 export interface Download {
   /** The folder or archive that the teacher named. */
   readonly submissions: string;
   /** The folder with all submissions. For an archive it is temporary, so messages do not name it. */
   readonly folder: Folder;
-  /** undefined: all that somebody worked on. */
+  /** The labs that count, or undefined for all labs that somebody worked on. */
   readonly labs: readonly Lab[] | undefined;
-  /** The labs were not typed, but are those of an earlier run. */
+  /** Whether the labs come from an earlier run, because the teacher named none. */
   readonly areLabsKept?: boolean;
-  /** undefined: the submissions are the class. */
+  /** The class list. If it is undefined, the students are derived from the submissions. */
   readonly list: readonly Listed[] | undefined;
   readonly classFile: ClassFile | undefined;
 }
 
 /** How late one lab of a student is. */
 export interface Lateness {
-  /** 0 if the lab was in time, or if nothing shows how late it was. */
+  /** The minutes after the deadline. It is 0 if the lab was in time, or if nothing shows how late it was. */
   readonly lateMinutes: number;
-  /** The time of a commit, if that decided: ISO 8601. */
+  /** The time of the commit in ISO 8601, if a commit decided the lateness. */
   readonly commitTime?: string;
-  /** If a punctual and a later version were compared: which of them counts, and both in words. */
+  /** Which version counts, and a text about both. It is set if a punctual and a later version were compared. */
   readonly versions?: { readonly counts: 'punctual' | 'later'; readonly text: string };
   /** Why its punctual version cannot be graded. It may be the better one, so the lab has no mark. */
   readonly whyUncompared?: string;
-  /** Why the lab may be later than this. */
+  /** Why the lab may be later than `lateMinutes` says. */
   readonly doubt?: string;
-  /** The times are known, so the platform's mark for late work adds nothing. */
+  /** Whether the times are known, so that the platform's flag for late work adds nothing. */
   readonly isOverruled?: boolean;
 }
 
@@ -53,7 +56,10 @@ export interface PunctualVersion extends TakenFiles {
 export interface Entrant extends Owner {
   readonly taken: Taken;
   readonly decisions?: readonly Decision[];
-  /** It replaces what the times say, after an earlier version of a lab was looked for. */
+  /**
+   * The lateness of each lab after the search for punctual versions. It replaces the lateness that the times alone
+   * give.
+   */
   readonly lateness?: ReadonlyMap<Lab, Lateness>;
   /** The last punctual version of each lab whose files have changed since. */
   readonly punctual?: ReadonlyMap<Lab, PunctualVersion>;
@@ -78,10 +84,13 @@ const opened = (delivery: Delivery, taken: TakenFiles, labs: readonly Lab[]): Op
   };
 };
 
-/** `unzip` turns `ü` into bytes that are not UTF-8, into `#U00fc`, or into `++`. Other tools draw boxes. */
+/**
+ * Matches a file name that unpacking has damaged. `unzip` turns `ü` into bytes that are not UTF-8, into `#U00fc`, or
+ * into `++`. Other tools produce box-drawing characters.
+ */
 const GARBLED = /[\uFFFD\u2500-\u259F]|#U[\da-f]{4}|\+.*_assignsubmission_/;
 
-/** The likely reason why a name fits no student, if it lies in how the download was unpacked. */
+/** Returns the likely reason why a file name matches no student, if that reason is how the download was unpacked. */
 const causeOf = ({ files: [name = ''] }: Delivery, { folder }: Download): string | undefined => {
   if (GARBLED.test(name)) return NAME_DAMAGED;
   return ARCHIVE.test(name) && onlyArchiveIn(folder.path)
@@ -89,7 +98,10 @@ const causeOf = ({ files: [name = ''] }: Delivery, { folder }: Download): string
     : undefined;
 };
 
-/** The owners, with that reason added to each remark, or to the fault that no submission has a student. */
+/**
+ * Finds the owners, and adds the reason from `causeOf` to each remark, or to the error that no submission has a
+ * student.
+ */
 const explainedOwners = (deliveries: readonly Opened[], request: Download): Owners => {
   const explained = (claim: Claim): Claim => {
     const cause = claim.remark && causeOf(claim.delivery, request);
@@ -111,10 +123,10 @@ const explainedOwners = (deliveries: readonly Opened[], request: Download): Owne
 };
 
 /**
- * Finds out whose each submission is, and takes the files of the labs that were named, or else of all that somebody
- * worked on. Throws Fault `usage` if there are none.
+ * Finds the owner of each submission, and takes the files of the labs that were named, or else of all labs that
+ * somebody worked on. Throws Fault `usage` if there are no submissions or no labs.
  *
- * @param into an empty folder
+ * @param into An empty folder.
  */
 export const takeAll = async (request: Download, into: string): Promise<Entrants> => {
   const { submissions, folder, classFile } = request;

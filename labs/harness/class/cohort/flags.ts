@@ -1,4 +1,7 @@
-/** What a teacher must know about a student's mark, and what leaves it empty. Flags may name other students. */
+/**
+ * Computes the flags of `npm run grade cohort`: notes that tell the teacher about a problem with a student's mark. Some
+ * flags leave the mark empty. A flag may name other students.
+ */
 import type { Lab } from '#labs/catalog.ts';
 import { isOfClass } from '#labs/harness/context/class-file.ts';
 import { listed } from '../../context/layout.ts';
@@ -30,15 +33,15 @@ export interface Flag {
     | 'decision'
     | 'platform';
   readonly text: string;
-  /** The labs that have no mark because of it. */
+  /** The labs that have no mark because of this flag. */
   readonly empties?: readonly Lab[];
 }
 
-/** How a teacher decides whose a submission is. */
+/** The instruction that tells a teacher how to assign a submission to a student. */
 export const TO_ASSIGN =
   'To give a student a submission, copy the name of its file or folder from this message into the column "also" of the list. Then grade again.';
 
-/** So many files, students or checks are named for one reason. */
+/** A message names at most this many files, students or checks for one reason. */
 const NAMED_MAX = 3;
 
 const few = (names: readonly string[]): string => {
@@ -46,7 +49,7 @@ const few = (names: readonly string[]): string => {
   return listed(more > 0 ? [...names.slice(0, NAMED_MAX), `${more} more`] : names);
 };
 
-/** A submission without a student, and the reason. */
+/** Describes a submission that has no student, with the reason. */
 export const strayText = ({ delivery, sender, remark }: Claim): string => {
   const member = delivery.senders.length > 1 ? ` for ${sender.label}` : '';
   return `${few(namesToType(delivery))} ${delivery.files.length > 1 ? 'are' : 'is'} not graded${member}: ${remark}`;
@@ -81,7 +84,10 @@ const ownerFlags = ({ student, own, disputed, taken }: Entrant, labs: readonly L
   return flags;
 };
 
-/** Many students call their file `mine.zip`, so each flag also says where it is in the download. */
+/**
+ * Flags the labs whose files are in doubt. Many students call their file `mine.zip`, so each flag also says where the
+ * file is in the download.
+ */
 const fileFlags = ({ taken, own }: Entrant, labs: readonly Lab[]): Flag[] => {
   const files = few(own.flatMap(({ delivery }) => delivery.files));
   return [...grouped(labs, taken.doubtsOf)].map(([doubt, empties]) => ({
@@ -91,7 +97,7 @@ const fileFlags = ({ taken, own }: Entrant, labs: readonly Lab[]): Flag[] => {
   }));
 };
 
-/** Checks that gave no points because of the kit or this computer. */
+/** Flags the checks that gave no points because of the kit or this computer. */
 const graderFlags = (grade: Grade, labs: readonly Lab[]): Flag[] =>
   grade.labs.flatMap(({ checks }, place) => {
     const reasons = grouped(checks, ({ verdict, reason = 'no reason was given' }) => {
@@ -145,7 +151,7 @@ const questionFlags = (entrant: Entrant, entrants: Entrants, grade: Grade): Flag
   ].map((text) => ({ kind: 'questions', text }));
 };
 
-/** What a platform says about late work without giving a time. */
+/** Returns a note if a platform has marked the work as late without giving a time. */
 const markedLate = (entrant: Entrant, labs: readonly Lab[]): string[] => {
   const { student, own } = entrant;
   const marked = own.find(({ delivery }) => delivery.isLate);
@@ -173,7 +179,7 @@ const lateFlags = (entrant: Entrant, entrants: Entrants): Flag[] => {
   ];
 };
 
-/** What Moodle's status and an extension mean for a mark. Work that may still come is not a 0. */
+/** Flags Moodle's status and any extension. Work that may still arrive gets an empty mark instead of a 0. */
 const statusFlags = (entrant: Entrant, { labs, classFile }: Entrants): Flag[] => {
   const { status, state, extension, isOverdue } = entrant.student.worksheet ?? {};
   const hasWork = entrant.own.length > 0;
@@ -188,7 +194,7 @@ const statusFlags = (entrant: Entrant, { labs, classFile }: Entrants): Flag[] =>
   if (state === 'none' && hasWork) flag('the worksheet shows no submission, but files are graded');
   if (status && !state) flag(`the kit does not know Moodle's status "${status}"`);
   if (extension) flag(extension, !isOverdue);
-  // During a term, a student's repository is there before the work on a lab is.
+  // During a term, a student's repository exists before the work on a lab has begun.
   const isMissing = (lab: Lab): boolean =>
     hasMarkingRules(classFile) && !isWritten(entrant.taken.submission, lab);
   const extended = labs.filter((lab) => Date.parse(extensionOf(entrant, lab) ?? '') > Date.now());
@@ -198,7 +204,7 @@ const statusFlags = (entrant: Entrant, { labs, classFile }: Entrants): Flag[] =>
   return flags;
 };
 
-/** The same flags after the teacher's decisions: a lab whose points she has set has a mark. */
+/** Applies the teacher's decisions to the flags: a lab whose points the teacher has set always has a mark. */
 const decided = ({ decisions = [] }: Entrant, flags: readonly Flag[]): readonly Flag[] => {
   const overridden = decisions.flatMap(labsOverridden);
   return [

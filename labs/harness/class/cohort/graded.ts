@@ -1,4 +1,7 @@
-/** A class after grading: what the pages and tables of a teacher are made of. */
+/**
+ * The types of a graded class in `npm run grade cohort`, and the functions that compute its marks and notes. The
+ * teacher's pages and tables are built from them.
+ */
 import { createHash } from 'node:crypto';
 import type { Lab } from '#labs/catalog.ts';
 import type { ClassFile } from '#labs/harness/context/class-file.ts';
@@ -12,9 +15,9 @@ import type { Entrant } from './entrants.ts';
 import type { Flag } from './flags.ts';
 
 export interface GradedStudent extends Entrant, Pick<Taken, 'folderOf' | 'reported'> {
-  /** It has the raw points. */
+  /** The result of the checks, with the raw points. */
   readonly grade: Grade;
-  /** One for each lab of the grade. */
+  /** One adjustment for each lab of `grade`. */
   readonly adjustments: readonly Adjustment[];
   readonly flags: readonly Flag[];
 }
@@ -26,7 +29,9 @@ export const isOverridden = ({ decisions = [] }: GradedStudent): boolean =>
 const weightedSum = ({ adjustments }: GradedStudent, valueAt: (place: number) => number): number =>
   adjustments.reduce((sum, { weight }, place) => sum + weight * valueAt(place), 0);
 
-/** A lab's points before its weight. An override of several labs gives each of them the same. */
+/**
+ * Returns a lab's points before its weight is applied. An override of several labs gives each of them the same points.
+ */
 const pointsAt = (graded: GradedStudent, place: number): number => {
   const adjustment = graded.adjustments[place]!;
   const override = graded.decisions?.find((each) => labsOverridden(each).includes(adjustment.lab));
@@ -52,17 +57,20 @@ export const markOf = (graded: GradedStudent, lab?: Lab): number | undefined => 
   );
 };
 
-/** The highest mark. */
+/** The highest possible mark. */
 export const markMaxOf = (graded: GradedStudent): number =>
   rounded(weightedSum(graded, (place) => graded.grade.labs[place]!.pointsMax));
 
-/** The points of the checks, for a lab or for all. They are in doubt whenever the mark is. */
+/** Returns the points of the checks, for a lab or for all labs. Returns undefined whenever the mark is empty. */
 export const rawPointsOf = (graded: GradedStudent, lab?: Lab): number | undefined => {
   if (markOf(graded, lab) === undefined) return undefined;
   return (graded.grade.labs.find((result) => result.lab === lab?.number) ?? graded.grade).points;
 };
 
-/** The calculation of a mark with weights or penalties, for the student. None if the teacher has set the whole mark. */
+/**
+ * Explains to the student how a mark with weights or penalties was calculated. Returns nothing if the teacher has set
+ * the whole mark.
+ */
 export const sumSentences = (graded: GradedStudent): string[] => {
   const { adjustments, decisions = [], grade } = graded;
   const isSet = decisions.some(({ points, namesLabs }) => points !== undefined && !namesLabs);
@@ -80,7 +88,7 @@ export const sumSentences = (graded: GradedStudent): string[] => {
   ];
 };
 
-/** What a student's page says about the mark. It never gives the teacher's reason. */
+/** Returns the mark and the notes for a student's page. They never include the teacher's reason. */
 export const pageOptionsOf = (graded: GradedStudent): PageOptions => {
   const points = markOf(graded);
   if (points === undefined) {
@@ -119,7 +127,7 @@ export interface Change {
   readonly before: number | null;
   readonly after: number | null;
   readonly causes: readonly string[];
-  /** The highest mark, if it has changed too. */
+  /** The highest possible mark, if it has changed too. */
   readonly pointsMax?: { readonly before: number; readonly after: number };
   /** The two marks as they are uploaded, if the platform has another scale. */
   readonly grade?: {
@@ -134,21 +142,22 @@ export interface Cohort {
   /** The class file, if there is one. */
   readonly class?: ClassFile;
   readonly labs: readonly Lab[];
-  /** In the order of the names. */
+  /** The students, sorted by name. */
   readonly students: readonly GradedStudent[];
   /** Submissions without a student: a file or folder of each, and a sentence with the reason. */
   readonly strays?: readonly { readonly file: string; readonly text: string }[];
   readonly changes?: readonly Change[];
-  /** Tables with `;` between the columns, for spreadsheets in German, French and other languages. */
+  /** Whether tables have `;` between the columns, for spreadsheets in German, French and other languages. */
   readonly withSemicolon?: boolean;
 }
 
-/** Every system allows such a name for a folder, except the names of old devices of Windows. */
+/** Matches a folder name that every operating system allows, except for the reserved device names of Windows. */
 const ALLOWED = /^[\p{L}\p{N}](?:[\p{L}\p{M}\p{N} _.@+'-]{0,60}[\p{L}\p{M}\p{N}_])?$/u;
 const DEVICE = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i;
 
 /**
- * The folder of a student under `students/`: the name itself, if a folder can have it. Other names get other folders.
+ * Returns the name of a student's folder under `students/`. It is the student's name if a folder can have that name,
+ * and otherwise a simplified name with a hash.
  */
 export const folderNameOf = (name: string): string => {
   const composed = name.normalize('NFC').trim();

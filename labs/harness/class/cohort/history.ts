@@ -1,4 +1,7 @@
-/** What one run of `grade cohort` leaves for the next: the file `history.json` in the folder of the marks. */
+/**
+ * Reads and writes `history.json` in the folder of the marks: the state that one run of `npm run grade cohort` leaves
+ * for the next.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
@@ -14,11 +17,11 @@ const KIND = textKind('the history of these marks', new RegExp(`"${HISTORY_SCHEM
 const written = z.object({
   /** The platform, and its key for one student. */
   key: z.string(),
-  /** The oldest first. The kit cannot know which of them were uploaded. */
+  /** The grades and comments that the kit wrote, the oldest first. The kit cannot know which of them were uploaded. */
   rows: z.array(z.object({ grade: z.number(), comment: z.string() })),
-  /** The index of the newest row that a list has shown on the platform. */
+  /** The index of the newest row that a class list has shown to be on the platform. */
   seen: z.int().nonnegative(),
-  /** When its grade was last changed, as that list said. */
+  /** When the grade was last changed on the platform, according to that list. */
   modified: z.string().exactOptional(),
 });
 
@@ -26,7 +29,7 @@ const standing = z.object({
   student: z.string(),
   mark: z.number().nullable(),
   markMax: z.number().exactOptional(),
-  /** What the checks gave, and all that this followed from. Missing if the stored result is gone. */
+  /** The points of the checks, and the inputs that produced them. It is missing if the stored result is gone. */
   result: z
     .object({
       points: z.number(),
@@ -36,7 +39,7 @@ const standing = z.object({
     })
     .exactOptional(),
   decisions: z.array(z.string()),
-  /** In words. Each is missing or empty if there were none. */
+  /** The weights and the penalties, as text. Each is missing or empty if there were none. */
   weights: z.string().exactOptional(),
   penalties: z.string().exactOptional(),
 });
@@ -47,10 +50,10 @@ const kept = z.object({
   /** Hashes of what the student wrote: for this lab, and for all labs of that run. */
   code: z.hex(),
   upload: z.hex(),
-  /** When it came, and the date for which it was in time. Each is missing if it is not known. */
+  /** When the version arrived, and the deadline that it met. Each is missing if it is not known. */
   time: z.string().exactOptional(),
   due: z.string().exactOptional(),
-  /** What showed whose work it is: each submission with its sender, and the text of its seed.txt. */
+  /** The evidence for whose work it is: each submission with its sender, and the text of its seed.txt. */
   from: z.array(z.object({ file: z.string(), account: z.string() })),
   seed: z.string().exactOptional(),
 });
@@ -63,7 +66,7 @@ const history = z.object({
   written: z.array(written),
   /** The decisions, weights and penalties that the last run applied. */
   decided: z.array(standing.omit({ mark: true, markMax: true, result: true })),
-  /** The marks of the last run, while this one replaces their files. A run that is stopped leaves them here. */
+  /** The marks of the last run, kept here while this run replaces their files. An interrupted run leaves them here. */
   lastRun: z.array(standing).exactOptional(),
 });
 
@@ -71,11 +74,14 @@ const history = z.object({
 export type Written = z.infer<typeof written>;
 /** A student's mark after a run, with its causes. */
 export type Standing = z.infer<typeof standing>;
-/** The last version of a student's lab that a run took as punctual. */
+/** The last version of a student's lab that a run found to be punctual (handed in before the deadline). */
 export type Kept = z.infer<typeof kept>;
 export type History = z.infer<typeof history>;
 
-/** undefined for a new folder, and for that of an earlier release. Throws Fault `usage` if the file cannot be read. */
+/**
+ * Returns undefined for a new folder, and for a folder of an earlier release. Throws Fault `usage` if the file cannot
+ * be read.
+ */
 export const readHistory = (out: string): History | undefined => {
   const file = path.join(out, HISTORY_FILE);
   if (!existsSync(file)) return undefined;

@@ -1,4 +1,7 @@
-/** The copy of the graded files in a student's folder of the report. With it, `npm run lab` repeats the result. */
+/**
+ * Keeps a copy of the graded files in each student's folder of the class report. With this copy, `npm run lab`
+ * reproduces the result.
+ */
 import { createHash } from 'node:crypto';
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
@@ -15,7 +18,7 @@ const hashOf = (text: string | Buffer): string => createHash('sha256').update(te
 /**
  * Removes the copy that an earlier run made. Throws Fault `usage` if the teacher has changed a file of it.
  *
- * @param graded the result of that run, and what this one grades
+ * @param graded The result of that run, and the submissions that this run grades.
  */
 export const removeKept = (folder: string, graded: readonly Pick<Grade, 'submission'>[]): void => {
   const known = new Set(graded.flatMap(({ submission }) => Object.values(submission.files)));
@@ -38,7 +41,7 @@ export const removeKept = (folder: string, graded: readonly Pick<Grade, 'submiss
   }
 };
 
-/** Copies each lab that is not there, with the seed of the questions that were asked. */
+/** Copies each lab that the folder lacks, with the seed of the questions that were asked. */
 export const keepFiles = (folder: string, grade: Grade, terms: Terms): void => {
   for (const [place, lab] of terms.labs.entries()) {
     const [from, to] = [terms.folderOf(lab), path.join(folder, lab.name)];

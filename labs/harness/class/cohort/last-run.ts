@@ -1,4 +1,7 @@
-/** The marks that the last run has left in a folder. Every release wrote the files from which they are read. */
+/**
+ * Reads the marks that the last run of `npm run grade cohort` left in a folder. They are read from files that every
+ * release of the kit writes.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { Fault } from '#contracts/faults.ts';
@@ -19,7 +22,7 @@ export const gradeFileOf = (out: string, student: string): string =>
 export const storedGrade = (file: string): Grade | undefined =>
   existsSync(file) ? readGrade(readFileSync(file, 'utf8')) : undefined;
 
-/** The points of a result, and what they follow from. */
+/** Returns the points of a result, and the inputs that produced them: the checks, and each lab's code and seed. */
 export const resultOf = ({
   points,
   pointsMax,
@@ -50,11 +53,11 @@ export type MarksRow = (column: string) => string;
 
 interface Marks {
   readonly columns: readonly string[];
-  /** By student. */
+  /** The rows by the student's name. */
   readonly rows: ReadonlyMap<string, MarksRow>;
 }
 
-/** undefined if marks.csv is gone or damaged. */
+/** Reads marks.csv. Returns undefined if the file is gone or damaged. */
 export const marksIn = async (out: string): Promise<Marks | undefined> => {
   try {
     const text = await readTableText(path.join(out, 'marks.csv'));
@@ -72,13 +75,16 @@ export const marksIn = async (out: string): Promise<Marks | undefined> => {
   }
 };
 
-/** An empty cell is null. */
+/** Parses a number. An empty cell gives null. */
 const numberIn = (cell: string): number | null => {
   const value = Number.parseFloat(cell.replace(',', '.'));
   return Number.isNaN(value) ? null : value;
 };
 
-/** None before the first run. If marks.csv is gone or damaged, the points of these students' results are their marks. */
+/**
+ * Returns the marks of the last run, or none before the first run. If marks.csv is gone or damaged, the points in the
+ * stored results of `students` count as their marks.
+ */
 export const readLastRun = async (
   out: string,
   students: readonly string[],
@@ -99,7 +105,10 @@ export const readLastRun = async (
   });
 };
 
-/** For a folder of an earlier release. A student who has left the class keeps an old result, so marks.csv comes first. */
+/**
+ * Finds the labs of a folder that an earlier release wrote. marks.csv is tried first, because a student who has left
+ * the class keeps an old result.
+ */
 const labsOfResults = async (out: string): Promise<readonly string[] | undefined> => {
   const marks = await marksIn(out);
   const inColumns = marks?.columns.flatMap((column) => /^lab ?(\d+)$/.exec(column)?.[1] ?? []);

@@ -1,6 +1,7 @@
 /**
- * How late each lab of a student is, and what that costs. The first of these times counts: the one in the teacher's
- * list, the platform's, and that of the commits of the lab's own files. What is in doubt costs nothing.
+ * Computes how late each lab of a student is, and the penalty, for `npm run grade cohort`. The first available of these
+ * times counts: the time in the teacher's list, the platform's time, and the time of the commits of the lab's own
+ * files. Lateness that is in doubt costs no points.
  */
 import type { Lab } from '#labs/catalog.ts';
 import type { ClassFile } from '../../context/class-file.ts';
@@ -48,7 +49,10 @@ export const penaltyPercentOf = (
 export const extensionOf = ({ decisions = [] }: Entrant, lab: Lab): string | undefined =>
   latest(decisions.filter(({ labs }) => labs.includes(lab)).map(({ due }) => due));
 
-/** A student's own date for a lab. Where lateness can cost points, an extension never shortens the time. */
+/**
+ * Returns a student's own deadline for a lab. If lateness can cost points, an extension never makes the deadline
+ * earlier.
+ */
 export const deadlineOf = (
   entrant: Entrant,
   classFile: ClassFile | undefined,
@@ -81,10 +85,10 @@ const byCommits = (time: FilesTime, due: string | undefined): Lateness => {
 };
 
 /**
- * Moodle's times have no zone, and it may have another date for a student than the class file. So a lab is only as late
- * as both the time and Moodle's status say.
+ * Computes the lateness from Moodle's worksheet. Moodle's times have no zone, and Moodle may have another deadline for
+ * a student than the class file has. Therefore a lab is only as late as both the time and Moodle's status say.
  *
- * @param measured the minutes from the lab's date to Moodle's time
+ * @param measured The minutes from the lab's deadline to Moodle's time.
  */
 const byMoodle = (measured: number, status: string | undefined, isExtended: boolean): Lateness => {
   const reported = status === undefined ? 0 : moodleMinutesLate(status);
@@ -104,7 +108,7 @@ const byMoodle = (measured: number, status: string | undefined, isExtended: bool
   };
 };
 
-/** What the platform knows; undefined if it has no time. */
+/** Computes the lateness from the platform's data. Returns undefined if the platform has no time. */
 const byPlatform = (entrant: Entrant, { classFile }: Setting, lab: Lab): Lateness | undefined => {
   const { student } = entrant;
   const due = deadlineOf(entrant, classFile, lab);
@@ -158,10 +162,13 @@ export const isTimedByGit = (entrant: Entrant, setting: Setting, lab: Lab): bool
   !entrant.student.handedIn &&
   !byPlatform(entrant, setting, lab);
 
-/** They mark each late file, and give no time. */
+/** The platforms that flag each late file, and give no time. */
 const MARK_LATE = new Set<string | undefined>(['Canvas', 'ILIAS']);
 
-/** The time and the date that show a submission to be in time for a lab; undefined if it is late, or if nothing shows it. */
+/**
+ * Returns the time and the deadline that show that a submission is in time for a lab. Returns undefined if it is late,
+ * or if nothing shows that it is in time.
+ */
 export const punctualityOf = (
   entrant: Entrant,
   setting: Setting,
@@ -175,7 +182,7 @@ export const punctualityOf = (
   const time = uploadTimeOf(entrant);
   if (time) {
     if (!student.late && !due) return { time };
-    // Moodle may have a later date than the class file, and then the milder counts.
+    // Moodle may have a later deadline than the class file, and then the more lenient one counts.
     const isMilder = !student.late && byPlatform(entrant, setting, lab)?.lateMinutes === 0;
     const isExcused = isMilder && isWritten(taken.submission, lab);
     return shownBy(time) ?? (due && isExcused ? { time, due } : undefined);
@@ -188,7 +195,10 @@ export const punctualityOf = (
   return committed && 'authored' in committed ? shownBy(committed.authored) : undefined;
 };
 
-/** When the graded labs were handed in: ISO 8601. Never from Moodle's worksheet, whose times have no zone. */
+/**
+ * Returns when the graded labs were handed in, in ISO 8601. The time never comes from Moodle's worksheet, whose times
+ * have no zone.
+ */
 export const handedInOf = (entrant: Entrant, labs: readonly Lateness[]): string | undefined =>
   entrant.student.handedIn ??
   receivedOf(entrant) ??

@@ -1,4 +1,4 @@
-/** What `npm run grade cohort` prints: before, during and after the grading. */
+/** Formats the lines that `npm run grade cohort` prints before, during and after the grading. */
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { printable } from '#reference/terminal/printable.ts';
 import type { Lab } from '#labs/catalog.ts';
@@ -25,7 +25,9 @@ const REASONS_MAX = 3;
 
 const numbersOf = (labs: readonly Lab[]): readonly string[] => labs.map(({ number }) => number);
 
-/** The first reasons, if git should give the times of this class and has given none. */
+/**
+ * Returns the first few reasons why git gave no time, if the times of this class should come from git and it gave none.
+ */
 export const whyNoTimes = (all: Entrants): readonly string[] => {
   const times = all.entrants.flatMap((entrant) =>
     all.labs
@@ -36,7 +38,7 @@ export const whyNoTimes = (all: Entrants): readonly string[] => {
   return reasons.length === times.length ? [...new Set(reasons)].slice(0, REASONS_MAX) : [];
 };
 
-/** What a teacher should know before the marks come. */
+/** Returns the lines that are printed before the grading begins. */
 export const beginningLines = (
   { classFile, list, labs: named, areLabsKept }: CohortRequest,
   everybody: Entrants,
@@ -59,7 +61,7 @@ export const beginningLines = (
   ];
 };
 
-/** The labs that a new folder would count, and this one does not. */
+/** Reports the labs that would count in a new folder, and do not count in this one. */
 export const leftOutLines = (
   { areLabsKept }: CohortRequest,
   { labs, labsLeftOut = [] }: Entrants,
@@ -71,7 +73,7 @@ export const leftOutLines = (
   return line('left out', areLabsKept ? `${fact}. ${advice}` : fact);
 };
 
-/** `12/40   95 of 100  Anna Kovács  about 2 minutes left`. */
+/** Formats the progress: `12/40   95 of 100  Anna Kovács  about 2 minutes left`. */
 export const progressLine = ({ graded, done, total, leftMs }: CohortProgress): string => {
   const { student } = graded.grade;
   const pointsMax = markMaxOf(graded);
@@ -82,7 +84,9 @@ export const progressLine = ({ graded, done, total, leftMs }: CohortProgress): s
   return `${head}  ${printable(student)}${left}`;
 };
 
-/** Each flag of a kind once, with its students, unless it ends with a text that was said. */
+/**
+ * Lists each distinct flag of a kind with its students. A flag that ends with one of the texts in `said` is left out.
+ */
 const flagLines = (
   students: Cohort['students'],
   kind: Flag['kind'],
@@ -99,9 +103,9 @@ const flagLines = (
 };
 
 /**
- * Every late lab, every empty mark, every submission without a student, and every student without a submission.
+ * Lists every late lab, every empty mark, every submission without a student, and every student without a submission.
  *
- * @param reasons those for unknown times that were printed before the marks
+ * @param reasons The reasons for unknown times that were already printed before the marks.
  */
 export const openLines = (
   { students, strays = [] }: Cohort,
@@ -142,9 +146,9 @@ export const changeLines = ({ changes = [] }: Cohort): readonly string[] =>
   );
 
 /**
- * What the teacher has written, and the kit does not use.
+ * Lists the columns, rows and files that the teacher has written and that the kit does not use.
  *
- * @param table how she finds the table of decisions
+ * @param table The path of the table of decisions, as it is shown to the teacher.
  */
 export const unusedLines = (
   { out, list, unreadColumns, misplacedTables }: CohortRequest,

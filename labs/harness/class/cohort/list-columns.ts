@@ -1,4 +1,6 @@
-/** The columns that learning platforms write when a teacher exports a class, and what they say about a student. */
+/**
+ * Recognises the columns in a class list that a learning platform has exported, and reads a student's data from them.
+ */
 import {
   type Cells,
   lateStatusIn,
@@ -7,7 +9,7 @@ import {
   WORKSHEETS,
 } from './worksheet.ts';
 
-/** What a platform knows of a student. */
+/** The data that a platform exports about a student. */
 export interface Exported {
   readonly fullName?: string;
   readonly login?: string;
@@ -18,11 +20,11 @@ export interface Exported {
   readonly canvas?: { readonly id: string; readonly section: string };
   /** The platform's words for late work: `2 hours 5 mins late`. */
   readonly late?: string;
-  /** The cells of a gradebook whose columns are called like labs. */
+  /** The cells of a gradebook in the columns that are named after labs. */
   readonly grades?: readonly (readonly [title: string, grade: string])[];
 }
 
-/** In lower case. */
+/** The headings that platforms use for each field, in lower case. */
 // prettier-ignore
 const HEADINGS = {
   login: ['github_username', 'sis login id', 'username', 'user name', 'login', 'benutzername', 'anmeldename'],
@@ -37,18 +39,18 @@ const HEADINGS = {
 export const isAboutPerson = (column: string): boolean =>
   Object.values<readonly string[]>(HEADINGS).flat().includes(column);
 
-/** `Lab 02 (4711)` in Canvas, or `Assignment: Lab 02 (Real)` in Moodle. */
+/** Whether a column holds the grades of a lab: `Lab 02 (4711)` in Canvas, or `Assignment: Lab 02 (Real)` in Moodle. */
 const isOfLab = (column: string, isCanvas: boolean): boolean =>
   /\blabs?\W*\d/.test(column) && (isCanvas || column.endsWith('(real)'));
 
-/** The heading of an export has all columns of one of these. */
+/** A table is a platform's export if its heading has all columns of one of these lists. */
 export const EXPORTS: readonly (readonly string[])[] = [
   ['student', 'id'],
   ...WORKSHEETS.map((headings) => headings.slice(0, 2).map((each) => each.toLowerCase())),
   ...[...HEADINGS.login, ...HEADINGS.email, ...HEADINGS.firstName, 'full name'].map((one) => [one]),
 ];
 
-/** From Moodle's status, and from the columns of Gradescope and Classroom 50. */
+/** Reads how late the work is from Moodle's status, or from the columns of Gradescope and Classroom 50. */
 const latenessIn = (cells: Cells): string | undefined => {
   const duration = cells.get('lateness (h:m:s)') ?? '';
   if (/[1-9]/.test(duration)) return `${duration} late`;
@@ -56,7 +58,10 @@ const latenessIn = (cells: Cells): string | undefined => {
   return lateStatusIn(cells);
 };
 
-/** What a row says; undefined for the rows that Canvas and Google Classroom add for points, dates and trials. */
+/**
+ * Reads a student's data from a row. Returns undefined for the rows that Canvas and Google Classroom add for points,
+ * dates and test students.
+ */
 export const exportedIn = (
   cells: Cells,
   worksheet: WorksheetRow | undefined,
@@ -89,10 +94,10 @@ export const exportedIn = (
   };
 };
 
-/** What Canvas writes for each assignment, and for their sums. */
+/** Matches the columns that Canvas writes for each assignment, and for their sums. */
 const OF_CANVAS = /^(?:id|section|lab[ \d]+)$|\(\d+\)$|(?:current|final) (?:score|points|grade)$/;
 
-/** Those of these columns that are read in a student's row, or that are plainly the platform's own. */
+/** Returns the columns that the kit reads in a student's row, or that are clearly the platform's own. */
 export const knownColumns = (
   columns: readonly string[],
   { worksheet, canvas }: Exported,

@@ -1,4 +1,7 @@
-/** The class list: a table with a student in each row, which a teacher wrote or a platform exported. */
+/**
+ * Reads the class list for `npm run grade cohort`: a table with a student in each row, which a teacher wrote or a
+ * platform exported.
+ */
 import path from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { Fault, messageOf } from '#contracts/faults.ts';
@@ -28,17 +31,19 @@ export const LIST_FILE = 'students.csv';
 
 /** A row of the list. */
 export interface Listed extends Exported {
-  /** No two students have the same. */
+  /** The student's name, which is unique in the class. */
   readonly name: string;
   /** E-mail addresses, logins, numbers or names of files: how platforms call this student. */
   readonly also: readonly string[];
-  /** Nothing says which name the student was told to type, as under anonymous marking. */
+  /** Whether the name that the student was told to type is unknown, as under anonymous marking. */
   readonly isNameUnknown?: boolean;
-  /** The list is Moodle's worksheet in a language that the kit does not know, so only the names are read. */
+  /**
+   * Whether the list is Moodle's worksheet in a language that the kit does not know, so that only the names are read.
+   */
   readonly isInUnknownWorksheet?: boolean;
-  /** When the platform got the work: ISO 8601. */
+  /** When the platform received the work, in ISO 8601. */
   readonly handedIn?: string;
-  /** When the work of this student is due, if not with that of the class: ISO 8601. */
+  /** This student's own deadline in ISO 8601, if it differs from that of the class. */
   readonly due?: string;
 }
 
@@ -46,15 +51,15 @@ export interface Listed extends Exported {
 export const OWN_COLUMNS = ['name', 'also', 'handedIn', 'due'];
 const OWN_IN_LOWER_CASE = OWN_COLUMNS.map((each) => each.toLowerCase());
 
-/** Of several names in one cell of the column `also`. */
+/** The separator between several names in one cell of the column `also`. */
 export const BETWEEN_NAMES = /[,;|\n]/;
 const NAME_LENGTH_MAX = 255;
 const XLS_BYTES_MAX = 4_194_304;
 
 /**
- * The student of a row; none if an export uses the row for something else.
+ * Returns the student of a row, or none if an export uses the row for something else.
  *
- * @param areNamesTyped whether the column `name` has what students typed. In an export it has full names
+ * @param areNamesTyped Whether the column `name` has the names that students typed. In an export it has full names.
  */
 const studentIn = (
   row: Row,
@@ -173,16 +178,16 @@ const unreadIn = ({ columns, rows }: Table, [first]: readonly Listed[]): readonl
   return columns.filter((column, at) => rows.some(({ cells }) => !isRead(column, cells[at])));
 };
 
-/** Blackboard calls its text with tabs `.xls`. */
+/** Reads the text of a list. Blackboard gives its tab-separated text files the extension `.xls`. */
 const textOf = (file: string): Promise<string> =>
   /\.xls$/i.test(file)
     ? readNamedText(file, XLS_BYTES_MAX).then(String, () => readTableText(file))
     : readTableText(file);
 
 /**
- * Throws Fault `usage` with the cause if the file is no such list.
+ * Reads a class list. Throws Fault `usage` with the cause if the file is not a valid list.
  *
- * @param onUnread gets the heading of each column that has content and no effect, in lower case
+ * @param onUnread Is called with the heading, in lower case, of each column that has content and no effect.
  */
 export const readClassList = async (
   file: string,

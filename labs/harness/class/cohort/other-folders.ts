@@ -1,4 +1,7 @@
-/** Finds the decisions that a teacher made week by week, when she marks the same labs again in a new folder. */
+/**
+ * Finds a teacher's decisions (overrides and extensions) in neighbouring folders of marks. They would be missed if the
+ * teacher marked week by week, and then marks the same labs again in a new folder.
+ */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { listed } from '../../context/layout.ts';
@@ -7,7 +10,7 @@ import type { Entrant, Entrants } from './entrants.ts';
 import { readHistory } from './history.ts';
 import { gradeFileOf, storedGrade } from './last-run.ts';
 
-/** These folders can be anything, and must not stop the marking. */
+/** Ignores any error, because the neighbouring folders can hold anything, and must not stop the marking. */
 const orNothing = <Value>(read: () => Value): Value | undefined => {
   try {
     return read();

@@ -1,4 +1,4 @@
-/** Everything that a teacher reads after grading a class: pages and tables. */
+/** Writes the report of `npm run grade cohort`: the pages and tables that a teacher reads after grading a class. */
 import path from 'node:path';
 import type { OutputKind } from '#reference/host/output-file.ts';
 import { countChecks } from '../report/checks.ts';
@@ -34,7 +34,7 @@ export const checkReport = (folder: string, students: readonly string[]): void =
 
 /** Writes the report into that folder, and returns the files that it has replaced. The same cohort gives the same bytes. */
 export const writeReport = async (folder: string, cohort: Cohort): Promise<string[]> => {
-  // It loads a compiler, which the help does not need.
+  // The import is lazy, because this module loads a compiler, which `help` does not need.
   const { sameText: sameTextOf } = await import('../report/same-text.ts');
   const [misconceptions, sameText, checks] = await Promise.all([
     misconceptionsOf(cohort),

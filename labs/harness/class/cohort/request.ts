@@ -1,4 +1,6 @@
-/** The words of `npm run grade cohort`: where the submissions are, who is in the class, and which labs count. */
+/**
+ * Parses the arguments of `npm run grade cohort`: where the submissions are, who is in the class, and which labs count.
+ */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { Fault } from '#contracts/faults.ts';
@@ -47,7 +49,7 @@ export interface CohortRequest extends Download {
   readonly platform: Platform | undefined;
   /** The columns of the class list that have no effect. */
   readonly unreadColumns: readonly string[];
-  /** The same for the fields of the class file. */
+  /** The fields of the class file that have no effect. */
   readonly unreadFields: readonly string[];
   /** Tables of decisions outside of `out`. Nothing says which assignment they are about. */
   readonly misplacedTables: readonly string[];
@@ -65,7 +67,10 @@ const submissionsAt = (place: string, typed: string): string => {
   throw usage(`there is no folder ${typed}, and no such zip file`);
 };
 
-/** An earlier run has made the folder `students` there, and this one continues it. */
+/**
+ * Checks the folder for the marks. If it has the folder `students`, an earlier run has made it, and this run continues
+ * there.
+ */
 const outAt = (place: string, typed: string, submissions: string): string => {
   const way = path.relative(submissions, place);
   if (way === '' || !(way.startsWith('..') || path.isAbsolute(way))) {
@@ -92,14 +97,19 @@ const listAt = async (named: string | undefined, places: readonly string[]) => {
   return { list, unreadColumns };
 };
 
-/** It counts only after OUT, because a teacher's folder may be called `moodle` too. */
+/**
+ * Finds the platform among the words. It counts only after OUT, because a teacher's folder may be called `moodle` too.
+ */
 const platformIn = (words: readonly string[]): Platform | undefined => {
   const platforms = Object.fromEntries(PLATFORMS.map((name) => [name, { summary: '' }]));
   const { values } = readWords(words, { ...optionSpec, ...platforms }, 0);
   return PLATFORMS.find((name) => values.has(name));
 };
 
-/** Dates move during a term, so either copy of a class file may be the old one. Throws Fault `usage` if that matters. */
+/**
+ * Throws Fault `usage` if two copies of a class file differ in their marking rules. Deadlines move during a term, so
+ * either copy may be the old one.
+ */
 const refuseTwoVersions = (
   found: ClassFile,
   own: ClassFile | undefined,

@@ -21,7 +21,7 @@ import { betterOf, withVersions } from './punctual/better.ts';
 import { punctualFolderOf } from './punctual/kept.ts';
 import { gradeOnTerms, seedAsked, type Terms, termsOf } from './terms.ts';
 
-/** More are not faster on two cores, because each student's code keeps one busy. */
+/** More than two at once are not faster on two cores, because each student's code keeps one core busy. */
 const STUDENTS_AT_ONCE = Math.min(2, availableParallelism());
 
 /**
@@ -48,7 +48,7 @@ const isCurrent = (grade: Grade, terms: Terms, kit: Grade['kit']): boolean => {
   );
 };
 
-/** The text of a passed check can name measured memory, which differs in each run. */
+/** Removes the texts of passed checks. They can include measured memory, which differs in each run. */
 const withoutProofs = (grade: Grade): Grade => ({
   ...grade,
   labs: grade.labs.map((lab) => ({
@@ -59,25 +59,25 @@ const withoutProofs = (grade: Grade): Grade => ({
 
 export interface CohortProgress {
   readonly graded: GradedStudent;
-  /** Students with a result, this one included. */
+  /** The number of students with a result, including this one. */
   readonly done: number;
   readonly total: number;
-  /** undefined: nobody can tell so early. */
+  /** The estimated time that is left, or undefined if it is too early for an estimate. */
   readonly leftMs: number | undefined;
 }
 
 export interface RunTerms {
   readonly sandbox: Sandbox;
-  /** Each student gets a folder below `students` there. */
+  /** The folder of the marks. Each student gets a folder under its `students`. */
   readonly out: string;
-  /** Students whose results an earlier run has stored. */
+  /** Is called with the number of students whose stored results from an earlier run are kept. */
   readonly onKept: (count: number) => void;
   readonly onGraded: (progress: CohortProgress) => void;
-  /** The stored result in this file was out of date. */
+  /** Is called with each file whose stored result was out of date and has been replaced. */
   readonly onReplaced: (file: string) => void;
 }
 
-/** Labs that were graded before anybody can tell how long the others take. */
+/** The number of labs that must be graded before the remaining time is estimated. */
 const LABS_KNOWN_MIN = 4;
 
 /** One grading, and the file in which its result is stored. */
@@ -86,7 +86,10 @@ interface Part {
   readonly file: string;
 }
 
-/** What a student has handed in last, and then the punctual versions, if there are any. */
+/**
+ * Returns the gradings of a student: the work that was handed in last, and then the punctual versions, if there are
+ * any.
+ */
 const partsOf = (entrant: Entrant, entrants: Entrants, out: string): readonly Part[] => {
   const terms = termsOf(entrant, entrants);
   const labs = [...(entrant.punctual?.keys() ?? [])];
@@ -102,7 +105,7 @@ const partsOf = (entrant: Entrant, entrants: Entrants, out: string): readonly Pa
 const labsIn = (parts: readonly Part[]): number =>
   parts.flatMap(({ terms }) => terms.labs.filter((lab) => terms.folderOf(lab))).length;
 
-/** Everybody with a result, in the order of the entrants. */
+/** Grades all students, and returns them with their results, in the order of the entrants. */
 export const gradeAll = async (
   entrants: Entrants,
   { sandbox, out, onKept, onGraded, onReplaced }: RunTerms,
@@ -156,7 +159,7 @@ export const gradeAll = async (
   const gradePart = async ({ terms, file }: Part, job: Job): Promise<Grade> => {
     const text = writtenGrade(withoutProofs(await gradeOnTerms({ ...terms, sandbox })));
     if (file !== job.file) writeReportFile(file, FORMATS.result.kind, text);
-    // As a later run reads it.
+    // The result is parsed from its text, so that it equals what a later run reads.
     return readGrade(text)!;
   };
   const open = jobs.filter((job) => !students.has(job));

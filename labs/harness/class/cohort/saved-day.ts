@@ -1,4 +1,7 @@
-/** A day or time in a teacher's table: as it was typed, or as a spreadsheet has rewritten it on saving. */
+/**
+ * Parses a day or a time in a teacher's table (the class list or `decisions.csv`), either as it was typed or as a
+ * spreadsheet has rewritten it on saving.
+ */
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { DAY_ZERO_MS, daysIn } from '#reference/operations/payments/list/dates.ts';
 import { visible } from '#reference/terminal/printable.ts';
@@ -7,10 +10,10 @@ import { readDue } from '../handout/due.ts';
 
 const MINUTE_MS = 60_000;
 const DAY_MINUTES = 1440;
-/** No class used the kit before this year, so `18/03/27` is no day of 2018. */
+/** No class used the kit before this year, so `18/03/27` cannot be a day in 2018. */
 const FIRST_YEAR = 2026;
 
-/** `23:59`, `23.59.00` or `11:59 pm` behind a day. */
+/** Matches `23:59`, `23.59.00` or `11:59 pm` after a day. */
 const TIME = /(?:,? |(?<=\d)t)(\d\d?)[:.](\d\d)(?:[:.]\d\d)?(?: ?([ap])\.? ?m\.?)?$/;
 const KEPT = 'A spreadsheet leaves the form with a T alone';
 
@@ -49,7 +52,7 @@ const dayMeanings = (text: string): readonly string[] => {
   });
 };
 
-/** All that a text in lower case can mean, each as `2027-03-08` or `2027-03-08T23:59`. */
+/** Returns all possible meanings of a text in lower case, each as `2027-03-08` or `2027-03-08T23:59`. */
 const meaningsOf = (text: string): readonly string[] => {
   if (/^[45]\d{4}(?:[.,]\d+)?$/.test(text)) return serialMeanings(text);
   const [time = '', hour, minute, half] = TIME.exec(text) ?? [];

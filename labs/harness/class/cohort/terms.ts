@@ -1,4 +1,7 @@
-/** On which terms each student is graded: the questions, and when the work was handed in. */
+/**
+ * Determines the terms (the inputs) on which `npm run grade cohort` grades each student: the questions, and when the
+ * work was handed in.
+ */
 import type { Lab } from '#labs/catalog.ts';
 import { NO_SEED, questionsSeed } from '#labs/harness/context/class-file.ts';
 import { listed } from '../../context/layout.ts';
@@ -17,12 +20,13 @@ export interface Terms extends StudentTerms {
 
 export const REOPENED = 'the attempt is reopened';
 
-/** In UTC, to the second. */
+/** Formats a time in UTC, to the second. */
 const timeOf = (time: string): string => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z');
 
 /**
- * In a class, the questions follow from a name of the student or of a partner. seed.txt only chooses among these names,
- * so a copied one brings no points. Where no name is known, it is all that there is.
+ * Returns the seeds of the questions that a student may have answered. In a class, the questions follow from a name of
+ * the student or of a partner. seed.txt only chooses among these names, so a copied seed.txt gains no points. If no
+ * name is known, seed.txt alone decides.
  */
 const seedsOf = (entrant: Entrant, { roster, classFile }: Setting, lab: Lab): readonly string[] => {
   const { student, partners, taken } = entrant;
@@ -45,7 +49,7 @@ export const askedOtherwise = (entrant: Entrant, setting: Setting): readonly Lab
     return handed !== undefined && !seedsOf(entrant, setting, lab).includes(handed);
   });
 
-/** What a student reads about these labs. It names nobody else. */
+/** Returns the note that a student reads about these labs. It names nobody else. */
 export const otherQuestionsNote = ({ student }: Entrant, labs: readonly Lab[]): string =>
   `lab ${listed(labs.map(({ number }) => number))} was graded with the questions of ${student.name}, but its seed.txt is not for this name`;
 
@@ -71,7 +75,9 @@ const questionNotes = (entrant: Entrant, setting: Setting): readonly string[] =>
   ];
 };
 
-/** What was handed in, with what only the class knows of it. */
+/**
+ * Returns the student's submission, with the time, the lateness and the notes that only the data of the class can give.
+ */
 const submissionOf = (entrant: Entrant, setting: Setting): Submission => {
   const { student, own, disputed, taken } = entrant;
   const { kind, files, notes } = taken.submission;
@@ -91,7 +97,7 @@ const submissionOf = (entrant: Entrant, setting: Setting): Submission => {
   };
 };
 
-/** Everything that decides about a student's result. */
+/** Collects everything that determines a student's result. */
 export const termsOf = (entrant: Entrant, setting: Setting): Terms => {
   const { student, taken } = entrant;
   const { classFile, labs } = setting;

@@ -1,6 +1,7 @@
 /**
- * Moodle's grading worksheet in a language that the kit does not know. Its shape shows what it is. It can still name
- * the students, but the kit can neither read its times nor write a table that Moodle would accept in its place.
+ * Recognises, by its shape, a class list that is Moodle's grading worksheet in a language that the kit does not know.
+ * Such a list can still name the students, but the kit can neither read its times nor write a table that Moodle would
+ * accept in its place.
  */
 import { Fault } from '#contracts/faults.ts';
 import { readTable, type Table } from '#reference/terminal/read-table.ts';
@@ -9,7 +10,7 @@ import { isAboutPerson } from './list-columns.ts';
 import { PARTICIPANT } from './owners/file-names.ts';
 import { FULL_NAMES, WORKSHEETS } from './worksheet.ts';
 
-/** What this file needs of a row of the class list. */
+/** The fields of a row of the class list that this file needs. */
 interface Student {
   readonly isInUnknownWorksheet?: boolean;
   readonly handedIn?: string;
@@ -22,7 +23,7 @@ export const USE_ENGLISH =
 
 /** Every worksheet has at least the identifier, the status, the grade, its maximum and a time. */
 const COLUMNS_MIN = 5;
-/** `Deelnemer 123` or `参加者123`. */
+/** Matches an identifier such as `Deelnemer 123` or `参加者123`. */
 const IDENTIFIER = /^(\p{L}\D*)\d+$/u;
 /** Moodle writes `-` where there is no time. */
 const TIME = /^-$|\d{4}.*\d[:.]\d\d/;
@@ -49,10 +50,10 @@ const hasShape = (table: Table, added: readonly string[]): boolean => {
 };
 
 /**
- * One heading does not show the language: `Identificador` is Spanish, Portuguese and Catalan, and `ID` is German and
- * Japanese.
+ * Whether a table is such a worksheet. One heading alone does not show the language: `Identificador` is Spanish,
+ * Portuguese and Catalan, and `ID` is German and Japanese.
  *
- * @param added the headings that a teacher may add to any list, in lower case
+ * @param added The headings that a teacher may add to any list, in lower case.
  */
 export const isUnknownWorksheet = (table: Table, added: readonly string[]): boolean => {
   const placeOf = (heading: string): number => table.columns.indexOf(heading.toLowerCase());
@@ -63,7 +64,10 @@ export const isUnknownWorksheet = (table: Table, added: readonly string[]): bool
   return !alike.some(([at, [, grade]]) => placeOf(grade) >= 0 || placeOf(FULL_NAMES[at]!) >= 0);
 };
 
-/** The same for a text in which the kit knows no heading. Its first line is taken as the heading. */
+/**
+ * Works like `isUnknownWorksheet`, for a text in which the kit knows no heading. Its first line is taken as the
+ * heading.
+ */
 export const readsAsUnknownWorksheet = (text: string): boolean => {
   const [first = ''] = /[^\s",;][^\r\n\t",;]*/.exec(text) ?? [];
   try {
@@ -94,7 +98,7 @@ export const checkTimesReadable = (
     throw refusal('the kit cannot read which work is late');
 };
 
-/** What the kit does not use of such a list; false for any other list. */
+/** Describes the data of such a list that the kit does not use. Returns false for any other list. */
 export const unreadWorksheetText = (list: readonly Student[] | undefined): string | false =>
   isUnknown(list) &&
   `what the list says about late work, drafts and extensions, because it is ${UNKNOWN_WORKSHEET}. ${USE_ENGLISH}.`;

@@ -17,7 +17,10 @@ import { openZip, zipEntries } from '../submissions/zip.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { deliveriesIn, type Folder, onlyArchiveIn, packedFolder } from './owners/download.ts';
 
-/** These limit the whole download. One file, or a tar file, must also fit into UNPACKED_BYTES_MAX of memory. */
+/**
+ * These two limits apply to the whole download. One file, or a tar file, must also fit into UNPACKED_BYTES_MAX of
+ * memory.
+ */
 const FILES_MAX = 200_000;
 const BYTES_MAX = 4_000_000_000;
 
@@ -27,7 +30,9 @@ const CLASH = 'the download has two different entries of this name';
 
 const codeOf = (error: unknown): string => (error as NodeJS.ErrnoException).code ?? '';
 
-/** What is written for an entry. Its path has no `..`, and an ignored file leaves only the folders around it. */
+/**
+ * Returns the entry as it will be written. Its path has no `..`, and an ignored file leaves only the folders around it.
+ */
 const planned = (entry: Entry): Entry => {
   const parts = entry.path.split('/').filter((part) => part !== '..');
   const ignored = parts.findIndex(isIgnored);
@@ -41,9 +46,13 @@ const planned = (entry: Entry): Entry => {
   return { ...entry, path: name };
 };
 
-/** @throws Error with the reason. Of two different files with one name, neither is kept. */
+/**
+ * Writes one entry. Of two different files with the same name, neither is kept.
+ *
+ * @throws Error with the reason why the entry cannot be written.
+ */
 const write = async (entry: Entry, into: string): Promise<void> => {
-  // Windows would write a hidden stream of another file.
+  // With a colon in the name, Windows would write a hidden stream of another file.
   if (process.platform === 'win32' && entry.path.includes(':'))
     throw new Error('Windows allows no colon in a name');
   const place = path.join(into, entry.path);
@@ -116,7 +125,10 @@ export const unpackDownload = async (file: string, typed: string): Promise<Folde
   }
 };
 
-/** The folder itself, unless all it holds is a platform's download. Any other archive may be one student's work. */
+/**
+ * Returns the folder itself, or the unpacked archive if the folder holds only a platform's download. Any other archive
+ * may be one student's work.
+ */
 export const downloadIn = async (folder: string): Promise<Folder> => {
   const archive = onlyArchiveIn(folder);
   const unpacked = archive && (await unpackDownload(archive, archive).catch(() => undefined));

@@ -1,4 +1,7 @@
-/** The submissions in the folder that a teacher downloaded: which files belong together, and who sent them. */
+/**
+ * Finds the submissions in the folder that a teacher downloaded from a learning platform: which files belong together,
+ * and who sent them.
+ */
 import { type Dirent, existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { Fault } from '#contracts/faults.ts';
@@ -9,18 +12,18 @@ import type { Upload } from '../../submissions/open.ts';
 import { type FileName, LATE_IN_ILIAS, readFileName, type Sender, stemOf } from './file-names.ts';
 import { GRADESCOPE_FILE, readGradescope } from './gradescope-export.ts';
 
-/** What one student or team handed in at one time. */
+/** The files that one student or team handed in at one time. */
 export interface Delivery {
   /** Its files and folders, as the download calls them. */
   readonly files: readonly string[];
   readonly isFolder: boolean;
   readonly uploads: readonly Upload[];
   readonly senders: readonly Sender[];
-  /** The platform has marked it as late. */
+  /** Whether the platform has marked it as late. */
   readonly isLate: boolean;
-  /** Sorts the attempts of one student by time. */
+  /** A key that sorts the attempts of one student by time. */
   readonly attempt?: string;
-  /** ISO 8601. */
+  /** When it was handed in, in ISO 8601. */
   readonly handedIn?: string;
 }
 
@@ -31,14 +34,17 @@ interface Entry extends FileName, Upload {
   readonly isFolder: boolean;
 }
 
-/** What Windows, macOS and the peer review of ILIAS add to a download. */
+/** Matches the files that Windows, macOS and the peer review of ILIAS add to a download. */
 const OF_SYSTEM = /^(?:\..*|thumbs\.db|desktop\.ini|__MACOSX|Feedback_files)$/i;
 const OF_TEACHER = /^(?:class\.json(?:\.txt)?|(?:students|decisions)\.csv)$/i;
 /** The folder that ILIAS, GitHub Classroom and Classroom 50 put around all submissions. */
 const AROUND = /(?:^|[-_])(?:submissions|abgaben)(?:_\d[\d_T]+)?$/i;
 const TEAM = /^Team \d+$/;
 
-/** None if the folder cannot be read: it then counts as one submission, whose notes give the reason. */
+/**
+ * Lists a folder. A folder that cannot be read seems empty: it then counts as one submission, whose notes give the
+ * reason.
+ */
 const listingOf = (folder: string): readonly Dirent[] => {
   try {
     return readdirSync(folder, { withFileTypes: true });
@@ -47,7 +53,10 @@ const listingOf = (folder: string): readonly Dirent[] => {
   }
 };
 
-/** An entry that could not be unpacked is listed too, so that its student does not seem to have handed in nothing. */
+/**
+ * Lists the entries of a folder. An entry that could not be unpacked is listed too, so that its student does not seem
+ * to have handed in nothing.
+ */
 const entriesIn = ({ path: folder, skipped = [] }: Folder): readonly Entry[] => {
   const areFolders = new Map(listingOf(folder).map((each) => [each.name, each.isDirectory()]));
   const skippedIn = grouped(skipped, (file) => file.path.split('/', 1));
@@ -101,7 +110,9 @@ export const packedFolder = (unpacked: Folder, archive: string): Folder => {
   return only.name === stemOf(path.basename(archive), false) || holdsClass(only) ? only : unpacked;
 };
 
-/** The files of a folder of ILIAS, since their names can have a mark for lateness; otherwise the entry itself. */
+/**
+ * Returns the files inside a folder of ILIAS if one of their names marks it as late, and otherwise the entry itself.
+ */
 const uploadsOf = (entry: Entry): readonly Upload[] => {
   const inside = entry.sender.platform === 'ILIAS' ? entriesIn(entry) : [];
   return inside.some(({ name }) => LATE_IN_ILIAS.test(name))
@@ -113,7 +124,7 @@ const deliveryOf = (entries: readonly Entry[]): Delivery => {
   const [first] = entries as [Entry];
   const team = TEAM.test(first.name) ? entriesIn(first) : [];
   const isTeam = team.length > 0 && team.every(({ sender }) => sender.platform === 'ILIAS');
-  // Blackboard's receipt is no work of the student.
+  // Blackboard's receipt is not part of the student's work.
   const work = entries.filter(
     ({ attempt, uploaded, isFolder }) => !attempt || uploaded || isFolder,
   );
@@ -134,11 +145,17 @@ const deliveryOf = (entries: readonly Entry[]): Delivery => {
   };
 };
 
-/** How a teacher names each of its files. The `/` after a folder such as `Wei Wang` tells it from a person's name. */
+/**
+ * Returns the names that a teacher types for the files of a submission. The `/` after a folder such as `Wei Wang`
+ * distinguishes it from a person's name.
+ */
 export const namesToType = ({ files, isFolder, senders }: Delivery): readonly string[] =>
   files.map((file) => (isFolder && !senders[0]!.platform ? `${file}/` : file));
 
-/** The texts in the column `also` that can only mean this submission. A folder may end as it does on Windows. */
+/**
+ * Returns the texts in the column `also` that can only mean this submission. A folder may also end with `\`, as on
+ * Windows.
+ */
 export const exactNamesOf = (delivery: Delivery): readonly string[] => [
   ...namesToType(delivery),
   ...(delivery.isFolder ? delivery.files.flatMap((file) => [`${file}/`, `${file}\\`]) : []),

@@ -1,23 +1,32 @@
-/** What the name of a downloaded file or folder says about its sender. Each platform has its own pattern. */
+/**
+ * Reads the sender of a submission from the name of its downloaded file or folder. Each learning platform has its own
+ * pattern.
+ */
 import { allLabs } from '#labs/catalog.ts';
 import { nameInDownload } from '#labs/harness/context/download-name.ts';
 import { SEED_FILE } from '#labs/harness/context/seed.ts';
 
-/** A person, as a download knows them. */
+/** The person who sent a submission, as far as the download identifies them. */
 export interface Sender {
-  /** Missing if the name of the file follows no platform's pattern. */
+  /** The platform whose pattern the file name follows. It is missing if the name follows no platform's pattern. */
   readonly platform?: 'Moodle' | 'Canvas' | 'Blackboard' | 'ILIAS' | 'Gradescope';
-  /** Equal for all files of one person. On a platform, two accounts are two people. */
+  /** A key that is equal for all files of one person. On a platform, two accounts are two people. */
   readonly account: string;
-  /** What the person is called if there is no class list. */
+  /** The name that is used for the person if there is no class list. */
   readonly label: string;
-  /** The platform's own number. */
+  /** The number that the platform gives to the person or group. */
   readonly number?: string;
-  /** What may be the login, the most likely first: a login can contain the sign that stands before it. */
+  /**
+   * The possible logins, the most likely first. There can be several, because a login can contain the separator that
+   * precedes it.
+   */
   readonly logins: readonly string[];
-  /** The person's name on the platform. Missing under anonymous marking. */
+  /** The person's name on the platform. It is missing under anonymous marking. */
   readonly name?: string;
-  /** The label is from a download of the workbench, which may have replaced signs of the name that was typed. */
+  /**
+   * Whether the label comes from a download of the workbench (the labs in a browser), which may have replaced
+   * characters of the name that was typed.
+   */
   readonly isOfWorkbench?: boolean;
 }
 
@@ -26,7 +35,7 @@ export interface FileName {
   /** The name that the student gave to the file; '' if the platform made the file or folder. */
   readonly uploaded: string;
   readonly isLate?: boolean;
-  /** Sorts the attempts of one student by time. */
+  /** A key that sorts the attempts of one student by time. */
   readonly attempt?: string;
 }
 
@@ -35,13 +44,13 @@ type Reader = (name: string, isFolder: boolean) => FileName | undefined;
 /** Moodle's word in place of a name, under anonymous marking and in its grading worksheet. */
 export const PARTICIPANT = /^(?:part[ie]cipante?|teilnehmer(?:.?in)?|deelnemer|участник) ?(\d*)$/i;
 
-/** `a_b_c`, `b_c` and `c`. */
+/** Returns every suffix of the parts, joined by `sign`: `a_b_c`, `b_c` and `c`. */
 const tailsOf = (parts: readonly string[], sign: string): readonly string[] =>
   parts.map((_, at) => parts.slice(at).join(sign));
 
 /**
- * `Anna Kovács_123_assignsubmission_file`, or the name and number of a group. The default group has no number. In a
- * download without folders, `_mine.zip` follows.
+ * Reads a name such as `Anna Kovács_123_assignsubmission_file`, which may also have the name and number of a group. The
+ * default group has no number. In a download without folders, `_mine.zip` follows.
  */
 const moodle: Reader = (file) => {
   const [, name, number, uploaded = ''] =
@@ -55,11 +64,17 @@ const moodle: Reader = (file) => {
   };
 };
 
-/** Canvas numbers a file that is uploaded again, and after a few times gives it a UUID. */
+/**
+ * Replaces a UUID in a file name by a number. Canvas numbers a file that is uploaded again, and after a few times gives
+ * it a UUID.
+ */
 const numbered = (uploaded: string): string =>
   uploaded.replace(/-[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}(?=\.)/, '-1');
 
-/** `kovacsanna_LATE_4711_90001_mine.zip`, with the numbers of the student and of the file. A text has only the first. */
+/**
+ * Reads a name such as `kovacsanna_LATE_4711_90001_mine.zip`, with the numbers of the student and of the file. A text
+ * entry has only the first number.
+ */
 const canvas: Reader = (file) => {
   const [, name, late, number = '', uploaded = ''] =
     /^(?!lab_)([^.\s]+?)([_-]late)?_([1-9]\d*)_(?:[1-9]\d*_(.+)|(?:text|link)\.html)$/i.exec(
@@ -74,7 +89,7 @@ const canvas: Reader = (file) => {
   };
 };
 
-/** `LATE_anon_aB3xZ_90001_mine.zip`. */
+/** Reads a name such as `LATE_anon_aB3xZ_90001_mine.zip`. */
 const anonymousCanvas: Reader = (file) => {
   const [, late, account, uploaded = ''] =
     /^(late_)?(anon_[a-z\d]{5})_(?:\d+_(.+)|(?:text|link)\.html)$/i.exec(file) ?? [];
@@ -86,7 +101,10 @@ const anonymousCanvas: Reader = (file) => {
   };
 };
 
-/** `Lab 3_akovacs_attempt_2027-03-01-11-56-44_mine.zip`, and a receipt `.txt`. The word `attempt` is translated. */
+/**
+ * Reads a name such as `Lab 3_akovacs_attempt_2027-03-01-11-56-44_mine.zip`, or that of its receipt, which ends in
+ * `.txt`. Blackboard translates the word `attempt`.
+ */
 const blackboard: Reader = (file) => {
   const [, account, attempt = '', uploaded = ''] =
     /^[^_]+_(.+?)_\p{L}+_(\d{4}(?:-\d\d){5})(?:_(.+)|\.txt)?$/u.exec(file) ?? [];
@@ -95,7 +113,7 @@ const blackboard: Reader = (file) => {
   return { sender: { platform: 'Blackboard', account, label: account, logins }, uploaded, attempt };
 };
 
-/** The folder `Kovacs_Anna_akovacs_4711`. A letter that ILIAS cannot write in ASCII becomes `__`. */
+/** Reads a folder name such as `Kovacs_Anna_akovacs_4711`. A letter that ILIAS cannot write in ASCII becomes `__`. */
 const ilias: Reader = (account, isFolder) => {
   const parts = account.split('_');
   const number = parts.pop()!;
@@ -106,13 +124,13 @@ const ilias: Reader = (account, isFolder) => {
   return { sender: { platform: 'ILIAS', account, label, number, logins, name }, uploaded: '' };
 };
 
-/** What ILIAS writes before the name of a late file in that folder. */
+/** The prefix that ILIAS adds to the name of a late file in that folder. */
 export const LATE_IN_ILIAS = /^(?:Late Submission|Versp(?:ae|ä)tete Abgabe) - /i;
 
-/** A browser or Google Drive adds it to a name that is taken: `Ben Müller (1).zip`. */
+/** The suffix that a browser or Google Drive adds to a name that is taken: `Ben Müller (1).zip`. */
 const COPY = / ?\(\d+\)$/;
 
-/** A loose file from Google Drive: `Anna Kovács - seed.txt` or `seed - Anna Kovács.txt`. */
+/** Reads the name of a loose file from Google Drive: `Anna Kovács - seed.txt` or `seed - Anna Kovács.txt`. */
 const drive: Reader = (file, isFolder) => {
   const [, left, right = '', ending] = /^(.+) - (.+)(\.ts|\.txt)$/.exec(file) ?? [];
   if (isFolder || left === undefined) return undefined;
@@ -123,11 +141,11 @@ const drive: Reader = (file, isFolder) => {
   return { sender: { account, label, logins: [] }, uploaded: stem + ending };
 };
 
-/** The name of a file or folder without its ending, and without the number of a copy. */
+/** The name of a file or folder without its extension, and without the number of a copy. */
 export const stemOf = (file: string, isFolder: boolean): string =>
   (isFolder ? file : file.replace(/(?:\.tar)?\.\w{2,5}$/i, '')).replace(COPY, '').trim() || file;
 
-/** Any other name. It may be a repository from GitHub, which is called `ASSIGNMENT-LOGIN`. */
+/** Reads any other name. It may be that of a repository from GitHub, which is called `ASSIGNMENT-LOGIN`. */
 const plain = (file: string, isFolder: boolean): FileName => {
   const label = stemOf(file, isFolder);
   // GitHub adds a number to a name that is taken, and the branch to that of a zip file.
@@ -140,7 +158,10 @@ const plain = (file: string, isFolder: boolean): FileName => {
   return { sender: { account: file, label, logins }, uploaded: file };
 };
 
-/** `murmuration-work-Anna Kovács.zip`. Google Drive adds ` - ` and the name of the account, which then counts instead. */
+/**
+ * Reads a name such as `murmuration-work-Anna Kovács.zip`. Google Drive adds ` - ` and the name of the account, which
+ * then counts instead.
+ */
 const workbench: Reader = (file, isFolder) => {
   const name = nameInDownload(stemOf(file, isFolder))?.split(' - ').at(-1);
   if (name === undefined) return undefined;

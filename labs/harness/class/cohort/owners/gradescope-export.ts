@@ -1,4 +1,4 @@
-/** The file in Gradescope's download that says who handed in each folder. */
+/** Reads the metadata file in Gradescope's download of a class, which says who handed in each folder. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
@@ -7,7 +7,7 @@ import { Fault, messageOf } from '#contracts/faults.ts';
 import { readNamedText } from '#reference/terminal/read-input.ts';
 import type { Sender } from './file-names.ts';
 
-/** What Gradescope knows of a folder. Several students may hand in together. */
+/** Gradescope's data about one folder. Several students may hand in together. */
 export interface FromGradescope {
   readonly submitters: readonly Sender[];
   readonly handedIn?: string;
@@ -25,7 +25,11 @@ const metadata = z.record(
   }),
 );
 
-/** @param keys the e-mail address and the student number, as far as they are known */
+/**
+ * Makes the sender for one submitter.
+ *
+ * @param keys The e-mail address and the student number, as far as they are known.
+ */
 export const gradescopeSender = (
   name: string,
   keys: readonly (string | null | undefined)[],
@@ -44,7 +48,7 @@ const readEntry = (entry: z.infer<typeof metadata>[string]): FromGradescope => {
     : { submitters, handedIn: time.toISOString() };
 };
 
-/** Gradescope's notes about the folders beside its file. Throws Fault `usage` if the file is damaged. */
+/** Reads Gradescope's data about the folders next to its metadata file. Throws Fault `usage` if the file is damaged. */
 export const readGradescope = async (
   folder: string,
 ): Promise<ReadonlyMap<string, FromGradescope>> => {

@@ -1,5 +1,6 @@
 /**
- * Whose is one submission? The evidence, strongest first: the platform's number or login, seed.txt, names.
+ * Matches one submission to a student of the class list. The evidence is, strongest first: the platform's number or
+ * login, seed.txt (the seed of the questions, which follows from the name that a student typed), and names.
  *
  * Only this submission and the class list are looked at, so no other file can change the answer.
  */
@@ -14,20 +15,20 @@ import { firstFound, namesOf, numberOn, type Roster } from './roster.ts';
 export type Evidence = 'teacher' | 'group' | 'id' | 'seed' | 'name';
 
 export interface Match {
-  /** Missing if the evidence does not decide. */
+  /** The matched student. It is missing if the evidence does not decide. */
   readonly student?: Listed;
-  /** What points at this student. */
+  /** The kinds of evidence that point at this student. */
   readonly evidence: readonly Evidence[];
   /** Everybody whose work it may be. */
   readonly candidates: readonly Listed[];
-  /** Nothing rules out the other students. */
+  /** Whether the work may be any student's, because nothing rules out the others. */
   readonly mayBeAnybodys?: boolean;
   /** Why there is no student, or why the match needs a look. */
   readonly remark?: string;
 }
 
 export interface Clues extends Pick<Delivery, 'files' | 'isFolder'> {
-  /** Those of the labs in the submission that follow from some class and name. */
+  /** The seeds of the submission's labs that follow from some class and name. */
   readonly seeds: readonly string[];
 }
 
@@ -36,7 +37,10 @@ interface Pointers {
   readonly id: readonly Listed[];
   readonly seed: readonly Listed[];
   readonly name: readonly Listed[];
-  /** Logins such as `bokoye` that may shorten the sender's name. They can speak against a match, but make none. */
+  /**
+   * The students whose login, such as `bokoye`, may be a short form of the sender's name. They can prevent a match, but
+   * never make one.
+   */
   readonly initials: readonly Listed[];
 }
 
@@ -54,7 +58,10 @@ const called = (students: readonly Listed[]): string => listed(students.map(({ n
 const hasFullName = (student: Listed): boolean =>
   namesOf(student).flatMap(fullNameWords).length > 0;
 
-/** Those whose names stand in a text such as `lab2_ben.okoye_final`. A longer name hides a shorter one inside it. */
+/**
+ * Returns the students whose names appear in a text such as `lab2_ben.okoye_final`. A longer name hides a shorter one
+ * inside it.
+ */
 const namedIn = (roster: Roster, text: string, wordsMin = 1): readonly Listed[] => {
   const words = text.split(/[\s_.-]+/);
   const found = new Set<Listed>();
@@ -77,7 +84,7 @@ const pointersOf = (roster: Roster, sender: Sender, clues: Clues): Pointers => {
   const inText = name === '' || platform === 'ILIAS' ? namedIn(roster, label) : [];
   const isAnonymous = platform && name === '' && logins.length === 0;
   const named = isAnonymous ? [] : firstFound([roster.byName(name || label), inText]);
-  // `lab-jun-lee` is no repository of lee if a student is called Jun Lee.
+  // `lab-jun-lee` is not a repository of the login `lee` if a student is called Jun Lee.
   const isWhole = (student: Listed): boolean => name !== '' || named.includes(student);
   return {
     id: firstFound([
@@ -98,7 +105,7 @@ const pointersOf = (roster: Roster, sender: Sender, clues: Clues): Pointers => {
 /** Whether the platform's name has no word of the student's full name. False if the two cannot be compared. */
 const isOtherName = ({ name = '' }: Sender, student: Listed): boolean => {
   const words = namesOf(student).flatMap(fullNameWords);
-  // Moodle writes one name into the worksheet and the download, in any script.
+  // Moodle writes the same name into the worksheet and the download, whatever its alphabet is.
   if (words.length === 0 && student.worksheet && student.fullName) return name !== '';
   const isLatin = keysOf(name).some((key) => /[a-z]/.test(key));
   return words.length > 0 && isLatin && !words.some((word) => hasWord(name, word));
@@ -122,7 +129,10 @@ const decided = ({ by }: Case, student: Listed, more: Partial<Match> = {}): Matc
   ...more,
 });
 
-/** A number or login names one student. A copied seed.txt alone does not change that. */
+/**
+ * Matches a submission whose number or login identifies one student. A copied seed.txt alone does not change that
+ * match.
+ */
 const matchById = (found: Case, student: Listed): Match => {
   const { roster, sender, by, seeds, files } = found;
   const isConfirmed = by.seed.includes(student);
@@ -138,7 +148,8 @@ const matchById = (found: Case, student: Listed): Match => {
   }
   const named = [...by.name, ...by.initials];
   if (sender.name !== undefined && !named.includes(student)) {
-    // People change their names, so one sign is too little. Two suggest a wrong number, such as that of a group.
+    // People change their names, so one sign of a mismatch is not enough. Two signs suggest a wrong number, such as
+    // that of a group.
     const isOfOther = by.initials.length > 0 || (named.length > 0 && hasFullName(student));
     const signs = [isOfOther, isOtherName(sender, student), !isConfirmed];
     if (signs.filter(Boolean).length > 1) {
@@ -164,7 +175,10 @@ const matchById = (found: Case, student: Listed): Match => {
   return decided(found, student, { candidates: [...foreign.flat(), ...partners] });
 };
 
-/** The student's number or login where the submission has one, if the list has a column for it. */
+/**
+ * Returns the student's number or login from the list, if the submission has one of the same kind and the list has a
+ * column for it.
+ */
 const accountOf = ({ sender, isFolder, by }: Case, student: Listed): string | undefined => {
   const { platform, logins, number } = sender;
   const isClone = !platform && isFolder && logins.length > 0 && by.name.length === 0;
@@ -172,7 +186,7 @@ const accountOf = ({ sender, isFolder, by }: Case, student: Listed): string | un
   return number === undefined ? undefined : numberOn(sender, student);
 };
 
-/** Without a number or login, the seeds and the name must agree on one student. */
+/** Matches a submission that no number or login identifies. The seeds and the name must then agree on one student. */
 const matchByAgreement = (found: Case): Match => {
   const { roster, sender, by, seeds, files } = found;
   const all = everybodyIn(by);

@@ -1,7 +1,10 @@
-/** The ways in which platforms and students write one name. */
+/**
+ * Computes the spellings of a person's name that platforms and students use, for matching submissions to the class
+ * list.
+ */
 import { normalName } from '#labs/harness/context/class-file.ts';
 
-/** Letters that are no Latin letter with an accent. */
+/** The ASCII forms of letters that are not simply a Latin letter with an accent. */
 const IN_ASCII: { readonly [letter: string]: string } = {
   ß: 'ss',
   æ: 'ae',
@@ -18,7 +21,7 @@ const withoutAccents = (name: string): string =>
     .replaceAll(/[\u0300-\u036F]/g, '')
     .replaceAll(/./g, (letter) => IN_ASCII[letter] ?? letter);
 
-/** `müller` as `muller` and as `mueller`. */
+/** Returns the ASCII forms of a name: `muller` and `mueller` for `müller`. */
 const asciiForms = (name: string): readonly string[] => {
   const normal = normalName(name);
   return [normal, normal.replaceAll(/[äöü]/g, '$&e')].map(withoutAccents);
@@ -26,11 +29,11 @@ const asciiForms = (name: string): readonly string[] => {
 
 const wordsOf = (name: string): readonly string[] => name.match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
 
-/** Each word comes first once, because platforms differ in where they put the family name. */
+/** Returns every rotation of the words, because platforms differ in where they put the family name. */
 const rotations = (words: readonly string[]): readonly (readonly string[])[] =>
   words.map((_, at) => [...words.slice(at), ...words.slice(0, at)]);
 
-/** A name without accents, spaces and signs: `annakovacs`. */
+/** Returns the forms of a name without accents, spaces and punctuation: `annakovacs`. */
 export const keysOf = (name: string): readonly string[] =>
   asciiForms(name).map((form) => wordsOf(form).join(''));
 
@@ -43,14 +46,16 @@ export const allKeysOf = (name: string): readonly string[] =>
     .flatMap(rotations)
     .map((words) => words.join(''));
 
-/** What a student of this name may have typed: `Anna Kovács`, `anna.kovacs`, `kovacsanna`. */
+/** Returns the spellings that a student of this name may have typed: `Anna Kovács`, `anna.kovacs`, `kovacsanna`. */
 export const spellingsOf = (name: string): readonly string[] =>
   [normalName(name), ...asciiForms(name)]
     .flatMap((form) => [wordsOf(form.replaceAll(/['’]/g, '')), form.split(/[\s,]+/)])
     .flatMap(rotations)
     .flatMap((words) => [' ', '.', ''].map((sign) => words.join(sign)));
 
-/** The words of a name in Latin letters that has a given and a family name. None for a login such as `annak`. */
+/**
+ * Returns the words of a name in Latin letters that has a given and a family name. A login such as `annak` has none.
+ */
 export const fullNameWords = (name: string): readonly string[] =>
   asciiForms(name).flatMap((form) => {
     const words = wordsOf(form).flatMap((word) => /^([a-z]{2,})\d?$/.exec(word)?.[1] ?? []);

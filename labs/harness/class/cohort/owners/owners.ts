@@ -1,4 +1,7 @@
-/** Gives each student their submissions. Where several of them claim one student, they are not merged blindly. */
+/**
+ * Assigns the submissions of a class to its students. A claim is a match between a submission and a student. If several
+ * submissions claim one student, they are graded together only if they seem to be parts of one person's work.
+ */
 import { Fault } from '#contracts/faults.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { ClassFile } from '#labs/harness/context/class-file.ts';
@@ -13,7 +16,7 @@ import { createRoster, firstFound, type Roster } from './roster.ts';
 import { type Sharers, sharersIn } from './teams.ts';
 import { studentsOf } from './without-list.ts';
 
-/** A submission after a look inside. */
+/** A submission whose files have been read. */
 export interface Opened extends Delivery, Clues {
   /** For each lab that it has files of, a text that is equal for equal files. */
   readonly work: ReadonlyMap<Lab, string>;
@@ -27,16 +30,16 @@ export interface Claim extends Match {
 
 export interface Owner {
   readonly student: Listed;
-  /** What is graded for this student. */
+  /** The submissions that are graded for this student. */
   readonly own: readonly Claim[];
-  /** What may be this student's too, and is not graded for them. */
+  /** The submissions that may also be this student's, and are not graded for them. */
   readonly disputed: readonly Claim[];
-  /** Those who handed in together with this student. */
+  /** The students who handed in together with this student. */
   readonly partners: readonly Listed[];
 }
 
 export interface Owners {
-  /** In the order of the names. */
+  /** The students with their submissions, sorted by name. */
   readonly owners: readonly Owner[];
   /** Submissions without a student. */
   readonly strays: readonly Claim[];
@@ -51,8 +54,9 @@ const hasOtherSeed = (claim: Claim): boolean =>
   claim.delivery.seeds.length > 0 && !has(claim, 'seed');
 
 /**
- * Better evidence gives a greater text. What a platform delivered comes before a file that somebody added. A file with a
- * student's seed.txt and nothing else of them may be a copy, so it displaces no named one.
+ * Returns a sort key that is greater for better evidence. A file that a platform delivered ranks above a file that
+ * somebody added. A file whose only evidence is a student's seed.txt may be a copy, so it does not displace a file with
+ * the student's name.
  */
 const rankOf = (claim: Claim): string => {
   const { sender, delivery } = claim;
@@ -62,7 +66,7 @@ const rankOf = (claim: Claim): string => {
   return [has(claim, 'teacher'), ...facts].join();
 };
 
-/** A teacher's notes.txt is no student's work. */
+/** Whether a submission may hold a student's work, unlike a teacher's notes.txt, for example. */
 const mayBeWork = ({ sender, delivery: { isFolder, work, files } }: Claim): boolean =>
   sender.platform !== undefined || isFolder || work.size > 0 || ARCHIVE.test(files[0]!);
 
@@ -75,7 +79,8 @@ const belongTogether = (left: Claim, right: Claim): boolean => {
     const areListed = both.every((each) => has(each, 'id') && each.sender.logins.length === 0);
     if (hasEmpty || (left.sender.account !== right.sender.account && !areListed)) return false;
   }
-  // A report may join any work. A locked archive is not replaced by a file that only has the seed.
+  // A file without lab work, such as a report, may join any work. But a locked archive is not replaced by a file whose
+  // only evidence is the seed.
   if (hasEmpty) return !(both.some(isSeedOnly) && both.every(mayBeWork));
   if (both.some(hasOtherSeed) && both.some((each) => has(each, 'seed'))) return false;
   const shared = [...left.delivery.work].filter(([lab]) => right.delivery.work.has(lab));
@@ -88,7 +93,10 @@ const belongTogether = (left: Claim, right: Claim): boolean => {
   return !mayBeNamesakes && shared.every(([lab, files]) => right.delivery.work.get(lab) === files);
 };
 
-/** Of the claims to one student, the best and those that belong with it. None if two rivals are equally good. */
+/**
+ * Chooses the best of the claims to one student, and the claims that belong with it. Returns none if two conflicting
+ * claims are equally good.
+ */
 const winnersOf = (claims: readonly Claim[]): readonly Claim[] => {
   const winners: Claim[] = [];
   const byRank = grouped(claims, (claim) => [rankOf(claim)]);
@@ -100,7 +108,7 @@ const winnersOf = (claims: readonly Claim[]): readonly Claim[] => {
   return winners;
 };
 
-/** The same claims, in which those that lost a collision have no student. */
+/** Resolves conflicts between claims to the same student. A claim that loses is returned without a student. */
 const settled = (claims: readonly Claim[]): readonly Claim[] => {
   const rivals = grouped(claims, ({ student }) => (student ? [student] : []));
   const winners = new Set([...rivals.values()].flatMap(winnersOf));
@@ -116,7 +124,10 @@ const settled = (claims: readonly Claim[]): readonly Claim[] => {
   });
 };
 
-/** A list or a platform's table of scores, unless it has a student's name. */
+/**
+ * Whether a file is a table, such as a class list or a platform's scores. It counts as a submission only if it matches
+ * a student.
+ */
 const isTable = ({ senders, files }: Delivery): boolean =>
   !senders[0]!.platform && /\.(?:csv|tsv|xlsx?)$/i.test(files[0]!);
 
@@ -141,7 +152,10 @@ const groupClaims = (delivery: Opened, roster: Roster): readonly Claim[] => {
   }));
 };
 
-/** Those who have the exact name of a submission in `also`. Of several files, the first that somebody names decides. */
+/**
+ * Returns the students who have the exact name of a submission in the column `also`. If it has several files, the first
+ * one that somebody names decides.
+ */
 const assignedTo = (delivery: Delivery, roster: Roster): readonly Listed[] => {
   const found = exactNamesOf(delivery).map(roster.byAlso);
   return delivery.isFolder ? [...new Set(found.flat())] : firstFound(found);
@@ -198,7 +212,10 @@ const teamClaims = (
   return [...known, ...added];
 };
 
-/** The same claims if nothing shows that these students are a team. Each of them may still have a part in the work. */
+/**
+ * Returns the claims for the case that nothing shows these students to be a team. Each of them becomes a candidate,
+ * because each may still have a part in the work.
+ */
 const doubtedClaims = ({ students }: Sharers, claims: readonly Claim[]): readonly Claim[] =>
   claims.map((claim) => {
     if (has(claim, 'teacher')) return claim;
@@ -242,7 +259,10 @@ const claimsIn = (
   });
 };
 
-/** Every student of the list, or of the download. Throws Fault `usage` if the list is that of another class. */
+/**
+ * Returns every student of the list, or else of the download, with their submissions. Throws Fault `usage` if the list
+ * is that of another class.
+ */
 export const ownersOf = (
   deliveries: readonly Opened[],
   list: readonly Listed[] | undefined,

@@ -1,4 +1,7 @@
-/** Looks students of the class list up by each kind of evidence. Every answer can be several students, or none. */
+/**
+ * Indexes the class list, so that students can be looked up by each kind of evidence in a submission: number, group,
+ * login, seed or name. A lookup can return several students, or none.
+ */
 import { type ClassFile, normalName, questionsSeed } from '#labs/harness/context/class-file.ts';
 import { grouped } from '../../report/grouped.ts';
 import { BETWEEN_NAMES, type Listed } from '../list.ts';
@@ -8,16 +11,16 @@ import { allKeysOf, keysOf, spellingsOf } from './names.ts';
 type Lookup = (text: string) => readonly Listed[];
 
 export interface Roster {
-  /** Those who have exactly this text in the column `also`. */
+  /** Finds the students who have exactly this text in the column `also`. */
   readonly byAlso: Lookup;
   readonly byNumber: (sender: Sender) => readonly Listed[];
   /** The members of the group for which Moodle has made a folder. */
   readonly byGroup: (sender: Sender) => readonly Listed[];
   readonly byLogin: Lookup;
-  /** Those from one of whose names this seed follows. */
+  /** Finds the students with a name from which this seed follows. */
   readonly bySeed: Lookup;
   readonly byName: Lookup;
-  /** The same, and those whose name differs only in accents, order or middle names. */
+  /** Finds the students with this name, and those whose name differs only in accents, order or middle names. */
   readonly bySimilarName: Lookup;
 }
 
@@ -25,11 +28,11 @@ export interface Roster {
 export const firstFound = (answers: readonly (readonly Listed[])[]): readonly Listed[] =>
   answers.find((students) => students.length > 0) ?? [];
 
-/** All that the list calls a student. */
+/** All names, logins, addresses and numbers that the list has for a student. */
 export const listedNames = ({ name, also, fullName, login, email, idNumber }: Listed): string[] =>
   [name, ...also, fullName, login, email, idNumber].filter((each) => each !== undefined);
 
-/** The same, with `anna.kovacs` in place of `anna.kovacs@example.org`. */
+/** Works like `listedNames`, but returns `anna.kovacs` in place of `anna.kovacs@example.org`. */
 export const namesOf = (student: Listed): readonly string[] =>
   listedNames(student).map((name) => name.replace(/@.*/, ''));
 
@@ -46,7 +49,7 @@ const groupKey = (name: string): string =>
     .replaceAll(/[\s_]+/g, ' ')
     .trim();
 
-/** Without a class file, no seed follows from a name. */
+/** Builds the indexes. Without a class file, `bySeed` finds nobody, because no seed follows from a name. */
 export const createRoster = (
   students: readonly Listed[],
   classFile: ClassFile | undefined,
@@ -71,7 +74,7 @@ export const createRoster = (
   );
   const ofAlso = index(({ also }) => also);
   const numbers = index(({ also }) => also.map((each) => each.replace(PARTICIPANT, '$1')));
-  // The name of one student may be a spelling of the name of another. It then means the first.
+  // The name of one student may be a spelling of another student's name. Its seed then belongs to the first student.
   const typed = [
     seeds(({ name }) => [name]),
     seeds((student) => [...listedNames(student), ...namesOf(student)]),

@@ -1,6 +1,7 @@
 /**
- * A team's folder or zip file, which its members have in the column `also` in another form than the exact one: without
- * the slash, without `.zip`, or as the address of the repository. Such a text can also be a name that two people share.
+ * Recognises a team's folder or zip file if its members have its name in the class list's column `also` in an inexact
+ * form: without the slash, without `.zip`, or as the address of the repository. Such a text can also be a name that two
+ * people share.
  */
 import { normalName } from '#labs/harness/context/class-file.ts';
 import { grouped } from '../../report/grouped.ts';
@@ -13,16 +14,19 @@ import { namesOf } from './roster.ts';
 /** The students who have the name of a submission in `also`. */
 export interface Sharers {
   readonly students: readonly Listed[];
-  /** `team` has a word such as "team" in it. `person` may be the name or login of one person. */
+  /**
+   * The kind of the shared name. It is `team` if it contains a word such as "team", and `person` if it may be the name
+   * or login of one person.
+   */
   readonly kind: 'team' | 'person' | 'unclear';
 }
 
 const TEAM_WORD =
   /(?<!\p{L})(?:team|group|gruppe|grupp?o|equipo|[eé]quipe)|(?:team|group)(?!\p{L})/iu;
-/** `wei wang` or `wei.wang`. */
+/** Matches a text such as `wei wang` or `wei.wang`. */
 const LIKE_FULL_NAME = /^[\p{L}'’-]+(?:[ .]+[\p{L}'’-]+)+$/u;
 
-/** `team-blue` for `Team-Blue.zip`, `clones\team-blue\` and `https://example.org/team-blue.git`. */
+/** Returns the key `team-blue` for `Team-Blue.zip`, `clones\team-blue\` and `https://example.org/team-blue.git`. */
 const keyOf = (text: string): string =>
   (normalName(text).split(/[\\/]/).findLast(Boolean) ?? '')
     .replace(ARCHIVE, '')
@@ -56,7 +60,7 @@ const kindOf = (name: string, sharers: readonly Listed[]): Sharers['kind'] => {
   const ownNames = sharers.map((student) => ownNamesOf(student, sharers));
   if (name.includes('@') || fitsName(name, ownNames.flat())) return 'person';
   if (TEAM_WORD.test(name)) return 'team';
-  // Where the list has only logins, nothing tells `Wei Wang` from `Night Owls`.
+  // If the list has only logins, nothing distinguishes a person such as `Wei Wang` from a team such as `Night Owls`.
   const haveFullNames = ownNames.every((names) => names.flatMap(fullNameWords).length > 0);
   return LIKE_FULL_NAME.test(name) && !haveFullNames ? 'person' : 'unclear';
 };

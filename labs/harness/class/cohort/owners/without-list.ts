@@ -1,13 +1,16 @@
-/** Without a class list, every account in the download is a student. */
+/**
+ * Derives the students of a class from its download, if there is no class list: every account in the download is a
+ * student.
+ */
 import { normalName } from '#labs/harness/context/class-file.ts';
 import { grouped } from '../../report/grouped.ts';
 import type { Listed } from '../list.ts';
 import type { Sender } from './file-names.ts';
 
-/** So many names that begin alike begin with the name of the assignment, as GitHub's `lab-07-annak` does. */
+/** A prefix that at least this many names share can be the name of the assignment, as in GitHub's `lab-07-annak`. */
 const SHARING_MIN = 3;
 
-/** `lab-` and `lab-07-`. */
+/** Returns the prefixes of a sender's label that may be the name of the assignment: `lab-` and `lab-07-`. */
 const startsOf = ({ platform, label }: Sender): readonly string[] => {
   if (platform && platform !== 'Blackboard') return [];
   const signs = label.matchAll(platform ? /_(?=.)/g : /-(?=.)/g);

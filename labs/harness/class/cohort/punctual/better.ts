@@ -1,4 +1,7 @@
-/** A lab gets the better of its last punctual version, and its later one less the penalty. */
+/**
+ * Chooses which version of a lab counts if a student changed it after the deadline: the last punctual version, or the
+ * later one less the penalty, whichever has more points.
+ */
 import type { Lab } from '#labs/catalog.ts';
 import type { Result } from '../../../grading/result.ts';
 import { type Grade, totalsOf } from '../../document.ts';
@@ -15,9 +18,9 @@ export const punctualLateness = ({ commitTime }: PunctualVersion): Lateness => (
 });
 
 /**
- * The same student, with the punctual versions of these labs in place of the later ones.
+ * Returns the same student, with the punctual versions of these labs in place of the later ones.
  *
- * @param beyondDoubt the labs whose later version could not be better, whatever is wrong with its files
+ * @param beyondDoubt The labs whose later version could not be better, whatever is wrong with its files.
  */
 export const withVersions = (
   entrant: Entrant,
@@ -50,7 +53,10 @@ export const withVersions = (
 const isUndecided = ({ checks }: Result): boolean =>
   checks.some(({ verdict }) => verdict === 'defect' || verdict === 'environment');
 
-/** A version that was not graded to the end is chosen, so that the mark stays empty. A tie goes to the later one. */
+/**
+ * Whether the punctual version counts. A version that was not graded to the end is chosen, so that the mark stays
+ * empty. A tie goes to the later version.
+ */
 const isPunctualBetter = (punctual: Result, later: Result, adjustment: Adjustment): boolean =>
   isUndecided(punctual) ||
   (!isUndecided(later) && punctual.points > lessPenalty(later.points, adjustment));
@@ -75,10 +81,10 @@ const comparedLateness = (
 };
 
 /**
- * The student and the result with the version of each lab that counts.
+ * Returns the student and the result with the version of each lab that counts.
  *
- * @param last the result of all labs, as they were handed in last
- * @param ofPunctual the result of the punctual versions
+ * @param last The result of all labs, as they were handed in last.
+ * @param ofPunctual The result of the punctual versions.
  */
 export const betterOf = (
   entrant: Entrant,

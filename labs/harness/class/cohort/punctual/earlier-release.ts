@@ -1,4 +1,7 @@
-/** The punctual labs in a folder of marks of an earlier release, which kept only the last run's files and marks. */
+/**
+ * Recovers the labs that were handed in on time from a folder of marks that an earlier release wrote. Such a release
+ * kept only the files and marks of its last run.
+ */
 import { cpSync, existsSync } from 'node:fs';
 import path from 'node:path';
 import type { Lab } from '#labs/catalog.ts';
@@ -12,7 +15,11 @@ import { gradeFileOf, marksIn, type MarksRow, storedGrade } from '../last-run.ts
 import { deadlineOf } from '../lateness.ts';
 import { copyOf, sourceOf } from './kept.ts';
 
-/** Moodle's time was not stored. But the mark then has the student's number, and any lateness has a note. */
+/**
+ * Returns the time or deadline to record for work of the earlier run, or undefined if the work may have been late. That
+ * run did not store Moodle's time. But the row of marks.csv then has the student's number, and a note if the work was
+ * late.
+ */
 const punctualityIn = (
   { submission: { kind, handedIn } }: Grade,
   row: MarksRow,
@@ -26,7 +33,10 @@ const punctualityIn = (
   return row('platform id') === '' || /\blate\b/.test(notes) ? undefined : { ...(due && { due }) };
 };
 
-/** That run did not store which submission it had graded. A change in the list or in the team may have moved it. */
+/**
+ * Whether the student's team and `also` names are still as in the earlier run. That run did not store which submission
+ * it had graded, and a change in the list or in the team may have moved the submission to another student.
+ */
 const isMatchedAlike = ({ student, partners }: Entrant, row: MarksRow): boolean => {
   const team = /^handed in with ([^;]+)/.exec(row('notes'))?.[1] ?? '';
   const also = new Set(student.also.join(' ').split(' '));
@@ -38,14 +48,17 @@ const isMatchedAlike = ({ student, partners }: Entrant, row: MarksRow): boolean 
   );
 };
 
-/** Copies these labs before this run replaces them, and returns their records. None for a new folder. */
+/** Copies these labs before this run replaces them, and returns their records. A new folder has none. */
 export const keptByEarlierRelease = async (out: string, all: Entrants): Promise<Kept[]> => {
   const { entrants, labs, classFile } = all;
   const rows = (await marksIn(out))?.rows;
   const grades = new Map(
     entrants.map((each) => [each, storedGrade(gradeFileOf(out, each.student.name))]),
   );
-  /** What other students have got since that run. It may be a submission that the teacher has moved to them. */
+  /**
+   * Returns the hashes of the work that the teacher has assigned to students since that run. The teacher may have moved
+   * it from another student.
+   */
   const movedOf = (lab: Lab): ReadonlySet<string> =>
     new Set(
       entrants.flatMap((each) => {
@@ -64,7 +77,7 @@ export const keptByEarlierRelease = async (out: string, all: Entrants): Promise<
       const row = rows?.get(student.name);
       if (!grade || !row || !isWritten(grade.submission, lab) || own.length === 0) continue;
       const upload = codeOf(grade.submission.files, ...labs);
-      // The same submission is judged by today's times.
+      // An unchanged submission needs no record, because this run judges it by the current times.
       if (upload === codeOf(taken.submission.files, ...labs)) continue;
       const code = codeOf(grade.submission.files, lab);
       const punctuality = punctualityIn(grade, row, entrant, deadlineOf(entrant, classFile, lab));

@@ -1,6 +1,7 @@
 /**
- * Finds the last punctual version of each lab that has changed after its date. Where git gives the time, its history
- * has that version. Elsewhere a commit could be backdated, so only what an earlier run has kept counts.
+ * Finds the last punctual version of each lab that a student has changed after its deadline. If the times come from
+ * git, that version is in the git history. Otherwise a commit could be backdated, so only a version that an earlier run
+ * of `npm run grade cohort` has kept counts.
  */
 import path from 'node:path';
 import { messageOf } from '#contracts/faults.ts';
@@ -33,7 +34,11 @@ const inGit = async (
   return undefined;
 };
 
-/** @throws Error if there is such a version, and it cannot be graded. */
+/**
+ * Returns the last punctual version of a student's lab, or undefined if there is none to compare.
+ *
+ * @throws Error if there is such a version, and it cannot be graded.
+ */
 const versionOf = async (
   entrant: Entrant,
   entrants: Entrants,

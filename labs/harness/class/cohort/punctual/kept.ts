@@ -1,6 +1,7 @@
 /**
- * The labs that a run takes as punctual. A platform keeps only a student's last upload, so the run copies each of them
- * into the folder `punctual`, and `history.json` says when it came and from whom.
+ * Keeps the labs that a run of `npm run grade cohort` finds to be punctual (handed in before the deadline). A platform
+ * keeps only a student's last upload, so the run copies each such lab into the folder `punctual`, and `history.json`
+ * records when it arrived and from whom.
  */
 import { cpSync, existsSync } from 'node:fs';
 import path from 'node:path';
@@ -20,7 +21,10 @@ import { firstFound } from '../owners/roster.ts';
 export const punctualFolderOf = (out: string, student: string): string =>
   path.join(out, 'punctual', folderNameOf(student));
 
-/** Each version has a folder of its own, so a run that is stopped cannot damage an earlier one. */
+/**
+ * Returns the folder for the copy of a version. Each version has its own, so an interrupted run cannot damage an
+ * earlier version.
+ */
 export const copyOf = (out: string, { student, code }: Kept, lab: Lab): string =>
   path.join(punctualFolderOf(out, student), code.slice(0, 8), lab.name);
 
@@ -29,7 +33,10 @@ export const sourceOf = ({ delivery, sender }: Claim): Kept['from'][number] => (
   account: sender.account,
 });
 
-/** Whether today's list gives the student the submissions from which a record was made, also if they are replaced. */
+/**
+ * Whether the current class list still gives the student the submissions from which a record was made, even if newer
+ * uploads have replaced them.
+ */
 const isStillOf = (
   entrant: Entrant,
   { entrants, roster }: Entrants,
@@ -49,7 +56,7 @@ const isStillOf = (
     return firstFound([roster.byAlso(file), student ? [student] : []]).includes(entrant.student);
   });
 
-/** The record of a lab after this run, which may be that of an earlier one. */
+/** Returns the record of a lab after this run. It may be the record of an earlier run. */
 const recordOf = (
   entrant: Entrant,
   entrants: Entrants,
@@ -59,13 +66,13 @@ const recordOf = (
   const { student, own, taken } = entrant;
   const punctuality = punctualityOf(entrant, entrants, lab);
   const upload = codeOf(taken.submission.files, ...entrants.labs);
-  // If the teacher gives the same files a late time, she has corrected the earlier one.
+  // If the teacher gives the same files a late time, that is a correction of the earlier time.
   const isCorrected = student.handedIn !== earlier?.time && earlier?.upload === upload;
   if (!punctuality) return student.handedIn && isCorrected ? undefined : earlier;
   if (taken.doubtsOf(lab).length > 0) return earlier;
   if (!isWritten(taken.submission, lab)) return undefined;
   const code = codeOf(taken.submission.files, lab);
-  // Other files with the same time come from a new download with an old list.
+  // Different files with the same time come from a new download that is used with an old list.
   const isListOld = punctuality.time !== undefined && punctuality.time === earlier?.time;
   if (isListOld && earlier.code !== code && isStillOf(entrant, entrants, earlier)) return earlier;
   const from = own.filter(({ delivery }) => delivery.work.has(lab)).map(sourceOf);
@@ -74,7 +81,7 @@ const recordOf = (
   return { ...record, ...(seed && { seed }) };
 };
 
-/** Whether a kept version is in time by today's date for its lab, and still this student's. */
+/** Whether a kept version is in time by the current deadline of its lab, and is still this student's. */
 export const stillCounts = (
   entrant: Entrant,
   entrants: Entrants,

@@ -1,4 +1,7 @@
-/** The comment beside a grade in Moodle. It has only the kit's own words: no name, no reason, nothing of a program. */
+/**
+ * Builds the feedback comment that is uploaded with a grade to Moodle. It has only the kit's own words: no name, no
+ * reason from the teacher, and no text from a student's program.
+ */
 import { visible } from '#reference/terminal/printable.ts';
 import { listed } from '../../../context/layout.ts';
 import type { Result } from '../../../grading/result.ts';
@@ -18,7 +21,7 @@ const labText = (result: Result): string => {
   return `${sum}. Not passed: ${listed(open.map(({ id }) => id))}. Begin with ${first.id}: ${first.law}.`;
 };
 
-/** One line of HTML, since Moodle shows a comment as such. */
+/** Returns the comment as one line of HTML, because Moodle shows a comment as HTML. */
 export const commentOf = (graded: GradedStudent): string => {
   const sentences = isOverridden(graded)
     ? [`Your teacher has set your mark to ${markOf(graded)} of ${markMaxOf(graded)} points.`]
@@ -27,7 +30,10 @@ export const commentOf = (graded: GradedStudent): string => {
   return escaped(sentences.join(' ')).replaceAll('&#39;', "'");
 };
 
-/** Moodle's editor puts a paragraph around a comment, and its worksheet decodes the entities. */
+/**
+ * Reduces a comment to its words, for comparing. Moodle's editor puts a paragraph around a comment, and its worksheet
+ * decodes the entities.
+ */
 const wordsOf = (comment: string): string =>
   visible(comment.replaceAll(/<\/?p\b[^<>]*>|&#?\w+;|[&<>"']/g, ' '));
 

@@ -1,4 +1,7 @@
-/** The columns of the table that Moodle or Canvas imports, and where a class list shows the grades that are there. */
+/**
+ * Defines the columns of the table of marks that Moodle or Canvas imports, and where a class list shows the grades that
+ * the platform already has.
+ */
 import { Fault } from '#contracts/faults.ts';
 import { type OutputKind, textKind } from '#reference/host/output-file.ts';
 import type { Cell } from '#reference/terminal/sheet.ts';
@@ -22,10 +25,10 @@ export interface Layout {
   /** Where the teacher uploads the file. */
   readonly importer: string;
   readonly heading: (pointsMax: number) => readonly Row[];
-  /** undefined: nothing is known by which the importer finds this student. */
+  /** Returns the key by which the importer finds this student, or undefined if none is known. */
   readonly idOf: (entrant: Entrant) => string | undefined;
   readonly rowOf: (graded: GradedStudent, grade: string) => Row;
-  /** undefined: the list does not show what the platform has. */
+  /** Returns the grade and comment that the platform has, or undefined if the list does not show them. */
   readonly theirsOf: (entrant: Entrant) => Theirs | undefined;
   /** The heading of one more column, if the importer takes comments. */
   readonly commentHeading?: string;
@@ -33,11 +36,11 @@ export interface Layout {
   readonly gradeMax?: number;
 }
 
-/** Points on the platform's scale. */
+/** Converts points to the platform's scale. */
 export const gradeOf = ({ gradeMax }: Layout, { points, pointsMax }: Totals): number =>
   rounded((points * (gradeMax ?? pointsMax)) / pointsMax);
 
-/** `Lab 02 07`. */
+/** Returns a title such as `Lab 02 07`. */
 export const titleOf = (labs: readonly Lab[]): string =>
   `Lab ${labs.map(({ number }) => number).join(' ')}`;
 
@@ -49,14 +52,17 @@ const numbersIn = (title: string): string | undefined =>
     ?.map(Number)
     .join();
 
-/** The grade in the one column of a gradebook's export that is called like these labs. */
+/** Returns the grade from a gradebook's export, if exactly one of its columns is named after these labs. */
 const exportedGrade = ({ student }: Entrant, labs: readonly Lab[]): Theirs | undefined => {
   const wanted = numbersIn(titleOf(labs));
   const [found, other] = (student.grades ?? []).filter(([title]) => numbersIn(title) === wanted);
   return found && !other ? { grade: found[1] } : undefined;
 };
 
-/** Moodle skips a grade above the maximum without a message, so the points are scaled to it. */
+/**
+ * The layout for Moodle's grading worksheet. Moodle silently skips a grade above the maximum, so the points are scaled
+ * to that maximum.
+ */
 const moodleWorksheet = ({ entrants }: Entrants): Layout | undefined => {
   const sheet = entrants.find(({ student }) => student.worksheet)?.student.worksheet;
   if (!sheet) return undefined;
@@ -95,7 +101,10 @@ const MOODLE_KEYS = {
   'ID number': ({ student }: Entrant) => student.idNumber,
 };
 
-/** With the key that most students have. Each lab has a column too, since Moodle's grades end at 100 by default. */
+/**
+ * The layout for Moodle's gradebook, with the key that most students have. Each lab has a column too, because Moodle's
+ * grades end at 100 by default.
+ */
 const moodleGradebook = ({ entrants, labs }: Entrants): Layout => {
   const [name, key] = Object.entries(MOODLE_KEYS).sort(
     ([, left], [, right]) => entrants.filter(right).length - entrants.filter(left).length,
@@ -118,7 +127,10 @@ const moodleGradebook = ({ entrants, labs }: Entrants): Layout => {
 const canvasId = ({ student, own }: Entrant): string | undefined =>
   student.canvas?.id ?? own.find(({ sender }) => sender.platform === 'Canvas')?.sender.number;
 
-/** Canvas reads the first five columns by their place, and takes every further one for an assignment. */
+/**
+ * The layout for Canvas, which reads the first five columns by their position, and takes every further column for an
+ * assignment.
+ */
 const canvasGradebook = ({ labs }: Entrants): Layout => ({
   platform: 'canvas',
   importer: 'the gradebook, with "Import"',
@@ -155,7 +167,10 @@ const FIRST_HEADINGS = ['Student', ...Object.keys(MOODLE_KEYS), ...WORKSHEETS.ma
 const COMMENTS = WORKSHEETS.map((headings) => headings[3]).join('|');
 const FURTHER = String.raw`(?:ID,SIS User ID,SIS Login ID,Section,Lab [\d ]+|Grade(?:,Lab \d+)*|Full name,Email address,[^,\n]+,[^,\n]+(?:,(?:${COMMENTS}))?)`;
 
-/** An export that a teacher has saved under this name has more columns, and is not replaced. */
+/**
+ * Recognises a table that the kit wrote. An export that a teacher has saved under the same name has more columns, and
+ * is not replaced.
+ */
 export const GRADEBOOK_KIND: OutputKind = textKind(
   'a table of marks for a platform',
   new RegExp(`^(?:${FIRST_HEADINGS.join('|')}),${FURTHER}\n`),

@@ -1,4 +1,7 @@
-/** What `npm run grade cohort` prints about an upload: what it leaves alone, where its files go, and when not to use them. */
+/**
+ * Formats the lines that `npm run grade cohort` prints about an upload to Moodle or Canvas: which grades it leaves
+ * unchanged, where its files go, and when not to use them.
+ */
 import { printable } from '#reference/terminal/printable.ts';
 import { quoted } from '#reference/terminal/quoted.ts';
 import type { ParsedArgs } from '#reference/terminal/words.ts';
@@ -18,8 +21,10 @@ const namesOf = (students: readonly GradedStudent[]): string =>
   listed(students.map(({ student }) => student.name));
 
 /**
- * @param pathOf how the teacher finds a file of the folder of marks
- * @param isRepeated an earlier run has written a table too
+ * Returns the notes, instructions and warnings for one upload.
+ *
+ * @param pathOf Returns the path of a file in the folder of marks, as it is shown to the teacher.
+ * @param isRepeated Whether an earlier run has written a table too.
  */
 export const uploadLines = (
   { layout, merged, rows, gradesOnly, pages, keyless }: Upload,

@@ -1,25 +1,26 @@
 /**
- * What may be uploaded for one student: a three-way merge of the new mark, what the platform has, and what the kit wrote
- * before. The kit replaces only its own grades and comments, because any other is a decision of the teacher.
+ * Decides what may be uploaded to Moodle or Canvas for one student. It is a three-way merge of the new mark (ours), the
+ * platform's grade (theirs), and the grades that the kit wrote before. The kit replaces only its own grades and
+ * comments, because any other is a decision of the teacher. The exception is a grade that `decisions.csv` overrides.
  */
 import { DECISIONS_FILE } from '../decisions.ts';
 import type { Written } from '../history.ts';
 import { isSameComment } from './comment.ts';
 
 export interface Ours {
-  /** On the platform's scale. */
+  /** The new grade, on the platform's scale. */
   readonly grade: number;
   readonly comment: string;
-  /** The teacher's table sets it. */
+  /** Whether the teacher's table of decisions sets the grade. */
   readonly isOverride: boolean;
 }
 
-/** What the class list shows of the platform. An empty text means that there is none. */
+/** The grade and comment on the platform, as the class list shows them. An empty text means that there is none. */
 export interface Theirs {
   readonly grade: string;
-  /** Missing if the platform takes no comments. */
+  /** The comment is missing if the platform takes no comments. */
   readonly comment?: string;
-  /** When the grade was last changed, in any words. */
+  /** When the grade was last changed, as a text in any format. */
   readonly modified?: string;
   readonly isLocked?: boolean;
 }
@@ -27,9 +28,9 @@ export interface Theirs {
 export interface Merged {
   /** What the upload writes. */
   readonly writes: 'both' | 'grade' | 'nothing';
-  /** The platform keeps another grade than the kit's. */
+  /** Whether the platform keeps a grade that differs from the kit's. */
   readonly keepsGrade: boolean;
-  /** What the teacher is told. */
+  /** The notes for the teacher. */
   readonly notes: readonly string[];
   readonly written: Written;
 }
@@ -38,8 +39,9 @@ const valueOf = (grade: string): number | undefined =>
   ['', '-'].includes(grade) ? undefined : Number(grade.replace(',', '.'));
 
 /**
- * Who wrote the platform's grade, and the history with what this shows. An older grade of the kit is `unsure` if nothing
- * tells whether the newer one was never uploaded, or whether the teacher has put the older one back.
+ * Returns who wrote the platform's grade, and the history updated with that knowledge. An older grade of the kit is
+ * `unsure` if nothing shows whether the newer one was never uploaded, or whether the teacher has put the older one
+ * back.
  */
 const authorOf = (
   { grade, comment = '', modified }: Theirs,
@@ -59,7 +61,11 @@ const authorOf = (
   return modified === history.modified ? ['kit', known] : ['teacher', history];
 };
 
-/** @param ours undefined for a student without a mark or without work */
+/**
+ * Merges the grade and the comment of one student.
+ *
+ * @param ours The new grade and comment, or undefined for a student without a mark or without work.
+ */
 export const merge = (ours: Ours | undefined, theirs: Theirs, history: Written): Merged => {
   const { grade, comment = '' } = theirs;
   const { rows } = history;

@@ -1,6 +1,6 @@
 /**
- * The students' pages as the zip file that Moodle imports. Moodle gives a file to the student or the group whose number
- * stands in the name of its folder.
+ * Packs the students' feedback pages into the zip file that Moodle imports. Moodle gives a file to the student or the
+ * group whose number is in the name of its folder.
  */
 import { buffer } from 'node:stream/consumers';
 import { ZipFile } from 'yazl';
@@ -17,7 +17,7 @@ export const PAGES_KIND: OutputKind = {
 };
 
 export interface Pages {
-  /** By the name of the file in the zip. */
+  /** The pages by their file names in the zip. */
   readonly files: ReadonlyMap<string, string>;
   /** Students whose page could reach somebody else. */
   readonly withheld: readonly GradedStudent[];
@@ -36,26 +36,37 @@ const isIndividual = (students: readonly GradedStudent[]): boolean => {
     : students.every(({ student }) => student.worksheet?.group === undefined);
 };
 
-/** Moodle splits the name of a folder at each `_` and `/`. */
+/**
+ * Returns the path of a page in the zip. The name is cleaned, because Moodle splits the name of a folder at each `_`
+ * and `/`.
+ */
 const fileFor = (name: string, number: string): string =>
   `${name.replaceAll(/[^\p{L}\p{M}\p{N} -]/gu, '').trim() || 'Participant'}_${number}${PAGE}`;
 
-/** A page may go back to the folder from which all of the work came. */
+/**
+ * Returns the path that sends a page back to the Moodle folder from which all of the work came, if there is such a
+ * folder.
+ */
 const fileForSender = ({ own }: GradedStudent): string | undefined => {
   const { platform, name = '', number } = own[0]!.sender;
   const isOneFolder = own.every(({ sender }) => sender.number === number);
   return platform === 'Moodle' && number && isOneFolder ? fileFor(name, number) : undefined;
 };
 
-/** Several students may read it, so it has nothing that is about one of them. */
+/**
+ * Builds the page for the sender's folder. Several students may read it, so it has nothing that is about only one of
+ * them.
+ */
 const senderPage = ({ student, grade, taken, own }: GradedStudent): string => {
   const name = student.worksheet?.group ?? own[0]!.sender.label;
   return html({ ...grade, student: name, submission: taken.submission }, { notes: [OF_CHECKS] });
 };
 
 /**
- * @param students those with a mark and a submission
- * @param keepsGrade whether Moodle keeps another grade for a student than the kit's
+ * Builds the feedback pages, and withholds those that could reach somebody else.
+ *
+ * @param students The students with a mark and a submission.
+ * @param keepsGrade Whether Moodle keeps a grade for a student that differs from the kit's.
  */
 export const pagesOf = (
   students: readonly GradedStudent[],
@@ -75,7 +86,7 @@ export const pagesOf = (
   return { files, withheld };
 };
 
-/** The same pages give the same bytes. */
+/** Packs the pages into a zip file. The same pages give the same bytes. */
 export const zipOf = ({ files }: Pages): Promise<Buffer> => {
   const zip = new ZipFile();
   const options = { mtime: new Date(2000, 0), forceDosTimestamp: true };

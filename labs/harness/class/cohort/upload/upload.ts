@@ -1,5 +1,5 @@
 /**
- * The files that a teacher uploads to Moodle or Canvas.
+ * Builds and writes the files that a teacher uploads to Moodle or Canvas after `npm run grade cohort`.
  *
  * A table has no row for a student without a mark or a submission. Importers take an empty cell as an order to erase,
  * and a 0 would replace what the teacher has entered by hand.
@@ -35,7 +35,10 @@ export interface Upload {
   readonly merged: ReadonlyMap<GradedStudent, Merged>;
   readonly heading: readonly Row[];
   readonly rows: readonly Row[];
-  /** New grades beside comments that any cell in the column of comments would damage. They need a table without it. */
+  /**
+   * The new grades of students whose comment on the platform would be damaged by any cell in the column of comments.
+   * They need a table without that column.
+   */
   readonly gradesOnly: readonly Row[];
   readonly pages: Pages;
   /** Students with a mark whom the importer could not find. */
@@ -48,8 +51,8 @@ const hasTable = (out: string, platform: Platform): boolean => {
 };
 
 /**
- * The layouts of the platform that was asked for, and of that of an earlier run, whose table must not keep old marks.
- * Throws Fault `usage` if one of their files would replace something else.
+ * Returns the layout of the platform that was asked for, and that of an earlier run's platform, whose table must not
+ * keep old marks. Throws Fault `usage` if one of their files would replace something else.
  */
 export const layoutsFor = (
   out: string,
@@ -80,7 +83,7 @@ export const writtenBefore = (out: string, layout: Layout, { entrants }: Entrant
     return [{ key: historyKey(layout, entrant), rows, seen: 0 }];
   });
 
-/** A grade for a reopened attempt would mark work that is not handed in yet. */
+/** Whether a student has work to grade. A grade for a reopened attempt would mark work that is not handed in yet. */
 const hasWork = ({ own, student }: GradedStudent): boolean =>
   own.length > 0 && student.worksheet?.state !== 'reopened';
 
@@ -138,7 +141,7 @@ export const writtenAfter = (
   return [...byKey.values()].filter(({ rows }) => rows.length > 0);
 };
 
-/** Always with commas, which both importers expect unless they are told otherwise. */
+/** Formats a table, always with commas, which both importers expect by default. */
 const tableOf = (rows: readonly Row[]): string => MARK + sheetOf(rows);
 
 /** Writes the files, removes those that only an earlier run needed, and returns the replaced ones. */
