@@ -1,4 +1,6 @@
-/** The terms of `npm run grade`: whose files, which questions, and which labs. */
+/**
+ * Determines the terms (the inputs) of `npm run grade` for one student: whose files, which questions, and which labs.
+ */
 import { existsSync, mkdirSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { Fault } from '#contracts/faults.ts';
@@ -45,7 +47,7 @@ const takeOwn = async (labs: readonly Lab[], { places, note }: CommandContext): 
   };
 };
 
-/** The files of somebody else, in a folder or a zip file. */
+/** Takes the files of somebody else from a folder or a zip file. */
 const takeOther = (
   of: string,
   labs: readonly Lab[],
@@ -67,13 +69,13 @@ const takeOther = (
 
 export interface Asked {
   readonly labs: readonly Lab[];
-  /** The folder or zip file that `of` names; undefined: the learner's own files. */
+  /** The folder or zip file that `of` names, or undefined for the learner's own files. */
   readonly of: string | undefined;
   /** The student whose questions are asked. */
   readonly as: string | undefined;
 }
 
-/** What a grading needs to know. Throws Fault `usage`. */
+/** Collects the files, the labs and the seeds that a grading needs. Throws Fault `usage`. */
 export const termsOf = async (
   { labs, of, as }: Asked,
   context: CommandContext,

@@ -1,6 +1,6 @@
 /**
- * A hash over everything that decides about points. The npm package lacks these sources: there, a constant takes the
- * place of this module.
+ * Computes a hash of all code that decides points, so that a result shows which version of the checks produced it. The
+ * npm package lacks these sources, so there a constant replaces this module.
  */
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
@@ -9,7 +9,7 @@ import { build } from 'esbuild';
 import { ROOT, scriptOptions } from '#start/bundle.mjs';
 import { oldPaths } from '#start/old-paths.mjs';
 
-/** What grades, on both sides of the process boundary, and the checks of all labs. */
+/** The entry points of the grader, on both sides of the process boundary, and of the checks of all labs. */
 const GRADERS = [
   'labs/harness/grading/grade.ts',
   'labs/harness/grading/node/child-host.ts',
@@ -29,7 +29,7 @@ export const hashOfChecks = async (): Promise<string> => {
   const hash = createHash('sha256');
   for (const file of Object.keys(metafile.inputs).sort()) {
     const text = await readFile(path.join(ROOT, file), 'utf8');
-    // Git may have changed the ends of lines.
+    // Git may have changed the line endings.
     hash.update(JSON.stringify([file, text.replaceAll('\r\n', '\n')]));
   }
   return hash.digest('hex');

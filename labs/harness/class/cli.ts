@@ -1,4 +1,6 @@
-/** `npm run grade`: marks for one learner or for a class, and the kit as a class gets it. */
+/**
+ * The entry point of `npm run grade`, which marks one learner or a whole class, and makes the kit that a class gets.
+ */
 import { Fault } from '#contracts/faults.ts';
 import { answerFlags } from '#reference/commands/dashes.ts';
 import { closeEnvelope, openEnvelope } from '#reference/terminal/envelope.ts';
@@ -12,7 +14,7 @@ import { errorOutputOf } from '../context/trouble.ts';
 import type { Command } from './command.ts';
 import { TEACHERS } from './teachers.ts';
 
-/** Kits without solutions do not have them. */
+/** The commands for teachers. A kit without solutions does not have them. */
 const FOR_TEACHERS = ['cohort', 'handout', 'gradescope', 'exam'];
 
 const typed = process.argv.slice(2);
@@ -70,5 +72,5 @@ const main = async (): Promise<number> => {
 };
 
 const code = closeEnvelope(await main());
-// What still runs beside us ends with us; to wait for it would be seen.
+// The process exits as soon as its output is flushed. Waiting for background work would cause a noticeable delay.
 process.stdout.write('', () => process.exit(code));
