@@ -1,4 +1,7 @@
-/** Opens a session on a link. Its bytes and messages are counted, and the time of its Hello is measured. */
+/**
+ * Opens a session (`session.ts`) on a new link, which is a connection to a peer. Adds counters for its bytes and
+ * messages, and measures how long its handshake takes.
+ */
 import type { Content } from '#contracts/content.ts';
 import type { Host } from '#contracts/host.ts';
 import type { NodeCount } from '#contracts/node.ts';
@@ -8,7 +11,10 @@ import type { PeeringOptions } from './peering.ts';
 import { nonceAt } from './nonces.ts';
 import { createSession, type SessionOptions } from './session.ts';
 
-/** Own nonces in memory, to tell another node with this key from this one. There are never so many Hellos at once. */
+/**
+ * How many of its own Hello nonces the node remembers, to distinguish a link to itself from another node with the same
+ * key. The limit is above the number of handshakes that run at once.
+ */
 const NONCES_MAX = 4_096;
 
 export interface SessionOpenerOptions extends Omit<
@@ -19,7 +25,7 @@ export interface SessionOpenerOptions extends Omit<
   readonly host: SessionOptions['host'] & Pick<Host, 'telemetry' | 'now' | 'randomBytes'>;
   readonly counters: Pick<Counters, 'link' | 'onReceived'>;
   readonly count: (event: NodeCount, fields: CountedFields) => void;
-  /** Another node has proven that it has this node's key. */
+  /** Called when another node has proven that it has this node's key. */
   readonly onDuplicateKey: () => void;
 }
 

@@ -1,13 +1,16 @@
-/** The outbox of a session: frames that its link has not taken, in order and up to a number of bytes. */
+/**
+ * The send queue of a session with a peer: keeps the frames that the link has not accepted, in order and up to a limit
+ * in bytes.
+ */
 import type { Link } from '#contracts/transport.ts';
 
 export interface Outbox {
-  /** Sends a frame as soon as the link takes it. False: too many bytes wait, and the frame is dropped. */
+  /** Sends a frame as soon as the link accepts it. Returns false and drops the frame if it would exceed the limit. */
   send(frame: Uint8Array): boolean;
-  /** The link takes frames again. */
+  /** Sends queued frames until the link is full. The caller must call this when the link accepts frames again. */
   flush(): void;
   clear(): void;
-  /** What waits. */
+  /** The total size of the queued frames. */
   readonly bytes: number;
 }
 
@@ -16,7 +19,7 @@ export const createOutbox = (link: Pick<Link, 'send'>, bytesMax: number): Outbox
   let bytes = 0;
 
   const flush = (): void => {
-    // Taken out at once: thousands of small frames may wait, and each `shift` would move them all.
+    // Sent frames are removed in one call: thousands of small frames may wait, and each `shift` would move them all.
     let taken = 0;
     for (const frame of waiting) {
       if (link.send(frame) === 'full') break;

@@ -1,14 +1,14 @@
 /**
- * Pacing: a node keeps to the limits that its peers set for it (`rates.ts`, `byte-quotas.ts`).
+ * Paces a node's outgoing messages, so that they stay within the limits of its peers (`rates.ts`, `byte-quotas.ts`).
  *
- * A peer drops a message that exceeds them, and a dropped pull costs a timeout. The limits hold for all topics together,
- * and the gossip of one topic knows nothing of the others. So two rules apply here:
+ * A peer drops a message that exceeds its limits, and a dropped pull costs a timeout. The limits apply to all topics
+ * together, and the gossip of one topic knows nothing of the others. So two rules apply here:
  *
- * - A pull needs one of `pullsMax` slots. The slot is free again when the pull is served, or one back-off after the peer
- *   has answered "wait". A pull without a slot is not sent: it gets that same answer from this node.
- * - A stranger leaves a pause between the messages that cost a token.
+ * - A pull needs one of `pullsMax` slots. The slot is free again when the pull is served, or one back-off after the
+ *   peer has answered "wait". A pull without a slot is not sent: this node answers it locally with "wait".
+ * - If this node is a stranger to the peer (the lowest trust class), it pauses between the messages that cost a token.
  *
- * No message tells a node its class at a peer, so that is an estimate. A wrong one costs only time.
+ * No message reports which trust class a node has at a peer, so the class is an estimate. A wrong one costs only time.
  */
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { Host } from '#contracts/host.ts';
@@ -17,15 +17,24 @@ import type { GossipMessage, PullRequest, PullResponse } from '#contracts/messag
 import { BUDGETS, type TrustClass } from '#contracts/trust.ts';
 import { deferred } from './byte-quotas.ts';
 
-/** The pause between two messages of a stranger. The peer's burst is left unused, for messages that arrive together. */
+/**
+ * The pause between two messages of a stranger. It leaves the burst of the peer's token bucket unused, as a reserve for
+ * messages that arrive together.
+ */
 const STRANGER_SPACING_MS = 1_100 / BUDGETS.Isolated.messagesPerSecondMax;
-/** If more messages wait, the oldest is sent at once: the peer may trust this node, and take them all. */
+/**
+ * The length limit of a peer's queue. If more messages wait, the oldest is sent at once, because the peer may trust
+ * this node and accept them all.
+ */
 const QUEUED_MAX = 8;
 /** While a pull has no answer, other topics ask for its slot at this interval. */
 const POLL_MS = 100;
-/** Topics that wait for the same slot ask again so far apart, in the order of their turns. */
+/** The gap between the retries of topics that wait for the same slot. They retry in the order of their turns. */
 const TURN_MS = 10;
-/** The own answer takes some time, as a peer's does. A learner's gossip may ask again at once, and would stop the clock. */
+/**
+ * The delay of a local "wait" answer, which imitates a peer's delay. A learner's gossip may pull again at once, and
+ * without a delay the clock would never advance.
+ */
 const ANSWER_MS = 5;
 
 /** The messages for which `rates.ts` spends a token of the sender's class. */
@@ -38,26 +47,29 @@ const COSTLY: readonly GossipMessage['type'][] = [
 
 export interface PacingOptions {
   readonly host: Pick<Host, 'after' | 'monotonic'>;
-  /** The class that this node probably has at a peer. */
+  /** The trust class that this node probably has at a peer. */
   readonly classAt: (peer: Did) => TrustClass;
 }
 
 export interface Pacing {
-  /** Gives a pull a slot. If none is free, the result is false, and the pull is answered a moment later. */
+  /**
+   * Reserves a slot for a pull. If none is free, it returns false and the caller must not send the pull, which gets a
+   * local "wait" answer a moment later.
+   */
   admitPull(peer: Did, request: PullRequest): boolean;
-  /** Sets who gets those answers. */
+  /** Sets the receiver of the local "wait" answers. The caller must call this before the first `admitPull`. */
   onPostponed(receive: (peer: Did, response: PullResponse) => void): void;
   /** Calls `transmit` now, or when the pause after the last message is over. */
   send(peer: Did, message: GossipMessage, transmit: () => void): void;
-  /** Takes each message that has arrived on a link. */
+  /** Updates the slots when a pull is answered. The caller must pass each message that has arrived on a link. */
   onMessage(peer: Did, message: GossipMessage): void;
   onDisconnected(peer: Did): void;
 }
 
 interface Pulls {
-  /** The taken slots, by the nonces of their pulls. */
+  /** The slots in use, by the nonces of their pulls. */
   readonly slots: Map<string, { readonly freeAt: number; readonly isAnswered: boolean }>;
-  /** The topics that got no slot, the first one first. */
+  /** The topics that got no slot, in the order in which they first asked. */
   readonly waiting: Set<Topic>;
 }
 
@@ -117,7 +129,7 @@ export const createPacing = ({ host, classAt }: PacingOptions): Pacing => {
         takeSlot(peer, nonce, false);
         return true;
       }
-      // The council goes first, because entries wait for its certificates, and one of them may admit this node.
+      // The council's topic goes first: entries wait for its certificates, and one of those may admit this node.
       const turn = topic === COUNCIL_TOPIC ? 0 : [...waiting.add(topic)].indexOf(topic) + 1;
       host.after(ANSWER_MS, () => receive(peer, deferred(request, waitMs + turn * TURN_MS)));
       return false;

@@ -1,13 +1,14 @@
 /**
- * Peering: which links a node keeps.
+ * Decides which links (connections to peers) a node keeps.
  *
- * This node dials peers without a link (`dialling.ts`), and peers dial it. If two nodes dial each other at once, they
- * have two links. Both keep the one that the smaller DID has dialled, and need no message to agree. A peer that was
- * *cut* is neither dialled nor kept. Demonstrations and tests break a network in this way.
+ * This node dials peers to which it has no link (`dialling.ts`), and peers dial it. If two nodes dial each other at
+ * once, they have two links. Both keep the one that the node with the smaller DID has dialled, so they need no message
+ * to agree. A peer that was *cut* is not dialled, and its links are closed. Demonstrations and tests partition a
+ * network in this way.
  *
- * The number of links is limited, and anybody can make new keys. So strangers get at most three places of four, and the
- * rest is for peers that somebody trusts. If all places are taken, the oldest link without a proven peer is closed for
- * the next one.
+ * The number of links is limited, and anybody can make new keys. So strangers (peers of the lowest trust class) get at
+ * most three quarters of the slots, and the rest is reserved for trusted peers. If all slots are in use, the oldest
+ * incoming link whose peer has not proven its DID is closed to make room for the next one.
  */
 import type { Candidate, Host } from '#contracts/host.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -19,51 +20,55 @@ import { createDialling, type Dialling } from './dialling.ts';
 import type { Session } from './session.ts';
 
 /**
- * Two links that open within this time were dialled at once. It is longer than a round trip with a Hello, and shorter
- * than any restart of a process.
+ * Two links that open within this time count as dialled at once. The time is longer than a round trip with a Hello, and
+ * shorter than any restart of a process.
  */
 const SIMULTANEOUS_MS = 500;
 
-/** Places for strangers with a proven DID: three of four, and at least one. */
+/** The number of slots for strangers with a proven DID: three quarters of all, and at least one. */
 const strangersMaxOf = (linksMax: number): number => Math.max(1, Math.floor((linksMax * 3) / 4));
-/** How many links without a place may still be closing. */
+/** How many links that have lost their slot may still be closing. */
 export const leaversMaxOf = (linksMax: number): number => Math.ceil(linksMax / 4);
 
 export interface PeeringOptions {
   readonly self: Did;
-  /** Peering keeps the session of each proven peer here. Messages are sent by it. */
+  /**
+   * The session of each authenticated peer. Peering updates this map, and the node sends messages through these
+   * sessions.
+   */
   readonly sessions: Map<Did, Session>;
-  /** Whether nobody here trusts a peer. By default no peer is a stranger. */
+  /** Whether a peer has the lowest trust class. By default no peer is a stranger. */
   readonly isStranger?: (peer: Did) => boolean;
-  /** Whether another node has the same key. By default none has. */
+  /** Whether another node has this node's key. The default is false. */
   readonly hasDuplicateKey?: () => boolean;
   readonly host: Host;
   readonly settings: PeeringSettings;
-  /** Makes a session of a link. The session calls `onEstablished` and `onEnded` below. */
+  /** Opens a session on a link. The session must call `onEstablished` and `onEnded` of `Peering`. */
   readonly openSession: (link: Link, expected: Did | undefined) => Session;
   readonly onConnected: (peer: Did) => void;
   readonly onDisconnected: (peer: Did) => void;
-  /** Nobody answers at an address that a person gave. Reported once. */
+  /** Called once if no node answers at an address that the operator gave. */
   readonly onUnanswered?: (address: string, reason: string) => void;
 }
 
 export interface Peering extends Pick<Dialling, 'dialOnce'> {
-  /** A peer to dial, from now on. */
+  /** Adds an address to dial. */
   add(candidate: Candidate): void;
   /**
-   * Discovery lost an address of a peer, by default all. An open link stays, but these addresses are not dialled again.
+   * Forgets an address that discovery found for a peer, or by default all of them. Without a peer, it forgets addresses
+   * that the operator gave. An open link stays, but these addresses are not dialled again.
    */
   drop(peer: Did | undefined, address?: string): void;
-  /** A link came in from outside. */
+  /** Opens a session on an incoming link, or closes the link if there is no room for it. */
   accept(link: Link): void;
   onEstablished(session: Session, peer: Did): void;
   onEnded(session: Session, reason: CloseReason, peer: Did | undefined): void;
-  /** Ends the links with these peers and keeps them ended until `heal`. */
+  /** Closes the links to these peers, and refuses new ones until `heal` is called. */
   cut(peers: readonly Did[]): void;
   heal(): void;
   readonly cutPeers: readonly Did[];
   peers(): readonly PeerView[];
-  /** Every address that a person gave, and the result so far. */
+  /** Every address that the operator gave, with the latest result of dialling it. */
   dials(): readonly DialView[];
   stop(): void;
 }
@@ -77,9 +82,9 @@ export const createPeering = (options: PeeringOptions): Peering => {
   } = options;
   const strangersMax = strangersMaxOf(settings.linksMax);
   const leaversMax = leaversMaxOf(settings.linksMax);
-  /** Every link, proven or not. */
+  /** The sessions of all links, whether their peer is authenticated or not. */
   const all = new Set<Session>();
-  /** Links of `all` that were closed to make room. */
+  /** The sessions in `all` that were closed to make room, and have not ended. */
   const leavers = new Set<Session>();
   const cut = new Set<Did>();
   let stopped = false;
@@ -92,7 +97,10 @@ export const createPeering = (options: PeeringOptions): Peering => {
     return strangers >= strangersMax;
   };
 
-  /** Ends the link that came in first and has proven nothing yet. False if there is none. */
+  /**
+   * Closes the oldest incoming link whose peer is not authenticated. Returns false if there is none, or if too many
+   * links are closing already.
+   */
   const makeRoom = (): boolean => {
     if (leavers.size >= leaversMax) return false;
     for (const session of all) {
@@ -154,7 +162,7 @@ export const createPeering = (options: PeeringOptions): Peering => {
       }
       sessions.set(peer, session);
       if (older) {
-        // The peer may have restarted without its memory. So it counts as a new one, and gets everything again.
+        // The peer may have restarted and lost its state. So it counts as a new peer, and is sent everything again.
         options.onDisconnected(peer);
         older.close();
       }
@@ -170,7 +178,7 @@ export const createPeering = (options: PeeringOptions): Peering => {
       if (sessions.get(peer) !== session) return;
       sessions.delete(peer);
       options.onDisconnected(peer);
-      // If a link ends soon after it began, the peer may have cut this node. Then the next dial is not early.
+      // If a link ends soon after it began, the peer may have cut this node. Then the dial back-off is not reset.
       const livedMs = host.monotonic() - (session.establishedAt ?? session.openedAt);
       dialling.redial(peer, livedMs >= settings.redialMsMax);
     },
@@ -216,11 +224,12 @@ export const createPeering = (options: PeeringOptions): Peering => {
 };
 
 /**
- * Which of two links with one peer stays.
+ * Chooses which of two links to the same peer stays.
  *
- * - Both were dialled at once: the one that the smaller DID has dialled. If one side dialled both, because it knows two
- *   addresses, the one with the smaller binding. Both ends compare the same values, so both keep the same link.
- * - Else the newer one. No node dials a peer that it has a link with, so the peer has lost the older link.
+ * - If both were dialled at once, it is the one that the node with the smaller DID has dialled. If one side dialled
+ *   both, because it knows two addresses, it is the one with the smaller channel binding. Both ends compare the same
+ *   values, so both keep the same link.
+ * - Otherwise it is the newer one. No node dials a peer to which it has a link, so the peer has lost the older link.
  */
 const better = (
   self: Did,

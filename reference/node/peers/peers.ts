@@ -1,13 +1,14 @@
 /**
- * Peers: links begin and end, and messages go to the gossip of their topic.
+ * Assembles the part of the node that deals with peers: it opens and closes links (connections), and routes each
+ * incoming message to the gossip of its topic.
  *
  *   peering.ts                  which peers to dial, and which links to keep
- *   open-session.ts session.ts  a link becomes a session with a peer that has proven its DID
- *   deltas.ts                   a digest carries only the changes of its clock
- *   foreigners.ts               nodes of other networks that were met
- *   rates.ts                    how many messages of a peer the node takes
- *   throttles.ts                when a limit last held up the records of a topic
- *   topics/receiving.ts         the way of a message to the gossip of its topic
+ *   open-session.ts session.ts  turns a link into a session with a peer that has proven its DID
+ *   deltas.ts                   sends only the changes of a digest's version vector
+ *   foreigners.ts               remembers nodes of other networks that this node has met
+ *   rates.ts                    limits how many messages the node accepts from a peer
+ *   throttles.ts                records when a limit last delayed the records of a topic
+ *   topics/receiving.ts         passes a message to the gossip of its topic
  */
 import type { Content } from '#contracts/content.ts';
 import type { Frames } from '#contracts/frames.ts';
@@ -50,10 +51,10 @@ export interface PeersOptions {
   readonly frames: Frames;
   readonly records: Pick<Records, 'proveHello' | 'checkHello'>;
   readonly trust: Pick<TrustLayer, 'mayRead' | 'mayPublish' | 'budget' | 'spend' | 'conduct'>;
-  /** Whether nobody here trusts a peer. */
+  /** Whether a peer has the lowest trust class. */
   readonly isStranger: (peer: Did) => boolean;
   readonly gossips: Gossips;
-  /** The session of each proven peer is kept here. */
+  /** The session of each authenticated peer. `peering.ts` updates this map. */
   readonly sessions: Map<Did, Session>;
   readonly home: Pick<Acknowledging, 'duplicateKey'>;
   readonly conductReports: Pick<ConductReports, 'afterRemoteEffects' | 'onDisconnected'>;
@@ -88,7 +89,7 @@ export const createPeers = (options: PeersOptions): Peers => {
   const { monotonic } = host;
   const self = signer.did;
 
-  // What happens to a message.
+  // These parts handle an incoming message.
   const rateLimits = createRateLimits({ trust, monotonic, count });
   const throttles = createThrottles(gossips, monotonic);
   const receive = createReceiving({
@@ -116,7 +117,7 @@ export const createPeers = (options: PeersOptions): Peers => {
   });
   pacing.onPostponed(receive);
 
-  // What happens to a link.
+  // These parts handle a new link.
   const foreigners = createForeigners({
     self,
     monotonic,
@@ -146,7 +147,7 @@ export const createPeers = (options: PeersOptions): Peers => {
     },
   });
 
-  // What happens when a peer comes or goes.
+  // Peering notifies the other parts when a peer connects or disconnects.
   const peering: Peering = createPeering({
     self,
     host,

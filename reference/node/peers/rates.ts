@@ -1,9 +1,10 @@
 /**
- * Rate limits: how many messages of a peer the node takes.
+ * Limits how many messages the node accepts from each peer.
  *
- * A message about records costs one token of the peer's class (trust layer), however many records it brings. Digests
- * and answers to our own pulls cost none here, because gossip limits them. Subscriptions have a small bucket of their
- * own. If the conduct of a peer is very bad, all its messages are dropped until the blame has worn off.
+ * A message about records costs one token from the bucket that the trust layer keeps for the peer, however many records
+ * it contains. Digests and answers to this node's pulls cost no token here, because gossip limits them. Subscriptions
+ * have a small token bucket of their own. If the conduct of a peer is very bad, all its messages are dropped until its
+ * penalty has decayed.
  */
 import type { Host } from '#contracts/host.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -12,12 +13,11 @@ import type { NodeCount } from '#contracts/node.ts';
 import type { TrustLayer } from '#contracts/trust.ts';
 import { createTokenBucket, type TokenBucket } from '#reference/layers/shared/token-bucket.ts';
 
-/** How many messages about subscriptions the node takes from one session at once. */
+/** The largest burst of subscription messages that the node accepts from one session. */
 export const SUBSCRIPTION_MESSAGES_MAX = 64;
-/** After that, it takes one in each such interval. */
+/** After a burst, the node accepts one subscription message in each interval of this length. */
 export const SUBSCRIPTION_MESSAGE_SPACING_MS = 500;
 
-/** What the limits are made of. */
 export interface RateLimitsOptions {
   readonly trust: Pick<TrustLayer, 'spend' | 'conduct'>;
   readonly monotonic: Host['monotonic'];
@@ -26,15 +26,17 @@ export interface RateLimitsOptions {
 
 /** The limits of one node, for all its peers. */
 export interface RateLimits {
-  /** Whether the node takes this message. If not, that is counted. */
+  /**
+   * Whether the node accepts this message, which may cost a token. A refusal is counted. The caller must call this once
+   * for each message.
+   */
   isWithinLimits(peer: Did, message: GossipMessage): boolean;
-  /** Its session ended. */
+  /** Deletes the peer's token bucket for subscriptions. */
   onDisconnected(peer: Did): void;
 }
 
-/** Limits for a node without peers. */
 export const createRateLimits = ({ trust, monotonic, count }: RateLimitsOptions): RateLimits => {
-  /** What is left to each session for messages about subscriptions. */
+  /** The token bucket of each connected peer for subscription messages. */
   const subscriptions = new Map<Did, TokenBucket>();
 
   const maySubscribe = (now: number, peer: Did): boolean => {

@@ -1,5 +1,6 @@
 /**
- * Sending: a message becomes frames for the peers that may read it. The bytes of an answer are charged to its reader.
+ * Encodes the node's outgoing messages as frames, and sends them to peers. `sendFragmented` sends only to peers that
+ * may read the topic, and charges the bytes of an answer to the receiver's quota (`byte-quotas.ts`).
  */
 import type { Frames } from '#contracts/frames.ts';
 import type { Host } from '#contracts/host.ts';
@@ -19,21 +20,21 @@ export interface SendingOptions {
   readonly byteQuotas: Pick<ByteQuotas, 'charge'>;
   readonly pacing: Pick<Pacing, 'admitPull' | 'send'>;
   readonly monotonic: Host['monotonic'];
-  /** The session with a peer, if it is linked. */
+  /** The session with a peer, if the peer is connected. */
   readonly session: (peer: Did) => Session | undefined;
 }
 
 export interface Sending {
-  /** Sends a message that fits a frame. */
+  /** Sends a message in one frame. The caller must make sure that it is not too large for a frame. */
   readonly send: (peer: Did, message: GossipMessage) => void;
-  /** Sends a message of any length. */
+  /** Sends a message of any length, in fragments if necessary, to those of the peers that may read its topic. */
   readonly sendFragmented: (peers: readonly Did[], message: TopicMessage) => void;
 }
 
 export const createSending = (options: SendingOptions): Sending => {
   const { frames, counters, trust, byteQuotas, pacing, monotonic, session } = options;
 
-  /** Gives the number of bytes that each peer was sent. */
+  /** Returns the size of the frame in bytes, or 0 if pacing has postponed a pull. */
   const sendFrame = (peers: readonly Did[], message: GossipMessage): number => {
     if (message.type === 'pull-request' && !pacing.admitPull(peers[0]!, message)) return 0;
     const frame = frames.encode(message);

@@ -1,16 +1,17 @@
 /**
- * A session: one link, from the first byte until it ends.
+ * Runs the protocol of one link (a connection to a peer), from the first byte until the link ends. A session has these
+ * states:
  *
- *   greeting   both sides send Hello, again and again until the peer is proven: a link may lose frames
- *      |         a Hello that fits
+ *   greeting   both sides repeat their Hello until the peer has proven its DID, because a link may lose frames
+ *      |         a valid Hello arrives
  *   proving    both sides sign the content of the Hellos (`handshake.ts`)
- *      |         a proof that fits
- *   open       gossip, and a Ping when the peer is silent (`keepalive.ts`)
+ *      |         a valid proof arrives
+ *   open       both sides gossip, and send a Ping when the peer is silent (`keepalive.ts`)
  *
- *   refused    a Hello, a proof or a frame was wrong: the link closes, and what still arrives is dropped
+ *   refused    a Hello, a proof or a frame was invalid: the link closes, and later messages are dropped
  *   ended      the link has closed
  *
- * Gossip that comes before `open` is dropped and counted.
+ * Gossip messages that arrive before `open` are dropped and counted.
  */
 import type { Did, NetworkId } from '#contracts/identifiers.ts';
 import type { Cancel, Host } from '#contracts/host.ts';
@@ -60,11 +61,11 @@ export interface SessionOptions extends HandshakeOptions {
   /** Makes a new nonce. */
   readonly nonce: () => string;
   readonly settings: SessionSettings;
-  /** Without it, both sides send only whole digests. */
+  /** Shortens and expands digests (`deltas.ts`). If it is undefined, both sides send only whole digests. */
   readonly deltas?: Deltas | undefined;
   readonly onEstablished: (session: Session, peer: Did) => void;
   readonly onMessage: (peer: Did, message: GossipMessage) => void;
-  /** The proven peer sent a nonce that it has just made. */
+  /** Called with each fresh nonce of the authenticated peer, from its Hello or from a Ping. */
   readonly onNonce?: ((peer: Did, nonce: string) => void) | undefined;
   /** Called exactly once. `peer` is undefined if the session was never established. */
   readonly onEnded: (session: Session, reason: CloseReason, peer: Did | undefined) => void;
@@ -73,23 +74,27 @@ export interface SessionOptions extends HandshakeOptions {
 
 export interface Session {
   readonly link: Link;
-  /** The peer, if it is proven. */
+  /** The peer, if it has proven its DID. */
   readonly peer: Did | undefined;
-  /** Monotonic times: when the link opened, and when the peer was proven. */
+  /** The monotonic time at which the link opened. */
   readonly openedAt: number;
+  /** The monotonic time at which the peer proved its DID. */
   readonly establishedAt: number | undefined;
-  /** Nothing more will happen. */
+  /** Whether the link has closed. This state is final. */
   readonly ended: boolean;
   /** Why this side closed the link, if it did. */
   readonly refusal: string | undefined;
   /** The peer, if its Hello names another network. */
   readonly foreigner: Foreigner | undefined;
-  /** Round trip of the last Ping; undefined before the first answer. */
+  /** The round-trip time of the last answered Ping. Undefined before the first answer. */
   readonly roundTripMs: number | undefined;
   readonly traffic: NonNullable<PeerView['traffic']>;
-  /** The form in which a digest is sent on this link. Call it once for each digest that is sent. */
+  /** The form in which a digest is sent on this link. The caller must call this once for each digest that it sends. */
   shorten(digest: Digest): DigestOnLink;
-  /** `message` is the content of the frame. Its records count as traffic. */
+  /**
+   * Sends a frame, or drops it if the outbox is full. `message` is the content of the frame, whose records are counted
+   * in `traffic`.
+   */
   send(frame: Uint8Array, message?: GossipMessage): void;
   close(): void;
 }
@@ -116,10 +121,10 @@ const provenIn = (state: State): Proven | undefined =>
 const foreignerIn = (state: State): Foreigner | undefined =>
   'foreigner' in state ? state.foreigner : undefined;
 
-/** What the functions of one session share. */
+/** The state that the functions of one session share. */
 interface Context {
   readonly options: SessionOptions;
-  /** The session as the node sees it. */
+  /** The public interface of this session. */
   readonly session: Session;
   readonly handshake: Handshake;
   readonly keepalive: Keepalive;
@@ -128,7 +133,7 @@ interface Context {
   readonly controlMessageLimit: TokenBucket;
   readonly errorLimit: TokenBucket;
   readonly timers: Set<Cancel>;
-  /** What the peer can read. Its Hello offers compression, and each of its Pings may ask for deltas. */
+  /** The encodings that the peer can read. Its Hello offers compression, and each of its Pings may ask for deltas. */
   readonly peerReads: { compressed: boolean; deltas: boolean };
   readonly traffic: { sent: Traffic; received: Traffic };
   state: State;
@@ -170,7 +175,10 @@ export const createSession = (options: SessionOptions): Session => {
   return context.session;
 };
 
-/** The session is a member of its context, so it gets the context by a function. */
+/**
+ * Builds the public interface. The session is itself a member of the context, so it gets the context through a
+ * function.
+ */
 const sessionOf = (link: Link, openedAt: number, context: () => Context): Session => ({
   link,
   openedAt,
@@ -244,7 +252,7 @@ const onGossip = (context: Context, message: GossipMessage): void => {
 /** Drops the frame, or closes the link. */
 const onBadFrame = (context: Context, now: number, outcome: Refused<FrameStatus>): void => {
   const reason = `${outcome.status}: ${outcome.reason}`;
-  // After any other fault nobody knows where the next frame begins, or the peer has another version.
+  // After any other fault, the start of the next frame is unknown, or the peer has another version.
   const isTolerated = outcome.status === 'message_malformed' && context.errorLimit.take(now);
   if (isTolerated) context.options.count('frame_refused', reason);
   else refuse(context, refused('frame_refused', reason));
@@ -277,7 +285,7 @@ const sendHello = (context: Context): void => {
   after(context, settings.helloRetryMs, sendHello);
 };
 
-/** The peer repeats its Hello until our proof has arrived, so a Hello is answered in every state. */
+/** The peer repeats its Hello until this node's proof has arrived, so a Hello is answered in every state. */
 const onHello = (context: Context, hello: Hello): void => {
   const { link, network } = context.options;
   const proof = context.handshake.answer(hello);
@@ -335,7 +343,7 @@ const onKeepaliveTimer = (context: Context): void => {
   after(context, options.settings.pingIntervalMs, onKeepaliveTimer);
 };
 
-/** The end of the nonce shows the peer whether this side reads deltas. */
+/** Makes a Ping. The end of its nonce shows the peer whether this side reads deltas. */
 const newPing = ({ options: { deltas, nonce } }: Context): Ping => ({
   type: 'ping',
   nonce: deltas ? nonce().slice(0, -READS_DELTAS.length) + READS_DELTAS : nonce(),
@@ -367,7 +375,7 @@ const onDigest = (context: Context, peer: Did, digest: DigestOnLink): void => {
   }
 };
 
-/** A session without deltas has never asked for one. */
+/** Accepts only a whole digest, because a session without `deltas` has never asked for a delta. */
 const refuseDelta = (digest: DigestOnLink): Outcome<Digest, 'message_malformed'> =>
   digest.base === undefined
     ? accepted(digest)
@@ -386,7 +394,7 @@ const after = (context: Context, delayMs: number, run: (context: Context) => voi
   timers.add(cancel);
 };
 
-/** Closes the link. Messages that arrive before it has closed still count. */
+/** Closes the link. Messages that arrive before it has closed are still handled. */
 const closeLink = (context: Context, event: SessionEvent, reason: string): void => {
   context.options.count(event, reason);
   context.refusal ??= reason;
@@ -396,7 +404,7 @@ const closeLink = (context: Context, event: SessionEvent, reason: string): void 
 /** Closes the link. Messages that arrive before it has closed are dropped. */
 const refuse = (context: Context, why: Refused<SessionEvent>, foreigner?: Foreigner): void => {
   const { state } = context;
-  // Nothing comes after `ended`, whatever was under way when the link closed.
+  // The state `ended` is final, even if the link closed while a message was being handled.
   if (state.is !== 'ended') context.state = { is: 'refused', proven: provenIn(state), foreigner };
   closeLink(context, why.status, why.reason);
 };

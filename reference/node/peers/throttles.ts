@@ -1,4 +1,7 @@
-/** Throttles: when a rate limit last held up the records of a topic, for each linked peer. `compare` reports that. */
+/**
+ * Records when a rate limit last delayed the records of a topic, for each connected peer. The node's command `compare`
+ * reports that.
+ */
 import type { Host } from '#contracts/host.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { GossipMessage } from '#contracts/messages.ts';
@@ -6,9 +9,12 @@ import type { Throttle } from '#contracts/replicas.ts';
 import type { Gossips } from '../topics/gossips.ts';
 
 export interface Throttles {
-  /** This node has dropped or deferred a message because of a limit. */
+  /** Records that this node has dropped or deferred a message because of a limit. */
   onHeldUp(peer: Did, message: GossipMessage): void;
-  /** Takes each message that has arrived on a link. */
+  /**
+   * Records that the peer has deferred a pull, if the message says so. The caller must pass each message that has
+   * arrived on a link.
+   */
   onMessage(peer: Did, message: GossipMessage): void;
   onDisconnected(peer: Did): void;
   msAgo(peer: Did, topic: Topic): ReadonlyMap<Throttle, number>;
@@ -18,7 +24,7 @@ export const createThrottles = (gossips: Gossips, monotonic: Host['monotonic']):
   const timesMs = new Map<Did, Map<Topic, Map<Throttle, number>>>();
 
   const note = (peer: Did, topic: Topic, throttle: Throttle): void => {
-    // A peer can invent any number of topics.
+    // Only open topics are recorded, because a peer can invent any number of topics.
     if (!gossips.has(topic)) return;
     const topics = timesMs.get(peer) ?? new Map<Topic, Map<Throttle, number>>();
     timesMs.set(peer, topics);

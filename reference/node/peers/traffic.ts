@@ -1,4 +1,6 @@
-/** Traffic: counts the records of ledgers in the messages of one link. */
+/**
+ * Counts the ledger records in the messages of one link (a connection to a peer), for the operator's view of that peer.
+ */
 import { DID_PATTERN, type Did, type Json } from '#contracts/identifiers.ts';
 import type { GossipMessage } from '#contracts/messages.ts';
 import type { Traffic } from '#contracts/node.ts';
@@ -7,14 +9,17 @@ import { isLedger } from '../topics/policies.ts';
 /** The traffic of a link that has just opened. */
 export const NO_TRAFFIC: Traffic = { count: 0 };
 
-/** Whether an unchecked claim names an author and a sequence. */
+/** Whether an unverified record has a well-formed author and sequence number. */
 const isNumbered = (claim: Json): claim is { author: Did; sequence: number } => {
   const { author, sequence } = Object(claim) as { readonly [name: string]: unknown };
   const isNumber = Number.isSafeInteger(sequence) && Number(sequence) >= 1;
   return isNumber && typeof author === 'string' && DID_PATTERN.test(author);
 };
 
-/** The traffic after one more message. A Response with the receiver's own record only confirms it, and is left out. */
+/**
+ * The traffic after one more message. In a Response, the receiver's own records are only a confirmation, so they are
+ * not counted.
+ */
 export const withMessage = (traffic: Traffic, message: GossipMessage, receiver?: Did): Traffic => {
   if (!('records' in message) || !isLedger(message.topic)) return traffic;
   const records = message.records
