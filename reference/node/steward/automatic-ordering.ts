@@ -1,8 +1,10 @@
 /**
- * Automatic ordering: a steward's node signs the records that the layer's `ordering` asks for, and keeps its timer.
+ * Makes a steward's node take part in ordering, the consensus that gives an approved decision the next certificate
+ * number. The node signs the records that the council layer's `ordering` asks for, and keeps the timer for its
+ * timeouts.
  *
- * The timer is a time of day in the store. Time-outs grow, and one that began anew at each start would never end on a
- * laptop that is open for a minute at a time. Only liveness depends on it.
+ * The start of the timer is stored as a wall-clock time. Timeouts grow, so a timer that restarted with the node would
+ * never expire on a laptop that is open for a minute at a time. Only liveness depends on the timer.
  */
 import type { CouncilLayer, Validity } from '#contracts/council.ts';
 import type { Host, Write } from '#contracts/host.ts';
@@ -12,7 +14,9 @@ import type { Covering } from './covering.ts';
 import { createLoop, type Loop } from './loop.ts';
 import type { Signing } from './signing.ts';
 
-/** Its value is the start of the timer in milliseconds since 1970, a space, and its name. */
+/**
+ * The key of the timer in the store. The value is the start in milliseconds since 1970, a space, and the timer's name.
+ */
 const TIMER_KEY = 'council/timer';
 /** A long wait is split, because the timers of the host stand still while the computer sleeps. */
 const WAIT_MS_MAX = 60_000;

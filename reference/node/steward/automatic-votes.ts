@@ -1,13 +1,15 @@
 /**
- * Automatic votes: the node of a steward says yes to checkpoints by itself.
+ * Makes a steward's node vote automatically for the decisions that it can verify, above all for checkpoints.
  *
- * A checkpoint is arithmetic, so a node can check it, if it follows the currency. People decide about grants, rulings,
- * and which branch of a fork stands. The next steps after a notice are arithmetic too, so the node also proposes them
- * and votes for them (`layers/council/succession.ts`).
+ * A checkpoint is computed from the ledger, so a node that follows the currency can verify it. People decide about
+ * grants, rulings, and which branch of a fork counts. The decisions that result from a notice (a certificate for a new
+ * name, currency or key) are computed too, so the node also proposes them and votes for them
+ * (`layers/council/succession.ts`).
  *
- * With ordering, the yes is an approval, which the node usually gives at once. If the stewards vote directly, the yes is
- * the only vote for its number. Then they take turns, so that these votes rarely split: a node waits one turn for each
- * steward before the proposer, and a moment more. If a second proposal by that steward arrives, it votes for neither.
+ * With ordering, a yes is only an approval, which the node usually gives at once. If the stewards vote directly, a yes
+ * is the steward's only vote for that certificate number. Then they take turns, so that these votes rarely split: a
+ * node waits one turn for each steward before the proposer, and a moment more. If a second proposal by the same
+ * proposer arrives, the node votes for neither.
  */
 import type { Abstention, Decision, OpenProposal, ProposalView } from '#contracts/certificates.ts';
 import type { CouncilLayer } from '#contracts/council.ts';
@@ -22,9 +24,9 @@ import { createLoop, type Look, type Loop } from './loop.ts';
 import type { Signing } from './signing.ts';
 import { notFollowed, type Checks } from './validity.ts';
 
-/** Pause before a direct vote, in which a second proposal by the same steward may arrive. */
+/** The pause before a direct vote, in which a second proposal by the same steward may arrive. */
 const PAUSE_MS = 1_000;
-/** The longest turn with ordering, where turns only save duplicate proposals. */
+/** The longest turn with ordering, where turns serve only to avoid duplicate proposals. */
 const ORDERED_TURN_MS = 500;
 
 export interface AutomaticVotesOptions {
@@ -35,17 +37,17 @@ export interface AutomaticVotesOptions {
   readonly commandLines: CommandLines;
   readonly checks: Checks;
   readonly covering: Covering;
-  /** Whether another proposal of a decision would show it to stewards who cannot see it. */
+  /** Whether proposing a decision again would show it to stewards whose version cannot see the existing proposal. */
   readonly wouldReveal: (decision: Decision) => boolean;
   readonly vote: Signing['vote'];
-  /** What this node has to propose by itself. */
+  /** The decision that this node has to propose automatically, if any. */
   readonly due: () => Decision | undefined;
-  /** Proposes it. */
+  /** Proposes the decision that `due` returns. */
   readonly proposeDue: () => Promise<{ readonly ok: boolean }>;
 }
 
 export interface AutomaticVotes extends Loop {
-  /** Why this node does not vote for a proposal by itself now; undefined if it does. */
+  /** Why this node does not vote for a proposal automatically at the moment. Undefined if it does. */
   abstention(proposal: ProposalView): OpenProposal['abstention'];
 }
 
@@ -56,22 +58,25 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
   const { self, chain, ordering, succession } = council;
   /** When each open proposal was first seen. */
   let seen = new Map<RecordId, number>();
-  /** The next number, and since when it is the next one. */
+  /** The next certificate number, and the time since which it has been the next one. */
   let current = { number: 0, at: 0 };
-  /** The next number, and since when this node has something to propose for it. */
+  /** The next certificate number, and the time since which this node has had something to propose for it. */
   let idle = { number: 0, at: 0 };
 
   const isDirect = (): boolean => ordering.mode() === 'direct';
 
   const seenAt = ({ record }: ProposalView): number => seen.get(record.id) ?? host.monotonic();
 
-  /** What a checkpoint settles: an added currency, or the founding ones. Undefined for any other decision. */
+  /**
+   * The ledger that a checkpoint settles: the topic of an added currency, or `founding` for the founding currencies.
+   * Undefined for any other decision.
+   */
   const settledBy = (decision: Decision): string | undefined => {
     const { topic = 'founding', decision: inner = decision } = ledger.carriedBy(decision) ?? {};
     return inner.kind === 'checkpoint' ? topic : undefined;
   };
 
-  /** Whether something waits that should be certified before this checkpoint. */
+  /** Whether another decision is waiting that should be certified before this checkpoint. */
   const hasRival = (checkpoint: ProposalView): boolean => {
     const own = checkpoint.record.body.decision;
     const due = options.due();
@@ -88,8 +93,9 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
   };
 
   /**
-   * With ordering, a liar could take every number with a new checkpoint. So while other decisions wait, the approval of a
-   * checkpoint waits too: one pause longer for each checkpoint that was certified in a row.
+   * The delay before the approval of a checkpoint. With ordering, a Byzantine steward could take every certificate
+   * number with a new checkpoint. So while other decisions wait, the approval waits too: one `PAUSE_MS` for each
+   * checkpoint that was certified in a row.
    */
   const backoffMs = (proposal: ProposalView): number => {
     if (!settledBy(proposal.record.body.decision)) return 0;
@@ -99,7 +105,7 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
     return inARow > 0 && hasRival(proposal) ? inARow * PAUSE_MS : 0;
   };
 
-  /** When this node votes for a proposal, if nothing speaks against it. */
+  /** The monotonic time at which this node votes for a proposal, unless it has a reason to abstain. */
   const dueAt = (proposal: ProposalView): number =>
     isDirect()
       ? seenAt(proposal) +
@@ -140,7 +146,10 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
       : undefined;
   };
 
-  /** With ordering, a node proposes once for each number, and nothing that it could approve in another proposal. */
+  /**
+   * Whether this node has approved an equal decision, or has made an automatic proposal for the next number. With
+   * ordering, a node proposes once for each number, and nothing that it could approve in another proposal.
+   */
   const isProposed = (decision: Decision): boolean =>
     ordering.find(decision)?.approvers.includes(self) ||
     ordering
@@ -152,7 +161,10 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
           tagOf(body.epoch)?.step === 'by_node',
       );
 
-  /** For earlier versions, each proposer adds a dispute of its own to a ruling. One such proposal is enough. */
+  /**
+   * Whether this node has approved a valid proposal of this ruling, with whatever dispute. Each proposer adds its own
+   * dispute to a ruling, because earlier versions need one. One such proposal is enough.
+   */
   const isOpenWithDispute = (due: Decision): boolean =>
     due.kind === 'ruling' &&
     ordering.agenda().some(({ record, approvers }) => {
@@ -169,7 +181,7 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
       );
     });
 
-  /** Proposes in this steward's turn what this node proposes by itself. Stewards before it may be offline. */
+  /** Proposes the due decision when this steward's turn comes, because the stewards before it may be offline. */
   const proposeInTurn: Look = () => {
     if (settings.councilVotes === 0 || (isDirect() && council.open().length > 0)) return undefined;
     const decision = options.due();

@@ -1,8 +1,10 @@
 /**
- * Covering: the newest checkpoint stands for the older ones, so that checkpoints do not queue up.
+ * Finds the proposed checkpoints that a steward's node can skip because a newer one *covers* them, so that checkpoints
+ * do not queue up.
  *
  * A node skips a checkpoint if a newer one settles all its entries and has all its approvals. Without the second
- * condition, stewards who are online in turn could each approve another newest checkpoint, and none would get a quorum.
+ * condition, stewards who are online at different times could each approve a different newest checkpoint, and none
+ * would get a quorum.
  */
 import type { Checkpoint, Decision } from '#contracts/certificates.ts';
 import type { CouncilLayer, Validity } from '#contracts/council.ts';
@@ -22,7 +24,7 @@ export interface Covering extends Required<Pick<Validity, 'covered'>> {
   covers(newer: Decision, older: Decision): boolean;
 }
 
-/** How far a checkpoint goes: by topic and author, the sequence number of its head. */
+/** How far a checkpoint goes: for each topic and author, the sequence number of its head. */
 type Extent = ReadonlyMap<string, number>;
 
 export const createCovering = ({ council, ledger, read, isValid }: CoveringOptions): Covering => {
@@ -34,7 +36,7 @@ export const createCovering = ({ council, ledger, read, isValid }: CoveringOptio
     return inner.kind === 'checkpoint' ? inner : undefined;
   };
 
-  /** Undefined for any other decision, and while this node lacks a head. */
+  /** The extent of a checkpoint. Undefined for any other decision, and while this node lacks one of the heads. */
   const extentOf = (decision: Decision): Extent | undefined => {
     if (extents.has(decision)) return extents.get(decision);
     const heads = checkpointIn(decision)?.heads.map((id) => read(id));
@@ -49,7 +51,10 @@ export const createCovering = ({ council, ledger, read, isValid }: CoveringOptio
     return !!outer && !!inner && [...inner].every(([chain, end]) => end <= (outer.get(chain) ?? 0));
   };
 
-  /** Nodes approve such a checkpoint by themselves. It stops before every fork, so it covers no choice of a branch. */
+  /**
+   * Whether nodes approve a checkpoint automatically. Such a checkpoint stops before every undecided fork, so it covers
+   * no checkpoint that chooses a branch.
+   */
   const isPlain = ({ record, approvers: voters }: AgendaItem): boolean => {
     const { decision } = record.body;
     const isExpected =

@@ -1,21 +1,22 @@
 /**
- * Eligibility: a key that is replaced, or whose replacement is proposed, does not become a steward.
+ * Checks proposed lists of stewards: a key that is replaced, or whose replacement is proposed, must not become a
+ * steward.
  *
- * Any steward can propose to replace any key, so an open replacement must not be a veto. It does not stop a list that
- * removes its few supporters. And a list that already has its approvals waits only if this node knows that an honest
- * steward is among them.
+ * Any steward can propose to replace any key, so an open replacement must not work as a veto. It does not stop a list
+ * that removes all supporters of the replacement, if the other stewards are a quorum. A list that already has its
+ * approvals waits only if this node knows that an honest steward is among the supporters.
  */
 import type { Decision, OpenReplacement } from '#contracts/certificates.ts';
 import type { CouncilLayer } from '#contracts/council.ts';
 
 export interface Eligibility {
-  /** Why a decision can never be certified: it is a list of stewards with a replaced key. */
+  /** The reason why a decision can never be certified, if it is a list of stewards with a replaced key. */
   replacedIn(decision: Decision): string | undefined;
-  /** The open replacements of the keys that a decision makes stewards. */
+  /** The open proposals to replace a key that is on this list of stewards. Empty for any other decision. */
   openFor(decision: Decision): readonly OpenReplacement[];
-  /** Why this steward neither proposes nor approves a list now. */
+  /** Why this steward neither proposes nor approves a list at the moment. Undefined if it has no objection. */
   objectionTo(decision: Decision): string | undefined;
-  /** Whether ordering leaves a list alone until a replacement is certified or withdrawn. */
+  /** Whether ordering skips a list until a replacement is certified or withdrawn. */
   isOnHold(decision: Decision): boolean;
 }
 

@@ -1,9 +1,12 @@
 /**
- * Founding names: `network.json` has only letters from A to Z, so the founder's node proposes how names are written.
+ * Makes the founder's node propose the real spelling of the founding names and currencies, because names in
+ * `network.json` have only letters from A to Z. The spelling goes into a *notice*: a ruling that carries a fact and
+ * moves no balance.
  *
- * If several stewards decide, that takes votes, and a node signs no vote while it is alone. So the founder's node files
- * each notice as the reason of a dispute about nothing. The dispute reminds the node to propose the notice, and the
- * ruling ends the dispute. Released nodes of stewards can vote for it too, because they vote only for such rulings.
+ * If there are several stewards, a notice needs votes, and a node signs no vote while it has no peer. So the founder's
+ * node first stores each notice as the `reason` of a dispute that objects to nothing. The dispute reminds the node to
+ * propose the notice, and the ruling ends the dispute. Stewards with an earlier release can then vote for it too,
+ * because they vote only for rulings that end a dispute.
  *
  * A member such as 李 has no name in `network.json`. People vote on that name, so a person has to propose it.
  */
@@ -42,7 +45,10 @@ export const createFounding = (options: FoundingOptions): Founding => {
   const reasonOf = (dispute: RecordId): string =>
     (options.read(dispute)!.body as DisputeBody).reason;
 
-  /** The fact in a reason that this node filed, as a ruling that ends the dispute. */
+  /**
+   * The notice that this node filed as the reason of a dispute, as a ruling that ends the dispute. Undefined if the
+   * reason is no notice, or its spelling is already set.
+   */
   const noticeFrom = (dispute: RecordId): Ruling | undefined => {
     const reason = reasonOf(dispute);
     const fact = succession.noticeIn({
@@ -56,11 +62,14 @@ export const createFounding = (options: FoundingOptions): Founding => {
     return notice?.ok ? { ...notice.value, dispute } : undefined;
   };
 
-  /** Whether this node filed a notice that the stewards have not decided. */
+  /** Whether this node has already filed a dispute with this notice as its reason. */
   const isFiled = ({ reason }: Ruling): boolean =>
     ledger.disputes(topic).some(({ id, filer }) => filer === self && reasonOf(id) === reason);
 
-  /** Signs a notice. Gives how many names it has, because it has no room for many. */
+  /**
+   * Proposes a notice if this is the only steward, and otherwise files it as a dispute. Returns how many names the
+   * notice contains, because not all of them may fit into one.
+   */
   const file = async (statement: Statement) => {
     const notice = succession.notice(statement);
     if (!notice.ok) return notice;
@@ -89,11 +98,11 @@ export const createFounding = (options: FoundingOptions): Founding => {
         const filed = await file({ currency });
         if (!filed.ok) return filed;
       }
-      // A name that is not the one of the founding document was decided before.
+      // If a name differs from the one in the founding document, the stewards have already decided it.
       const isNamed = ({ account }: Pick<GivenName, 'account'>): boolean =>
         nameIn(now, account) !== nameIn(genesis, account);
       const missing = names.filter((each) => !isNamed(each));
-      // Nodes vote by themselves for a notice that only respells names. New names wait until a person proposes them.
+      // Nodes vote automatically for a notice that only respells names. New names wait until a person proposes them.
       const founders = new Set(Object.values(genesis.names));
       const isAlone = chain.office.stewards.length === 1;
       for (const isFounder of isAlone ? [true, false] : [true]) {

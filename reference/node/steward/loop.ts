@@ -1,11 +1,17 @@
-/** A loop: a steward's node looks for something to sign, after every change of the council and when a timer ends. */
+/**
+ * The loop in which a steward's node looks for a record to sign automatically. It runs after every change of the
+ * council, and when its timer expires.
+ */
 import type { CouncilLayer } from '#contracts/council.ts';
 import type { Cancel, Host } from '#contracts/host.ts';
 
 /** The pause after a refusal, because the same refusal may follow. */
 const RETRY_MS = 1_000;
 
-/** A signature on its way, or the milliseconds until the next look. Undefined: only a change calls for another look. */
+/**
+ * One pass of the loop. Returns the promise of a signature in progress, or the milliseconds until the next pass. If it
+ * returns undefined, the next pass waits for a change of the council.
+ */
 export type Look = () => Promise<{ readonly ok: boolean }> | number | undefined;
 
 export interface Loop {

@@ -1,8 +1,9 @@
 /**
- * Waiting for the outcome: the vote that completes a quorum returns when its decision is certified.
+ * Lets a steward's vote that completes a quorum wait until its decision is certified.
  *
- * If enough stewards are online, ordering takes a moment. The next command of a person or a script then finds the
- * certificate. If they are not, the wait ends after a few seconds, in which this node has taken its own steps.
+ * If enough stewards are online, ordering (their consensus on the next certificate) takes only a moment. The next
+ * command of a person or a script then finds the certificate. Otherwise the wait ends after a few seconds, in which
+ * this node has signed its own records for ordering.
  */
 import type { CouncilLayer } from '#contracts/council.ts';
 import type { Cancel, Host } from '#contracts/host.ts';
@@ -11,7 +12,10 @@ import type { RecordId } from '#contracts/identifiers.ts';
 const WAIT_MS_MAX = 4_000;
 
 export interface Outcomes {
-  /** Resolves when this proposal is not waiting for ordering, after WAIT_MS_MAX at most, or when the node stops. */
+  /**
+   * Resolves as soon as this proposal is not waiting for ordering, after `WAIT_MS_MAX` at the latest, or when the node
+   * stops.
+   */
   whenOrdered(proposal: RecordId): Promise<void>;
   stop(): void;
 }

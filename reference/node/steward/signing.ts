@@ -1,8 +1,9 @@
 /**
- * Signing: a steward proposes, votes, withdraws and reopens. Each record is checked in the step that signs it.
+ * Signs a steward's records in the council's topic: proposals, votes, withdrawals and agreements to reopen a
+ * certificate number. Each record is checked in the same atomic step that signs it.
  *
- * The check reads the records that the node holds in that step, and no note next to them. So a steward never gives two
- * votes for one number or round, however many people and timers ask at once.
+ * The check reads the records that the node has in that step, and no separate state. So a steward never votes twice for
+ * one number or round, however many people and timers ask at once.
  */
 import type { CouncilWait, HomeStatus } from '#contracts/acknowledged.ts';
 import {
@@ -30,21 +31,23 @@ export interface SigningOptions {
   readonly author: Pick<Author, 'write'>;
   readonly publish: Publish;
   readonly commandLines: CommandLines;
-  /** Whether the node knows all records of this steward: a peer has confirmed that, or no peer has to. */
+  /**
+   * Whether the node has all earlier records of this steward: a peer has confirmed that, or no confirmation is needed.
+   */
   readonly isWitnessed: () => boolean;
-  /** The answers of other stewards that this one still needs after a restore. */
+  /** The answers from other stewards that this steward still needs after a restore from a backup. */
   readonly councilWait: () => CouncilWait | undefined;
 }
 
-/** Why a steward can sign nothing now. */
+/** The reasons why a steward can sign nothing at the moment. */
 type Objection = CouncilObjection | 'council_unheard' | HomeStatus;
 
 export interface Signing extends Pick<NodeCouncil, 'withdraw' | 'reopen'> {
-  /** Signs what `draft` gives in the step that signs. Resolves with the id when the record is durable. */
+  /** Calls `draft` and signs its result, both in one step. Resolves with the id when the record is durable. */
   sign<Status extends string>(
     draft: () => Outcome<CouncilDraft, Status>,
   ): Promise<Outcome<RecordId, Status | Objection>>;
-  /** `decide` gives the decision in the step that signs it. */
+  /** Signs a proposal. `decide` is called in the step that signs, and returns the decision. */
   propose(
     decide: () => Outcome<Decision, ProposeStatus>,
     origin: Origin,
@@ -84,7 +87,10 @@ export const createSigning = (options: SigningOptions): Signing => {
       return written;
     });
 
-  /** Without the announcement before it, a record would look like one of an earlier version. */
+  /**
+   * Like `sign`, but first signs the announcement that this node can order, if it is missing. Without it, a record
+   * would seem to come from an earlier version.
+   */
   const signAnnounced: Signing['sign'] = async (draft) => {
     if (ordering.announcement()) {
       const signed = await sign(() => {
@@ -113,7 +119,7 @@ export const createSigning = (options: SigningOptions): Signing => {
     const { byHand, hasApproval } = ordering.agenda().find((each) => each.record === record)!;
     // A steward who proposes a decision again, so that earlier versions see it, also approves it again.
     if (record.author === self && !hasApproval) return undefined;
-    // A person may repeat the approval of the node, which is valid for one number only.
+    // A person may repeat the node's automatic approval, because that one is valid for one number only.
     return (origin === 'by_person' ? byHand : voters).includes(self)
       ? refused(
           'already_voted',
@@ -151,8 +157,9 @@ export const createSigning = (options: SigningOptions): Signing => {
   };
 
   /**
-   * If the steward's own equal proposal has lapsed, she first signs its renewal. The yes then goes to `renewed` if the
-   * other proposal was withdrawn between the two signatures.
+   * Signs a yes for a proposal. If a change of stewards has ended this steward's own equal proposal, the node first
+   * signs its renewal, and then calls itself with that id as `renewed`. The yes goes to `renewed` if the other proposal
+   * was withdrawn between the two signatures.
    */
   const vote = async (
     id: RecordId,
@@ -194,7 +201,7 @@ export const createSigning = (options: SigningOptions): Signing => {
             `only ${item.record.author} can withdraw this proposal`,
           );
         }
-        // Nobody else could propose something for this number.
+        // A single steward cannot withdraw, because nobody else could propose something for this number.
         if (chain.office.stewards.length === 1) {
           return refused(
             'proposal_not_open',

@@ -1,15 +1,16 @@
 /**
- * The steward: how an operator takes part in the council.
+ * Assembles the part of the node that acts for a steward, one of the members who make the network's final decisions
+ * together in the council.
  *
- *   signing.ts             proposals and votes, each checked in the step that signs it
- *   validity.ts            whether a decision may be the next certificate
- *   eligibility.ts         no replaced key becomes a steward
- *   covering.ts            the newest checkpoint stands for the older ones
- *   automatic-votes.ts     the node votes for checkpoints, and proposes the next steps after a notice
- *   automatic-ordering.ts  the node takes part in the rounds that choose among approved decisions
- *   loop.ts                when the last two look for work
- *   outcome.ts             the vote that completes a quorum waits a moment for its certificate
- *   founding.ts            the founder's node proposes how founding names are written
+ *   signing.ts             signs proposals and votes, and checks each in the same step
+ *   validity.ts            checks whether a decision may be the next certificate
+ *   eligibility.ts         keeps a replaced key from becoming a steward
+ *   covering.ts            skips checkpoints that a newer one includes
+ *   automatic-votes.ts     votes for checkpoints, and proposes the decisions that result from a notice
+ *   automatic-ordering.ts  takes part in the consensus rounds that choose among approved decisions
+ *   loop.ts                decides when the two automatic parts look for work
+ *   outcome.ts             lets the vote that completes a quorum wait a moment for its certificate
+ *   founding.ts            proposes the spelling of the founding names, on the founder's node
  */
 import type { Decision, NodeCouncil } from '#contracts/certificates.ts';
 import type { Host } from '#contracts/host.ts';
@@ -65,11 +66,16 @@ export const createSteward = (options: StewardOptions): Steward => {
   const wouldReveal = (decision: Decision): boolean =>
     ordering.proposesDirectly() && ordering.hiddenFrom(decision).length > 0;
 
-  /** With ordering, a second proposal of a decision that all stewards see would add nothing. */
+  /**
+   * The id of an open proposal of an equal decision, or a refusal if this steward has already voted for it by hand.
+   * Undefined if a new proposal is needed. With ordering, a second proposal of a decision that all stewards see would
+   * add nothing.
+   */
   const equalTo = (decision: Decision) => {
     const equal = ordering.mode() === 'direct' ? undefined : ordering.find(decision);
     if (!equal || wouldReveal(decision)) return undefined;
-    // A proposer who withdraws again and again must not take the proposals of others with it.
+    // If an equal proposal was withdrawn before, this steward needs its own. Otherwise a proposer who withdraws again
+    // and again would also cancel what others have proposed.
     const isEqual = ({ record }: AgendaItem): boolean =>
       ordering.find(record.body.decision) === equal;
     const hasOwn = ordering.agenda().some((each) => each.record.author === self && isEqual(each));
@@ -94,12 +100,12 @@ export const createSteward = (options: StewardOptions): Steward => {
     const voted = await signing.vote(proposal, 'by_person');
     if (!voted.ok || ordering.mode() === 'direct') return voted;
     await outcomes.whenOrdered(proposal);
-    // The certificate is durable when all earlier commits are. If the node has stopped, the vote still stands.
+    // The certificate is durable when all earlier commits are. If the node has stopped, the vote is still valid.
     await write([]).catch(() => undefined);
     return voted;
   };
 
-  /** Proposes what somebody asked for, and votes for it. */
+  /** Proposes a decision that a person asked for, and votes for it. */
   const decide = async (decision: Decision) => {
     const proposed = await propose(decision);
     const voted = proposed.ok ? await vote(proposed.value) : proposed;
@@ -107,15 +113,15 @@ export const createSteward = (options: StewardOptions): Steward => {
   };
   const founding = createFounding({ council, genesis, ledger, contest, read, decide });
 
-  /** What this node proposes by itself. */
+  /** The next decision that this node proposes automatically, if any. */
   const due = (): Decision | undefined => founding.due() ?? succession.due();
 
-  /** Proposes that; a steward who decides alone goes on to the end. */
+  /** Proposes the due decision. A single steward also votes for it, and continues until nothing is due. */
   const proposeSteps = async (): Promise<{ readonly ok: boolean }> => {
     for (let next = due(); next; next = due()) {
       const isAlone = chain.office.stewards.length === 1;
       const withDispute = await disputeFor(next);
-      // Another certificate may have come in between: what is due is worked out again as it is signed.
+      // Another certificate may have arrived meanwhile, so the step that signs computes the due decision again.
       const proposed = await signing.propose(() => {
         const now = due();
         return now ? accepted(withDispute(now)) : refused('nothing_new', 'no step is due any more');
@@ -183,10 +189,11 @@ export const createSteward = (options: StewardOptions): Steward => {
 type DisputeForOptions = Pick<StewardOptions, 'council' | 'ledger' | 'contest' | 'read'>;
 
 /**
- * Gives a function that adds a dispute to a ruling which ends none.
+ * Makes `disputeFor`, which resolves with a function that adds a dispute to a ruling that has none.
  *
- * Nodes of earlier versions vote only for rulings that end a dispute. So if such a steward may have to vote, this
- * one files a dispute about nothing. One that it has filed before is used again, unless an open proposal has it.
+ * Nodes of earlier versions vote only for rulings that end a dispute. So if a steward with such a node may have to
+ * vote, this node files a dispute that objects to nothing. It reuses one that it has filed before, unless an open
+ * proposal names that one.
  */
 const createDisputeFor =
   ({ council: { self, chain, ordering, succession }, ledger, contest, read }: DisputeForOptions) =>

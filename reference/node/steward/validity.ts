@@ -1,8 +1,8 @@
 /**
- * Validity: whether a decision may be the next certificate.
+ * Checks, on a steward's node, whether a decision may be the next certificate.
  *
- * A node checks that when its steward proposes or votes, and again when the turn of the decision comes. A certificate
- * in between may have made it invalid, and a wrong checkpoint would block all later certificates.
+ * The node checks a decision when its steward proposes or votes, and again when the decision is about to be ordered. A
+ * certificate in between may have made it invalid, and a wrong checkpoint would block all later certificates.
  */
 import type { Decision, Ruling } from '#contracts/certificates.ts';
 import type { AddedDecision, CouncilLayer, Finding, Validity } from '#contracts/council.ts';
@@ -28,19 +28,19 @@ export interface ChecksOptions {
 }
 
 export interface Checks extends Validity {
-  /** Why this steward neither proposes nor approves a decision now. */
+  /** Why this steward neither proposes nor approves a decision at the moment. Undefined if it has no objection. */
   misfit(decision: Decision): Refused<'decision_invalid'> | undefined;
-  /** Why this node does not confirm a checkpoint. */
+  /** Why this node does not confirm a checkpoint: it is wrong, or some of its heads are missing here. */
   veto(decision: Decision): Refused<'cut_not_held' | 'checkpoint_wrong'> | undefined;
 }
 
 interface Misfit {
   readonly reason: string;
-  /** The reason may be that this node lacks records. */
+  /** True if the cause may only be that this node lacks records. */
   readonly isUncertain?: true;
 }
 
-/** Why a steward's node leaves a decision to others. */
+/** The message that explains why this node does not vote on a decision: it does not follow the currency. */
 export const notFollowed = (
   { topic }: Pick<AddedDecision, 'topic'>,
   commandLines: CommandLines,
@@ -56,10 +56,13 @@ const namesIn = ({ currencies }: Pick<Genesis, 'currencies'>): readonly string[]
 export const createChecks = (options: ChecksOptions): Checks => {
   const { council, genesis, eligibility, ledger, read, commandLines } = options;
   const { succession } = council;
-  /** A checkpoint that was right is folded again after each certificate. One that was wrong stays wrong. */
+  /**
+   * A cache of the findings about checkpoints. A correct checkpoint is computed again after each certificate, and a
+   * wrong one stays wrong.
+   */
   const folds = new WeakMap<Decision, { readonly accepted: number; readonly finding: Finding }>();
 
-  /** Why a ruling ends no dispute; undefined if it does, or need not. */
+  /** Why a ruling cannot end its dispute. Undefined if it can, or if it needs no dispute. */
   const misfitOfDispute = (ruling: Ruling): Misfit | undefined => {
     if (succession.needsNoDispute(ruling)) return undefined;
     if (succession.isOutdated(ruling)) {
@@ -69,7 +72,8 @@ export const createChecks = (options: ChecksOptions): Checks => {
     const found = ledger.disputes(topic).find(({ id }) => id === dispute);
     if (!found) return { reason: `there is no dispute ${dispute} in ${topic}`, isUncertain: true };
     if (found.state === 'ruled') return { reason: `dispute ${dispute} already has a ruling` };
-    // The approvals of a notice count for every ruling with its fact, whichever dispute that ruling names.
+    // A notice must not end a real objection, because its approvals count for every ruling with the same fact,
+    // whichever dispute that ruling names.
     return succession.noticeIn(ruling) && isObjection(read(dispute)!.body as DisputeBody)
       ? { reason: `a notice cannot end dispute ${dispute}` }
       : undefined;
@@ -127,7 +131,7 @@ export const createChecks = (options: ChecksOptions): Checks => {
   };
 
   const faultOf: Checks['faultOf'] = (decision) => {
-    // A node that lacks the effects of a certificate cannot judge what follows it.
+    // A node that has not applied a certificate cannot judge the decisions after it.
     if (council.hindrance) return undefined;
     const misfit = misfitOf(decision);
     if (misfit) return misfit.isUncertain ? undefined : misfit.reason;
