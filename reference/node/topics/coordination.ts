@@ -1,6 +1,6 @@
 /**
- * Coordination: what a snapshot stores about the open topics: their policies, their subscribers, and how many records
- * of each author are known.
+ * Collects the state that the node's snapshot stores about open topics: their policies, their subscribers, and how many
+ * records of each author are known.
  */
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
@@ -18,7 +18,10 @@ export interface CoordinationOptions {
   readonly gossips: Gossips;
   readonly store: Pick<RecordStore, 'ownTip'>;
   readonly topicPeers: Pick<TopicPeers, 'subscribers'>;
-  /** Policies of private topics from a snapshot of an earlier program, until `private/storage.ts` has them. */
+  /**
+   * The policies of private topics that an earlier version left in a snapshot, and that `private/storage.ts` has not
+   * saved.
+   */
   readonly unsaved: () => readonly TopicPolicy[];
 }
 
@@ -34,15 +37,18 @@ export const othersIn = (
     ]),
   );
 
-/** The state at this moment, for the next snapshot. */
+/** Makes the function that returns the current state, for the next snapshot. */
 export const createCoordination = (options: CoordinationOptions): Node['coordination'] => {
   const { self, policies, gossips, store, topicPeers } = options;
 
-  /** All topics except private ones, which `private/storage.ts` stores, and the addresses, which each start opens or not. */
+  /**
+   * The policies that go into a snapshot. Private topics are left out, because `private/storage.ts` stores them. So is
+   * the address topic, because each start decides whether to open it.
+   */
   const snapshotted = (): readonly TopicPolicy[] =>
     policies.all().filter(({ topic }) => !isPrivate(topic) && topic !== ADDRESS_TOPIC);
 
-  /** The values of those topics that have one. */
+  /** Maps each topic of the snapshot to its value, and leaves out the topics without one. */
   const byTopic = <Value>(valueOf: (topic: Topic) => Value | undefined) =>
     Object.fromEntries(
       snapshotted().flatMap(({ topic }): [Topic, Value][] => {
@@ -51,7 +57,10 @@ export const createCoordination = (options: CoordinationOptions): Node['coordina
       }),
     );
 
-  /** How many records of each author are known. Own records may have left the topic, so `ownTip` counts for them. */
+  /**
+   * The version vector of a topic. This node's own records may have been deleted from the topic, so their count comes
+   * from `ownTip`.
+   */
   const clockOf = (topic: Topic): CoordinationState['clocks'][Topic] => {
     const clock = new Map(gossipOf(gossips, topic).knowledge.clock());
     const tip = store.ownTip(topic);

@@ -1,9 +1,10 @@
 /**
- * Messages of the council's topic enter in parts.
+ * Splits an incoming message of the council's topic into parts, which gossip handles one after another.
  *
- * Only stewards may publish there, and a batch can hold both an election and records of those whom it elects. Gossip
- * admits a whole message before any of its certificates counts. So the message is cut before each record whose author is
- * no steward so far, and the rest is looked at when the part before it has been performed.
+ * Only stewards may publish in that topic, and one message can contain both an election and records by the newly
+ * elected stewards. Gossip checks the authors of a whole message before any of its certificates takes effect. So the
+ * message is cut before each record whose author is not a steward at that point, and the rest is examined after the
+ * effects of the earlier part have been performed.
  */
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { Did, Json } from '#contracts/identifiers.ts';
@@ -12,7 +13,7 @@ import type { Trust } from '#contracts/trust.ts';
 
 type Delivery = Announce | Response | PullResponse;
 
-/** A part before the last one. Only the last one has the fields that belong to the whole message. */
+/** Makes a part that is not the last one. Only the last part has the fields that belong to the whole message. */
 const earlierPart = (message: Delivery, records: readonly Json[]): Delivery => {
   switch (message.type) {
     case 'announce':
@@ -24,7 +25,7 @@ const earlierPart = (message: Delivery, records: readonly Json[]): Delivery => {
   }
 };
 
-/** The parts in order. Perform the effects of each one before you take the next. */
+/** Yields the parts in order. The caller must perform the effects of each part before it takes the next. */
 export function* councilPartsOf(
   message: TopicMessage,
   trust: Pick<Trust, 'mayPublish'>,

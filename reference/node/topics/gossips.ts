@@ -1,4 +1,7 @@
-/** The gossip of each open topic. The node changes this map when a topic is opened or closed. */
+/**
+ * The map from each open topic of a node to its instance of the gossip layer. The node changes this map when a topic is
+ * opened or closed.
+ */
 import type { Gossip } from '#contracts/gossip.ts';
 import type { Topic } from '#contracts/identifiers.ts';
 

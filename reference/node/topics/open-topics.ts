@@ -20,22 +20,28 @@ export interface OpenTopicsOptions {
   readonly store: Pick<RecordStore, 'forget' | 'marks' | 'recall'>;
   readonly effectRunner: Pick<EffectRunner, 'forget' | 'write'>;
   readonly topicPeers: Pick<TopicPeers, 'onTopicOpened' | 'onTopicClosed'>;
-  /** The list of open topics has changed. */
+  /** Called when the list of open topics has changed. */
   readonly onChange: () => void;
 }
 
 export interface OpenTopics extends Pick<Node, 'close'> {
   open(policy: TopicPolicy): Outcome<void, TopicOpenStatus>;
-  /** Opens a topic without the limits for people. */
+  /**
+   * Opens a topic without the checks and limits that apply to the operator. The caller must make sure that the topic is
+   * not open.
+   */
   begin(policy: TopicPolicy): void;
-  /** Closes a topic and deletes its records. */
+  /** Closes a topic and deletes its records. The caller must make sure that the topic is open. */
   end(topic: Topic): void;
 }
 
 export const createOpenTopics = (options: OpenTopicsOptions): OpenTopics => {
   const { host, policies, gossips, store, effectRunner, topicPeers, onChange } = options;
 
-  /** Nobody waits for these writes. If they are lost, a later start finds what they should have deleted. */
+  /**
+   * Commits writes without waiting for them. If they are lost, a later start finds the data that they should have
+   * deleted.
+   */
   const write = (writes: readonly Write[]): void => {
     if (writes.length > 0) effectRunner.write(writes).catch(() => undefined);
   };
@@ -43,7 +49,7 @@ export const createOpenTopics = (options: OpenTopicsOptions): OpenTopics => {
   const begin: OpenTopics['begin'] = (policy) => {
     policies.put(policy);
     const gossip = options.gossipFor(policy);
-    // Records may be left if a damaged snapshot lost the topic, so that it was never closed.
+    // The store may still have records of this topic, if a damaged snapshot lost the topic and it was never closed.
     write(recall(store, policy.topic, gossip));
     gossips.set(policy.topic, gossip);
     host.log('info', 'topic_opened', { ...policy });

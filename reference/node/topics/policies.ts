@@ -1,8 +1,9 @@
 /**
- * Policies: which topics this node has, and the rules of each.
+ * Keeps the list of a node's open topics, with the policy of each: its access rule, scope and retention.
  *
- * The topics of the ledgers, of trust and of the council are always open. The operator opens others, with a prefix of
- * their own. Each costs timers, memory and digests, so their number is limited, and how many are opened in an hour.
+ * The topics of the ledgers, of trust and of the council are always open. The operator opens others, with a prefix that
+ * is not reserved. Each topic costs timers, memory and digests, so there are limits on how many are open, and on how
+ * many are opened in an hour.
  */
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import { LEDGER_TOPIC_PATTERN, TRUST_TOPIC, type Did, type Topic } from '#contracts/identifiers.ts';
@@ -26,7 +27,7 @@ const HOUR_MS = 3_600_000;
 /** Whether a topic is the ledger of a currency. */
 export const isLedger = (topic: Topic): boolean => LEDGER_TOPIC_PATTERN.test(topic);
 
-/** Whether a topic keeps all its records. All other topics forget old ones. */
+/** Whether a topic keeps all its records. All other topics delete old ones. */
 export const isDurable = (topic: Topic): boolean => isLedger(topic) || topic === COUNCIL_TOPIC;
 
 /** Whether only the node itself opens a topic, closes it and publishes there. */
@@ -46,7 +47,7 @@ export const ledgerPolicy = (topic: Topic): TopicPolicy => ({
   scope: 'network',
 });
 
-/** Everybody may say whom they trust. Each node decides for itself what follows from that. */
+/** Everybody may publish whom they trust. Each node draws its own conclusions from these statements. */
 export const TRUST_POLICY: TopicPolicy = {
   topic: TRUST_TOPIC,
   access: { access: 'Public' },
@@ -55,8 +56,8 @@ export const TRUST_POLICY: TopicPolicy = {
 };
 
 /**
- * The topics of a snapshot that people opened. Names that are too long for peers become local, because a peer refuses
- * the whole message that contains such a name. `onMadeLocal` is called for each of them.
+ * Selects the topics of a snapshot that the operator opened. A topic whose name is too long for peers becomes local,
+ * because a peer refuses the whole message that contains such a name. `onMadeLocal` is called for each such topic.
  */
 export const openedBefore = (
   topics: readonly TopicPolicy[],
@@ -71,25 +72,31 @@ export const openedBefore = (
     });
 
 export interface Policies {
-  /** Sorted by topic. */
+  /** The policies of all open topics, sorted by topic. */
   all(): readonly TopicPolicy[];
   of(topic: Topic): TopicPolicy | undefined;
-  /** Who may read a topic. A local topic is private to this node. Undefined: nobody may. */
+  /**
+   * The access rule of a topic. Only this node may read a local topic. Undefined if the topic is not open, and then
+   * nobody may read it.
+   */
   accessOf(topic: Topic): TopicAccess | undefined;
   /** Why a topic with this policy cannot be opened; undefined if it can. */
   objection(policy: TopicPolicy): Refused<TopicOpenStatus> | undefined;
-  /** Whether one more topic may be opened now. If so, it counts as opened. */
+  /**
+   * Checks whether one more topic may be opened at this monotonic time. If so, the call counts towards the hourly
+   * limit.
+   */
   admit(now: number): Outcome<void, TopicOpenStatus>;
   /** Adds a topic, or changes its policy. */
   put(policy: TopicPolicy): void;
-  /** Whether people may close this topic: it is open, and not one of those that always are. */
+  /** Whether the operator may close this topic: it is open, and it is not built in. */
   mayClose(topic: Topic): boolean;
   drop(topic: Topic): void;
 }
 
 export const createPolicies = (self: Did, given: readonly TopicPolicy[]): Policies => {
   const policies = new Map(given.map((policy) => [policy.topic, policy]));
-  /** When topics were opened within the last hour, in monotonic time. */
+  /** The monotonic times at which topics were opened within the last hour. */
   let opened: number[] = [];
 
   const objection: Policies['objection'] = ({ topic, scope }) => {

@@ -1,5 +1,5 @@
 /**
- * Receiving: the way of a peer's message to the gossip of its topic.
+ * Checks each message from a peer, and passes it to the gossip of its topic or to the subscriptions.
  *
  * Three questions are the same for every topic, so they are answered here and not in gossip. Is the topic open? May the
  * peer read it? How many bytes may the answer have (`peers/byte-quotas.ts`)?
@@ -28,8 +28,8 @@ import { gossipOf, type Gossips } from './gossips.ts';
 import type { TopicPeers } from './topic-peers.ts';
 
 /**
- * Whether a message delivers records or their ids. The others ask for records, so only readers of the topic may send
- * them. A digest asks too: the answer is what its sender lacks.
+ * Whether a message delivers records or their ids. The other messages ask for records, so only readers of the topic may
+ * send them. A digest is a request too, because it is answered with the records that its sender lacks.
  */
 const isDelivery = (
   message: TopicMessage,
@@ -44,38 +44,47 @@ export interface ReceivingOptions {
   readonly send: (peer: Did, message: SubscriptionMessage | PullResponse) => void;
   /** How many bytes each peer may still get. */
   readonly byteQuotas: ByteQuotas;
-  /** Performs what a topic's gossip decided. */
+  /** Performs the effects that a topic's gossip has returned. */
   readonly perform: (topic: Topic, effects: readonly Effect[]) => void;
   readonly count: (event: NodeCount, fields: CountedFields) => void;
   /** Whether a message is within the limits of its peer (`peers/rates.ts`). */
   readonly isWithinLimits: (peer: Did, message: GossipMessage) => boolean;
-  /** A message was dropped or deferred because of a limit (`peers/throttles.ts`). */
+  /** Called when a message was dropped or deferred because of a limit (`peers/throttles.ts`). */
   readonly onHeldUp?: (peer: Did, message: GossipMessage) => void;
-  /** The effects that a message of a peer led to, after they were performed. */
+  /** Called with the effects of a peer's message, after they were performed. */
   readonly afterRemoteEffects: (peer: Did, effects: readonly Effect[]) => void;
-  /** Takes invitations out of every message first. True if nothing else is in it (`private/private-topics.ts`). */
+  /**
+   * Processes the invitations in a message before gossip gets it. Returns true if the message needs no further handling
+   * (`private/private-topics.ts`).
+   */
   readonly takeInvitations?: (peer: Did, message: GossipMessage) => boolean;
-  /** Gives the message for gossip. A response to the recovery becomes an Announce (`authoring/recovery.ts`). */
+  /**
+   * Returns the message to pass to gossip. A response to a request for this node's own lost records becomes an Announce
+   * (`authoring/recovery.ts`).
+   */
   readonly onRecoveryResponse: (peer: Did, message: TopicMessage) => TopicMessage;
-  /** Learns from messages what peers hold. */
+  /** Tracks which records each peer has, from the messages that it sends. */
   readonly holdings?: Pick<Holdings, 'take' | 'review' | 'forget'>;
-  /** A peer that may read a topic has sent its digest. */
+  /** Called when a peer that may read a topic has sent its digest. */
   readonly onDigest: (peer: Did, digest: Digest) => void;
 }
 
-/** Takes a message of a peer. Drops it if the peer is not connected. */
+/** Handles a message from a peer. Drops it if the peer is not connected. */
 export type Receive = (peer: Did, message: GossipMessage) => void;
 
 export const createReceiving = (options: ReceivingOptions): Receive => {
   const { gossips, topicPeers, trust, host, send, byteQuotas, perform, count, holdings } = options;
 
-  /** The message that gossip may have; undefined if it may have none. */
+  /**
+   * The message to pass to gossip, with the size of a pull limited to the peer's budget. Undefined if the message is
+   * refused or deferred.
+   */
   const permitted = (peer: Did, message: TopicMessage): TopicMessage | undefined => {
     const { topic } = message;
     // To a peer that may not read it, a private topic looks like one that is not open.
     if (!gossips.has(topic) || (isPrivate(topic) && !trust.mayRead(topic, peer))) {
       count('topic_unknown', { peer, detail: topic });
-      // The peer still has an old subscription of ours.
+      // The peer still has an old subscription from this node.
       send(peer, { type: 'unsubscribe', topics: [topic] });
       return undefined;
     }

@@ -1,15 +1,18 @@
 /**
- * Subscriptions: which topics each peer wants, and which ones this node wants from it.
+ * Runs the node's subscription protocol: tracks which topics each peer subscribes to, and subscribes to topics at each
+ * peer.
  *
  * Each side sends a Subscribe, and repeats it until the other side has acknowledged it, because a link may lose frames.
- * The answer has a status for each topic. A peer is accepted if the topic is open here, if it may read it, and if it
- * has not too many topics for its class. A peer never learns of a topic that it may not read.
+ * The answer has a status for each topic. A subscription is accepted if the topic is open here, if the peer may read
+ * it, and if the peer does not exceed the number of topics for its trust class. This node's Subscribe lists only topics
+ * that the peer may read. If a peer asks for a private topic that it may not read, the answer is that the topic is
+ * unknown.
  *
- * If a peer had no such topic when this node asked, or has closed it since, and subscribes to it later, it has the
- * topic by then. So this node asks again.
+ * A peer may have lacked a topic when this node subscribed, or may have closed it since. If it later subscribes to that
+ * topic, it has opened it. So this node subscribes again.
  *
- * Subscriptions are remembered when a session ends, and in snapshots. So a peer that comes back gets news at once. If
- * it does not want a topic any more, it unsubscribes.
+ * Subscriptions are remembered when a session ends, and in snapshots. So a peer that reconnects gets new records at
+ * once. If it does not want a topic any more, it unsubscribes.
  */
 import type { Cancel, Host } from '#contracts/host.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
@@ -23,59 +26,65 @@ import type { SubscriptionView } from '#contracts/replicas.ts';
 import { isPrivate } from '#contracts/topics.ts';
 import type { Trust } from '#contracts/trust.ts';
 
-/** Time until a Subscribe without an answer is repeated. */
+/** The time until a Subscribe without an answer is repeated. */
 const RETRY_MS = 2_000;
-/** Absent peers whose subscriptions are remembered. The one that left first is dropped first. */
+/**
+ * The largest number of disconnected peers whose subscriptions are remembered. The one that left first is dropped
+ * first.
+ */
 const AWAY_MAX = 1_024;
 
 export interface SubscriptionsOptions {
-  /** The topics that are open now. This node wants them, and offers them. */
+  /** The topics that are open at the moment. This node subscribes to them, and accepts subscriptions to them. */
   readonly topics: () => readonly Topic[];
   readonly trust: Pick<Trust, 'mayRead' | 'budget'>;
   readonly after: Host['after'];
   readonly send: (peer: Did, message: SubscriptionMessage) => void;
-  /** A peer joins a topic. Not called again before it has left. */
+  /** Called when a peer joins a topic, and not again before the peer has left it. */
   readonly onJoined: (topic: Topic, peer: Did) => void;
   /** The subscriptions of the last snapshot. */
   readonly remembered?: { readonly [topic: Topic]: readonly Did[] } | undefined;
-  /** A peer leaves a topic. Not called at the end of a session. */
+  /** Called when a peer leaves a topic, but not at the end of a session. */
   readonly onLeft: (topic: Topic, peer: Did) => void;
 }
 
 export interface Subscriptions {
-  /** A session begins: subscribes to our topics. */
+  /**
+   * Subscribes to this node's topics at a peer whose session begins, and restores the peer's remembered subscriptions.
+   */
   onConnected(peer: Did): void;
-  /** A session has ended. */
+  /** Remembers the subscriptions of a peer whose session has ended. */
   onDisconnected(peer: Did): void;
-  /** Takes a message. Drops it if the peer is not connected. */
+  /** Handles a subscription message. Drops it if the peer is not connected. */
   receive(peer: Did, message: SubscriptionMessage): void;
-  /** A topic was opened: subscribes to it at every peer that may read it. */
+  /** Subscribes to a newly opened topic at every peer that may read it. */
   onTopicOpened(topic: Topic): void;
-  /** A topic was closed, for this node and for its subscribers. */
+  /** Ends the subscriptions to a closed topic, in both directions. */
   onTopicClosed(topic: Topic): void;
   /**
-   * Trust may have changed: peers that may not read a topic any more leave it, and join again when they may. Nothing is
-   * sent to them in between, even if this is called late.
+   * Checks the peers' right to read again. A peer that may not read a topic any more leaves it, and joins again when it
+   * may. The caller must call this when trust may have changed. Even if the call is late, such a peer gets no records,
+   * because `peers/sending.ts` checks the right too.
    */
   review(): void;
-  /** The subscribers of a topic, absent ones included. */
+  /** The subscribers of a topic, including disconnected ones. */
   subscribers(topic: Topic): readonly Did[];
-  /** What this node and a connected peer have answered each other about a topic. */
+  /** The state of the two subscriptions to a topic between this node and a connected peer, one for each direction. */
   subscription(peer: Did, topic: Topic): SubscriptionView;
 }
 
 interface PeerState {
-  /** Topics for which our Subscribe has no answer yet. */
+  /** The topics for which this node's Subscribe has no answer. */
   readonly unacknowledged: Set<Topic>;
-  /** Topics that the peer has refused to us, each with its answer. */
+  /** The topics that the peer has refused to this node, each with the status in its answer. */
   readonly denied: Map<Topic, SubscriptionStatus>;
-  /** Topics that it asked for when it had too many. */
+  /** The topics that the peer asked for when it had too many subscriptions. */
   readonly surplus: Set<Topic>;
-  /** Topics that the peer subscribes to. */
+  /** The topics that the peer subscribes to. */
   readonly wanted: Set<Topic>;
-  /** Topics that it asked for, and may not read now. */
+  /** The topics that the peer asked for, and may not read at the moment. */
   readonly barred: Set<Topic>;
-  /** Topics for which we have sent a Subscribe. */
+  /** The topics for which this node has sent a Subscribe. */
   readonly requested: Set<Topic>;
   retry: Cancel | undefined;
 }
@@ -83,7 +92,7 @@ interface PeerState {
 export const createSubscriptions = (options: SubscriptionsOptions): Subscriptions => {
   const { topics, trust, after, send, onJoined, onLeft } = options;
   const peers = new Map<Did, PeerState>();
-  /** The subscriptions of absent peers. */
+  /** The subscriptions of disconnected peers. */
   const away = new Map<Did, Set<Topic>>();
 
   const remember = (peer: Did, wanted: Iterable<Topic>): void => {
@@ -99,7 +108,7 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
     for (const did of dids) remember(did, [topic]);
   }
 
-  /** A peer that comes back joins its old topics. */
+  /** Restores the remembered subscriptions of a peer that has reconnected, as far as they are still allowed. */
   const rejoin = (peer: Did, { wanted }: PeerState): void => {
     const before = away.get(peer) ?? [];
     away.delete(peer);
@@ -121,7 +130,7 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
     sides.retry = after(RETRY_MS, () => subscribe(peer, sides));
   };
 
-  /** Subscribes to those of these topics that the peer may know. */
+  /** Subscribes to those of the `wanted` topics that the peer may read. */
   const want = (peer: Did, sides: PeerState, wanted: readonly Topic[]): void => {
     const readable = wanted.filter((topic) => trust.mayRead(topic, peer));
     if (readable.length === 0) return;
@@ -139,7 +148,7 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
     return isFull && !wanted.has(topic) ? 'full' : 'subscribed';
   };
 
-  /** Answers a Subscribe with a status for each topic. The peer joins those that it was not in. */
+  /** Answers a Subscribe with a status for each topic. The peer joins the accepted topics that it was not in. */
   const onSubscribe = (peer: Did, sides: PeerState, asked: readonly Topic[]): void => {
     const { wanted, denied, barred, surplus } = sides;
     const fresh: Topic[] = [];
@@ -203,7 +212,7 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
           for (const topic of message.topics) {
             sides.barred.delete(topic);
             sides.surplus.delete(topic);
-            // A peer that closes a topic also forgets our subscription to it.
+            // A peer that closes a topic also forgets this node's subscription to it.
             if (sides.requested.has(topic)) sides.denied.set(topic, 'topic_unknown');
             if (sides.wanted.delete(topic)) onLeft(topic, peer);
           }

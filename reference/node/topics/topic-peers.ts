@@ -1,7 +1,7 @@
 /**
- * The peers of each topic: the gossip of a topic learns which peers join and leave.
+ * Notifies the gossip of each of the node's topics when a peer joins or leaves that topic.
  *
- * A peer joins by a subscription (`subscriptions.ts`). Its other messages go to the gossip by `receiving.ts`.
+ * A peer joins by subscribing (`subscriptions.ts`). Its other messages reach the gossip through `receiving.ts`.
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { Gossip } from '#contracts/gossip.ts';
@@ -17,11 +17,11 @@ export interface TopicPeersOptions {
   readonly trust: Pick<Trust, 'mayRead' | 'budget'>;
   readonly host: Pick<Host, 'after' | 'monotonic'>;
   readonly send: (peer: Did, message: SubscriptionMessage) => void;
-  /** Performs what a topic's gossip decided. */
+  /** Performs the effects that a topic's gossip has returned. */
   readonly perform: (topic: Topic, effects: readonly Effect[]) => void;
-  /** A peer has subscribed to these topics, open here or not. Called before the answer. */
+  /** Called with the topics in a peer's Subscribe, whether they are open here or not, before the answer is sent. */
   readonly onAsked?: (topics: readonly Topic[]) => void;
-  /** See SubscriptionsOptions. */
+  /** The subscriptions of the last snapshot. */
   readonly remembered?: { readonly [topic: Topic]: readonly Did[] } | undefined;
 }
 
@@ -31,14 +31,16 @@ export interface TopicPeers extends Pick<Subscriptions, 'subscription'> {
   onConnected(peer: Did): void;
   onDisconnected(peer: Did): void;
   isConnected(peer: Did): boolean;
-  /** A peer subscribes to topics, or answers our own subscription. */
+  /** Handles a peer's message that subscribes, unsubscribes, or answers this node's subscription. */
   receive(peer: Did, message: SubscriptionMessage): void;
-  /** A topic was opened. Its gossip is in `gossips` already. */
+  /**
+   * Starts the gossip of a newly opened topic, and subscribes to it. The caller must first add its gossip to `gossips`.
+   */
   onTopicOpened(topic: Topic): void;
-  /** A topic was closed. Its gossip is gone from `gossips` already. */
+  /** Ends the subscriptions to a closed topic. The caller must first remove its gossip from `gossips`. */
   onTopicClosed(topic: Topic): void;
   subscribers(topic: Topic): readonly Did[];
-  /** See Subscriptions. */
+  /** Checks the peers' right to read again: see `Subscriptions.review`. */
   review(): void;
 }
 
@@ -46,7 +48,7 @@ export const createTopicPeers = (options: TopicPeersOptions): TopicPeers => {
   const { gossips, trust, host, send, perform, remembered } = options;
   const peers = new Set<Did>();
 
-  /** Hands a topic's gossip an input and performs what follows from it. */
+  /** Passes an input to a topic's gossip, and performs the resulting effects. */
   const run = (topic: Topic, input: (gossip: Gossip, now: number) => readonly Effect[]): void =>
     perform(topic, input(gossipOf(gossips, topic), host.monotonic()));
 

@@ -1,14 +1,15 @@
 /**
- * Topics: the topics of this node, and who takes part in each. Some are always open. People open others, for everybody,
- * for some people, or for this node only.
+ * Assembles the part of the node that manages its topics (sets of records that nodes share), and the peers that take
+ * part in each. Some topics are always open. The operator opens others: for everybody, for chosen readers, or for this
+ * node only.
  *
  *   gossips.ts                   the gossip of each open topic
  *   topic-peers.ts               which peers join and leave each topic
  *   open-topics.ts               opens and closes a topic while the node runs
  *   policies.ts                  which topics there are, and their rules
  *   private/private-topics.ts    topics that only their readers can find
- *   private/named.ts             people use the name of a topic, and nodes use a hash of it
- *   coordination.ts              what a snapshot stores about topics
+ *   private/named.ts             translates the names that people use into the hashes that nodes use
+ *   coordination.ts              the state of the topics that a snapshot stores
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { Gossip } from '#contracts/gossip.ts';
@@ -51,7 +52,7 @@ export interface TopicsOptions {
   readonly gossips: Map<Topic, Gossip>;
   readonly privateStorage: PrivateStorage;
   readonly effectRunner: Pick<EffectRunner, 'perform' | 'write' | 'forget' | 'afterEachStep'>;
-  /** Peers linked now. */
+  /** The peers that are connected at the moment. */
   readonly peers: () => readonly Did[];
   readonly sending: Sending;
   readonly events: Pick<Events, 'emit' | 'count'>;
@@ -79,7 +80,7 @@ export const createTopics = (options: TopicsOptions): Topics => {
   const { gossipFor, gossips, privateStorage, effectRunner, peers, sending, events } = options;
   const { guard, author, publish, publishNote, queries } = options;
 
-  // Who takes part in each topic.
+  // This part tracks which peers take part in each topic.
   const performRemote: Topics['performRemote'] = (topic, effects) => {
     guard.beforeRemoteEffects(effects);
     effectRunner.perform(topic, effects);
@@ -96,7 +97,7 @@ export const createTopics = (options: TopicsOptions): Topics => {
     remembered: lastSnapshot && othersIn(lastSnapshot, self),
   });
 
-  // Which topics are open. Each change goes into a snapshot.
+  // This part tracks which topics are open. Each change goes into a snapshot.
   const { unsaved } = privateStorage;
   const coordination = createCoordination({ self, policies, gossips, store, topicPeers, unsaved });
   const { count, emit } = events;
@@ -112,7 +113,7 @@ export const createTopics = (options: TopicsOptions): Topics => {
     onChange: snapshotter.markDirty,
   });
 
-  // Private topics, and their names.
+  // This part runs the private topics, and resolves their names.
   const privateTopics = createPrivateTopics({
     self,
     host,

@@ -1,9 +1,10 @@
 /**
- * Inviting: each linked reader of a private topic is sent its lists of readers, whether it has joined or not.
+ * Decides when the node sends the reader lists of a private topic to a connected reader. The lists are the invitation,
+ * and each reader gets them whether it has joined the topic or not.
  *
- * A list has no acknowledgement, and a link may lose it. So it is sent again, after a pause that doubles each time. A
- * program that is too old for private topics answers with `unsubscribe`. It gets the lists only after the longest
- * pause.
+ * A list is not acknowledged, and a link may lose it. So it is sent again, after a pause that doubles each time. A peer
+ * whose version is too old for private topics answers with `unsubscribe`, and then gets the lists only after the
+ * longest pause.
  */
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { PrivateTopic } from './registry.ts';
@@ -18,15 +19,18 @@ interface LastSent {
 }
 
 export interface Inviting {
-  /** Whether a peer is to be sent the lists now. If so, it counts as sent. */
+  /** Whether the lists are due to be sent to a peer. If so, they count as sent, and the caller must send them. */
   isDue(now: number, peer: Did, topic: PrivateTopic): boolean;
-  /** The peer answered that it has no such topic. False if it was not invited to it. */
+  /**
+   * Marks a peer as outdated, because it has answered that it has no such topic. Returns false and does nothing if the
+   * peer was not invited to that topic.
+   */
   onDeclined(peer: Did, topic: Topic): boolean;
-  /** Whether the program of a linked peer is too old for private topics. */
+  /** Whether the version of a connected peer is too old for private topics. */
   isOutdated(peer: Did): boolean;
-  /** The peer has subscribed to a private topic, so its program is not too old. */
+  /** Records that the peer has subscribed to a private topic, so its version is not too old. */
   onSubscribed(peer: Did): void;
-  /** A link ended. */
+  /** Deletes the state about a peer. The caller must call this when the peer disconnects. */
   forget(peer: Did): void;
 }
 

@@ -1,7 +1,9 @@
 /**
- * Private topics by their names: what people ask about `board:a` is answered from the topics behind that name.
+ * Translates the topic names that people use, such as `board:a`, into the private topics behind them, and runs the
+ * node's operations on those topics.
  *
- * A note is published in the home of the name. All topics behind the name are read as one.
+ * Several people can open a private topic with the same name. A note is published in one of these topics, the *home* of
+ * the name (`registry.ts`). All topics behind the name are read as one.
  */
 import type { Host } from '#contracts/host.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
@@ -30,18 +32,18 @@ export interface NamedOptions {
   readonly privateStorage: Pick<PrivateStorage, 'registry' | 'rules'>;
   readonly privateTopics: PrivateTopics;
   readonly openTopics: Pick<OpenTopics, 'open' | 'close'>;
-  /** These two take a topic as nodes name it: a private one by its hash. */
+  /** `publishNote` and `queries` take a topic by its name between nodes, which for a private topic is a hash. */
   readonly publishNote: Node['publish'];
   readonly queries: Pick<Node, 'said' | 'topics' | 'knowledge'>;
 }
 
-/** What a node is asked about topics. */
+/** The operations of a node that take or return the name of a topic. */
 export type NamedTopics = Pick<
   Node,
   'open' | 'close' | 'publish' | 'said' | 'topics' | 'knowledge' | 'invitations' | 'topicName'
 >;
 
-/** Records of several topics as one list: by time, and in each topic still causes first. */
+/** Merges the records of several topics into one list by time, and keeps the causal order within each topic. */
 const merged = (topics: readonly (readonly SignedRecord[])[]): SignedRecord[] =>
   topics
     .flatMap((records) => {
@@ -58,7 +60,10 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
   const { self, host, trust, policies, privateTopics, openTopics, publishNote, queries } = options;
   const { registry, rules } = options.privateStorage;
 
-  /** Which invitation is meant by a name, if any. */
+  /**
+   * The invitation that a name refers to, if any. `whose` selects the opener, and without it invitations by strangers
+   * are ignored.
+   */
   const invitationTo = (
     name: Topic,
     whose: Did | undefined,
@@ -71,7 +76,7 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
         : refused('invitation_unknown', `${whose} has not opened ${name} for this node`);
     }
     const likely = all.filter(({ opener }) => trust.classOf(opener) !== 'Isolated');
-    // People who opened it for each other are read together, whichever is the home.
+    // If all openers have invited each other, their topics are read together, so any of them can be the home.
     const isOneGroup = likely.every(({ readers }) =>
       likely.every(({ opener }) => readers.has(opener)),
     );
@@ -81,7 +86,7 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
       : refused('topic_ambiguous', `several people opened ${name} for this node`);
   };
 
-  /** Opens a name for some, or changes who they are. */
+  /** Opens a private topic of this node under a name, or changes its readers. */
   const openForSome = (policy: TopicPolicy): Outcome<void, TopicOpenStatus> => {
     const { topic: name, access, retention } = policy;
     if (access.access === 'Private' && new Set([self, ...access.allowed]).size > READERS_MAX) {
@@ -92,7 +97,10 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
     return admitted;
   };
 
-  /** Opens what a name without a rule means: an invitation if there is one, else the public topic. */
+  /**
+   * Opens a name that was given without an access rule: accepts an invitation if there is one, and otherwise opens the
+   * public topic.
+   */
   const openAsMeant = (
     policy: TopicPolicy,
     whose: Did | undefined,
@@ -127,7 +135,7 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
     return isByName ? openAsMeant(policy, whose) : openTopics.open(policy);
   };
 
-  /** What operators see of the topics behind a name. */
+  /** The operator's views of the topics behind a name. */
   const viewsOf = (views: readonly TopicView[], { name, access }: Channel): readonly TopicView[] =>
     registry.behind(name).flatMap(({ topic, opener, readers }) => {
       const view = views.find((each) => each.topic === topic);
@@ -142,7 +150,8 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
     if (!channel || !home) return publishNote(name, text);
     const outcome = await privateTopics.note(home.topic, text);
     const next = registry.channel(name);
-    // The topic may have begun anew while the note waited: it follows, if it is for the same people still.
+    // A new topic may have replaced the home while the note waited. If the opener and the access rule are the same, the
+    // note is published there.
     const isMoved =
       !outcome.ok &&
       next?.opener === channel.opener &&

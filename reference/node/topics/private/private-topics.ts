@@ -1,13 +1,13 @@
 /**
- * Private topics: only their readers can find them. People use a name such as `board:a`, and nodes use a hash
- * (`rule.ts`).
+ * Runs the private topics of a node, which only their readers can find. People use a name such as `board:a`, and nodes
+ * use a hash (`rule.ts`).
  *
- * What the node knows about them is in a registry (`registry.ts`). When the registry changes, the node opens and closes
- * the topics behind each name. Lists of readers are taken out of each message before gossip gets it. So a message may
+ * A registry holds the known private topics (`registry.ts`). When it changes, the node opens and closes the topics
+ * behind each name. The reader lists in a message are processed before gossip gets the message. So a message may
  * contain both a new list and records by an author on that list.
  *
- * All other rules are those of every topic. If a peer is no reader, it gets the same answers as for a topic that does
- * not exist. What people ask by name is answered in `named.ts`.
+ * In all other respects a private topic works like any topic. A peer that is not a reader gets the same answers as for
+ * a topic that does not exist. `named.ts` handles the operations that people call by name.
  */
 import { Fault } from '#contracts/faults.ts';
 import type { Host, Write } from '#contracts/host.ts';
@@ -34,12 +34,12 @@ export interface PrivateTopicsOptions {
   readonly policies: Policies;
   readonly gossips: Gossips;
   readonly topicPeers: Pick<TopicPeers, 'review' | 'subscribers'>;
-  /** Public topics, and the gossip of every topic. */
+  /** Opens and closes public topics, and starts and ends the gossip of private ones. */
   readonly openTopics: OpenTopics;
-  /** Linked now. */
+  /** The peers that are connected at the moment. */
   readonly peers: () => readonly Did[];
   readonly send: (peers: readonly Did[], message: Announce) => void;
-  /** Resolves when it is durable. */
+  /** Commits writes, and resolves when they are durable. */
   readonly write: (writes: readonly Write[]) => Promise<void>;
   /** Signs a note in a topic. `before` runs first, in the same step. */
   readonly note: (topic: Topic, text: string, before: () => void) => ReturnType<Node['publish']>;
@@ -48,31 +48,34 @@ export interface PrivateTopicsOptions {
 }
 
 export interface PrivateTopics {
-  /** Signs a note in a private topic, after readers without enough trust were removed. */
+  /** Signs a note in a private topic, after it has removed the readers who are not trusted enough. */
   note: Node['publish'];
-  /** Opens a name of this node for some readers. They are invited when their list is signed. */
+  /** Opens a private topic with this node as its opener. The readers are invited when their list is signed. */
   openOwn(channel: Omit<Channel, 'opener'>): void;
-  /** Accepts an invitation: uses the topic of somebody else under its name. */
+  /** Accepts an invitation: uses another opener's topic under its name. */
   accept(topic: PrivateTopic, retention: Retention | undefined): void;
-  /** Stops using a name. False if it was not in use. */
+  /** Stops using a name. Returns false if it was not in use. */
   leave(name: Topic): boolean;
   /**
-   * A public topic was opened. The operator may have meant an invitation that has not arrived. If it arrives while the
-   * public topic is empty, it replaces that topic.
+   * Records that a public topic was opened. The operator may have meant an invitation that has not arrived. If it
+   * arrives while the public topic is empty, it replaces that topic.
    */
   onPublicOpened(name: Topic): void;
   isOutdated(peer: Did): boolean;
   /**
-   * If a reader of an own name is not trusted enough any more, a new topic without that reader takes its place. Call
-   * this when trust may have changed, and before a note is signed.
+   * Replaces each of this node's own topics that has a reader who is not trusted enough any more, with a new topic
+   * without that reader. The caller must call this when trust may have changed, and before a note is signed.
    */
   removeDistrusted(): void;
 
-  /** Takes the invitations out of a message of a peer. True if there is nothing else in it. */
+  /**
+   * Processes the invitations (reader lists) in a peer's message. Returns true if the message needs no further
+   * handling. The caller must call this before it passes the message to gossip.
+   */
   takeInvitations(peer: Did, message: GossipMessage): boolean;
   onConnected(peer: Did): void;
   onDisconnected(peer: Did): void;
-  /** Called from time to time: signs, sends and saves what is due. */
+  /** Signs, sends and saves whatever is due. The caller must call this periodically. */
   review(): void;
   /** Resolves when all changes up to now are durable. */
   saved(): Promise<void>;
@@ -83,7 +86,7 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
   const { openTopics, peers } = options;
   const { registry, rules, signing } = privateStorage;
   const inviting = createInviting();
-  /** Open private topics, by the name that people use. */
+  /** The open private topics, by the name that people use. */
   const running = new Map<Topic, readonly Topic[]>();
   for (const { name } of registry.channels()) {
     running.set(
@@ -91,13 +94,13 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
       registry.behind(name).map(({ topic }) => topic),
     );
   }
-  /** Public topics that an invitation may still replace. */
+  /** The public topics that an invitation may still replace. */
   const undecided = new Set<Topic>();
   let saving = Promise.resolve();
 
   const isStranger = (did: Did): boolean => trust.classOf(did) === 'Isolated';
 
-  /** Sends the lists of every topic in use to its linked readers. */
+  /** Sends the reader lists of every topic in use to the connected readers for whom they are due. */
   const invite = (): void => {
     for (const topic of registry.channels().flatMap(({ name }) => registry.behind(name))) {
       const due = peers().filter(
@@ -135,7 +138,7 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
     invite();
   };
 
-  /** Signs a new list of readers for an own topic, if a reader is on no list. */
+  /** Signs a new reader list for one of this node's own topics, if a wanted reader is on no list. */
   const sign = async ({ name, access }: Channel): Promise<void> => {
     const home = registry.of(self, name);
     if (!home || signing.has(home.topic)) return;
@@ -150,7 +153,7 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
       const record = outcome.ok ? options.read(outcome.value) : undefined;
       if (record) learn(record);
     } catch (error) {
-      // The node has stopped: it signs the list when it runs again.
+      // A Fault means that the node has stopped. It signs the list when it runs again.
       if (!(error instanceof Fault)) throw error;
     } finally {
       signing.delete(home.topic);
@@ -171,14 +174,16 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
     }
   };
 
-  /** Uses the topic of somebody else under its name. */
   const accept = ({ name, opener }: PrivateTopic, retention: Retention | undefined): void => {
     undecided.delete(name);
     registry.use({ name, opener, ...(retention && { retention }) });
     follow(name);
   };
 
-  /** An invitation takes the place of a public topic in which nothing was published. */
+  /**
+   * Accepts an invitation in place of the public topic of the same name, if that topic is empty and the opener is no
+   * stranger.
+   */
   const replacePublic = (topic: PrivateTopic): void => {
     const { name, opener } = topic;
     const policy = undecided.has(name) ? policies.of(name) : undefined;
@@ -187,7 +192,10 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
     accept(topic, policy.retention);
   };
 
-  /** A genuine record that may be a list. True if it is one for this node. */
+  /**
+   * Adds a record to the registry if it is a reader list. Returns true if it is a list with this node as a reader or as
+   * the opener. The caller must have verified the record.
+   */
   const learn = (record: SignedRecord): boolean => {
     const rule = rules.read(asJson(record));
     if (!rule) return false;
@@ -208,13 +216,16 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
     return rule.readers.includes(self) || opener === self;
   };
 
-  /** Whether a claim is more than a known list, or an own one. */
+  /** Whether an unverified record is anything other than a known reader list or one of this node's own lists. */
   const isNews = (claim: Json): boolean => {
     const rule = rules.read(claim);
     return !rule || (rule.opener !== self && !registry.isKnown(rule));
   };
 
-  /** Takes a list out of a message. True if it is one for this node. */
+  /**
+   * Verifies a record from a message and passes it to `learn`, if it is an unknown reader list. Returns true if it is a
+   * known list, or a valid one for this node.
+   */
   const learnFrom = (claim: Json): boolean => {
     const rule = rules.read(claim);
     if (!rule || registry.isKnown(rule)) return rule !== undefined;
@@ -222,7 +233,10 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
     return record.ok && learn(record.value);
   };
 
-  /** A peer has answered that it has no such topic. If it is a reader, its program is too old for private topics. */
+  /**
+   * Handles a peer's answer that it has no such topic. If the peer is a reader, its version is too old for private
+   * topics.
+   */
   const onDeclined = (peer: Did, topic: Topic): void => {
     if (!gossips.has(topic) || topicPeers.subscribers(topic).includes(peer)) return;
     if (!isPrivate(topic) || !inviting.onDeclined(peer, topic)) return;
@@ -256,11 +270,11 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
         message.topics.forEach((topic) => onDeclined(peer, topic));
       if (!('records' in message) || !isPrivate(message.topic)) return false;
       const { type, topic, records: claims } = message;
-      // If the topic is open here, gossip gets the message too, unless all lists in it are known.
+      // If the topic is open here, gossip gets the message too, unless it contains only known or own lists.
       const isForGossip = gossips.has(topic) && claims.some(isNews);
       const areLists = claims.length > 0 && claims.map(learnFrom).every(Boolean);
       const known = registry.byTopic(topic);
-      // If the peer is no reader, the message goes on, and gets the same answer as for a topic that does not exist.
+      // If the peer is not a reader, the message is passed on, and is answered as if the topic did not exist.
       if (type !== 'announce' || isForGossip || known?.readers.has(peer) === false) return false;
       return areLists || (known !== undefined && !gossips.has(topic));
     },

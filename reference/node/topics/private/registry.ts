@@ -1,12 +1,12 @@
 /**
  * The registry of private topics: which ones this node knows, who may read them, and the name under which it uses each.
  *
- * A list of readers only adds readers, so the order of lists does not matter. To remove a reader, the opener opens the
- * name again with a higher number. The other readers follow.
+ * The *opener* of a topic signs its reader lists. A list only adds readers, so the order of lists does not matter. To
+ * remove a reader, the opener opens the name again with a higher number, and the other readers switch to that topic.
  *
  * The operator publishes in the topic of one opener, the *home* of the name. Another reader of the home may have opened
- * the same name for this node too. Then that topic is read as well. So people who open `board:a` for each other read
- * each other, and each text goes only to readers whom its author has chosen.
+ * the same name for this node too. Then that topic is read as well. So people who open `board:a` for each other see
+ * each other's notes, and each note goes only to readers whom its author has chosen.
  */
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -26,21 +26,21 @@ export interface ReaderList {
   readonly readers: readonly Did[];
 }
 
-/** A private topic, as far as its lists are here. */
+/** A private topic, as far as this node has received its reader lists. */
 export interface PrivateTopic extends Origin {
   readonly topic: Topic;
-  /** Each adds somebody. */
+  /** The signed reader lists. Each of them adds at least one reader. */
   readonly lists: readonly ReaderList[];
   /** The opener and everybody listed. */
   readonly readers: ReadonlySet<Did>;
 }
 
-/** A name in use here. */
+/** A name that this node uses for private topics. */
 export interface Channel {
   readonly name: Topic;
-  /** Whose topic is the home of the name. */
+  /** The opener whose topic is the home of the name. */
   readonly opener: Did;
-  /** Of an own topic: who shall read it. */
+  /** The rule for who should read the topic. It is set only if this node is the opener. */
   readonly access?: TopicAccess;
   readonly retention?: Retention;
 }
@@ -49,20 +49,26 @@ export interface Registry {
   channels(): readonly Channel[];
   channel(name: Topic): Channel | undefined;
   use(channel: Channel): void;
-  /** The name is used no more. Its topics are invitations again; an own one is remembered for the next time. */
+  /**
+   * Stops using a name. The topics of other openers become invitations again, and this node's own topic is kept for the
+   * next time that the name is opened.
+   */
   leave(name: Topic): void;
   /** The newest topic of this name by this opener. */
   of(opener: Did, name: Topic): PrivateTopic | undefined;
   byTopic(topic: Topic): PrivateTopic | undefined;
-  /** An own topic that nobody else may read yet. */
+  /** Registers a new topic with this node as its opener, and with no other reader. */
   begin(origin: Origin, topic: Topic): void;
-  /** Whether a list names nobody who is not listed already. */
+  /** Whether all readers in a list are already listed for its topic. */
   isKnown(rule: Rule): boolean;
-  /** Adds a signed list. False if it brings no reader, or if there is no room for it. */
+  /**
+   * Adds a signed list. Returns false if the list adds no reader, is outdated, is not for this node, or exceeds a
+   * limit. The caller must have verified `record`, and must have read `rule` from it.
+   */
   addList(rule: Rule, record: SignedRecord): boolean;
   /** The topics behind a name in use, its home first. */
   behind(name: Topic): readonly PrivateTopic[];
-  /** Topics of others that are not in use here. */
+  /** The topics of other openers that this node does not use. */
   invitations(): readonly PrivateTopic[];
 }
 
@@ -71,9 +77,12 @@ const keyOf = ({ opener, name }: Pick<Origin, 'opener' | 'name'>): string => `${
 const covers = (readers: ReadonlySet<Did>, list: readonly Did[]): boolean =>
   list.every((did) => readers.has(did));
 
-/** `isStranger`: whose invitations make room for those of others. */
+/**
+ * Makes an empty registry. If there are too many invitations, one by a stranger (`isStranger`) is evicted for one by
+ * another opener.
+ */
 export const createRegistry = (self: Did, isStranger: (opener: Did) => boolean): Registry => {
-  /** The newest of each opener and name, in the order of their first arrival. */
+  /** The newest topic for each opener and name, in the order of their first arrival. */
   const topics = new Map<string, PrivateTopic>();
   const channels = new Map<Topic, Channel>();
 
@@ -97,7 +106,7 @@ export const createRegistry = (self: Did, isStranger: (opener: Did) => boolean):
     return [...topics.values()].filter((each) => each.opener !== self && !used.has(each));
   };
 
-  /** Makes room for one more invitation by this opener; false where there is none. */
+  /** Makes room for one more invitation by this opener. Returns false if that is not possible. */
   const hasRoom = (opener: Did): boolean => {
     const all = invitations();
     if (all.filter((each) => each.opener === opener).length >= INVITATIONS_BY_ONE_MAX) return false;

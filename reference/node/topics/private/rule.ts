@@ -1,8 +1,8 @@
 /**
- * The rule of a private topic: who opened it, and who may read it.
+ * Writes and parses the rule of a private topic, which states who opened the topic and who may read it.
  *
- * Nodes name the topic by a hash that includes the opener. So only lists that this opener has signed count. A list is
- * an ordinary note in the topic, with this rule as its text.
+ * Nodes identify the topic by a hash that includes the opener. So only reader lists that this opener has signed are
+ * valid. A list is an ordinary note in the topic, with the rule as its text.
  */
 import * as z from 'zod';
 import type { Content } from '#contracts/content.ts';
@@ -16,16 +16,16 @@ import {
 import type { SignedRecord } from '#contracts/records.ts';
 import { isReserved, READERS_MAX, TOPIC_PATTERN } from '#contracts/topics.ts';
 
-/** What the name of a private topic binds. */
+/** The values that are hashed, with the id of the network, into the name of a private topic between nodes. */
 export interface Origin {
   readonly opener: Did;
-  /** What people call it: `board:a`. */
+  /** The name that people use, such as `board:a`. */
   readonly name: Topic;
-  /** Grows when the opener opens the name again for fewer readers. */
+  /** A number that grows when the opener opens the name again for fewer readers. */
   readonly number: number;
 }
 
-/** What an opener signs. */
+/** The content of a reader list, which the opener signs. */
 export interface Rule extends Origin {
   readonly readers: readonly Did[];
 }
@@ -40,7 +40,7 @@ const ruleSchema = z.strictObject({
     .pipe(z.array(did)),
 });
 
-/** The beginning of every rule as canonical text. Most notes have another one, and need not be parsed. */
+/** The prefix of every rule in canonical form. Most notes begin differently, and need not be parsed. */
 const BEGINNING = '{"name":';
 
 const parsed = (text: string): Rule | undefined => {
@@ -55,7 +55,10 @@ export interface Rules {
   /** The name of the topic between nodes. */
   topicOf(origin: Origin): Topic;
   textOf(rule: Rule): string;
-  /** The rule that a claim states, if it is by the opener and of this topic. Its signature is not checked. */
+  /**
+   * The rule in an unverified record, if the record's author is the rule's opener and its topic is the rule's topic.
+   * The caller must verify the signature before it trusts the rule.
+   */
   read(claim: Json): Rule | undefined;
 }
 

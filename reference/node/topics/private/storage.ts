@@ -1,11 +1,12 @@
 /**
- * The storage of private topics: keeps their registry between two runs.
+ * Saves the registry of private topics (`registry.ts`) in the node's store, and loads it at the next start. There is
+ * one key for each name:
  *
  *   private/board:a    the opener, the readers whom the operator wants, and the signed lists
  *
- * Private topics are not in the snapshot. An earlier program would open them from there as public ones, and give them
- * to everybody. If such a program has left private topics in a snapshot, they are moved here, and this node becomes
- * their opener.
+ * Private topics are not in the snapshot, because an earlier version would open them from there as public ones, and
+ * send their records to everybody. If such a version has left private topics in a snapshot, they are moved here, and
+ * this node becomes their opener.
  */
 import type { Content } from '#contracts/content.ts';
 import { messageOf } from '#contracts/faults.ts';
@@ -20,17 +21,17 @@ import { createRules, type Origin } from './rule.ts';
 
 const KEY = 'private/';
 
-/** What stands under a key: a name in use, or an own topic that may be opened again. */
+/** The value under one key: a name in use, or a topic of this node that may be opened again. */
 interface Stored {
   readonly channel?: Channel;
   readonly topics: readonly (Origin & { readonly lists: readonly Json[] })[];
 }
 
-/** Whether a policy is one of a private topic: peers have it too, and not all of them may read it. */
+/** Whether a policy describes a private topic: it is shared with peers, but not all of them may read it. */
 export const isForSome = ({ access, scope }: TopicPolicy): boolean =>
   scope === 'network' && isRestricted(access);
 
-/** Allowed readers are sorted wherever a rule is made. */
+/** Whether two access rules are equal. It compares their JSON, so the caller must have sorted the allowed readers. */
 export const isSameAccess = (
   left: TopicAccess | undefined,
   right: TopicAccess | undefined,
@@ -38,10 +39,13 @@ export const isSameAccess = (
 
 type ReaderTrust = Pick<TrustLayer, 'classOf' | 'score' | 'trusted'>;
 
-/** A lower score can be Known too, by a grant. A grant opens no topic. */
+/**
+ * The lowest trust score for a reader of a topic that requires the class Known. A grant of credit can make a peer with
+ * a lower score Known too, but a grant gives no access to a topic.
+ */
 const KNOWN_SCORE_MIN = 0.1;
 
-/** Whether the owner wants somebody else as a reader. */
+/** Whether the opener's access rule admits this DID as a reader. */
 const isWanted = (access: TopicAccess | undefined, did: Did, trust: ReaderTrust): boolean => {
   if (access?.access === 'Private') return access.allowed.includes(did);
   if (access?.access !== 'TrustGated') return false;
@@ -51,7 +55,10 @@ const isWanted = (access: TopicAccess | undefined, did: Did, trust: ReaderTrust)
   return isStated && TRUST_CLASSES.indexOf(trust.classOf(did)) >= TRUST_CLASSES.indexOf(minTrust);
 };
 
-/** The readers whom the owner wants for an own topic, without this node. The most trusted comes first. */
+/**
+ * The readers that the access rule of an own topic admits, without this node. For a rule based on trust, the most
+ * trusted comes first.
+ */
 export const readersFor = (
   access: TopicAccess | undefined,
   self: Did,
@@ -98,13 +105,13 @@ export const createPrivateStorage = (options: PrivateStorageOptions) => {
     lists: lists.map(({ record }) => asJson(record)),
   });
 
-  /** What an earlier program left in a snapshot, until it is kept here. */
+  /** The private topics that an earlier version left in a snapshot, until they are saved here. */
   const adopted = new Map<Topic, TopicPolicy>();
 
-  /** Own topics whose next list is being signed, and who will be on it. */
+  /** This node's own topics whose next list is being signed, with the readers on that list. */
   const signing = new Map<Topic, readonly Did[]>();
 
-  /** Whether the owner still wants everybody who is listed, or about to be. */
+  /** Whether the access rule still admits every reader who is on a list, or on the list that is being signed. */
   const isForAllReaders = ({ name, access }: Omit<Channel, 'opener'>): boolean => {
     const last = registry.of(self, name);
     const listed = last ? [...last.readers, ...(signing.get(last.topic) ?? [])] : [];
@@ -142,7 +149,7 @@ export const createPrivateStorage = (options: PrivateStorageOptions) => {
       }
     },
 
-    /** What keeps a name as it is now. */
+    /** The write that stores the current state of a name. The caller must commit it, and then call `saved`. */
     write(name: Topic): Write {
       const channel = registry.channel(name);
       const own = registry.of(self, name);
@@ -155,16 +162,17 @@ export const createPrivateStorage = (options: PrivateStorageOptions) => {
     },
 
     /**
-     * Opens a name for those whom its owner wants. It is the topic that it was last time if everybody listed
-     * there may still read; else a new one. Its number is the time: a home that was restored from a backup
-     * would count on to a number whose readers it has forgotten.
+     * Opens a name with this node as its opener. The previous topic is reused if all its listed readers may still read,
+     * and otherwise a new topic begins. The number of a new topic is the current time: with a counter, a node that was
+     * restored from a backup could reuse a number whose readers it has forgotten.
      */
     openOwn,
     isForAllReaders,
 
     /**
-     * Takes over what a snapshot holds, and gives what is left of it: topics for everybody and local ones.
-     * A name that is in use here already keeps its meaning, unless its owner has opened it for others since.
+     * Moves the private topics of a snapshot into the registry, and returns the other policies: the public and the
+     * local ones. If a name is already in use for a private topic, a public or local topic of that name stays closed. A
+     * private one in the snapshot takes over the name if its access rule is different.
      */
     adopt(policies: readonly TopicPolicy[]): readonly TopicPolicy[] {
       for (const policy of policies.filter(isForSome)) {
@@ -187,12 +195,12 @@ export const createPrivateStorage = (options: PrivateStorageOptions) => {
       });
     },
 
-    /** What a snapshot has to keep still. */
+    /** The adopted policies that are not saved here, so that the next snapshot must keep them. */
     unsaved: (): readonly TopicPolicy[] => [...adopted.values()],
     saved: (name: Topic): void => void adopted.delete(name),
 
     policyOf,
-    /** Of every topic in use. */
+    /** The policies of all private topics in use. */
     policies: (): readonly TopicPolicy[] =>
       registry.channels().flatMap(({ name }) => registry.behind(name).map(policyOf)),
   };
