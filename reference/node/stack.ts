@@ -1,4 +1,7 @@
-/** The stack: makes the layers of one node. Each gets the layers that it needs, and this is the only place for that. */
+/**
+ * Builds the layers of one node, and passes each the other layers that it needs. This is the only place where layers
+ * are connected to each other.
+ */
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
 import type { AddedCurrencyRules, CouncilLayer } from '#contracts/council.ts';
@@ -29,24 +32,30 @@ import {
   type Policies,
 } from './topics/policies.ts';
 
-/** Topics whose records may have any date: a node writes there by itself, before anybody could set a wrong clock. */
+/**
+ * The topics whose records may be dated any time in the future. A node writes to them automatically, before anybody
+ * could correct a wrong clock.
+ */
 const UNDATED = [WAITING_TOPIC, ADDRESS_TOPIC];
 
-/** The results of entries and certificates. `verify` makes them a second time, and compares. */
+/**
+ * The state that is computed from entries and certificates. The node's `verify` computes it a second time, and compares
+ * the two.
+ */
 export interface LedgerAndCouncil {
   readonly ledger: Ledgers;
   readonly council: CouncilLayer;
   readonly history: Node['history'];
 }
 
-/** The layers, and what they need. */
+/** The layers of one node, with the store and the policies that they use. */
 export interface Stack extends LedgerAndCouncil {
   readonly content: Content;
   readonly frames: Frames;
   readonly records: Records;
-  /** Opens own records as peers will, without the check of the signature. */
+  /** Validates this node's own records as peers will, but does not verify the signature. */
   readonly unsigned: Pick<Records, 'open'>;
-  /** Layers read records here. */
+  /** The store from which the layers read records. */
   readonly store: RecordStore;
   readonly policies: Policies;
   readonly trust: TrustLayer;
@@ -60,7 +69,7 @@ export interface Stack extends LedgerAndCouncil {
   readonly isDid: (text: string) => boolean;
 }
 
-/** The arguments of a node that its layers need. */
+/** The options of a node that its layers need. */
 export type StackOptions = Pick<
   NodeOptions,
   'host' | 'network' | 'signer' | 'layers' | 'settings' | 'verify' | 'coordination' | 'notes'
@@ -133,7 +142,7 @@ export const createStack = (options: StackOptions): Stack => {
   const trust: TrustLayer = {
     ...trustOfMembers,
     mayPublish(topic, author) {
-      // In the council's topic only stewards may publish, and those who were stewards before.
+      // In the council's topic, only current and former stewards may publish.
       if (topic === COUNCIL_TOPIC) return council.chain.isSteward(author);
       if (topic === ADDRESS_TOPIC) return isParticipant(author);
       return trustOfMembers.mayPublish(topic, author);
@@ -141,7 +150,10 @@ export const createStack = (options: StackOptions): Stack => {
     mayRead: (topic, peer) =>
       topic === ADDRESS_TOPIC ? isParticipant(peer) : trustOfMembers.mayRead(topic, peer),
   };
-  /** A stored note is no longer passed on when its key is replaced or frozen. */
+  /**
+   * Reads a note of the address topic. Hides it if its author's key is replaced or frozen, so that gossip does not
+   * forward it.
+   */
   const readAddressNote = (id: RecordId): SignedRecord | undefined => {
     const note = read(id);
     return note && isParticipant(note.author) ? note : undefined;

@@ -1,9 +1,9 @@
 /**
- * Startup: makes the layers, and restores from the store what they knew when the node stopped.
+ * Builds the layers when a node starts, and restores their state from the store.
  *
- * Gossip, ledger and council resume from a stored point, or every record enters them again. Peers can bring back
- * records of topics that forget, so damage there is logged and repaired. Damage in the ledger keeps the node from
- * starting (`durable/restore.ts`).
+ * Gossip, ledger and council continue from a stored resume point (`durable/resume-point.ts`), or all records are
+ * replayed. In topics that delete old records, damage is logged and repaired, because peers can send those records
+ * again. Damage in the ledger prevents the start (`durable/restore.ts`).
  */
 import { messageOf } from '#contracts/faults.ts';
 import type { Gossip } from '#contracts/gossip.ts';
@@ -27,15 +27,15 @@ export interface StartupOptions extends StackOptions {
   readonly commandLines: CommandLines;
 }
 
-/** What was read from the store, besides the state of the layers. */
+/** The data that was read from the store, apart from the state of the layers. */
 export interface Restored {
   /** The gossip of each open topic, with its records. */
   readonly gossips: Map<Topic, Gossip>;
   readonly privateStorage: PrivateStorage;
   readonly attestations: Attestations;
-  /** Records whose ancestors were lost. They try to enter their topic again. */
+  /** The records whose ancestors were lost. The node tries to add them to their topics again. */
   readonly aside: readonly SignedRecord[];
-  /** Currencies that the operator does not want. */
+  /** The currencies that the operator has chosen not to follow. */
   readonly unfollowed: Set<string>;
   readonly addedLedgers: AddedLedgers;
   /** Writes for the first commit, which repair the store. */
@@ -50,8 +50,8 @@ export interface RestoredStack {
 }
 
 /**
- * Makes the layers, and fills them. Rejects with a Fault if the store cannot be read, is of another network, or
- * contradicts itself.
+ * Builds the layers, and restores their state. Rejects with a Fault if the store cannot be read, belongs to another
+ * network, or is inconsistent.
  */
 export const restoreStack = async (options: StartupOptions): Promise<RestoredStack> => {
   const { host, network, signer } = options;
@@ -60,7 +60,7 @@ export const restoreStack = async (options: StartupOptions): Promise<RestoredSta
   try {
     return await fillNewStack(options, { isResuming: true, repairs });
   } catch (error) {
-    // If the store is at fault and not the point, the second attempt fails too.
+    // If the store is damaged, and not only the resume point, the second attempt fails too.
     host.log('info', 'point_unused', { reason: messageOf(error) });
     return fillNewStack(options, { isResuming: false, repairs: [...repairs, DROP_POINT] });
   }
@@ -90,7 +90,7 @@ const fillNewStack = async (options: StartupOptions, attempt: Attempt): Promise<
   const { content, records, store, policies, gossipFor, ledger, council, trust, quarantine } =
     stack;
 
-  // Which topics are open.
+  // The first part finds out which topics are open.
   const privateStorage = createPrivateStorage({
     self,
     host,
@@ -109,7 +109,7 @@ const fillNewStack = async (options: StartupOptions, attempt: Attempt): Promise<
     policies.put(policy);
   const gossips = new Map(policies.all().map((policy) => [policy.topic, gossipFor(policy)]));
 
-  // The records of these topics, and of added currencies.
+  // The second part restores the records of these topics, and of added currencies.
   const restoring = host.telemetry.span('node.restore');
   council.resume(store.acceptedCount());
   const resumed = attempt.isResuming
@@ -128,7 +128,7 @@ const fillNewStack = async (options: StartupOptions, attempt: Attempt): Promise<
     records: [...gossips.values()].reduce((sum, each) => sum + each.knowledge.count, 0),
   });
 
-  // What is stored apart from the topics.
+  // The last part restores the attestations and the quarantine, which are stored apart from the topics.
   const { read } = store;
   const attestations = createAttestations({ self, host, content, records, trust, gossips, read });
   await attestations.load();
