@@ -1,4 +1,7 @@
-/** `npm run grade exam`: writes sheets to print, their key, and the record from which both can be made again. */
+/**
+ * `npm run grade exam`: writes the sheets of a paper exam, their answer key, and the record from which both can be made
+ * again.
+ */
 import { basename, join } from 'node:path';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { replacedLines } from '#reference/terminal/replaced.ts';
@@ -23,7 +26,7 @@ import {
 } from './request.ts';
 import { solverIn } from './solver.ts';
 
-/** A sheet about so many labs can be marked in five minutes. */
+/** A sheet about this number of labs can be marked in five minutes. */
 const LABS_ADVISED = 3;
 
 const summaryLines = (

@@ -1,4 +1,7 @@
-/** What the two pages of an exam show, as JSON. In a text, `*stars*` mark a term or a goal in bold. */
+/**
+ * The types of the JSON data that the two HTML pages of a paper exam show: the students' sheets and the answer key. In
+ * a text, `*stars*` mark a term or a goal in bold.
+ */
 import type { Graph, Timeline } from '#reference/picture/drawing.ts';
 
 export type Cells = readonly (readonly string[])[];
@@ -33,7 +36,10 @@ export interface Question {
   /** An estimate of the time for reading and answering. */
   readonly minutes: number;
   readonly paragraphs: readonly string[];
-  /** It takes all the room that the first question of its page leaves. Otherwise each has half of the page. */
+  /**
+   * Whether the question takes all the room that the first question of its page leaves. Otherwise each has half of the
+   * page.
+   */
   readonly fillsPage?: boolean | undefined;
   /** A table or a graph stands beside the paragraphs, and histories below them. */
   readonly figure?: Table | Graph | Histories | undefined;
@@ -60,7 +66,7 @@ export interface SolvedQuestion extends Question {
 export interface Sheet<Each extends Question = Question> {
   /** The sheet's number and a checksum of its questions: `12-K7FD`. */
   readonly code: string;
-  /** A variant has no student. */
+  /** The student's name. A variant, which is a sheet without a name, has none. */
   readonly student?: string | undefined;
   readonly questions: readonly Each[];
 }

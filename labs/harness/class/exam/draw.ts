@@ -1,14 +1,23 @@
-/** Draws the sheets of an exam. Sheet N depends on the seed, the labs and N, but not on names or on later sheets. */
+/**
+ * Generates the sheets of a paper exam at random. Sheet N depends on the seed, the labs and N, but not on names or on
+ * later sheets.
+ */
 import { createHash } from 'node:crypto';
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import { pointsOf, type Sheet, type SolvedQuestion } from './content.ts';
 import type { Page } from './questions/questions.ts';
 import type { Drawer, Drawn, Solver } from './questions/template.ts';
 
-/** In version 1, lab 07 has the fewest different pages, about three times as many as this. */
+/**
+ * The largest number of sheets in an exam. In version 1, lab 07 has the fewest different pages, about three times as
+ * many as this.
+ */
 export const SHEETS_MAX = 500;
 
-/** A question's first part has another answer than on so many sheets before it, which neighbours may get. */
+/**
+ * The answer to a question's first part differs from the answers on this number of preceding sheets, which a student's
+ * neighbours may get.
+ */
 const NEIGHBOURS = 3;
 
 export interface ExamLab {
@@ -19,7 +28,10 @@ export interface ExamLab {
 
 const answerOf = ({ question }: Drawn): string => JSON.stringify(question.parts[0]!.answer);
 
-/** One lab's page of each sheet: a trace, and a question about flaws. No two pages are the same. */
+/**
+ * Generates one lab's page for each sheet. A page has a trace question, in which the student follows a protocol by
+ * hand, and a question about flaws. No two pages are the same.
+ */
 export const drawPages = (
   seed: string,
   { name, page: drawersOf, solve }: ExamLab,
@@ -36,7 +48,7 @@ export const drawPages = (
   const pages: (readonly Drawn[])[] = [];
   const seen = new Set<string>();
   for (let attempt = 0; pages.length < count; attempt++) {
-    // Each page has its own stream, so that one sheet does not reveal the next.
+    // Each page has its own stream of random numbers, so that one sheet does not reveal the next.
     const own = random.fork(`${attempt}`);
     const taken = pages.slice(-NEIGHBOURS).flat().map(answerOf);
     const page = drawers.map((draw) => drawOne(draw, own, taken));
@@ -47,7 +59,9 @@ export const drawPages = (
   return pages;
 };
 
-/** Without vowels, which could spell a word, and without characters that look alike. */
+/**
+ * The characters of a sheet's code. There are no vowels, which could spell a word, and no characters that look alike.
+ */
 const CODE_CHARACTERS = 'CDFHJKMNPRTVWX34679';
 
 /** The checksum leaves out the wording, so that a corrected sentence does not change the code of a printed sheet. */

@@ -1,4 +1,7 @@
-/** The three files of an exam, and how to recognise them under any name. */
+/**
+ * Recognises the three files of a paper exam (its record, sheets and answer key) by their content, even if they have
+ * been renamed.
+ */
 import { textKind, type OutputKind } from '#reference/host/output-file.ts';
 
 export const EXAM_FILE = 'exam.json';
@@ -10,7 +13,7 @@ export const EXAM_KIND: OutputKind = textKind(
   /"schema":\s*"murmuration\/exam\/\d+"/,
 );
 
-/** Begins the title of `sheets.html` and of `key.html`. */
+/** The beginning of the title of `sheets.html` and of `key.html`. */
 export const TITLE = 'Murmuration exam';
 export const PAGE_KIND: OutputKind = textKind('a page of an exam', new RegExp(`<title>${TITLE} `));
 

@@ -1,4 +1,7 @@
-/** The texts of `sheets.html` and `key.html`. Both have the same script, and only the key has answers in its data. */
+/**
+ * Builds `sheets.html` and `key.html` of a paper exam. Both have the same script, and only the key has answers in its
+ * data.
+ */
 import { fileURLToPath } from 'node:url';
 import { bundlePage, scriptedDocument } from '#reference/picture/document.ts';
 import { capital } from '#reference/terminal/words.ts';
@@ -7,7 +10,10 @@ import { TITLE } from './files.ts';
 
 const MAIN = fileURLToPath(new URL('./page/main.tsx', import.meta.url));
 
-/** The labs write their people in lower case. On paper, that would hide where a sentence begins. */
+/**
+ * Capitalises the names of people. The labs write them in lower case, which on paper would hide where a sentence
+ * begins.
+ */
 const withProperNames = (question: SolvedQuestion): SolvedQuestion =>
   JSON.parse(
     JSON.stringify(question).replaceAll(/\b(?:ann|ben|cleo|dan|dora|eli|mallory)\b/g, capital),

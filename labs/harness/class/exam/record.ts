@@ -1,6 +1,6 @@
 /**
- * `exam.json`: the seed of an exam, and who has which sheet. Sheets may be printed already, so a later run in the same
- * folder only adds sheets.
+ * Reads `exam.json`, the record of a paper exam: its seed, and which student has which sheet. Sheets may be printed
+ * already, so a later run in the same folder only adds sheets.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,9 +13,9 @@ import { EXAM_FILE, SCHEMA_1, SCHEMA_2 } from './files.ts';
 const BYTES_MAX = 1_048_576;
 
 const OWNER = z.object({
-  /** The name in the class list. A variant has none. */
+  /** The name in the class list. A variant, which is a sheet for no particular student, has none. */
   name: z.string().optional(),
-  /** What the sheet calls the student. */
+  /** The name that is printed on the sheet. */
   student: z.string().optional(),
 });
 
@@ -52,7 +52,7 @@ export const readRecord = async (folder: string): Promise<ExamRecord | undefined
   }
 };
 
-/** Students by their names, and variants by their count. */
+/** Maps each student's name, and each variant's index among the variants, to that owner. */
 const byIdentity = (owners: readonly Owner[]): ReadonlyMap<string | number, Owner> => {
   let variants = 0;
   return new Map(

@@ -1,4 +1,7 @@
-/** Reads what `npm run grade exam` is asked for. */
+/**
+ * Reads and validates the arguments of `npm run grade exam`, and combines them with the class list and with an earlier
+ * exam in the same folder.
+ */
 import { randomBytes } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -30,7 +33,10 @@ export interface ExamRequest {
 
 const usage = (message: string): Fault => new Fault('usage', message);
 
-/** A secret seed has 16 bytes in version 1, and 20 in version 2. So the seed alone makes its exam again. */
+/**
+ * A secret seed has 16 bytes in version 1, and 20 in version 2. Its length shows the version, so the seed is enough to
+ * make its exam again.
+ */
 const SEED_BYTES = 20;
 const SEED_OF_VERSION_1 = /^[\da-f]{32}$/;
 
@@ -111,7 +117,7 @@ const wantedOwners = async (
   );
 };
 
-/** The refusal of a run that would replace the key of sheets that may be printed. */
+/** The error for a run that would replace the answer key of sheets that may be printed already. */
 export const anotherExam = (difference: string): Fault =>
   usage(`OUT has an exam ${difference}, and its key would be lost. Name a new folder`);
 

@@ -1,4 +1,7 @@
-/** Answers a lab's questions with its solution, and lets the lab's own judge confirm each answer. */
+/**
+ * Computes the answers to exam questions with a lab's solution, and confirms each answer with the `judge` of the lab's
+ * check.
+ */
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { Fault, messageOf } from '#contracts/faults.ts';

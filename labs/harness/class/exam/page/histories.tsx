@@ -1,4 +1,7 @@
-/** Histories side by side: a bar for each operation, over faint lines that show which bars overlap. */
+/**
+ * Draws the histories of an exam question on linearizability side by side. Each operation is a bar, over faint lines
+ * that show which bars overlap.
+ */
 import type { Histories } from '../content.ts';
 
 const [LABEL_MM, TICK_MM, ROW_MM, BAR_MM] = [21, 3.8, 6, 2.4];

@@ -1,4 +1,7 @@
-/** The key: a list of all sheets, and for each its boxes filled in, with the marking and the run. */
+/**
+ * Renders the answer key of a paper exam: a list of all sheets, and for each sheet the answers, the marking
+ * instructions and a timeline that explains the answers.
+ */
 import { TimelineView } from '#reference/picture/page/drawings/timeline.tsx';
 import { pointsOf, type Sheet, type SolvedPart, type SolvedQuestion } from '../content.ts';
 import { Heading, PartView } from './question.tsx';

@@ -1,4 +1,7 @@
-/** The page of an exam's sheets, or of its key. Its data stand in the page, as the JSON of `ExamContent`. */
+/**
+ * The browser script that renders a paper exam's sheets, or its answer key. The data are embedded in the page, as the
+ * JSON of `ExamContent`.
+ */
 import { render } from 'preact';
 import type { ExamContent } from '../content.ts';
 import { Key } from './key.tsx';

@@ -1,8 +1,8 @@
-/** The pieces of a question that look the same on a sheet and in the key. */
+/** Renders the pieces of an exam question that look the same on a student's sheet and in the answer key. */
 import type { ComponentChildren } from 'preact';
 import { pointsOf, type Cells, type Part, type Question } from '../content.ts';
 
-/** Makes what stands between stars bold. */
+/** Makes the text between stars bold. */
 export const withBold = (text: string): ComponentChildren =>
   text.split('*').map((piece, index) => (index % 2 === 0 ? piece : <b key={index}>{piece}</b>));
 

@@ -1,4 +1,7 @@
-/** One student's pages. Each has the name and the code, because pages come apart. */
+/**
+ * Renders one student's sheet of a paper exam. Each of its pages has the student's name and the sheet's code, because
+ * pages can get separated.
+ */
 import { GraphView } from '#reference/picture/page/drawings/graph.tsx';
 import { minutesOf, pagesOf, pointsOf, type Question, type Sheet, type Table } from '../content.ts';
 import { HistoriesView } from './histories.tsx';

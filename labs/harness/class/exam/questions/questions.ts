@@ -1,6 +1,6 @@
 /**
- * The page of each lab in each version of an exam. A printed exam must get its key again, so a version never changes
- * what it draws from a seed. Other questions need a new version.
+ * Lists the questions about each lab in each version of the paper exam. The answer key of a printed exam must be
+ * reproducible, so a version never changes what it generates from a seed. Other questions need a new version.
  */
 import type { Random } from '#reference/sim/random.ts';
 import { SCHEMA_1, SCHEMA_2, type Schema } from '../files.ts';

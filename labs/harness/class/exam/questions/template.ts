@@ -1,10 +1,15 @@
-/** What turns a question of a lab into one for paper, and the pieces that several such questions share. */
+/**
+ * The types of templates, which turn a question of a lab into a question of the paper exam, and helpers that several
+ * exam questions share.
+ */
 import type { Check } from '#checkpoint';
 import type { Chip, Timeline, TimelineRow } from '#reference/picture/drawing.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Cells, SolvedPart, SolvedQuestion, Table } from '../content.ts';
 
-/** The lab's check draws the input, its solution computes the answer, and the template puts both into words. */
+/**
+ * The lab's check generates the input, the lab's solution computes the answer, and the template puts both into words.
+ */
 export interface Template<Input = unknown, Answer = unknown> {
   readonly check: Check;
   /** Chooses inputs of one size and kind. The default is every input. */
@@ -21,7 +26,7 @@ export interface Drawn {
   readonly question: SolvedQuestion;
 }
 
-/** Draws a question. It returns undefined if it has drawn unsuitable data, and is then called again. */
+/** Generates a random question. It returns undefined if the data turn out unsuitable, and is then called again. */
 export type Drawer = (random: Random, solve: Solver) => Drawn | undefined;
 
 export const drawerOf =
@@ -33,7 +38,10 @@ export const drawerOf =
     return input === undefined ? undefined : { input, question: solve(template, input) };
   };
 
-/** A lab's page in version 1. Of its faults, an exam asks all students about the same one. */
+/**
+ * The templates of a lab's page in version 1. An exam chooses one of the `faults`, and asks all students about that
+ * one.
+ */
 export interface LabTemplates {
   readonly trace: Template;
   readonly faults: readonly Template[];
@@ -45,11 +53,14 @@ export type ValueOf<Given> = Exclude<Given, (...all: never[]) => unknown>;
 /** A number with a minus sign that is long enough to see in print. */
 export const signed = (number: number | bigint): string => String(number).replace('-', '−');
 
-/** `step 1`, `step 2` and so on. */
+/** Makes numbered labels, such as `step 1` and `step 2`. */
 export const numbered = (word: string, count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => `${word} ${index + 1}`);
 
-/** The labs call two rivals `a` and `b`. In a sentence, capitals cannot be taken for a word. */
+/**
+ * Capitalises `a` and `b`, the labs' names for two conflicting entries or proposals. In a sentence, capitals cannot be
+ * mistaken for a word.
+ */
 export const withCapitals = (text: string): string =>
   text.replaceAll(/\b[ab]\b/g, (letter) => letter.toUpperCase());
 
@@ -66,7 +77,7 @@ export const ordersOf = <Item>(
         return ordersOf(rest, mustFollow).map((order) => [first, ...order]);
       });
 
-/** Every choice of so many items, each in the order of the list. */
+/** Every subset with `size` items, each in the order of the list. */
 export const subsetsOf = <Item>(
   items: readonly Item[],
   size: number,
@@ -83,7 +94,7 @@ export const table = (columns: readonly string[], rows: Cells): Table => ({
   rows,
 });
 
-/** A state in a run. A stressed one has a thick border. */
+/** A box with one state, for the timeline of a run. It has a thick border if `isStressed` is true. */
 export const chip = (text: string, isStressed = false): Chip => ({
   text,
   ...(isStressed && { tone: 'good' }),
@@ -105,7 +116,7 @@ export const timeline = (
 interface ScheduleTask {
   /** Completes "Write at most 5 steps ...". */
   readonly goal: string;
-  /** A shortest answer. A student gets no more steps, which keeps the list of right schedules short. */
+  /** A shortest answer. A student may not use more steps, which keeps the list of right schedules short. */
   readonly steps: readonly string[];
   readonly schedules: Cells;
   /** Completes "2 points if ...". */

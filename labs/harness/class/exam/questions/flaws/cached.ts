@@ -1,4 +1,7 @@
-/** The search for a suitable state asks for the same few runs of the general world again and again. */
+/**
+ * A cache for the exam questions about flaws. Their search for a suitable state needs the same few simulated runs again
+ * and again.
+ */
 
 /** Memoises a function by a key that is JSON. Calls with the same key must have the same result. */
 export const cachedBy = <Arguments extends readonly unknown[], Value>(

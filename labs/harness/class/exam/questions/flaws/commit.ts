@@ -1,4 +1,8 @@
-/** Lab 17 on paper: changes to two-phase commit, which the general world plays for each payment and each mishap. */
+/**
+ * The exam question about flaws for lab 17: changes to two-phase commit. The simulator of
+ * `labs/harness/protocol-world/` runs a change for each payment and each event, such as a restart, a timeout or a
+ * duplicated message.
+ */
 import type { ProtocolHost, ProtocolNode } from '#contracts/protocol.ts';
 import type { Cluster } from '#labs/harness/protocol-world/cluster.ts';
 import { playQuietly } from '#labs/harness/protocol-world/run.ts';
@@ -109,7 +113,8 @@ const CHANGES: Readonly<Record<string, Variant>> = {
     coordinator: (code) => (host) => {
       const node = code(host);
       let votes = 0;
-      // The reference takes the first two votes for those of the two shards. Later ones are inquiries.
+      // The wrapper passes on the first two votes as those of the two shards, whichever sent them. Later votes are
+      // inquiries.
       const isOpen = (): boolean => host.now() === 0 && !host.stored;
       return {
         ...node,
@@ -134,7 +139,10 @@ const CHANGES: Readonly<Record<string, Variant>> = {
   },
 };
 
-/** The lab's cluster without its laws, so that each run ends with reads. The request `timeout` makes a timer expire. */
+/**
+ * The lab's cluster without its property checks, so that each run ends with reads. The request `timeout` makes a timer
+ * expire.
+ */
 const cluster: Cluster = {
   ...CLUSTERS[0]!,
   roles: {
@@ -173,7 +181,7 @@ const shardWith =
     };
   };
 
-/** The coordinator decides abort after two seconds without both votes. */
+/** The steps after which the coordinator decides abort: two seconds pass without both votes. */
 const GIVE_UP = ['drop c1', 'wait 2'];
 
 const openingOf = ({ prepared, counted, decision, informed }: Stage): readonly string[] => [
@@ -219,7 +227,7 @@ const playAll = (stage: Stage, change: Variant): readonly Split[] => {
   });
 };
 
-/** The events that split a payment. */
+/** The events after which one shard has applied the payment more often than the other. */
 const splitsOf = cachedBy(
   (stage: Stage, { rule }: Variant) => [STAGES.indexOf(stage), rule],
   playAll,

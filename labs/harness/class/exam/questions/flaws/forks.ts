@@ -1,4 +1,7 @@
-/** Lab 09 on paper: other rules for the winner of a fork, and two nodes that then disagree about the same entries. */
+/**
+ * The exam question about flaws for lab 09 (merge and quarantine): other rules for the winner of a fork. The student
+ * finds two nodes that then disagree about the same entries.
+ */
 import { subsetsOf, table } from '../template.ts';
 import type { Change, Flaws } from './question.ts';
 
@@ -77,7 +80,10 @@ interface View {
   readonly winner: string;
 }
 
-/** What each two nodes have after a meeting of their own. */
+/**
+ * For each pair of nodes, the views of both after they have exchanged entries. Each meeting begins from the given
+ * state.
+ */
 const meetingsOf = ({ nodes }: State, { rank, tie }: Choice): readonly (readonly View[])[] =>
   subsetsOf(NODES, 2).map((pair) =>
     pair.map((node, place) => {

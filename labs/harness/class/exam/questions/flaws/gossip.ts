@@ -1,4 +1,7 @@
-/** Lab 07 on paper: other rules for causal delivery, and an entry that a node then stores too early. */
+/**
+ * The exam question about flaws for lab 07 (gossip): other rules for causal delivery. The student finds an entry that a
+ * node then stores too early.
+ */
 import { listed } from '#reference/picture/sentences.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { table } from '../template.ts';
@@ -11,7 +14,7 @@ const [WRITTEN, SHOWN, LACKING_MAX] = [16, 6, 4];
 type Vector = readonly number[];
 
 interface Entry {
-  /** A place in WRITERS. */
+  /** An index into `WRITERS`. */
   readonly writer: number;
   readonly timestamp: Vector;
 }
@@ -83,7 +86,7 @@ const lackingFor = (entry: Entry, stored: Vector): readonly string[] =>
     )
     .filter((name) => name !== nameOf(entry));
 
-/** Before it writes, a writer often learns all that another one stores. */
+/** Generates random entries. Before it writes, a writer often learns all entries that another writer stores. */
 const drawEntries = (random: Random): readonly Entry[] => {
   const vectors: Vector[] = WRITERS.map(() => WRITERS.map(() => 0));
   return Array.from({ length: WRITTEN }, () => {

@@ -1,4 +1,7 @@
-/** Lab 05 on paper: ledgers that count other entries than those of the causal history, and two nodes that then disagree. */
+/**
+ * The exam question about flaws for lab 05 (the ledger): rules that compute a balance from other entries than the
+ * accepted ones of the causal history. The student finds an entry about which two nodes then disagree.
+ */
 import { LIMIT } from '#labs/lab-05-mini-ledger/checks/history.ts';
 import { listed } from '#reference/picture/sentences.ts';
 import { ordersOf, signed, table } from '../template.ts';

@@ -1,4 +1,7 @@
-/** Lab 08 on paper: other ways to build and test two Bloom filters, and missing entries that are then not sent. */
+/**
+ * The exam question about flaws for lab 08 (the pull protocol): other ways to build and test two Bloom filters. The
+ * student finds the missing entries that are then not sent.
+ */
 import { listed } from '#reference/picture/sentences.ts';
 import { table } from '../template.ts';
 import type { Change, Flaws } from './question.ts';
@@ -22,7 +25,10 @@ export type State = readonly Entry[];
 interface Filtering {
   readonly saltOf: (filter: number) => number;
   readonly onesOf: (stored: State, salt: number) => readonly number[];
-  /** Chooses the bits of an entry that show it as missing, among those that are 0. Without any, it seems to be stored. */
+  /**
+   * Chooses, among an entry's bits that are 0, those that show the entry as missing. If it chooses none, the entry
+   * seems to be stored.
+   */
   readonly evidence: (zeros: readonly number[], bits: readonly number[]) => readonly number[];
   readonly filtersMin: number;
 }
@@ -79,7 +85,7 @@ const CHANGES: Readonly<Record<string, Variant>> = {
 
 interface Filter {
   readonly ones: readonly number[];
-  /** The evidence for each entry that it shows as missing, by its letter. */
+  /** For each entry that the filter shows as missing, the bits that show this, by the entry's letter. */
   readonly shown: ReadonlyMap<string, readonly number[]>;
 }
 

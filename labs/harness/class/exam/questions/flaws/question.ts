@@ -1,8 +1,9 @@
 /**
- * The form of every question about flaws. A sheet gets its own state of a protocol, and three changes to that protocol.
- * Two of them do harm in this state, and the student shows how. The third does none, and the student says why.
+ * Builds the exam questions about flaws, which all have the same form. A sheet gets its own state of a protocol, and
+ * three changes to that protocol. Two of them do harm in this state, and the student shows how. The third does none,
+ * and the student says why.
  *
- * Most changes do harm in some states only, so a list of flaws that is learned by heart does not tell which is the third.
+ * Most changes do harm in some states only, so learning a list of flaws by heart does not reveal the harmless change.
  */
 import type { Random } from '#reference/sim/random.ts';
 import type { Question, SolvedPart } from '../../content.ts';
@@ -19,7 +20,7 @@ export interface Change<State> {
 export interface Harm {
   /** The student's answer, with a text for each of the `boxes`. */
   readonly answer: readonly string[];
-  /** What then happens, for the key. */
+  /** A description of what then happens, for the answer key. */
   readonly effect: string;
 }
 
@@ -41,7 +42,10 @@ export interface Flaws<State extends object, Each extends Change<State>> {
   whyHarmless(state: State, change: Each): string;
 }
 
-/** What a question about flaws has drawn. It has the answers, so that a sheet's code changes if one of them does. */
+/**
+ * The data that were generated for a question about flaws. They include the answers, so that a sheet's code changes if
+ * an answer does.
+ */
 interface FlawsInput<State> {
   readonly state: State;
   readonly changes: readonly string[];
@@ -51,10 +55,16 @@ interface FlawsInput<State> {
 const NONE = 'none';
 const COLUMNS = numbered('change', 3);
 
-/** With more right answers, one is found too quickly, and the key is slow to read. */
+/**
+ * The largest number of right answers for one change. With more, a student finds one too quickly, and the key is slow
+ * to read.
+ */
 const HARMS_MAX = 3;
 
-/** So many states are tried with three changes. Some never fit, because one does harm whenever another does. */
+/**
+ * The number of states that are tried for one set of three changes. For some sets no state is suitable, because one
+ * change does harm whenever another does.
+ */
 const STATES_MAX = 150;
 
 interface Case {
@@ -77,7 +87,10 @@ const casesOf = (
   return new Set(answers).size === answers.length ? cases : undefined;
 };
 
-/** The changes and their roles are chosen before the state. Otherwise the mildest one would mostly be the harmless one. */
+/**
+ * Chooses the changes, and which of them is harmless, before it looks for a state. Otherwise the mildest change would
+ * mostly be the harmless one.
+ */
 const drawCases = <State extends object, Each extends Change<State>>(
   flaws: Flaws<State, Each>,
   random: Random,

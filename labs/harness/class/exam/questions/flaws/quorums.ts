@@ -1,4 +1,7 @@
-/** Lab 12 on paper: other quorums among Byzantine members, and the votes with which two proposals are then decided. */
+/**
+ * The exam question about flaws for lab 12 (Byzantine broadcast): other rules for quorums and votes. The student finds
+ * the votes with which two conflicting proposals are then both decided.
+ */
 import { table } from '../template.ts';
 import type { Change, Flaws } from './question.ts';
 

@@ -1,4 +1,7 @@
-/** Lab 15 on paper: other tests in place of the election restriction, and a leader that then lacks a committed entry. */
+/**
+ * The exam question about flaws for lab 15 (Raft): other tests in place of the election restriction. The student finds
+ * a server that is then elected without a committed entry.
+ */
 import type { Name, Terms } from '#given/lab-15-replicated-log';
 import { SERVERS } from '#labs/harness/raft-world/step.ts';
 import { listed } from '#reference/picture/sentences.ts';
@@ -17,7 +20,10 @@ export interface State {
 }
 
 interface Restriction extends Change<State> {
-  /** Gets the voter's last term and length, each less that of the candidate. */
+  /**
+   * Whether a server refuses its vote. The arguments are its last term and the length of its log, each minus the
+   * candidate's.
+   */
   readonly refuses: (termLead: number, lengthLead: number) => boolean;
 }
 
@@ -77,7 +83,10 @@ const CORRECT: Pick<Restriction, 'refuses'> = {
   refuses: (termLead, lengthLead) => (termLead || lengthLead) > 0,
 };
 
-/** In each term, a rightful leader appends entries, and the beginning of its log reaches some followers. */
+/**
+ * Generates random logs. In each term, a server that could win a correct election appends entries, and a prefix of its
+ * log reaches some followers.
+ */
 const drawLogs = (random: Random): Logs => {
   const logs: Record<Name, Terms> = { s1: [1], s2: [1], s3: [1], s4: [1], s5: [1] };
   for (let term = 1; term <= TERMS; term++) {
@@ -93,7 +102,10 @@ const drawLogs = (random: Random): Logs => {
   return logs;
 };
 
-/** No log without the entry ends with a later term than the entry has, so no correct majority elects such a log. */
+/**
+ * Whether exactly three servers have the entry, and no log without it ends with a later term than the entry's. Then no
+ * correct majority elects a server that lacks the entry.
+ */
 const isCommitted = (state: State): boolean =>
   lacking(state).length === SERVERS.length - MAJORITY &&
   lacking(state).every((name) => lastOf(state.logs[name]) <= state.committed[1]);

@@ -1,4 +1,7 @@
-/** Lab 16 on paper: other ways to read from a quorum. The general world plays them, and the checker judges the history. */
+/**
+ * The exam question about flaws for lab 16 (a replicated register): other ways to read from a quorum. The simulator of
+ * `labs/harness/protocol-world/` runs them, and the linearizability checker judges the history.
+ */
 import type { ProtocolNode } from '#contracts/protocol.ts';
 import { playQuietly } from '#labs/harness/protocol-world/run.ts';
 import { subjectOf } from '#labs/harness/protocol-world/subject.ts';
@@ -138,7 +141,7 @@ const openingOf = ({ writes }: State): readonly string[] => [
 ];
 
 interface Run {
-  /** The write whose value ben reads, and that whose value cleo reads, as places in `writes`. */
+  /** The writes whose values ben and cleo read, in this order, as indexes into `writes`. */
   readonly seen: readonly number[];
   readonly isLinearizable: boolean;
 }
@@ -161,11 +164,14 @@ const play = (state: State, reading: Reading, second: readonly string[]): Run =>
   return { seen, isLinearizable: !broken };
 };
 
-/** The place of the last write that has reached this replica. */
+/** The index of the last write that has reached this replica. */
 const writeAt = (writes: State['writes'], name: string): number =>
   writes.findLastIndex(({ reached }) => reached.includes(name));
 
-/** Two runs are alike if they differ only in names, and in values that have the same order. */
+/**
+ * `play` with a cache. Two runs share a result if they differ only in the replicas' names, and in values that have the
+ * same order.
+ */
 const runOf = cachedBy((state: State, reading: Variant, second: readonly string[]) => {
   const first = state.first.slice(0, reading.repliesMin);
   const roles = [...new Set([...first, ...second])].map(

@@ -1,4 +1,7 @@
-/** Lab 18 on paper: other designs of a replicated set, which the general world plays beside the reference's OR-set. */
+/**
+ * The exam question about flaws for lab 18 (CRDTs): other designs of a replicated set. The simulator of
+ * `labs/harness/protocol-world/` runs each design and the reference's OR-set, and the final sets are compared.
+ */
 import type { ProtocolNode } from '#contracts/protocol.ts';
 import type { Cluster } from '#labs/harness/protocol-world/cluster.ts';
 import { playQuietly } from '#labs/harness/protocol-world/run.ts';
@@ -36,7 +39,10 @@ interface Design extends Change<State> {
   readonly whyHarmless: string | ((state: State) => string);
 }
 
-/** Items do not affect each other, so a run has only one, and these designs keep only whether it is in the set. */
+/**
+ * Makes a replica from a data type that stores only whether one item is in the set. Items do not affect each other, so
+ * a run needs only one.
+ */
 const codeOf = <Kept extends object>(type: DataType<Kept, Update, boolean>): ProtocolNode =>
   replicaOf({ ...type, read: (state) => (type.read(state) ? ['milk'] : []) }) as ProtocolNode;
 
@@ -142,14 +148,17 @@ const CHANGES: Readonly<Record<string, Design>> = {
   },
 };
 
-/** The lab's cluster with two replicas, and without the laws that these designs break. */
+/** The lab's cluster with two replicas, and without the checks of properties that these designs violate. */
 const cluster: Cluster = {
   ...CLUSTERS[0]!,
   roles: { replica: { ...CLUSTERS[0]!.roles['replica']!, names: NAMES } },
   always: [],
 };
 
-/** Replicas send their states once a second. The updates take less, so each replica sees only its own. */
+/**
+ * Replicas send their states once a second. The updates take less time, so each replica sees only its own until the
+ * next exchange.
+ */
 const stepsOf = ({ adder, updates }: Story): readonly string[] => {
   const exchange = ['wait 1', 'release'];
   const apart = updates.flatMap((update) => ['wait 0.1', `ask ${update} milk`]);
@@ -172,7 +181,7 @@ const REFERENCE = { rule: 'the reference', code: replica as ProtocolNode };
 const itemsIn = (state: State, design: Pick<Design, 'rule' | 'code'>): readonly string[] =>
   state.filter((story) => isInSet(story, design)).map(({ item }) => item);
 
-/** A replica removes the item only while it has it. */
+/** Generates random updates of one item. A replica removes the item only while it has the item. */
 const drawStory = (random: Random, item: string, length: number): Story => {
   const updates: string[] = [];
   while (updates.length < length) {

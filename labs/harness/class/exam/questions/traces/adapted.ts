@@ -1,6 +1,7 @@
 /**
- * The traces of version 1, as version 2 asks them. Each has 6 points. Boxes whose answer was often the same are left
- * out, get other data, or share their points with another box.
+ * Adapts the trace questions of version 1 of the paper exam for version 2. In a trace question, the student follows a
+ * protocol by hand. Each has 6 points. Boxes whose answer was often the same are left out, get other data, or share
+ * their points with another box.
  */
 import type { Digest } from '#given/lab-08-pull-protocol';
 import type { Payment } from '#given/lab-09-merge-quarantine';
@@ -16,7 +17,10 @@ import { raft } from '../version-1/raft.ts';
 
 const FOUR_COLUMNS = '1½ points for each correct column.';
 
-/** Draws the template's question with other parts. Where `revise` returns undefined, it draws again. */
+/**
+ * Generates the template's question, and replaces its parts with those from `revise`. If `revise` returns undefined, a
+ * new question is generated.
+ */
 const revised =
   (
     template: Template,
@@ -32,7 +36,10 @@ const revised =
     return parts && { ...drawn, question: { ...drawn.question, parts } };
   };
 
-/** The first two entries have little history, so their known balance is mostly 0. */
+/**
+ * The ledger's trace without the first two entries. They have little causal history, so their known balance is mostly
+ * 0.
+ */
 export const ledgerTrace: Drawer = revised(ledger.trace, ([part]) => {
   const answer = part!.answer.map((row) => row.slice(2));
   if (answer[0]!.filter((balance) => balance === '0').length > 1) return undefined;

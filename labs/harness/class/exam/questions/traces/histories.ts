@@ -1,4 +1,7 @@
-/** Linearizability on paper, for lab 16: three histories of a register, which the kit's checker judges. */
+/**
+ * The exam question on linearizability, for lab 16 (a replicated register). It shows three histories of a register,
+ * which the kit's linearizability checker judges.
+ */
 import { checkLinearizability, type Operation } from '#reference/sim/linearizability/check.ts';
 import { registerFrom, type RegisterCall } from '#reference/sim/linearizability/register.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -7,7 +10,7 @@ import { chip, numbered, ordersOf, timeline, type Drawer } from '../template.ts'
 const LETTERS = ['A', 'B', 'C', 'D', 'E'];
 const ANSWERS_MAX = 2;
 
-/** Its client is its letter. */
+/** A completed operation. Its field `client` holds the letter that the operation has on the sheet. */
 type Call = Required<Operation<RegisterCall<number>, number | 'ok' | 'fail'>>;
 export type History = readonly Call[];
 
@@ -18,7 +21,7 @@ const isRead = ({ input }: Call): boolean => input.kind === 'read';
 const valueOf = ({ input, response }: Call): number =>
   'value' in input ? input.value : Number(response.output);
 
-/** Two writes and three reads. No two ends of their bars have the same time. */
+/** Generates a history of two writes and three reads. No two invocations or responses have the same time. */
 const drawHistory = (random: Random): History => {
   const written = random.shuffle([1, 2, 3, 4, 5, 6, 7, 8, 9]).slice(0, 2);
   const spans = LETTERS.map((_, place) => [place - 2 * random.next(), place + 2 * random.next()]);
@@ -48,7 +51,7 @@ const linearizationsOf = (history: History): readonly string[] =>
     )
     .map((order) => order.map(({ client }) => client).join(' '));
 
-/** Every other value of one read with which the history is linearizable. */
+/** Every way to make the history linearizable by changing the value of one read. */
 const correctionsOf = (history: History): readonly string[] =>
   history.flatMap((call, place) =>
     [0, ...history.filter((each) => !isRead(each)).map(valueOf)]

@@ -1,4 +1,4 @@
-/** Lab 18 on paper: the merge of two counters, and of two sets without tombstones. */
+/** An exam question for lab 18 (CRDTs): the student merges two counters, and two sets without tombstones. */
 import { traceCheck } from '#labs/lab-18-crdts/checks/trace.ts';
 import type { SetState, Trace, TraceQuestion, Vector } from '#labs/lab-18-crdts/given.ts';
 import { COUNTER } from '#labs/lab-18-crdts/reference/counter.ts';

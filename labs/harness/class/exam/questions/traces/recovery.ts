@@ -1,4 +1,7 @@
-/** Lab 17 on paper: the balances after a power cut, which has stopped three payments at different points. */
+/**
+ * An exam question for lab 17 (two-phase commit): the student computes the balances after a power cut, which has
+ * stopped three payments at different points.
+ */
 import { MEMBERS, SHARDS } from '#labs/lab-17-two-phase-commit/checks/clusters.ts';
 import { traceCheck } from '#labs/lab-17-two-phase-commit/checks/trace.ts';
 import {

@@ -1,4 +1,7 @@
-/** Lab 09 on paper: balances on both sides of a fork, and nodes for which the first entry to arrive wins. */
+/**
+ * The questions of exam version 1 for lab 09 (merge and quarantine): balances on both sides of a fork, and faulty nodes
+ * on which the first entry to arrive wins.
+ */
 import type { Payment, Split, Trace } from '#given/lab-09-merge-quarantine';
 import { explainCheck } from '#labs/lab-09-merge-quarantine/checks/explain.ts';
 import { smallest } from '#labs/lab-09-merge-quarantine/checks/histories.ts';
@@ -16,7 +19,7 @@ import {
 } from '../template.ts';
 
 const PEOPLE = ['mallory', 'ben', 'cleo'];
-/** The lab calls the two nodes by their owners. */
+/** The lab names the two nodes after their owners. */
 const OWNERS = ['ben', 'cleo'];
 const MOMENTS = ['node 1, before', 'node 2, before', 'both, afterwards'];
 
@@ -25,7 +28,7 @@ const paymentText = ({ id, author, to, hours }: Payment): string =>
 
 const trace: Template<readonly Payment[], ValueOf<Trace>> = {
   check: traceCheck,
-  // In the text, X and Y stand for people.
+  // No entry may have the letter X or Y, because these stand for people in the question's text.
   suits: (payments) => payments.every(({ id }) => !'xy'.includes(id)),
   pose(payments, { onBen, onCleo, together }) {
     const views = [

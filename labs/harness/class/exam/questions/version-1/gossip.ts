@@ -1,4 +1,7 @@
-/** Lab 07 on paper: version vectors across a partition, and schedules after which a faulty node lacks an entry. */
+/**
+ * The questions of exam version 1 for lab 07 (gossip): version vectors across a partition, and schedules after which a
+ * faulty node lacks an entry.
+ */
 import { listText } from '#labs/harness/gossip-world/describe-event.ts';
 import type { Counters, NodeState, WorldRun } from '#labs/harness/gossip-world/run.ts';
 import type { Name, Step } from '#labs/harness/gossip-world/step.ts';
@@ -26,7 +29,7 @@ interface Moment {
   readonly pushes: string[];
 }
 
-/** The end of each step of a run. */
+/** The state at the end of each step of a run. */
 const momentsOf = ({ events }: WorldRun): readonly Moment[] => {
   const moments: Moment[] = [{ states: {}, pushes: [] }];
   for (const event of events) {

@@ -1,4 +1,7 @@
-/** Lab 05 on paper: verdicts by causal history, and two nodes that judge on arrival. */
+/**
+ * The questions of exam version 1 for lab 05 (the ledger): verdicts by causal history, and two faulty nodes whose
+ * verdicts depend on the order of arrival.
+ */
 import type { Explain, Trace } from '#given/lab-05-mini-ledger';
 import { judgesOnArrival } from '#labs/lab-05-mini-ledger/checks/faults.ts';
 import {
@@ -56,7 +59,7 @@ const boxesOf = (
 interface Arrival {
   /** The number of the entry, from 1. */
   readonly number: number;
-  /** The payer's balance just before. */
+  /** The payer's balance just before the entry arrives. */
   readonly balance: string;
   readonly verdict: string;
 }

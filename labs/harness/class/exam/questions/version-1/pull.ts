@@ -1,4 +1,7 @@
-/** Lab 08 on paper: what a digest makes a node ask for, and a false positive of a Bloom filter. */
+/**
+ * The questions of exam version 1 for lab 08 (the pull protocol): what a node requests when it receives a digest, and a
+ * false positive of a Bloom filter.
+ */
 import type { Clock, Digest, Name, Tables } from '#given/lab-08-pull-protocol';
 import { explainCheck } from '#labs/lab-08-pull-protocol/checks/explain.ts';
 import { traceCheck } from '#labs/lab-08-pull-protocol/checks/trace.ts';
@@ -63,7 +66,7 @@ const trace: Template<Readonly<Record<string, Digest>>, Readonly<Record<string, 
 
 const SALTS = numbered('salt', 2);
 
-/** The lab calls the entries by their authors, whose initials are A to F. */
+/** The lab names the entries after their authors, whose initials are A to F. */
 const letterOf = (name: string): string => name[0]!.toUpperCase();
 
 /** The number of right answers with two stored entries. The more there are, the sooner a student finds one. */

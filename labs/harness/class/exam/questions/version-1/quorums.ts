@@ -1,4 +1,7 @@
-/** Lab 12 on paper: quorums with Byzantine votes, and a schedule that splits a simple majority. */
+/**
+ * The questions of exam version 1 for lab 12 (Byzantine broadcast): quorums with Byzantine votes, and a schedule in
+ * which honest members decide differently if a simple majority is enough.
+ */
 import type { Outcome, Swarm } from '#given/lab-12-swarm-consensus';
 import {
   AGENTS,
@@ -20,7 +23,7 @@ import {
 
 const trace: Template<readonly Swarm[], Readonly<Record<string, Outcome>>> = {
   check: traceCheck,
-  // The quorum of five members is an answer to the next question.
+  // Every group has more than five members, because the quorum of five members is an answer to the next question.
   suits: (swarms) => swarms.every(({ members }) => members > AGENTS.length + 1),
   pose(swarms, outcomes) {
     const groups = numbered('group', swarms.length);

@@ -1,4 +1,7 @@
-/** Lab 15 on paper: votes and the repair of a log, and schedules that show why Raft needs a rule. */
+/**
+ * The questions of exam version 1 for lab 15 (Raft): votes and the repair of a log, and schedules that show why Raft
+ * needs one of its rules.
+ */
 import type { Explained, Leaders, Terms, Trace, TraceQuestion } from '#given/lab-15-replicated-log';
 import { statesOf, type ServerState } from '#labs/harness/raft-world/states.ts';
 import { SERVERS } from '#labs/harness/raft-world/step.ts';
