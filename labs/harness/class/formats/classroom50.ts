@@ -1,5 +1,6 @@
 /**
- * `result.json` of Classroom 50. What the platform knows about the submission comes from the variables that it sets.
+ * Formats a student's grade as `result.json` for the platform Classroom 50. The details of the submission come from the
+ * environment variables that the platform sets.
  */
 import { totalsOf, type Grade } from '../document.ts';
 import { plain } from './plain.ts';

@@ -1,4 +1,4 @@
-/** A table for spreadsheets: a row for each check. */
+/** Formats a student's grade as a CSV table for spreadsheets, with a row for each check. */
 import { MARK, sheetOf, type Cell } from '#reference/terminal/sheet.ts';
 import type { Grade } from '../document.ts';
 import { plain } from './plain.ts';

@@ -1,4 +1,7 @@
-/** Common Test Report Format (ctrf.io). It wants times: a document has none but that of the submission. */
+/**
+ * Formats a student's grade in the Common Test Report Format (ctrf.io). The format requires times, so it gets the time
+ * of the submission, the only one that a grade has.
+ */
 import { totalsOf, type Grade } from '../document.ts';
 import { plain } from './plain.ts';
 import { isPass, isUntried, linesOf, messageOf, nameOf, verdictsOf } from './told.ts';

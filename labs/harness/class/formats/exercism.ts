@@ -1,6 +1,6 @@
 /**
- * `results.json` of a test runner of Exercism, version 3. It has no points: the tests that pass are those of the
- * document.
+ * Formats a student's grade as `results.json` of an Exercism test runner, version 3. The format has no points, so it
+ * only shows which checks passed.
  */
 import { checkCommand } from '../../verdict/command.ts';
 import type { Grade } from '../document.ts';
@@ -22,7 +22,7 @@ const testOf = (check: ExplainedCheck, lab: string): object => {
   return { ...head, status, message: cut(linesOf(check, lab).join('\n'), MAX.message), ...output };
 };
 
-/** Only if no test ran at all, the whole is an error. */
+/** The overall status is `error` only if no test ran at all. */
 export const exercism = (grade: Grade): string => {
   const { labs } = plain(grade);
   const problems = labs.flatMap(({ problem }) => (problem ? [problem.reason] : []));

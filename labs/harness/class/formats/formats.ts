@@ -1,4 +1,7 @@
-/** Every format of a student's results: each is a function of the document, and has the same total. */
+/**
+ * Lists the report formats of `npm run grade`. Each is computed from a student's grade document, and has the same
+ * total.
+ */
 import { textKind, type OutputKind } from '#reference/host/output-file.ts';
 import { tableKind } from '#reference/terminal/sheet.ts';
 import { writtenGrade, type Grade } from '../document.ts';
@@ -15,17 +18,17 @@ import { markdown } from './markdown.ts';
 import { tap } from './tap.ts';
 
 export interface Format {
-  /** The name of its file in a folder with all of them. */
+  /** The name of the report's file in a folder that has a report in every format. */
   readonly file: string;
   readonly summary: string;
-  /** Recognizes an earlier report in this format. */
+  /** Recognises an earlier report in this format. */
   readonly kind: OutputKind;
   readonly write: (grade: Grade) => string;
-  /** It costs next to nothing, so it is written after each check. */
+  /** Whether the report is so cheap to make that it is written after each check. */
   readonly isQuick?: boolean;
 }
 
-/** By the word that names each on the command line. */
+/** The formats, by their names on the command line. */
 export const FORMATS = {
   html: {
     file: 'grade.html',

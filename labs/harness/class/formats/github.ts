@@ -1,8 +1,8 @@
 /**
- * Results for the autograding reporter of GitHub Classroom, as lines for the file `$GITHUB_ENV`.
+ * Formats a student's grade for the autograding reporter of GitHub Classroom, as lines for the file `$GITHUB_ENV`.
  *
  * The reporter shows the share of passed tests times the maximum, and reports the sum of the scores. Both are equal if
- * each check is a runner of its own. `MURMURATION_RUNNERS` names them all, so a workflow needs no list.
+ * each check is a runner of its own. `MURMURATION_RUNNERS` names all runners, so a workflow needs no list.
  */
 import { checkCommand } from '../../verdict/command.ts';
 import type { Grade } from '../document.ts';
@@ -10,11 +10,11 @@ import type { ExplainedCheck } from '../../verdict/check.ts';
 import { plain } from './plain.ts';
 import { adviceFor, checksOf, isPass, isUntried, messageOf, nameOf, verdictsOf } from './told.ts';
 
-/** The reporter accepts no hyphen and no dot: `lab0704`. */
+/** The name of a check's runner, such as `lab0704`. The reporter accepts no hyphen and no dot in it. */
 const runnerOf = ({ id }: ExplainedCheck): string =>
   `lab${id.replace(/\d+$/, (number) => number.padStart(2, '0')).replace('.', '')}`;
 
-/** The reporter prints `test_code`, and a message only of errors. */
+/** The reporter prints `test_code`, but it prints `message` only for errors. */
 const reportOf = (check: ExplainedCheck, lab: string): object => {
   const failed = isUntried(check) ? 'error' : 'fail';
   const status = isPass(check) ? 'pass' : failed;

@@ -1,5 +1,6 @@
 /**
- * `results.json` of Gradescope. Every test is visible, because a hidden one would hide the total from the student.
+ * Formats a student's grade as `results.json` of Gradescope. Every test is visible, because a hidden one would hide the
+ * total from the student.
  */
 import { listed } from '../../context/layout.ts';
 import { totalsOf, type Grade } from '../document.ts';
@@ -7,7 +8,7 @@ import type { Verdict } from '../../verdict/verdict.ts';
 import { plain } from './plain.ts';
 import { isPass, isUnbegun, linesOf, stateOf, verdictsOf } from './told.ts';
 
-/** What a student reads first: how each lab stands. */
+/** The summary of each lab's state, which a student reads first. */
 const stateLines = (labs: readonly Verdict[]): readonly string[] => {
   const unbegun = labs.filter(isUnbegun).map(({ lab }) => lab);
   return [

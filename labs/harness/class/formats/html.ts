@@ -1,4 +1,7 @@
-/** The page of one student: each lab, each check, what was seen and expected, where, and what to type next. */
+/**
+ * Formats a student's grade as an HTML page with each lab and check. For a check that did not pass, it shows the
+ * observed and the expected result, the place in the code, and which command to type next.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { findLab } from '#labs/catalog.ts';
 import type { CheckVerdict } from '../../grading/result.ts';
@@ -30,7 +33,7 @@ dd pre { margin: 0; padding: 0; background: none; }
 @media (max-width: 32rem) { dl { display: block; } dt { margin-top: .5rem; } }
 `;
 
-/** How each verdict looks: a colour of the page, and a sign for those who see no colour. */
+/** The CSS class of each verdict, which sets its colour, and a symbol for readers who cannot see colours. */
 const LOOKS: { readonly [Name in CheckVerdict]: readonly [style: string, sign: string] } = {
   pass: ['good', '\u2713'],
   fail: ['bad', '\u2717'],
@@ -118,9 +121,9 @@ const beginning = (labs: readonly Verdict[]): string => {
 };
 
 export interface PageOptions {
-  /** The mark, if it is not the sum of the checks; null: there is none. */
+  /** The mark, if it is not the sum of the checks. It is null if the student has no mark. */
   readonly mark?: Totals | null;
-  /** Sentences below it. */
+  /** The sentences that are shown below the mark. */
   readonly notes?: readonly string[];
 }
 

@@ -1,7 +1,8 @@
 /**
- * JUnit XML in the form that Ant and Jenkins both accept: each attribute and element that one of them requires, and
- * none that the other forbids. So no test names its file and line. A check that is not written is a failure, because
- * some programs count what was skipped as good. The points are properties of each suite.
+ * Formats a student's grade as JUnit XML, in the form that Ant and Jenkins both accept: it has each attribute and
+ * element that one of them requires, and none that the other forbids. So no test names its file and line. A check whose
+ * code is not written yet is a failure, because some programs count a skipped test as passed. The points are properties
+ * of each suite.
  */
 import { escaped } from '../page.ts';
 import type { Grade } from '../document.ts';
@@ -10,7 +11,7 @@ import type { Verdict } from '../../verdict/verdict.ts';
 import { plain } from './plain.ts';
 import { isPass, isUntried, linesOf, messageOf, nameOf, verdictsOf } from './told.ts';
 
-/** Both require a time, and a document has none but that of the submission. */
+/** The timestamp if the time of the submission is unknown. Ant and Jenkins require a time, and a grade has no other. */
 const NO_TIME = '1970-01-01T00:00:00';
 
 const tag = (

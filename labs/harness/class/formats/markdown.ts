@@ -1,6 +1,6 @@
 /**
- * Markdown, for the summary of a run on GitHub. What learners' code says stands in code spans, where nothing has a
- * meaning.
+ * Formats a student's grade as Markdown, for the summary of a run on GitHub. Text that comes from a learner's code is
+ * put into code spans, where it is not interpreted as Markdown.
  */
 import { findLab } from '#labs/catalog.ts';
 import { listed } from '../../context/layout.ts';
@@ -22,11 +22,14 @@ import {
   verdictsOf,
 } from './told.ts';
 
-/** A text of the kit, in which no sign has a meaning. */
+/** Escapes a text of the kit, so that none of its characters is interpreted as Markdown. */
 const words = (text: string): string =>
   text.replaceAll(/\s+/g, ' ').replaceAll(/[\\`*_[\]<>|~&#$]/g, String.raw`\$&`);
 
-/** A text of anybody, in one line. A pipe would end the cell of a table. */
+/**
+ * Puts a text from any source into a code span of one line. A pipe is escaped, because it would end the cell of a
+ * table.
+ */
 const code = (text: string): string => {
   const line = text
     .replaceAll(/\s+/g, ' ')
@@ -53,7 +56,7 @@ const detailsOf = (check: ExplainedCheck, lab: string): readonly string[] => [
   '',
 ];
 
-/** Nothing more can be said about labs that nobody has begun. */
+/** Lists the labs that the student has not begun in one line, because there are no details to report. */
 const unbegunLines = (labs: readonly Verdict[]): readonly string[] =>
   labs.length === 0 ? [] : [`Not begun: lab ${listed(labs.map(({ lab }) => lab))}`];
 

@@ -1,13 +1,14 @@
-/** Texts that every format can hold. Learners' code prints and throws what it likes. */
+/** Cleans texts so that every report format can hold them. A learner's code can print or throw any characters. */
 
-/** Control characters, halves of a character, and what XML 1.0 excludes. Each tab and line end stays. */
+/** Matches control characters, lone surrogates, and the characters that XML 1.0 excludes. Tabs and line ends stay. */
 const UNFIT = /[^\t\n\u0020-\u007E\u00A0-\uD7FF\uE000-\uFDCF\uFDF0-\uFFFD\u{10000}-\u{10FFFF}]/gu;
 
 const plainText = (text: string): string =>
   text.replaceAll(/\r\n?/g, '\n').replaceAll(UNFIT, '\uFFFD');
 
 /**
- * The same value. Every text in it has LF at the end of lines, and a sign in place of each character that does not fit.
+ * Returns a deep copy in which every string has LF at the end of lines, and U+FFFD in place of each character that
+ * `UNFIT` matches.
  */
 export const plain = <Value>(value: Value): Value => {
   if (typeof value === 'string') return plainText(value) as Value;

@@ -1,6 +1,6 @@
 /**
- * Test Anything Protocol, version 14. A check that is not written is `not ok`, without the word TODO: programs count a
- * test with that word as passed.
+ * Formats a student's grade in the Test Anything Protocol, version 14. A check whose code is not written yet is
+ * `not ok`, without the word TODO, because programs count a test with that word as passed.
  */
 import { totalsOf, type Grade } from '../document.ts';
 import { plain } from './plain.ts';
@@ -15,7 +15,7 @@ export const tap = (grade: Grade): string => {
   const checks = checksOf(verdictsOf(labs));
   const tests = checks.flatMap((check, index) => {
     const { lab, verdict, points, pointsMax } = check;
-    // JSON is YAML.
+    // The values are written as JSON, which is also valid YAML.
     const facts = { verdict, points, pointsMax, message: linesOf(check, lab).join('\n') };
     const lines = Object.entries(facts).map(
       ([name, value]) => `  ${name}: ${JSON.stringify(value)}`,

@@ -1,4 +1,4 @@
-/** Renders the data of a verdict as the texts that all formats share. */
+/** Renders the data of a verdict as the texts that all report formats of `npm run grade` share. */
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { TraceLine } from '#checkpoint';
 import { allowanceText } from '../../grading/allowance.ts';
@@ -10,11 +10,11 @@ import { commandFor } from '../../verdict/command.ts';
 import type { HelpStep } from '../../verdict/next.ts';
 import { verdictOf, type Verdict } from '../../verdict/verdict.ts';
 
-/** No report names a step of a lab's page, so the lab's number is enough. */
+/** Turns each lab's result into a verdict. No report names a step of a lab's page, so the lab's number is enough. */
 export const verdictsOf = (labs: readonly Result[]): readonly Verdict[] =>
   labs.map((result) => verdictOf(result, { number: result.lab }));
 
-/** `07.4 merge takes the larger counter of each node`. */
+/** The name of a check in reports, such as `07.4 merge takes the larger counter of each node`. */
 export const nameOf = ({ id, law }: CheckResult): string => `${id} ${law}`;
 
 /** The checks of all these labs, each with the number of its lab. */
@@ -25,7 +25,7 @@ export const checksOf = (
 
 export const isPass = ({ verdict }: CheckResult): boolean => verdict === 'pass';
 
-/** The check could not be tried. Nothing is wrong with the code. */
+/** Whether the check could not be run, for a reason that is not in the student's code. */
 export const isUntried = ({ verdict }: CheckResult): boolean =>
   verdict === 'environment' || verdict === 'defect';
 
@@ -41,7 +41,10 @@ const LABELS: { readonly [Name in CheckVerdict]?: string } = {
 export const labelOf = ({ verdict, label, needsTerminal }: ExplainedCheck): string =>
   needsTerminal ? label : (LABELS[verdict] ?? label);
 
-/** Says what is wrong in one sentence. A report has the law in the check's name, so it prefers the cause. */
+/**
+ * Says what is wrong in one sentence. In a report the check's name already states the property, so the cause is
+ * preferred.
+ */
 export const messageOf = (check: ExplainedCheck): string => {
   const { verdict, label, headline, reason } = check;
   if (verdict === 'defect') return `${LABELS.defect}: ${reason ?? headline}`;
@@ -55,13 +58,13 @@ export const reasonOfAll = ({ problem, checks }: Result): string | undefined => 
   return problem?.reason ?? (isShared ? reason : undefined);
 };
 
-/** Nobody has written anything of that lab. */
+/** Whether the student has written nothing of that lab. */
 export const isUnbegun = (result: Result): boolean =>
   !result.problem &&
   reasonOfAll(result) !== undefined &&
   result.checks.every(({ verdict }) => verdict === 'unfinished');
 
-/** The first thing that a lab lacks. */
+/** Describes a lab's state in a few words: its first problem, or the number of checks if all pass. */
 export const stateOf = ({ problem, checks, shown: open }: Verdict): string => {
   if (problem) return `does not load: ${problem.reason}`;
   if (!open) return counted(checks.length, 'check');
@@ -69,7 +72,7 @@ export const stateOf = ({ problem, checks, shown: open }: Verdict): string => {
   return verdict === 'unfinished' ? `${id} is not written yet` : `${id}: ${messageOf(open)}`;
 };
 
-/** `2 days 3 hours late`, `25 minutes late`. */
+/** Formats a delay, such as `2 days 3 hours late` or `25 minutes late`. */
 export const lateText = (minutes: number): string => {
   const [days, hours] = [Math.floor(minutes / 1440), Math.floor((minutes % 1440) / 60)];
   const parts = [
@@ -112,7 +115,10 @@ export interface Field {
   readonly text: string;
 }
 
-/** Lists the facts and the other evidence in the order of the terminal. The message stands for the reason. */
+/**
+ * Lists the facts and the other evidence in the same order as the terminal. The reason is left out, because `messageOf`
+ * takes its place.
+ */
 export const fieldsOf = (check: ExplainedCheck): readonly Field[] => {
   const { facts, finding, where, printedByNodes, printed = '' } = check;
   return [
@@ -124,7 +130,7 @@ export const fieldsOf = (check: ExplainedCheck): readonly Field[] => {
   ].filter(({ text }) => text !== '');
 };
 
-/** All of it in lines: for formats that hold one text for each check. */
+/** The whole report of a check as lines, for formats that hold one text for each check. */
 export const linesOf = (check: ExplainedCheck, lab: string): readonly string[] =>
   isPass(check)
     ? [check.proved ?? allowanceText(check)]
