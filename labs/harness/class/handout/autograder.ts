@@ -1,5 +1,5 @@
 /**
- * Grades one submission on Gradescope: `autograder.ts /autograder 07,08`.
+ * Grades one submission on Gradescope, where it is started as `autograder.ts /autograder 07,08`.
  *
  * The results are written after each check. If Gradescope stops the grading at its time limit, the checks so far have
  * their points.
@@ -35,7 +35,10 @@ const [folder = '/autograder', labNumbers = ''] = process.argv.slice(2);
 
 type User = z.infer<typeof METADATA>['users'][number];
 
-/** Those who handed in. Without a row in the class list, a student is called by the e-mail address. */
+/**
+ * The students who handed in the submission. A student without a row in the class list gets the e-mail address as a
+ * name.
+ */
 const teamOf = (
   users: readonly User[],
   list: readonly Listed[] | undefined,
@@ -83,7 +86,7 @@ try {
     onChange: (grade) => writeReportFile(results, kind, write(grade)),
   });
 } catch (error) {
-  // Without this file, Gradescope says nothing that helps.
+  // Without a results file, Gradescope shows no helpful message.
   const output = `Nothing was graded. Tell your teacher: ${messageOf(error)}`;
   if (!existsSync(results))
     writeReportFile(results, kind, `${JSON.stringify({ score: 0, output })}\n`);

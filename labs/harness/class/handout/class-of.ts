@@ -1,4 +1,7 @@
-/** The class that a handout is for. Its file stays with the teacher too, because marks need the same seed. */
+/**
+ * Makes the content of `class.json` from the options of `npm run grade handout`. The teacher keeps this file too,
+ * because marking needs the same seed as the students have.
+ */
 import { randomBytes } from 'node:crypto';
 import { basename } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
@@ -21,11 +24,11 @@ export interface Wanted {
   readonly due?: string | undefined;
   /** Numbers of the labs that count. */
   readonly labs?: readonly string[] | undefined;
-  /** `02=2027-03-22,07=2027-04-05`. */
+  /** The due dates of single labs, such as `02=2027-03-22,07=2027-04-05`. */
   readonly dates?: string | undefined;
-  /** `07=2`. */
+  /** The weights of single labs, such as `07=2`. */
   readonly weights?: string | undefined;
-  /** Percent for each day. 0 removes the penalty. */
+  /** The penalty for late work, in percent for each day. 0 removes the penalty. */
   readonly penalty?: string | undefined;
   /** The new folder. */
   readonly out: string;
@@ -75,7 +78,8 @@ const rulesOf = (known: MarkingRules, wanted: Wanted): MarkingRules => {
 };
 
 /**
- * The class in the clone with the changes that were typed; or a new class with a seed of its own.
+ * Returns the class of the teacher's clone with the changes that were typed, or else a new class with a seed of its
+ * own.
  *
  * Throws Fault `usage` if the clone has the file of another class: without it, nobody could mark that class.
  */

@@ -1,10 +1,13 @@
-/** Keeps a solution out of a handout when the teacher has copied it to another folder of the clone. */
+/**
+ * Refuses to make a handout, the students' copy of the kit, if it would contain a solution that the teacher has copied
+ * to another folder of the clone.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { listed, typedPaths } from './git.ts';
 
-/** A shorter file solves nothing: `export * from './helper.ts';`. */
+/** A shorter file, such as `export * from './helper.ts';`, gives no solution away. */
 const CHARACTERS_MIN = 80;
 
 /**

@@ -1,18 +1,18 @@
-/** When the work of a class is due, as people type it. */
+/** Parses a due date that a teacher has typed. */
 import { Fault } from '#contracts/faults.ts';
 
 const TYPED = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d)(?::\d\d)?)?(?: ?(Z|UTC|[+-]\d\d:?\d\d))?$/i;
 
 /**
- * The time in UTC, as ISO 8601: `2027-03-01T23:59:00Z`.
+ * Returns the time in UTC, as ISO 8601: `2027-03-01T23:59:00Z`.
  *
- * A day without a time ends at 23:59, and a time without a zone is one of this computer. Throws Fault `usage`.
+ * A day without a time ends at 23:59, and a time without a zone is in the zone of this computer. Throws Fault `usage`.
  */
 export const readDue = (text: string, word = 'due'): string => {
   const [, day = '', time = '23:59', zone = ''] = TYPED.exec(text) ?? [];
   const offset = /^(?:Z|UTC)$/i.test(zone) ? 'Z' : zone.replace(/^(.\d\d)(\d\d)$/, '$1:$2');
   const date = new Date(`${day}T${time}${offset}`);
-  // JavaScript takes 30 February for a day in March.
+  // JavaScript accepts 30 February, and turns it into a day in March.
   const isReal = new Date(`${day}T00:00Z`).toJSON()?.startsWith(day) ?? false;
   if (day === '' || !isReal || Number.isNaN(date.getTime())) {
     throw new Fault(

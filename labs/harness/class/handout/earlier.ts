@@ -1,6 +1,7 @@
 /**
- * An earlier handout, and the commit that updates it. The teacher may have solved labs in its folder, so the commit
- * takes no file from there, and builds on no commit of hers that students do not have already.
+ * Finds an earlier handout (the students' copy of the kit) in a folder, and updates it with a new commit. The teacher
+ * may have solved labs in that folder. So the commit takes no file from there, and builds on no commit of the teacher's
+ * own that students do not have already.
  */
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -11,7 +12,7 @@ import { asked, commitAll, commitTree, git, listed, typedPaths } from './git.ts'
 import { MINE } from './kit-files.ts';
 
 const SUBJECT = 'The kit of the class ';
-/** Only a teacher's clone has it. */
+/** A folder that only a teacher's clone has. */
 const OF_TEACHER = 'labs/harness/class/handout';
 
 /** The message of each handout's commit. */
@@ -32,7 +33,7 @@ export interface Earlier {
 export interface Update {
   /** The files that differ from the earlier handout. If there are none, no commit was made. */
   readonly changed: readonly string[];
-  /** Those among them that somebody had changed in the earlier handout, and pushed. */
+  /** The changed files that somebody had edited in the earlier handout, and pushed. The update undoes these edits. */
   readonly undone: readonly string[];
   /** Uncommitted files and changes in the folder. Students do not get them. */
   readonly own: readonly string[];
@@ -51,7 +52,10 @@ const differing = (folder: string, ...commits: readonly string[]): readonly stri
     .split('\0')
     .filter(Boolean);
 
-/** The commits in a range, the newest first. An amended handout keeps its subject, but gets a second time. */
+/**
+ * The commits in a range, the newest first. An amended handout keeps its subject, but its commit time then differs from
+ * its author time.
+ */
 const commitsIn = (folder: string, range: string) =>
   linesOf(git(folder, 'log', '--no-show-signature', '--format=%H %at %ct %s', range, '--')).map(
     (line) => {
@@ -86,7 +90,10 @@ const refuseOwnWork = ({ folder, typedGit, branch, head, upstream }: Earlier): v
   }
 };
 
-/** The branch that students pull. Another working folder is no server, and may have commits of the teacher. */
+/**
+ * The branch that students pull. A remote that is another working folder does not count, because it is not a server and
+ * may have commits of the teacher.
+ */
 const upstreamOf = (folder: string, branch: string): string | undefined => {
   const upstream = ['@{upstream}', `refs/remotes/origin/${branch}`]
     .map((name) => asked(folder, 'rev-parse', '--abbrev-ref', name))
@@ -102,7 +109,7 @@ const upstreamOf = (folder: string, branch: string): string | undefined => {
 /**
  * The handout in a folder; undefined if it has none. Throws Fault `usage` if it cannot be updated.
  *
- * @param typed how the teacher called the folder
+ * @param typed the folder's path as the teacher typed it
  * @param known the class in the teacher's clone
  */
 export const earlierIn = (
@@ -111,7 +118,7 @@ export const earlierIn = (
   known: ClassFile | undefined,
 ): Earlier | undefined => {
   if (!existsSync(join(folder, '.git'))) return undefined;
-  // A clone has nothing checked out if the server calls its first branch otherwise.
+  // A clone has nothing checked out if the server's default branch has another name than `main`.
   const tip = has(folder, 'HEAD') ? 'HEAD' : 'origin/main';
   const text = asked(folder, 'cat-file', 'blob', `${tip}:${CLASS_FILE}`);
   if (!text || !has(folder, `${tip}:labs/catalog.ts`) || has(folder, `${tip}:${OF_TEACHER}`))

@@ -1,8 +1,14 @@
-/** Runs git for the teacher, whatever that person has configured or typed it from. */
+/**
+ * Runs git for `npm run grade handout`, in a way that works with any configuration of the teacher, and also from inside
+ * a git hook.
+ */
 import { spawnSync } from 'node:child_process';
 import { Fault } from '#contracts/faults.ts';
 
-/** A hook of git names its own repository in the environment, which is not the one that is meant here. */
+/**
+ * The environment without git's variables. Inside a git hook, they name the hook's repository, which is not the one
+ * that is meant here.
+ */
 const environment = (): NodeJS.ProcessEnv =>
   Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('GIT_')));
 
@@ -19,26 +25,26 @@ const run = (folder: string, words: readonly string[]) => {
   return { status, stdout, stderr };
 };
 
-/** What git prints. Throws Fault `environment` with git's own reason if it fails. */
+/** Runs git, and returns its output. Throws Fault `environment` with git's own reason if it fails. */
 export const git = (folder: string, ...words: readonly string[]): string => {
   const { status, stdout, stderr } = run(folder, words);
   if (status !== 0) throw new Fault('environment', `git ${words[0]}: ${stderr.trim()}`);
   return stdout;
 };
 
-/** What git prints, without the last line end; undefined if it fails. */
+/** Runs git, and returns its output without the last line end, or undefined if it fails. */
 export const asked = (folder: string, ...words: readonly string[]): string | undefined => {
   const { status, stdout } = run(folder, words);
   return status === 0 ? stdout.trimEnd() : undefined;
 };
 
-/** The paths that `git ls-files` gives for these words; none where there is no repository. */
+/** The paths that `git ls-files` prints for these arguments. The list is empty outside a repository. */
 export const listed = (folder: string, ...words: readonly string[]): readonly string[] => {
   const { status, stdout } = run(folder, ['ls-files', '-z', ...words]);
   return status === 0 ? stdout.split('\0').filter((path) => path !== '') : [];
 };
 
-/** Paths as a person types them after a command of git. */
+/** Joins paths for a git command that a person will type, with quotes where they are needed. */
 export const typedPaths = (paths: readonly string[]): string =>
   [...new Set(paths)].map((path) => (/^[\w./-]+$/.test(path) ? path : `"${path}"`)).join(' ');
 

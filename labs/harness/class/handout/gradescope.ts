@@ -72,7 +72,7 @@ export const gradescope: Command = {
     for (const file of files) add(`kit/${file}`, readFileSync(join(root, file)));
     add(`kit/${CLASS_FILE}`, readFileSync(join(root, CLASS_FILE)));
     if (hasList) {
-      // A damaged list is found here, and not by the first student.
+      // Reading the list here finds any damage before the first student hands in.
       await readClassList(list);
       add(LIST_FILE, readFileSync(list));
     }

@@ -1,11 +1,14 @@
-/** Which files of the kit students get. */
+/** Selects the files of the kit that go into a handout for students, or into an autograder. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { isOfExam } from '../exam/files.ts';
 import { listed } from './git.ts';
 
-/** Everything else at the top of a clone stays with the teacher: solutions, class lists, marks. */
+/**
+ * The parts of a clone that students get. Everything else at its top stays with the teacher: solutions, class lists,
+ * marks.
+ */
 const PARTS = [
   '.devcontainer/devcontainer.json',
   '.docs',
@@ -29,11 +32,12 @@ const PARTS = [
   'vitest.config.ts',
 ];
 
-/** The teacher's own work on the labs, which git may know. */
+/** The folder with the teacher's own work on the labs, which git may track. */
 export const MINE = 'labs/mine/';
 
 /**
- * Files in these parts that need the solutions or another file of this list, show wrong programs, or are for teachers.
+ * The files in `PARTS` that students do not get. They need the solutions or another file of this list, show wrong
+ * programs, or are for teachers.
  */
 const WITHOUT = [
   '.docs/pictures/',
@@ -66,20 +70,23 @@ const WITHOUT = [
   'test/support/vitest/renew.config.ts',
 ];
 
-/** Students get the tests of `npm test`. */
+/** Matches the slow tests, which are left out. Students get the tests of `npm test`. */
 const SLOW_TEST = /\.(?:system|long)\.test\.ts$/;
 
-/** Whether a handout has this file of the kit, named from its root. */
+/** Whether a handout has this file. The path is relative to the root of the kit. */
 export const isForStudents = (path: string): boolean =>
   PARTS.some((part) => `${path}/`.startsWith(`${part}/`)) &&
   !SLOW_TEST.test(path) &&
   !WITHOUT.some((left) => (left.endsWith('/') ? path.startsWith(left) : path === left));
 
-/** Wherever they lie: the class list, decisions, submissions, results, and archives and source maps, which can hold any file. */
+/**
+ * Matches files that are private in any folder: the class list, decisions, submissions and results, and also archives
+ * and source maps, which can hold any file.
+ */
 const PRIVATE =
   /\/(?:(?:students|marks|decisions)\.(?:csv|xlsx|ods)|grade\.json)$|(?<!^labs\/harness\/class)\/submissions\/|\.(?:zip|tgz|tar|tar\.\w+|7z|rar|[cm]?js\.map)$/i;
 
-/** What `grade cohort` writes, from its folder. */
+/** Matches the files that `grade cohort` writes, relative to its output folder. */
 const OF_REPORT =
   /^(?:[^/]+\.csv$|(?:index|mistakes)\.html$|history\.json$|(?:students|punctual)\/)/;
 
@@ -100,19 +107,19 @@ const examsAmong = (root: string, files: readonly string[]): readonly string[] =
 export interface KitFiles {
   /** Paths from the root of the kit, with `/`. */
   readonly files: readonly string[];
-  /** Files that git does not know, which may be scratch paper or a new lab: they are left out. */
+  /** Files that git does not track, which may be notes or a new lab. They are left out. */
   readonly unknown: readonly string[];
-  /** Files that git knows and that may hold names, marks or solutions: they are left out. */
+  /** Files that git tracks and that may hold names, marks or solutions. They are left out. */
   readonly withheld: readonly string[];
-  /** Files that git knows and that hold the seed, sheets or key of an exam: they are left out. */
+  /** Files that git tracks and that hold the seed, sheets or key of an exam. They are left out. */
   readonly exams: readonly string[];
 }
 
 /**
- * The files below these paths that git knows, as they lie in the clone, committed or not. So others get what the
- * teacher has tried.
+ * The files below these paths that git tracks and that exist in the working tree, committed or not. So others get the
+ * same files that the teacher has tried.
  *
- * Throws Fault `usage` if git does not know the files of this kit.
+ * Throws Fault `usage` if git does not track the files of this kit.
  */
 const knownFiles = (root: string, parts: readonly string[]): readonly string[] => {
   const files = listed(root, '--', ...parts).filter((path) => existsSync(join(root, path)));
@@ -123,7 +130,10 @@ const knownFiles = (root: string, parts: readonly string[]): readonly string[] =
   );
 };
 
-/** What students get. Throws Fault `usage` if git does not know the files of this kit. */
+/**
+ * The files that students get, and those that are left out. Throws Fault `usage` if git does not track the files of
+ * this kit.
+ */
 export const kitFiles = (root: string): KitFiles => {
   const known = knownFiles(root, PARTS).filter(isForStudents);
   const withheld = privateAmong(known);
@@ -136,7 +146,7 @@ export const kitFiles = (root: string): KitFiles => {
   };
 };
 
-/** What students start: the commands, and the programs of the chapters among these files. */
+/** The programs that students start: the commands, and the programs of the chapters among these files. */
 export const programsAmong = (files: readonly string[]): readonly string[] => [
   'labs/cli.ts',
   'labs/harness/class/cli.ts',

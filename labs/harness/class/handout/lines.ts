@@ -1,4 +1,7 @@
-/** What `npm run grade handout` prints: what students do not get, and how the rest reaches them. */
+/**
+ * The messages of `npm run grade handout`: the schedule of the class, the files that students do not get, and how to
+ * send them the handout.
+ */
 import { basename } from 'node:path';
 import { quoted } from '#reference/terminal/quoted.ts';
 import { CLASS_FILE, type ClassFile } from '../../context/class-file.ts';
@@ -33,7 +36,7 @@ export const headLines = (
 };
 
 /**
- * The schedule, with what a teacher may not have meant.
+ * Shows the schedule, with notes on effects that the teacher may not have intended.
  *
  * @param before the class before the typed changes
  */
@@ -69,7 +72,10 @@ export const classLines = (classFile: ClassFile, before: ClassFile | undefined):
   ];
 };
 
-/** The class file of the clone may be edited, or else out of date because another clone made the last handout. */
+/**
+ * Warns if the clone's class file differs from that of the last handout. It may have been edited, or it is out of date
+ * because another clone made the last handout.
+ */
 export const divergedLines = (
   known: ClassFile | undefined,
   earlier: Earlier | undefined,
@@ -88,7 +94,7 @@ export const leftOutLines = ({ unknown, withheld, exams }: KitFiles): string[] =
     exams.length > 0 && `Left out, because these files belong to an exam: ${exams.join(', ')}.`,
   ].flatMap((text) => (text === false ? [] : hanging('', text)));
 
-/** How a new folder reaches the students. */
+/** Explains how to give a new handout to the students. */
 export const firstLines = (isClassKnown: boolean): string[] => [
   ...fields(
     'warning',
@@ -98,7 +104,10 @@ export const firstLines = (isClassKnown: boolean): string[] => [
   ...field('next', 'give this folder to your students, as a zip file or with git push'),
 ];
 
-/** How a later commit reaches them. A bundle holds only the branch, and a zip file would hold the teacher's files too. */
+/**
+ * Explains how to give an update to the students. Without a server it suggests a git bundle, which holds only the
+ * branch, whereas a zip file would hold the teacher's files too.
+ */
 export const updateLines = (
   { folder, typedGit, branch, upstream }: Earlier,
   { undone, own }: Update,

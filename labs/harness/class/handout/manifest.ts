@@ -1,7 +1,7 @@
-/** `package.json` for students: the scripts that work without solutions. */
+/** Makes the `package.json` of a handout for students, with only the scripts that work without solutions. */
 import { CLASS_FILE } from '#labs/harness/context/class-file.ts';
 
-/** They need solutions, tests or decks that students do not have. */
+/** The scripts that are removed. They need solutions, tests or lecture slides that students do not have. */
 const SCRIPTS = [
   'bench',
   'ci',
@@ -25,7 +25,7 @@ export const manifestFor = (text: string): string => {
   const files = manifest.files.filter((file) => !file.startsWith('solutions/'));
   const changed = {
     ...manifest,
-    // This kit is for one class, and never for the registry.
+    // A handout is for one class, and must not be published to the npm registry.
     private: true,
     files: [...new Set([...files, CLASS_FILE])],
     scripts: Object.fromEntries(scripts),

@@ -1,4 +1,4 @@
-/** A new folder for what a command makes: it is there whole, or not at all. */
+/** Creates the output folder of `npm run grade handout` atomically: it appears complete, or not at all. */
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, realpathSync, rmdirSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative } from 'node:path';
@@ -10,13 +10,11 @@ const isWithin = (folder: string, path: string): boolean => {
   return way === '' || (!/^\.\.(?:[/\\]|$)/.test(way) && !isAbsolute(way));
 };
 
-/** The nearest folder above a path that exists, without links. */
+/** The path itself if it exists, or else its nearest ancestor that does, with symbolic links resolved. */
 export const above = (path: string): string =>
   existsSync(path) ? realpathSync(path) : above(dirname(path));
 
-/**
- * Throws Fault `usage` for a folder in which somebody has something, and for one in the clone, where git would see it.
- */
+/** Throws Fault `usage` if the folder is not empty, or if it is inside the clone, where git would see it. */
 const refuse = (folder: string, typed: string, root: string): void => {
   if (isWithin(realpathSync(root), above(folder))) {
     throw new Fault(
@@ -36,10 +34,10 @@ const refuse = (folder: string, typed: string, root: string): void => {
 };
 
 /**
- * Fills a folder next to it or above it, and gives that one the name when it is done.
+ * Fills a temporary folder next to `named` or above it, and renames it to `named` when it is complete.
  *
- * @param typed how the person called it
- * @param root of the clone
+ * @param typed the path as the user typed it
+ * @param root the root of the clone
  */
 export const makeFolder = async (
   named: string,
@@ -51,7 +49,7 @@ export const makeFolder = async (
   const folder = existsSync(named) ? realpathSync(named) : named;
   const draft = join(above(dirname(folder)), `.${basename(folder)}-${randomUUID()}`);
   mkdirSync(draft);
-  // Ctrl-C ends the process without `finally`.
+  // Ctrl-C ends the process without running `finally`.
   const discard = (): void => discardFolder(draft);
   process.once('exit', discard);
   try {

@@ -1,4 +1,7 @@
-/** Pages of the kit without the passages that only a kit with solutions has a use for. */
+/**
+ * Adapts the kit's Markdown pages for a handout to students, by removing the passages that are useful only in a kit
+ * with solutions.
+ */
 import { posix } from 'node:path';
 
 /** The heading of the section that lists the commands for teachers. */
@@ -9,7 +12,7 @@ const LINK = /\]\(([^):#]+)(?:#[^)]*)?\)/g;
 /** Where a row of a table or an item of a list begins. */
 const PARTS = /^(?=\||- |\d+\. )/m;
 
-/** The text of a section, with its heading: it ends before the next one of its rank. */
+/** The text of a section, with its heading. It ends before the next heading of the same level. */
 const sectionOf = (text: string, heading: string): string => {
   const first = text.indexOf(`\n## ${heading}\n`) + 1;
   if (first === 0) return '';
@@ -23,9 +26,9 @@ export const replaceSection = (page: string, heading: string, text: string): str
 
 /**
  * The page as students get it. It leaves out the section for teachers, and each paragraph, list item and table row with
- * a link to what students do not have.
+ * a link to a file or folder that students do not have.
  *
- * @param path from the root of the kit
+ * @param path the page's path, relative to the root of the kit
  * @param isThere whether students have the file or folder of that path
  */
 export const pageFor = (path: string, text: string, isThere: (path: string) => boolean): string => {

@@ -1,4 +1,7 @@
-/** Tries a copy of the kit before others get it: its programs are built, and each lab of its catalogue is loaded. */
+/**
+ * Checks that a copy of the kit (a handout or an autograder) can start, before others get it. The check builds the
+ * copy's programs, and loads each lab of its catalogue.
+ */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, realpathSync, symlinkSync, unlinkSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
@@ -18,11 +21,11 @@ export interface KitCopy {
   readonly root: string;
   /** The copy, without `node_modules`. */
   readonly folder: string;
-  /** The files that are started there, from the root. */
+  /** The programs that are started in the copy, as paths relative to its root. */
   readonly programs: readonly string[];
 }
 
-/** A file that the copy lacks, from the root, and what needs it. */
+/** A file that the copy lacks, as a path relative to the root, and what needs it. */
 interface Missing {
   readonly file: string;
   readonly neededBy: string;
@@ -30,7 +33,7 @@ interface Missing {
 
 type Row = Pick<Lab, 'number' | 'name' | 'files' | 'chapter' | 'reference'>;
 
-/** It is started by its name, so no program imports it. */
+/** The program of the grader's child process. It is started by its path, so no program imports it. */
 const GRADING_CHILD = 'labs/harness/grading/node/child-host.ts';
 const LOADING_MAX_MS = 120_000;
 const AGAIN = 'Then type this command again';
@@ -59,7 +62,7 @@ const refusalFor = (copy: KitCopy, missing: readonly Missing[]): Fault => {
   }
   const isIgnored =
     listed(root, '--others', '--ignored', '--exclude-standard', '--', file).length > 0;
-  // A new lab is added as a whole.
+  // The suggested `git add` names the highest untracked folder, so that a new lab is added as a whole.
   const widest = (path: string): string =>
     !isIgnored && isUnknown(posix.dirname(path)) ? widest(posix.dirname(path)) : path;
   const unknown = missing.map((each) => each.file).filter(isUnknown);
@@ -68,7 +71,7 @@ const refusalFor = (copy: KitCopy, missing: readonly Missing[]): Fault => {
   );
 };
 
-/** The file of the clone that an unresolved import means; nothing for another error. */
+/** The file of the clone that an unresolved import refers to. The list is empty for any other error. */
 const missingIn = (root: string, { text, location }: Message): readonly Missing[] => {
   const [, name] = /^Could not resolve "(.*)"$/.exec(text) ?? [];
   if (name === undefined || !location) return [];
@@ -84,7 +87,7 @@ const missingIn = (root: string, { text, location }: Message): readonly Missing[
   return [{ file: name, neededBy }];
 };
 
-/** `npm ci` installs only the packages of the lock file. */
+/** Refuses an import of a package that is not in the lock file, because `npm ci` would not install it. */
 const checkPackages = (copy: KitCopy, inputs: Metafile['inputs']): void => {
   const lock = readFileSync(join(copy.folder, 'package-lock.json'), 'utf8');
   const { name: own, packages } = JSON.parse(lock) as { name: string; packages: object };
@@ -101,7 +104,7 @@ const checkPackages = (copy: KitCopy, inputs: Metafile['inputs']): void => {
   }
 };
 
-/** Builds these files of the copy. Returns them with all that they import, at once or later. */
+/** Builds these files of the copy. Returns them with all files that they import, statically or dynamically. */
 const sourcesOf = async (copy: KitCopy, files: readonly string[]): Promise<readonly string[]> => {
   const { metafile } = await build({
     absWorkingDir: copy.folder,
@@ -129,7 +132,7 @@ const sourcesOf = async (copy: KitCopy, files: readonly string[]): Promise<reado
   return Object.keys(metafile.inputs);
 };
 
-/** Runs in the copy, and prints what it found as its last line: a lab may print while it loads. */
+/** A script that runs in the copy. It prints its result as the last line, because a lab may print while it loads. */
 const PROBE = `
 import { pathToFileURL } from 'node:url';
 import { built } from './reference/start/built.mjs';
@@ -152,7 +155,7 @@ type Probed =
   | { readonly rows: readonly Row[] }
   | { readonly loading: string; readonly reason: string; readonly file?: string };
 
-/** Loads the labs of the copy with the packages of this kit, and returns their rows. */
+/** Loads the labs of the copy with the packages of this kit, and returns their entries in the catalogue. */
 const loadLabs = (copy: KitCopy): readonly Row[] => {
   const { folder } = copy;
   symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction');

@@ -1,4 +1,4 @@
-/** Writes the kit as students get it into a new folder. */
+/** Writes the files of a handout, the students' copy of the kit, into a new folder. */
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { format, getFileInfo, resolveConfig } from 'prettier';
@@ -13,11 +13,11 @@ import { pageFor, replaceSection } from './pages.ts';
 /** The list of the commands for teachers. */
 const TEACHERS = 'labs/harness/class/teachers.ts';
 
-/** Texts of a handout that the kit itself does not have. */
+/** Reads a text that belongs only in a handout, and not in the kit itself. */
 const own = (root: string, name: string): string =>
   readFileSync(join(root, 'labs/harness/class/handout/files', name), 'utf8');
 
-/** The first page tells students of their class. */
+/** Puts the name and the schedule of the class into the text of `README.md`. */
 const firstPage = (root: string, page: string, classFile: ClassFile): string => {
   const { class: name, penalty } = classFile;
   const items = scheduleTexts(scheduleOf(classFile), 'UTC').map((text) => `- ${text}`);
@@ -42,9 +42,9 @@ export const studentPages = (
 };
 
 /**
- * @param root of the teacher's kit
- * @param files of it, as `kitFiles` gives them
- * @param folder an empty one
+ * @param root the root of the teacher's kit
+ * @param files the files to write, as `kitFiles` gives them
+ * @param folder an empty folder to write into
  */
 export const writeKit = async (
   root: string,
@@ -62,7 +62,7 @@ export const writeKit = async (
     const page = pages.get(path);
     if (page !== undefined) {
       const isCopy = page === readFileSync(from, 'utf8');
-      // Tables without one of their rows have other widths.
+      // A changed page is formatted again, because a table that has lost a row may need other column widths.
       const style = { ...(await resolveConfig(from)), filepath: from };
       const { ignored } = await getFileInfo(from, { ignorePath: join(root, '.prettierignore') });
       write(path, ignored || isCopy ? page : await format(page, style));
