@@ -1,4 +1,4 @@
-/** How a class did in each check. */
+/** Counts how many students of a class passed and failed each check, for the teacher's report. */
 import type { Lab } from '#labs/catalog.ts';
 import type { Check } from '#checkpoint';
 import { hasBrokenAnswers } from '../../grading/result.ts';
@@ -9,18 +9,18 @@ export interface CheckCount {
   readonly check: Check;
   readonly passed: number;
   readonly failed: number;
-  /** Not written, not handed in, or in a file that does not load. */
+  /** The students whose code is not written, not handed in, or in a file that does not load. */
   readonly others: number;
 }
 
-/** Fewer students say nothing about a check. */
+/** The results of fewer students than this show nothing about the quality of a check. */
 const WRITTEN_MIN = 5;
 
-/** More than half of those who wrote the task fail: perhaps the check is wrong. */
+/** Whether more than half of the students who wrote the task fail it. Then the check may be wrong. */
 export const isSuspicious = ({ passed, failed }: CheckCount): boolean =>
   passed + failed >= WRITTEN_MIN && failed > passed;
 
-/** The checks of a lab, in their order. */
+/** The counts for each check of a lab, in the order of the checks. */
 export const countChecks = async (
   lab: Lab,
   { students }: Cohort,

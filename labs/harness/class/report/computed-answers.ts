@@ -1,6 +1,6 @@
 /**
- * Finds answers that fit every student, because `answers.ts` computes them from the question. The file is asked the
- * questions of other names, in the sandbox of the grader.
+ * Finds, for the teacher's report, answers that are right for every student, because `answers.ts` computes them from
+ * the question. The file is run with the questions of other students, in the sandbox of the grader.
  */
 import path from 'node:path';
 import ts from 'typescript';
@@ -36,7 +36,7 @@ const usesNames = (node: ts.Node): boolean => {
 
 const drawn = new WeakMap<Check, readonly (readonly unknown[])[]>();
 
-/** The questions of each other student. They are drawn once for the class. */
+/** The questions of each other student. They are generated once for the class. */
 const questionsOf = (lab: Lab, check: Check): readonly (readonly unknown[])[] => {
   const questions =
     drawn.get(check) ??
@@ -45,7 +45,10 @@ const questionsOf = (lab: Lab, check: Check): readonly (readonly unknown[])[] =>
   return questions;
 };
 
-/** Whether the answers are right for all others, and differ. One value that fits all is the question's property. */
+/**
+ * Whether the answers are right for all other students, and are not all the same. If one value is right for all, that
+ * is due to the question and shows no computation.
+ */
 const fitsAll = async ({ code, runner }: LoadedCode, lab: Lab, check: Check): Promise<boolean> => {
   const different = new Set<string>();
   for (const inputs of questionsOf(lab, check)) {

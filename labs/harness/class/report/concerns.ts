@@ -1,4 +1,7 @@
-/** Who needs a look, and why: everything that a teacher should decide before marks are published. */
+/**
+ * Lists, for the report on a class, which students need the teacher's attention and why: everything that a teacher
+ * should decide before marks are published.
+ */
 import { listed } from '../../context/layout.ts';
 import { changeText } from '../cohort/changes.ts';
 import { DECISIONS_FILE } from '../cohort/decisions.ts';
@@ -10,7 +13,7 @@ import { grouped } from './grouped.ts';
 /** One fact about one or several students. */
 export interface StudentFact {
   readonly students: readonly GradedStudent[];
-  /** Empty if the title of the concern says everything. */
+  /** The fact in words. It is empty if the title of the concern says everything. */
   readonly text: string;
 }
 
@@ -21,13 +24,15 @@ export interface Concern {
   readonly facts: readonly StudentFact[];
 }
 
-/** What to say of a student; nothing if there is no reason to look. */
+/** Returns the texts to report about a student, or an empty list if the concern does not apply. */
 type Look = (graded: GradedStudent) => readonly string[];
 
 export const hasHandedIn = ({ grade }: GradedStudent): boolean =>
   Object.keys(grade.submission.files).length > 0;
 
-/** The flags of a kind that leave a mark empty, or those that do not. */
+/**
+ * Reports the flags of one kind: if `isEmpty` is true, those that leave a mark empty, and otherwise those that do not.
+ */
 const flagged =
   (kind: Flag['kind'], isEmpty = false): Look =>
   ({ flags }) => [
@@ -38,7 +43,10 @@ const flagged =
     ),
   ];
 
-/** Compares lab by lab, because a student may have graded only some of them. */
+/**
+ * Reports points that differ from the student's own grading. It compares lab by lab, because a student may have graded
+ * only some labs.
+ */
 const otherPoints: Look = ({ grade, reported }) => {
   const labs = grade.labs.flatMap(({ lab, points }) => {
     const seen = reported?.labs.find((each) => each.lab === lab);
@@ -139,7 +147,7 @@ const LOOKS: readonly (Omit<Concern, 'facts'> & { readonly look: Look })[] = [
   },
 ];
 
-/** Each text once, with all students of whom it is true. */
+/** Lists each text once, with all students to whom it applies. */
 const factsOf = (students: readonly GradedStudent[], look: Look): readonly StudentFact[] =>
   [...grouped(students, look)].map(([text, students]) => ({ text, students }));
 

@@ -1,4 +1,4 @@
-/** Items by a key, in the order in which the keys come. An item with several keys is in several groups. */
+/** Groups items by key, in the order in which the keys first occur. An item with several keys is in several groups. */
 export const grouped = <Key, Item>(
   items: readonly Item[],
   keysOf: (item: Item) => readonly Key[],

@@ -1,6 +1,7 @@
 /**
- * The page that a teacher opens after grading a class. Its order is the order of work: what must be decided before
- * marks are published, what to talk about in class, which checks to doubt, and then every student.
+ * Builds `index.html`, the page that a teacher opens after grading a class. Its sections follow the order of the
+ * teacher's work: what must be decided before marks are published, what to talk about in class, which checks may be
+ * wrong, and then every student.
  */
 import type { Lab } from '#labs/catalog.ts';
 import { counted } from '../../context/layout.ts';
@@ -28,7 +29,7 @@ export interface Findings {
   readonly sameText: readonly SameText[];
 }
 
-/** @param part of the student's page: `#check-07.4` */
+/** @param part an anchor on the student's page, such as `#check-07.4` */
 const linksTo = (students: readonly GradedStudent[], part = ''): string =>
   students
     .map(({ student: { name } }) => {
@@ -46,7 +47,7 @@ const concernOf = ({ title, advice, facts }: Concern): string => {
   return `<section><h3>${escaped(title)}</h3>${hint}<ul>${lines.join('\n')}</ul></section>`;
 };
 
-/** Who made a mistake. The rest of it is on the page for the projector. */
+/** Lists the students who made a mistake. The other details of the mistake are on the page for the projector. */
 const authorsOf = ({ check, finding, students }: Misconception): string =>
   `<li><b>${check.id}</b> ${escaped(finding.headline)}: ${linksTo(students, `#check-${check.id}`)}</li>`;
 
@@ -134,7 +135,7 @@ const studentsOf = ({ class: classFile, labs, students }: Cohort): string => {
 
 const TABLES = ['marks.csv', 'checks.csv', 'misconceptions.csv', 'same-text.csv'];
 
-/** The style of the page of a class, after the common one. */
+/** The CSS of this page, which follows the common CSS. */
 const STYLE = `
 main { max-width: 66rem; }
 ul { margin: .25rem 0; padding-left: 1.25rem; }

@@ -1,7 +1,7 @@
 /**
- * Beliefs that may lead a student to a mistake. The kit has wrong programs, the mutants; each declares the first check
- * that it fails, the diagnosis of that check, and a misconception. Students whose first failure is the same may believe
- * the same.
+ * Groups the mistakes of a class for the teacher's report, and guesses the misconceptions behind them. The kit has
+ * deliberately wrong programs, the mutants. Each declares the first check that it fails, the diagnosis of that check,
+ * and a misconception. A student whose first failure is the same as a mutant's may have that misconception.
  */
 import { existsSync } from 'node:fs';
 import type { Lab } from '#labs/catalog.ts';
@@ -56,7 +56,7 @@ const misconceptionsIn = async (
   });
 };
 
-/** Those of all labs: first the one that most students share. */
+/** The misconceptions of all labs, beginning with the one that most students share. */
 export const misconceptionsOf = async ({
   labs,
   students,

@@ -1,4 +1,7 @@
-/** The common mistakes of a class, to show in a lesson. It names nobody, and quotes no student's code or output. */
+/**
+ * Builds the page with the common mistakes of a class, which a teacher can show in a lesson. It names nobody, and
+ * quotes no student's code or output.
+ */
 import type { Finding } from '#checkpoint';
 import { counted } from '../../context/layout.ts';
 import type { Cohort } from '../cohort/graded.ts';
@@ -8,9 +11,9 @@ import { hasMutants, type Misconception } from './misconceptions.ts';
 
 export const MISTAKES_FILE = 'mistakes.html';
 
-/** So many checks fit into a lesson. */
+/** The number of checks that can be discussed in one lesson. */
 const TALKS_MAX = 3;
-/** More mistakes and sentences than these are in misconceptions.csv. */
+/** The page shows at most these numbers of mistakes and sentences. The rest are in misconceptions.csv. */
 const MISTAKES_MAX = 3;
 const SENTENCES_MAX = 2;
 
@@ -26,20 +29,20 @@ const exampleOf = ({ input, expected, because }: Finding): string => {
     : `<p>The first mistake as an example:</p><dl>${rows.join('\n')}</dl>`;
 };
 
-/** What is wrong, how many have it, and what they may believe. */
+/** Shows what is wrong, how many students made this mistake, and what they may believe. */
 const mistakeOf = ({ finding, mutants, students }: Misconception): string => {
   const sentences = mutants.slice(0, SENTENCES_MAX).map(({ misconception }) => misconception);
   const beliefs = sentences.map((sentence) => `<q>${escaped(sentence)}</q>`).join(' or ');
   return `<li><b>${escaped(finding.headline)}</b>: ${counted(students.length, 'student')}${beliefs === '' ? '' : `<br>${beliefs}`}</li>`;
 };
 
-/** @param mistakes in one check, the most frequent first */
+/** @param mistakes the mistakes in one check, the most frequent first */
 const checkTalkOf = (mistakes: readonly Misconception[]): string => {
   const { lab, check, finding } = mistakes[0]!;
   const { file, symbol, or = [] } = check.place;
   const left = mistakes.length - MISTAKES_MAX;
   const more = left > 0 ? `<li class="faint">${left} more in misconceptions.csv</li>` : '';
-  // A question and its answer are those of one student.
+  // A check with a question gets no example, because the question and its answer belong to one student.
   const example = check.question ? '' : exampleOf(finding);
   return `<section>
 <h3>${check.id} ${escaped(check.law)}</h3>
@@ -73,7 +76,7 @@ const PROJECTOR_STYLE = `
 .talk { grid-template-columns: minmax(0, 1fr); }
 `;
 
-/** The page that has nothing else. */
+/** A page that has only the section on common mistakes. */
 export const mistakesPage = (cohort: Cohort, misconceptions: readonly Misconception[]): string =>
   pageOf({
     title: 'Common mistakes',

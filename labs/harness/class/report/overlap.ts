@@ -1,5 +1,7 @@
 /**
- * How much code a program shares with others, less what the stub gave, and whether that is more than chance.
+ * Measures, for the teacher's report on copying, how much code a program shares with others, and whether that is more
+ * than chance explains. Code that the stub gave does not count. A piece is a function or a statement, and an n-gram is
+ * a short sequence of syntax (see `structure.ts`).
  *
  * A copy has enough long pieces or whole files of the original unchanged, or it has nearly all n-grams of a large unit:
  * a program, a file or a piece. Fewer n-grams mean nothing, because independent programs can share 80 % of theirs.
@@ -9,9 +11,9 @@ import { GRAM_LENGTH, type Piece } from './structure.ts';
 
 /** Shorter pieces are often the same by chance. */
 const PIECE_MIN = 40;
-/** So much must be the same: 15 to 20 lines. */
+/** At least this much code must be the same. It is 15 to 20 lines. */
 const SAME_MIN = 150;
-/** Less is enough for unchanged files, or for a whole program. Some solutions are below SAME_MIN. */
+/** The lower minimum for unchanged files, or for a whole program. Some solutions are smaller than `SAME_MIN`. */
 const WHOLE_MIN = 100;
 /** A copy may lack this share of a unit's n-grams. */
 const EDITED_SHARE = 0.1;
@@ -24,7 +26,9 @@ const GIVEN_MIN = 10;
 export const withInner = (pieces: readonly Piece[]): readonly Piece[] =>
   pieces.flatMap((piece) => [piece, ...withInner(piece.inner)]);
 
-/** The fingerprint of a piece without its inner pieces: of a function's parameters, for example. */
+/**
+ * The outline of a piece: the fingerprint of what remains without its inner pieces, such as a function's parameters.
+ */
 const outlineOf = (grams: readonly string[]): string => grams.join();
 
 /** The fingerprints of these pieces, of all pieces inside them, and of their outlines. */
@@ -38,7 +42,7 @@ const hasInner = ({ inner }: Piece): boolean => inner.length > 0;
 
 const shareOf = (part: number, all: number): number => (all === 0 ? 0 : part / all);
 
-/** The sum of the sizes of those pieces; of a piece that does not count, the inner ones are looked at. */
+/** The total size of the pieces that count. For a piece that does not count, its inner pieces are examined instead. */
 const sizeOf = (pieces: readonly Piece[], counts: (piece: Piece) => boolean): number =>
   pieces.reduce(
     (sum, piece) => sum + (counts(piece) ? piece.size : sizeOf(piece.inner, counts)),
@@ -46,8 +50,9 @@ const sizeOf = (pieces: readonly Piece[], counts: (piece: Piece) => boolean): nu
   );
 
 /**
- * The pieces without the given ones. A piece with much given code in it is a frame of the stub, in which a student has
- * filled gaps. Its inner pieces take its place. A given outline has no n-grams, or two barely begun stubs would match.
+ * Removes the given pieces. A piece that contains much given code is a frame of the stub, in which a student has filled
+ * gaps, so its inner pieces take its place. A piece whose outline is given loses its n-grams, because otherwise two
+ * barely begun stubs would match.
  */
 export const without = (pieces: readonly Piece[], given: ReadonlySet<string>): readonly Piece[] => {
   const isGiven = ({ fingerprint }: Piece): boolean => given.has(fingerprint);
@@ -63,7 +68,7 @@ export const without = (pieces: readonly Piece[], given: ReadonlySet<string>): r
     });
 };
 
-/** Some n-grams: how many there are, and how often each one occurs. */
+/** A multiset of n-grams: how many there are, and how often each one occurs. */
 interface Grams {
   readonly size: number;
   readonly counts: ReadonlyMap<string, number>;
@@ -141,9 +146,9 @@ const copiedFrom = ({ units }: Original, grams: Unit): number => {
 };
 
 /**
- * The original with which these pieces share most, and their share that is the same: 0 to 1. It returns undefined if
- * they share no more than chance explains. Whole files of several originals add up. Other pieces do not, because a
- * program has a few of each by chance.
+ * The original with which these pieces share most, and the share of them that is the same, from 0 to 1. It returns
+ * undefined if they share no more than chance explains. Whole files from several originals are added up. Other pieces
+ * are not, because a program shares a few pieces with each original by chance.
  */
 export const closestOf = <Known extends Original>(
   originals: readonly Known[],

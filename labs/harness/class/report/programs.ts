@@ -1,4 +1,7 @@
-/** The programs that are compared, as pieces: the files of a student, and the stub and correct programs of a lab. */
+/**
+ * Loads the programs that the teacher's report on copying compares: a student's files, and the stub and the correct
+ * programs of a lab. Each file is split into pieces, which are its functions and statements.
+ */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { build, transform } from 'esbuild';
@@ -16,19 +19,19 @@ export type Forms = readonly (readonly Piece[])[];
 /** The sources of a program. */
 export interface Sources {
   readonly files: readonly Forms[];
-  /** The files without answers and tests, which somebody who copies the program may leave behind. */
+  /** The files apart from answers and tests. A student who copies the program may not copy those. */
   readonly code: readonly Forms[];
 }
 
 /** A correct program of the kit. */
 export interface KitProgram extends Sources {
-  /** `solution`, `reference` or `correct program "NAME"`. */
+  /** Its name in the report: `solution`, `reference` or `correct program "NAME"`. */
   readonly name: string;
 }
 
 const SOURCE = /\.[cm]?[jt]sx?$/;
 const ANSWERS_OR_TEST = /^answers\.|\.(?:test|spec)\./;
-/** What every student may import, from the root. */
+/** Matches the files that every student may import, as paths relative to the root of the kit. */
 const GIVEN = /^(?:labs\/(?:checkpoint|given|[^/]+\/given)\.ts$|reference\/contracts\/)/;
 
 const isFolder = (place: string): boolean => existsSync(place) && statSync(place).isDirectory();
@@ -48,7 +51,7 @@ const piecesOfFile = async (file: string): Promise<readonly Piece[]> => {
   try {
     return piecesOf(await readText(file));
   } catch {
-    // No text, or too deep for the parser: such a file does not load either, and the teacher is told so.
+    // The file is not text, or is nested too deeply for the parser. It does not load either, which the teacher is told.
     return [];
   }
 };
@@ -80,7 +83,7 @@ const formsOf = async (file: string): Promise<Forms> => {
   return [text, ...texts].map(piecesOf);
 };
 
-/** The files of the reference and all that they import: the row of a lab often names only a thin wrapper. */
+/** The files of the reference and all that they import. The catalogue often names only a thin wrapper for a lab. */
 const referenceOf = async (lab: Lab): Promise<readonly string[]> => {
   const named = Object.values(referenceFilesOf(lab)).filter((file) =>
     existsSync(path.join(ROOT, file)),
@@ -108,14 +111,20 @@ const referenceOf = async (lab: Lab): Promise<readonly string[]> => {
   return [...files].map((file) => path.join(ROOT, file));
 };
 
-/** The pieces of the stub and of the given helpers, in every form. Folders of the first release have a copy of those. */
+/**
+ * The pieces of the stub and of the given helpers, in every form. A lab folder from the first release has a copy of
+ * these helpers.
+ */
 export const stubPieces = async (lab: Lab): Promise<readonly Piece[]> => {
   const given = ['', lab.name].map((folder) => path.join(ROOT, 'labs', folder, 'given.ts'));
   const files = [...sourcesIn(stubOf(lab)), ...given.filter((file) => existsSync(file))];
   return (await Promise.all(files.map(formsOf))).flat(2);
 };
 
-/** Solution, reference and wheats, with their helper files. A program that the lab lacks has no files. */
+/**
+ * The solution, the reference and the wheats (other correct programs), with their helper files. A program that the lab
+ * lacks has no files.
+ */
 export const kitPrograms = async (lab: Lab): Promise<readonly KitProgram[]> => {
   const solution = solutionOf(lab);
   const wheats = path.join(solution, 'wheats');

@@ -1,12 +1,12 @@
 /**
- * Groups of students who share code. A program is compared only with the first program of a few likely groups, so the
- * time grows with the number of programs, not with its square.
+ * Groups the students who share code, for the teacher's report on copying. A program is compared only with the first
+ * program of a few likely groups, so the time grows with the number of programs, not with its square.
  */
 import { closestOf, type Original, originalOf, withInner, without } from './overlap.ts';
 import type { Sources } from './programs.ts';
 import type { Piece } from './structure.ts';
 
-/** A piece leads to at most so many groups, and a program is compared with at most so many. */
+/** The largest number of groups that are remembered for one piece, and of groups with which a program is compared. */
 const GROUPS_MAX = 8;
 
 /** The program of a student. */

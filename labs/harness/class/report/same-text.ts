@@ -1,7 +1,7 @@
 /**
- * Finds signs of copying: answers that fit every student, and programs with the same structure, also after names,
- * comments, layout, types, or the order and the files of functions were changed, and after a few small edits. Code that
- * was written anew is not found.
+ * Finds signs of copying for the teacher's report: answers that are right for every student, and programs with the same
+ * structure. A program is recognised even after its names, comments, layout or types were changed, after functions were
+ * reordered or moved to other files, and after a few small edits. Code that was rewritten from scratch is not found.
  */
 import type { Lab } from '#labs/catalog.ts';
 import type { Cohort, GradedStudent } from '../cohort/graded.ts';
@@ -15,22 +15,27 @@ import { kitPrograms, sourcesBelow, stubPieces } from './programs.ts';
 export interface SameText {
   readonly lab: Lab;
   readonly students: readonly GradedStudent[];
-  /** The program of the kit that has this structure too: `solution`. */
+  /** The program of the kit that has this structure too, such as `solution`. */
   readonly kit?: string;
   /** The smallest share of a student's code that is the same: 0 to 1. Short pieces are not counted. */
   readonly share: number;
-  /** Only in a finding about answers, whose share is 0: `answers that fit every student: 02.9, 02.10`. */
+  /**
+   * The text of a finding about answers, such as `answers that fit every student: 02.9, 02.10`. Only such a finding has
+   * this field, and its `share` is 0.
+   */
   readonly answers?: string;
 }
 
-/** As in grading. */
+/** The number of students whose answers are run at the same time, as in the grading of a class. */
 const STUDENTS_AT_ONCE = 2;
 
 interface Program extends Compared<GradedStudent> {
   readonly match: Match | undefined;
 }
 
-/** First the students who share code with the kit, then those who share other code with each other. */
+/**
+ * Returns first the groups of students who share code with the kit, then those who share other code with each other.
+ */
 const sameStructureIn = async (lab: Lab, { students }: Cohort): Promise<readonly SameText[]> => {
   const [stub, correct] = await Promise.all([stubPieces(lab), kitPrograms(lab)]);
   const given = fingerprintsOf(stub);
@@ -64,7 +69,7 @@ const answersIn = async (lab: Lab, { students }: Cohort): Promise<readonly SameT
         if (ids.length === 0) continue;
         findings.set(student, [`answers that fit every student: ${ids.join(', ')}`]);
       } catch {
-        // One submission must not cost the class its report.
+        // An error in one submission must not prevent the report on the class.
         findings.set(student, ['answers that could not be tried with other questions']);
       }
     }

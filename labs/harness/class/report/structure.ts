@@ -1,5 +1,6 @@
 /**
- * The structure of a program: its functions and statements without names, comments, layout and types.
+ * Extracts the structure of a program for the teacher's report on copying: its pieces (functions and statements)
+ * without names, comments, layout and types.
  *
  * Two pieces with the same structure have the same fingerprint, also in another order or in another file. Any edit
  * changes that fingerprint, but it changes only a few of the piece's n-grams: its short sequences of syntax.
@@ -21,7 +22,7 @@ export interface Piece {
 /** The length of an n-gram in parts. An edit changes about this many n-grams. */
 export const GRAM_LENGTH = 5;
 
-/** Types, which a compiler removes, and imports, which an editor writes. */
+/** Whether a node is ignored: types, which a compiler removes, and imports, which an editor writes. */
 const isLeftOut = (node: ts.Node): boolean =>
   ts.isTypeNode(node) ||
   ts.isTypeParameterDeclaration(node) ||
@@ -39,7 +40,7 @@ const isWrapper = (node: ts.Node): node is Wrapper =>
   ts.isSatisfiesExpression(node) ||
   ts.isNonNullExpression(node);
 
-/** A name of something inside an object, which stays when a variable is renamed. */
+/** Whether an identifier names a property. Such a name stays when a variable is renamed. */
 const isProperty = (node: ts.Node): boolean => {
   const { parent } = node;
   return (
@@ -52,7 +53,7 @@ const isProperty = (node: ts.Node): boolean => {
 
 type Short = ts.Node & { readonly name: ts.Identifier };
 
-/** `{ clock }`: the name of a property and of a variable in one. */
+/** Whether a node is a shorthand such as `{ clock }`, which names both a property and a variable. */
 const isShort = (node: ts.Node): node is Short =>
   ts.isShorthandPropertyAssignment(node) ||
   (ts.isBindingElement(node) &&
@@ -121,7 +122,7 @@ const partsOf = (
   return parts;
 };
 
-/** The parts as a text in which each name is a number, by its first use. */
+/** The parts as a text in which each name is replaced by a number, in the order of first use. */
 const textOf = (parts: readonly Part[]): string => {
   const numbers = new Map<string, number>();
   const numberOf = (name: string): number => {

@@ -1,4 +1,4 @@
-/** The tables of a class, for spreadsheets and for programs of the teacher. */
+/** Builds the CSV tables of a graded class, for spreadsheets and for the teacher's own programs. */
 import type { OutputKind } from '#reference/host/output-file.ts';
 import { type Cell, MARK, sheetOf, tableKind } from '#reference/terminal/sheet.ts';
 import { hasMarkingRules } from '../../context/schedule.ts';
@@ -40,7 +40,10 @@ const MISCONCEPTIONS = [
 ];
 const SAME_TEXT = ['lab', 'students', 'program of the kit', 'percent or more'];
 
-/** The last columns of marks.csv, as far as the class list has them: what a platform knows a student by. */
+/**
+ * The last columns of marks.csv, which identify a student on a platform. A column appears only if the class list has a
+ * value for it.
+ */
 const KEYS: { readonly [heading: string]: (student: Listed) => string | undefined } = {
   'full name': ({ fullName, name }) => (fullName === name ? undefined : fullName),
   email: ({ email }) => email,
@@ -49,7 +52,7 @@ const KEYS: { readonly [heading: string]: (student: Listed) => string | undefine
   'platform id': ({ worksheet, canvas }) => worksheet?.identifier ?? canvas?.id,
 };
 
-/** The kind of each table, by the name of its file. An earlier run may have graded other labs. */
+/** Recognises each table from an earlier run, by the name of its file. That run may have graded other labs. */
 export const TABLE_KINDS = {
   'marks.csv': tableKind([
     ...MARKS,
@@ -66,7 +69,7 @@ const namesOf = (students: readonly GradedStudent[]): string =>
 
 type Column = readonly [heading: string, valueOf: (graded: GradedStudent) => number | undefined];
 
-/** All that a mark with weights or penalties is computed from. */
+/** The columns with all values from which a mark with weights or penalties is computed. */
 const rawColumns = (labs: Cohort['labs']): readonly Column[] => [
   ['raw points', (graded) => rawPointsOf(graded)],
   ...labs.flatMap((lab, place): Column[] => [
