@@ -1,4 +1,7 @@
-/** Which of several versions of a lab is graded. If nothing tells, there is a doubt. */
+/**
+ * Chooses which version of a lab is graded if a submission has several. If the choice is not clear, it adds a doubt: a
+ * warning to the teacher that the points may be wrong.
+ */
 import { type File, shown } from './contents.ts';
 import { isFolderOf } from './layout.ts';
 import type { Version } from './versions.ts';
@@ -16,7 +19,7 @@ const projectOf = ({ lab, folder }: Version, all: readonly File[]): string | und
 
 const hasWork = ({ written, doubts }: Version): boolean => written.length + doubts.length > 0;
 
-/** Smaller is better, and the first difference decides. */
+/** The sort key of a version. Smaller numbers are better, and the first difference decides. */
 const rankOf = (version: Version, all: readonly File[]): readonly number[] => [
   Number(!hasWork(version)),
   Number(isBackup(version)),

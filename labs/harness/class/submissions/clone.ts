@@ -1,8 +1,9 @@
 /**
- * Runs git on a stranger's clone.
+ * Runs git on a clone that a student has handed in, and that cannot be trusted.
  *
- * The settings of a clone can name programs that git starts. So git never opens it as a repository. It works in an empty
- * one of ours, with settings that we write and a copy of the clone's references, and only reads the clone's objects.
+ * The settings of a clone can name programs that git starts. So git never opens it as a repository. Git works in an
+ * empty repository of ours, with settings that we write and a copy of the clone's references, and only reads the
+ * clone's objects.
  */
 import { execFile } from 'node:child_process';
 import { existsSync, lstatSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -15,9 +16,13 @@ import { folderEntries } from './folder.ts';
 export interface Clone {
   /** The hash function that names its objects. */
   readonly algorithm: 'sha1' | 'sha256';
-  /** What git prints for these words. @throws Error with git's own reason. */
+  /** Runs git with these arguments, and returns its output. @throws Error with git's own reason. */
   ask(...words: readonly string[]): Promise<Buffer>;
-  /** The text of a file; of a longer one, one byte more than `bytesMax`. @throws Error with git's own reason. */
+  /**
+   * Reads a file. If it is longer than `bytesMax`, only `bytesMax + 1` bytes are returned.
+   *
+   * @throws Error with git's own reason.
+   */
   read(blob: string, bytesMax: number): Promise<Buffer>;
 }
 
@@ -27,13 +32,13 @@ const REFERENCE_BYTES_MAX = 64 * 1_048_576;
 const REASON_CHARACTERS_MAX = 200;
 const TIME_MAX_MS = 30_000;
 
-/** Without following a link. */
+/** Whether a path is a folder. A symbolic link is not followed. */
 const isFolder = (place: string): boolean => existsSync(place) && lstatSync(place).isDirectory();
 
-/** Whether a place is a folder with a history of its own. */
+/** Whether a path is a folder with its own git history. */
 export const isClone = (place: string): boolean => isFolder(path.join(place, '.git'));
 
-/** undefined for what is no file of a sensible size, such as a link or a device. */
+/** Reads a file. Returns undefined for anything but a regular file of a sensible size, such as a link or a device. */
 const bytesIn = (place: string): Buffer | undefined => {
   const found = lstatSync(place, { throwIfNoEntry: false });
   return found?.isFile() && found.size <= REFERENCE_BYTES_MAX ? readFileSync(place) : undefined;
@@ -81,7 +86,7 @@ interface Failure extends Error {
   readonly stderr?: Buffer;
 }
 
-/** Git's words on one line, without the paths of this computer. */
+/** Git's error message on one line, without the paths of this computer. */
 const whyFailed = (error: Failure, folders: readonly string[]): string => {
   const { code, killed, stderr } = error;
   if (code === 'ENOENT') return 'git does not run here: install it from https://git-scm.com';
@@ -95,7 +100,7 @@ const whyFailed = (error: Failure, folders: readonly string[]): string => {
 };
 
 /**
- * @param empty a folder for the repository of ours, which is made there
+ * @param empty a folder in which our own repository is created
  * @throws Error if the clone cannot be read safely.
  */
 export const openClone = (clone: string, empty: string): Clone => {

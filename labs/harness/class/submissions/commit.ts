@@ -1,10 +1,10 @@
-/** When files were committed in a stranger's clone. */
+/** Reads the history of a clone that a student has handed in, to find out when its files were committed. */
 import { createHash } from 'node:crypto';
 import type { Clone } from './clone.ts';
 import { type Entry, type File, shown } from './contents.ts';
 import { kitFilter } from './layout.ts';
 
-/** ISO 8601, in UTC. Both times come from the student's computer. */
+/** The two times of a commit, as ISO 8601 in UTC. Both come from the student's computer. */
 export interface CommitTime {
   /** When the commit was first made. A rebase keeps this time, and so does `git commit --amend`. */
   readonly authored: string;
@@ -23,15 +23,15 @@ export interface Commit extends CommitTime {
 
 export interface CloneHistory {
   /**
-   * With the changes of the student, and not those of the kit. Each comes before its parents, and otherwise the newest
-   * first. A merge is there once for each parent.
+   * The commits, with the changes of the student's files and not those of the kit's. Each comes before its parents, and
+   * otherwise the newest comes first. A merge is there once for each parent.
    */
   readonly commits: readonly Commit[];
-  /** @param files at least one, from the clone's folder or from one of its commits */
+  /** @param files at least one file, from the clone's folder or from one of its commits */
   timeOf(files: readonly File[]): Promise<FilesTime>;
 }
 
-/** GitHub takes no longer file. */
+/** GitHub accepts no larger file. */
 const BLOB_BYTES_MAX = 100 * 1_048_576;
 
 const isoOf = (seconds: number): string => new Date(seconds * 1000).toISOString();
@@ -40,14 +40,14 @@ const LOG = [
   'log',
   '--format=commit %H %at %ct',
   '--author-date-order',
-  // A line for each changed file, also for those of a merge.
+  // These options print a line for each changed file, also for those of a merge.
   '--raw',
   '-m',
   '--no-abbrev',
   '--no-renames',
   'HEAD',
   '--',
-  // A copy of one of these files does not get its time.
+  // These folders are excluded, so that a student's copy of one of their files does not get the time of the original.
   ...['solutions', '**/reference', '**/node_modules'].map(
     (folder) => `:(exclude,glob)${folder}/**`,
   ),

@@ -1,9 +1,9 @@
-/** The files in a submission, and the limits on reading them. */
+/** The types of the files in a student's submission, and the limits on reading them. */
 import { messageOf } from '#contracts/faults.ts';
 import { printable } from '#reference/terminal/text.ts';
 
 export interface File {
-  /** From the root of the submission, with `/` between folders. An archive counts as a folder. */
+  /** The path from the root of the submission, with `/` between folders. An archive counts as a folder. */
   readonly path: string;
   /** Its path on this computer, unless it is in an archive. */
   readonly place?: string;
@@ -21,16 +21,16 @@ export interface File {
 export interface Entry extends Omit<File, 'read'> {
   /** Its length, if it is in an archive or a commit. */
   readonly bytes?: number;
-  /** Only an archive lists its folders. */
+  /** Whether the entry is a folder. Only an archive lists its folders. */
   readonly isFolder?: boolean;
-  /** Of a longer file, one byte more than `bytesMax`. */
+  /** Reads the file. If it is longer than `bytesMax`, only `bytesMax + 1` bytes are returned. */
   read(bytesMax: number): Promise<Buffer>;
 }
 
 /** A file is graded up to this size. The longest solution has 20 000 bytes. */
 export const FILE_BYTES_MAX = 1_048_576;
 
-/** What a whole submission may use of something. */
+/** A limit on a resource, such as files or bytes, for a whole submission. */
 export interface Quota {
   left(): number;
   /** @throws Error if less than this is left. */
@@ -48,7 +48,7 @@ export const quota = (max: number, unit: string, subject = 'the submission'): Qu
   };
 };
 
-/** Packages, histories, the kit's own state, and files that macOS adds. */
+/** Matches packages, histories, the kit's own state, and files that macOS adds. */
 const IGNORED =
   /(?:^|[/\\])(?:node_modules|\.yarn|\.git|\.history|\.state|__MACOSX|\.DS_Store|\._[^/\\]*)(?:[/\\]|$)/;
 

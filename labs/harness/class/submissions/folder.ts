@@ -1,4 +1,4 @@
-/** The files of a folder. No link is followed. */
+/** Lists the files of a folder in a student's submission. No symbolic link is followed. */
 import { createReadStream, type Dirent, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { readAll } from '#reference/terminal/read-input.ts';

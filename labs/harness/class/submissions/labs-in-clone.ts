@@ -1,4 +1,7 @@
-/** What the history of a clone shows about each lab: its time, its earlier versions, and the other branches that have it. */
+/**
+ * Reads from the history of a student's clone when each lab was committed, its earlier versions, and the other branches
+ * that have it.
+ */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { messageOf } from '#contracts/faults.ts';
@@ -18,7 +21,7 @@ import { codeOf } from './stubs.ts';
 import { type TakenFiles, takeFiles } from './take-files.ts';
 import { treeEntries } from './tree.ts';
 
-/** Whether a time, in ISO 8601, is not after a lab's date. */
+/** Whether a time, in ISO 8601, is not after a lab's due date. */
 export type IsInTime = (time: string) => boolean;
 
 /** A lab as it was at an earlier commit, and when its files got that text. */
@@ -29,7 +32,7 @@ export interface EarlierVersion extends TakenFiles {
 export interface LabsInClone {
   /** The time of the commit that is checked out; undefined if it cannot be read. */
   readonly lastCommit: string | undefined;
-  /** For each lab whose written files all lie in this clone. */
+  /** The commit time of each lab whose written files all lie in this clone. */
   readonly times: ReadonlyMap<Lab, FilesTime>;
   /** A sentence for each lab that is written only on other branches. */
   readonly notes: readonly string[];
@@ -42,7 +45,7 @@ export interface LabsInClone {
   punctualVersion(lab: Lab, isInTime: IsInTime): Promise<EarlierVersion | undefined>;
 }
 
-/** The newest of them are opened. */
+/** At most these numbers of branches and commits are opened: the newest ones. */
 const BRANCHES_MAX = 20;
 const COMMITS_MAX = 50;
 const UNREADABLE = / cannot be read: /;
@@ -54,7 +57,7 @@ type Present = Pick<TakenFiles, 'files' | 'written'>;
 const newestOf = (commits: readonly Commit[]): readonly string[] =>
   [...new Set(commits.map(({ hash }) => hash))].slice(0, COMMITS_MAX);
 
-/** The names and commits of the branches that have something which the one that is checked out lacks. */
+/** The names and commits of the branches that are not merged into the one that is checked out. */
 const otherBranches = async (clone: Clone, hasHead: boolean) => {
   const lines = await clone.ask(
     'for-each-ref',
@@ -165,9 +168,10 @@ const historyIn = async (folder: string, clone: Clone): Promise<CloneHistory | s
     : historyOf(clone).catch((error: unknown) => cannotRead(messageOf(error)));
 
 /**
- * What is wrong with a clone becomes the reason for an unknown time, never an error.
+ * Reads the history of each lab in a clone. A problem with the clone becomes the reason for an unknown time, never an
+ * error.
  *
- * @param present what is graded of the submission
+ * @param present the files of the submission that are graded
  * @param into an empty folder
  */
 export const labsInClone = async (

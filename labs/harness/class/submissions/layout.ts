@@ -1,4 +1,7 @@
-/** What the name and the text of a file show: whether it came with the kit, and which lab it belongs to. */
+/**
+ * Classifies a file of a student's submission by its name and its text: whether it came with the kit, and which lab it
+ * belongs to.
+ */
 import { unmarked } from '#reference/host/plain-text.ts';
 import { allLabs, findLab, LABS, ownNumberOf, type Lab } from '#labs/catalog.ts';
 import type { File } from './contents.ts';
@@ -7,7 +10,7 @@ export const ARCHIVE = /\.(?:zipx?|tar|tgz|gz|7z|rar|xz|bz2|zst)$/i;
 
 /** The folders of a whole copy of the kit, apart from `labs/`. */
 const OF_ROOT = /^(?:modules|reference|solutions|test|dist|site|\.[^/]+)\//;
-/** The learner's files in `labs/`. Labs were once written next to the files of lab 07. */
+/** Matches the learner's files in `labs/`. In an older clone, they lie next to the files of lab 07. */
 const OF_LEARNER = /^mine\/|^lab-07-gossip-sync\/(?:clock|log|gossip|answers)\.ts$/;
 /** Parts of the kit that are also found without the rest of it, as in a course folder. */
 const PART =
@@ -59,7 +62,10 @@ export const namesBefore = (name: string): readonly string[] => {
 export const isCalled = (file: File, name: string): boolean =>
   namesBefore(nameOf(file)).some((each) => isSameName(each, name));
 
-/** The labs that a file's name alone can point to: `service.ts` means an elective only if that one counts. */
+/**
+ * The labs to which a file can be assigned by its name alone. For example, `service.ts` means an elective lab only if
+ * that lab counts for marks.
+ */
 export const expectedLabs = (counting: readonly Lab[]): readonly Lab[] =>
   allLabs().filter((lab) => LABS.includes(lab) || counting.includes(lab));
 
@@ -77,7 +83,10 @@ export const labsByName = (file: Pick<File, 'path'>, labs = allLabs()): readonly
 export const isFolderOf = (lab: Lab, folder: string): boolean =>
   isSameName(folder.split('/').at(-2) ?? '', lab.name);
 
-/** The lab in the innermost name such as `lab 2` or `lab02.7z`. A name such as `lab 1-3` tells nothing. */
+/**
+ * The lab that the innermost name such as `lab 2` or `lab02.7z` in a path refers to. A name such as `lab 1-3` gives no
+ * lab.
+ */
 export const labByPath = ({ path }: File, counting: readonly Lab[]): Lab | undefined => {
   const name = path.split('/').findLast((part) => /lab[-_ ]?\d/i.test(part));
   const [number, other] = name?.replace(ARCHIVE, '').match(/(?<!\d)\d\d?(?!\d)/g) ?? [];
@@ -86,14 +95,17 @@ export const labByPath = ({ path }: File, counting: readonly Lab[]): Lab | undef
   return labByNumber(number, [...named, ...counting]);
 };
 
-/** For comparing files; undefined if it cannot be read. */
+/** The text of a file, normalised for comparison, or undefined if the file cannot be read. */
 export const textOf = (file: File): Promise<string | undefined> =>
   file
     .read()
     .then((bytes) => unmarked(bytes).toString().replaceAll(/\r\n?/g, '\n'))
     .catch(() => undefined);
 
-/** The one lab that a file names as its stub does, in an import or in a command. */
+/**
+ * The lab that a file's text names in an import or in a command, as the stub does. It is undefined unless there is
+ * exactly one.
+ */
 export const labByText = async (file: File, counting: readonly Lab[]): Promise<Lab | undefined> => {
   const text = (await textOf(file)) ?? '';
   const imported = allLabs().filter(({ name }) => text.includes(`#given/${name}`));

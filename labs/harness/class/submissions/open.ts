@@ -1,4 +1,7 @@
-/** Opens what was handed in: folders, archives and loose files. Nothing is unpacked to the disk. */
+/**
+ * Opens a student's submission, which may consist of folders, archives and loose files. Nothing is unpacked to the
+ * disk.
+ */
 import { lstatSync, statSync } from 'node:fs';
 import { allLabs } from '#labs/catalog.ts';
 import {
@@ -27,7 +30,7 @@ export interface Upload {
 }
 
 export interface Contents {
-  /** Sorted by path. Two may have the same path. */
+  /** The files, sorted by path. Two may have the same path. */
   readonly files: readonly File[];
   close(): void;
 }
@@ -35,13 +38,13 @@ export interface Contents {
 /** A kit has 1 500 files, and the packages of a project 30 000. */
 const FILES_MAX = 200_000;
 const ARCHIVES_MAX = 100;
-/** Archives inside each other. */
+/** The largest number of archives that may be nested in each other. */
 const DEPTH_MAX = 4;
-/** Of tar files and nested archives together. */
+/** The limit for the bytes of tar files and nested archives together. */
 export const UNPACKED_BYTES_MAX = 500_000_000;
-/** Of all files that are read as text. */
+/** The limit for the bytes of all files that are read as text. */
 const TEXT_BYTES_MAX = 50_000_000;
-/** After so many files, only its name shows that a file is an archive. */
+/** The number of files whose first bytes are examined. After that, an archive is recognised only by its name. */
 const SNIFFED_MAX = 1000;
 const HEAD_BYTES = 512;
 
@@ -49,7 +52,7 @@ const ZIP = /^PK(?:\cC\cD|\cE\cF)/;
 const TAR = /^.{257}ustar(?:\0| {2}\0)/s;
 /** How 7z, RAR, xz, bzip2 and Zstandard begin. */
 const OTHER_ARCHIVE = /^(?:7z\xbc\xaf|Rar!|\xfd7zXZ|BZh\d1AY|\(\xb5\/\xfd)/;
-/** The documents of office programs are zip files with one of these. */
+/** The document of an office program is a zip file that contains one of these files. */
 const OF_DOCUMENT = new Set(['[Content_Types].xml', 'mimetype']);
 
 export const isDocument = (name: string, entries: readonly Entry[]): boolean =>
@@ -61,7 +64,11 @@ const refusePointer = (bytes: Buffer): void => {
   }
 };
 
-/** By its first bytes; undefined: it is no archive. @throws Error for an archive of another format. */
+/**
+ * Detects the format of an archive by its first bytes. Returns undefined if the file is not an archive.
+ *
+ * @throws Error for an archive of another format.
+ */
 export const formatOf = async (entry: Entry): Promise<'zip' | 'tar' | undefined> => {
   const head = await entry.read(HEAD_BYTES);
   const text = head.toString('latin1');
@@ -81,7 +88,7 @@ export const formatOf = async (entry: Entry): Promise<'zip' | 'tar' | undefined>
 const byPath = (left: Pick<File, 'path'>, right: Pick<File, 'path'>): number =>
   Number(left.path > right.path) - Number(left.path < right.path);
 
-/** All uploads of one student, as one folder. What cannot be opened is a file with a `refusal`. */
+/** Opens all uploads of one student as one folder. Anything that cannot be opened becomes a file with a `refusal`. */
 export const openAll = async (uploads: readonly Upload[]): Promise<Contents> => {
   const files = quota(FILES_MAX, 'files');
   const archives = quota(ARCHIVES_MAX, 'archives');
@@ -91,7 +98,7 @@ export const openAll = async (uploads: readonly Upload[]): Promise<Contents> => 
   const folders = new Map<string, number>();
   let sniffed = 0;
 
-  /** Two archives or folders of one name stay apart. */
+  /** Puts entries below a folder. A repeated name gets a number, so that two archives or folders stay apart. */
   const below = (name: string, entries: readonly Entry[]): readonly Entry[] => {
     const count = (folders.get(name) ?? 0) + 1;
     folders.set(name, count);
@@ -124,7 +131,7 @@ export const openAll = async (uploads: readonly Upload[]): Promise<Contents> => 
 
   /** The files of an archive; undefined for any other file. */
   const unpack = async (entry: Entry, depth: number): Promise<readonly Entry[] | undefined> => {
-    // Each read of a file of a commit starts git.
+    // A file of a commit is examined only if it is named like an archive, because each read starts git.
     const isSniffed = entry.blob === undefined && ++sniffed <= SNIFFED_MAX;
     if (!isSniffed && !ARCHIVE.test(entry.path)) return undefined;
     const format = await formatOf(entry);

@@ -1,4 +1,7 @@
-/** The program of one lab in a submission: the files that a learner is asked to write, and what these import. */
+/**
+ * Reads the program of one lab in a student's submission: the files that a learner is asked to write, and the files
+ * that these import.
+ */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { Readable } from 'node:stream';
@@ -20,7 +23,7 @@ export interface Sources {
   readonly notes: readonly string[];
 }
 
-/** A folder with this file is asked the questions of the first release, also if nothing imports it. */
+/** A folder with this file gets the questions of the first release, so the file is taken even if nothing imports it. */
 const QUESTIONS = 'questions.ts';
 /** Limits of one lab, which keep a hostile submission from filling memory and disk. */
 const MODULES_MAX = 2_000;
@@ -54,7 +57,7 @@ const filesFor = (
   return [...byName.values()].filter((file) => file.path.startsWith(prefix));
 };
 
-/** @param files those of the lab's folder, named from there */
+/** @param files the files of the lab's folder, with paths relative to that folder */
 export const readSources = async (lab: Lab, files: readonly File[]): Promise<Sources> => {
   const byName = new Map(files.map((file) => [file.path, file]));
   const handedIn = new Map<string, string>();

@@ -1,4 +1,4 @@
-/** Tells a file that a student has not touched from work. */
+/** Distinguishes a student's work in a submission from stub files that the student has not changed. */
 import type { Lab } from '#labs/catalog.ts';
 import { hashOf, isReleasedStub } from '../../context/released-stubs.ts';
 import type { Submission } from '../document.ts';

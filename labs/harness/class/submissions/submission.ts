@@ -1,4 +1,7 @@
-/** A submission as it was handed in - folders, archives, loose files or a git clone - and what of it is graded. */
+/**
+ * Turns a student's submission (folders, archives, loose files or a git clone) into the files that `npm run grade`
+ * grades.
+ */
 import path from 'node:path';
 import type { Lab } from '#labs/catalog.ts';
 import type { Submission } from '../document.ts';
@@ -31,10 +34,11 @@ export const isWritten = ({ files }: Pick<Submission, 'files'>, lab: Lab): boole
   });
 
 /**
- * Takes the files of these labs, and reads the history of each clone. What is wrong with a submission becomes a note or
- * a doubt, never an error.
+ * Takes the files of these labs, and reads the history of each clone. A problem with a submission becomes a note or a
+ * doubt (a warning that the points may be wrong), never an error.
  *
- * @param places the folders, archives and loose files that were handed in; none: the student is on the list, and that is all
+ * @param places the folders, archives and loose files that were handed in; empty if a student on the class list handed
+ * in nothing
  * @param into an empty folder
  */
 export const takeSubmission = async (

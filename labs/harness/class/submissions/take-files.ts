@@ -1,4 +1,7 @@
-/** The files of a submission that are graded: one version of each lab, copied into a clean folder. */
+/**
+ * Selects the files of a student's submission that are graded, one version of each lab, and copies them into a clean
+ * folder.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { LABS, type Lab } from '#labs/catalog.ts';
@@ -15,11 +18,14 @@ import { type Version, versionsIn } from './versions.ts';
 
 /** Files that were taken out of a submission. */
 export interface TakenFiles extends Pick<Submission, 'files' | 'notes'> {
-  /** A clean folder with the graded files of a lab; undefined: nothing was handed in for it. */
+  /** A clean folder with the graded files of a lab, or undefined if nothing was handed in for it. */
   readonly folderOf: (lab: Lab) => string | undefined;
   /** The seed of the questions that was handed in with a lab. Only a class without a class file uses it. */
   readonly seedOf: (lab: Lab) => string | undefined;
-  /** Why the points of a lab may not be those that the student earned. Each sentence is also among the notes. */
+  /**
+   * The doubts about a lab: reasons why its points may not be those that the student earned. Each sentence is also
+   * among the notes.
+   */
   readonly doubtsOf: (lab: Lab) => readonly string[];
   /** Those of the notes that say how a lab's files were taken. */
   readonly labNotes?: ReadonlyMap<Lab, readonly string[]>;
@@ -33,7 +39,7 @@ const REPORTED = /(?:^|\/)reports\/grade\.json$/;
 
 const NAMED_MAX = 5;
 
-/** The first of these sentences: a hostile archive may give reasons for thousands. */
+/** Keeps only the first few of these sentences, because a hostile archive may cause thousands. */
 const few = (sentences: readonly string[]): readonly string[] => {
   const all = [...new Set(sentences)];
   if (all.length <= NAMED_MAX) return all;
@@ -79,10 +85,10 @@ const nothingIn = (files: readonly File[], labs: readonly Lab[], { name }: Uploa
 };
 
 /**
- * Copies the programs that a student wrote into a folder for each lab, and nothing else. What is wrong with a
- * submission becomes a note or a doubt, never an error.
+ * Copies the programs that a student wrote into a folder for each lab, and nothing else. A problem with a submission
+ * becomes a note or a doubt, never an error.
  *
- * @param uploads at least one
+ * @param uploads at least one upload
  * @param into an empty folder
  */
 export const takeFiles = async (

@@ -1,4 +1,7 @@
-/** The files of a tar file, with or without gzip. It has no directory, so its files are unpacked into memory. */
+/**
+ * Reads a tar file in a student's submission, with or without gzip. A tar file has no index of its files, so they are
+ * unpacked into memory.
+ */
 import { ReadableStream } from 'node:stream/web';
 import { createGunzip } from 'node:zlib';
 import { type TarHeader, unpackTar } from 'modern-tar';
@@ -29,7 +32,7 @@ export const tarEntries = async (
 ): Promise<readonly Entry[]> => {
   const filter = ({ size }: TarHeader): boolean => {
     files.use(1);
-    // Refuses a bomb by its header, before it is unpacked.
+    // This refuses a decompression bomb by its header, before it is unpacked.
     if (size > bytes.left() + packed.length) bytes.use(size);
     return true;
   };

@@ -1,4 +1,7 @@
-/** The files of one commit of a clone. Nothing is checked out, and each is read only when it is needed. */
+/**
+ * Lists the files of one commit in a student's clone. Nothing is checked out, and each file is read only when it is
+ * needed.
+ */
 import type { Clone } from './clone.ts';
 import { type Entry, isIgnored, LINK_REFUSAL, pathOf, refused } from './contents.ts';
 

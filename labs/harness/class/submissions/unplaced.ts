@@ -1,4 +1,7 @@
-/** Files that were not graded, but may hold work that a lab lacks. */
+/**
+ * Finds the files of a student's submission that were not graded, but may hold work that a lab lacks. Each becomes a
+ * doubt: a warning to the teacher that the points may be wrong.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { ROOT } from '#start/built.mjs';
@@ -15,12 +18,12 @@ const NO_WORK =
   /\.(?:test|spec|config|d)\b[^.]*\.[cm]?[jt]s|^(?:given\.ts|questions\.ts|seed\b.*\.txt|grade\.\w+)$|^\./i;
 /** Where a student may write by mistake in a whole kit: in a stub, next to it, or in `solutions/`. */
 const NEAR_STUB = /(?:^|\/)(?:labs|solutions|test)\/(?:[^/]+\/)?(?:stub\/)?[^/]+$/;
-/** After so many files, only its path tells the lab of a file. */
+/** The number of files that are read. After that, the lab of a file is guessed only from its path. */
 const READ_MAX = 200;
 
 const stemOf = (name: string): string => path.posix.parse(name).name.toLowerCase();
 
-/** As `frames.js`, `my_frames.ts` and a folder `frames.ts` resemble `frames.ts`. */
+/** Whether a file resembles a name, as `frames.js`, `my_frames.ts` and a folder `frames.ts` resemble `frames.ts`. */
 const resembles = (file: File, name: string): boolean =>
   `/${file.path}`.includes(`/${name}/`) ||
   stemOf(nameOf(file))
@@ -57,7 +60,7 @@ export const unplacedIn = async (
   return unplaced;
 };
 
-/** The stems of modules that a version imports from its folder, and does not have there. */
+/** The names, without extension, of the modules that a version imports from its folder, and does not have there. */
 const lostImportsOf = ({ handedIn, added }: Version): ReadonlySet<string> => {
   const found = [...handedIn.keys(), ...added.keys()].map(stemOf);
   const imports = [...handedIn.values()].flatMap((text) => [
@@ -68,7 +71,10 @@ const lostImportsOf = ({ handedIn, added }: Version): ReadonlySet<string> => {
   );
 };
 
-/** An archive does not name its code page, so a name from a Russian or Chinese Windows is read with other letters. */
+/**
+ * Whether a file's name may have been decoded wrongly. An archive does not name its code page, so a name from a Russian
+ * or Chinese Windows is read with other letters.
+ */
 const mayBeMisread = (file: File, lost: Iterable<string> = []): boolean =>
   CODE.test(file.path) &&
   /\P{ASCII}|\?|#U/u.test(nameOf(file)) &&

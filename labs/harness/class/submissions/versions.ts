@@ -1,4 +1,7 @@
-/** The versions of the labs in a submission: each folder that has files of a lab is one. */
+/**
+ * Finds the versions of the labs in a student's submission. Each folder that has files of a lab is one version of that
+ * lab.
+ */
 import { allLabs, type Lab } from '#labs/catalog.ts';
 import { type File, reasonOf, shown, unreadable } from './contents.ts';
 import {
@@ -23,21 +26,24 @@ export interface Version extends Sources {
   readonly folder: string;
   /** The files that the lab asks for, with their copies. */
   readonly files: readonly File[];
-  /** The files that these import, with their copies. */
+  /** The files that `files` import, with their copies. */
   readonly helpers: readonly File[];
   /** The names in `handedIn` whose text is not the stub's. */
   readonly written: readonly string[];
-  /** The files that these texts come from. */
+  /** The files that the texts of `written` come from. */
   readonly writtenFiles: readonly File[];
   readonly doubts: readonly string[];
 }
 
-/** Files with the name of a lab's file that are looked at. A whole course has 40. */
+/** The largest number of files with the name of a lab's file that are examined. A whole course has 40. */
 const LAB_FILES_MAX = 500;
-/** Nothing at all, or what a word processor or a failed upload leaves. */
+/** Matches an empty text, or the result of a word processor or of a failed upload. */
 const NO_CODE = /^(?:\s*$|\0|%PDF|\{\\rtf)/;
 
-/** The lab of a file. Every lab has `answers.ts`, so its folder, its text or its neighbours must tell. */
+/**
+ * The lab of a file. Every lab has an `answers.ts`, so for such a file the folder, the text or the neighbouring files
+ * must decide.
+ */
 const labOf = async (
   file: File,
   all: readonly File[],
@@ -109,7 +115,7 @@ const readVersion = async (
   }));
   const sources = await readSources(lab, offered);
   const failures = sources.notes.filter((note) => note.includes(' cannot be read: '));
-  // Without a failed read, these are about a text that cannot be decoded, or a limit of the lab.
+  // If no read has failed, these failures are about a text that cannot be decoded, or about a limit of the lab.
   if (doubts.length === 0) doubts.push(...failures);
   notes.push(...sources.notes.filter((note) => !failures.includes(note)));
   const graded = [...sources.handedIn.keys()].map((name) => meanings.get(name)?.[0]);
@@ -141,7 +147,10 @@ const readVersion = async (
   return { ...found, ...sources, helpers, written, writtenFiles, notes, doubts };
 };
 
-/** Whether its files only have the names of a lab, as a `bytes.ts` that `frames.ts` imports. */
+/**
+ * Whether a version's files are only helpers of another version that happen to have the names of a lab's files, such as
+ * a `bytes.ts` that `frames.ts` imports.
+ */
 const isHelper = async (version: Version, all: readonly Version[]): Promise<boolean> => {
   const { lab, folder, files } = version;
   if (isFolderOf(lab, folder)) return false;
@@ -153,7 +162,8 @@ const isHelper = async (version: Version, all: readonly Version[]): Promise<bool
 };
 
 /**
- * Those of all labs, because a file of a lab that does not count has its place too.
+ * Finds the versions of all labs, also of those that do not count for marks, so that their files are not reported as
+ * unplaced.
  *
  * @param own the files that did not come with the kit
  */
