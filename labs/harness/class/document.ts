@@ -1,5 +1,6 @@
 /**
- * The results of one student: each lab, and the sum. Every report and every table is a function of it.
+ * The grade document of `npm run grade`: one student's result for each lab, and the total. Every report and every table
+ * is computed from it.
  *
  * It holds no path, no name of a computer, and no time except that of the submission. So two gradings of one submission
  * write the same bytes.
@@ -31,7 +32,7 @@ const submission = z
   })
   .readonly();
 
-/** What a stored document must have. Fields of later kits are left out. */
+/** The schema of a stored document. Parsing drops the fields that later versions of the kit add. */
 export const gradeSchema = z
   .object({
     schema: z.literal('murmuration/grade/1'),
@@ -96,7 +97,7 @@ const isSum = (sum: Totals, labs: readonly Result[]): boolean => {
 /** The text of a stored document. */
 export const writtenGrade = (grade: Grade): string => `${JSON.stringify(grade, undefined, 2)}\n`;
 
-/** A stored document; undefined if the text is none. */
+/** Parses a stored document. Returns undefined if the text is not a valid one. */
 export const readGrade = (text: string): Grade | undefined => {
   try {
     return gradeSchema.safeParse(JSON.parse(text)).data;

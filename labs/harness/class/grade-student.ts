@@ -1,4 +1,7 @@
-/** Grades all labs of one student, and always has a whole document to show. */
+/**
+ * Grades all labs of one student for `npm run grade`. After each check there is a valid grade document, so reports can
+ * be written before the grading ends.
+ */
 import { join } from 'node:path';
 import { messageOf } from '#contracts/faults.ts';
 import { ROOT } from '#start/built.mjs';
@@ -19,15 +22,15 @@ export interface StudentTerms extends Pick<
   'class' | 'student' | 'questions' | 'submission'
 > {
   readonly labs: readonly Lab[];
-  /** The folder with the student's files of a lab; undefined: nothing was handed in. */
+  /** The folder with the student's files of a lab, or undefined if nothing was handed in. */
   readonly folderOf: (lab: Lab) => string | undefined;
   /** The seed of the questions. */
   readonly ownSeedOf: (lab: Lab) => string;
-  /** Processes that share the checks of a lab; as many as this computer can use, if not said. */
+  /** The number of processes that share the checks of a lab. The grader's default depends on the number of cores. */
   readonly children?: number;
-  /** What keeps the student's code from files, programs and the network. */
+  /** The sandbox that keeps the student's code away from files, programs and the network. */
   readonly sandbox?: Sandbox;
-  /** Called at the beginning and after each check, with a document that can be written. */
+  /** Is called at the beginning and after each check, with a document that can be written. */
   readonly onChange?: (grade: Grade) => void;
 }
 
@@ -35,7 +38,7 @@ const STOPPED = 'not graded: the grader was stopped';
 const NOT_HANDED_IN = 'no files of this lab';
 const UNTOUCHED = 'nothing is written yet';
 
-/** Whether each file that a learner writes is the stub's, or not there. */
+/** Whether each file that a learner should write is missing or still the same as the stub. */
 const isUntouched = (lab: Lab, folder: string): boolean => {
   const stub = join(ROOT, 'labs', lab.name, 'stub');
   const names = filesIn(folder);
@@ -70,8 +73,8 @@ const withCheck = (result: Result, check: CheckResult): Result => {
 };
 
 /**
- * Grades them in turn. A lab whose files are the stub's is not run: nothing of it is written. What goes wrong with one
- * lab stands in the result of that lab.
+ * Grades the labs one after the other. A lab whose files are still the stubs is not run, because nothing of it is
+ * written. An error in grading one lab is recorded in the result of that lab.
  */
 export const gradeStudent = async (terms: StudentTerms): Promise<Grade> => {
   const { labs, folderOf, ownSeedOf, children, sandbox, onChange, student, questions, submission } =

@@ -1,4 +1,4 @@
-/** Which kit has graded. */
+/** Identifies the kit that made a grade, by its version and a hash of its checks. */
 import { VERSION } from '../context/manifest.ts';
 import { hashOfChecks } from './checks.ts';
 import type { Grade } from './document.ts';

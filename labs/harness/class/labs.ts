@@ -1,4 +1,4 @@
-/** Which labs a command is about: those that were typed, or those that count in a class. */
+/** Selects the labs for a command of `npm run grade`: those that were typed, or those that count in a class. */
 import { Fault } from '#contracts/faults.ts';
 import { listed } from '#reference/terminal/words.ts';
 import { markedLabs, ownNumberOf, type Lab } from '#labs/catalog.ts';
@@ -49,9 +49,10 @@ export const labsOfClass = (classFile: ClassFile | undefined): readonly Lab[] | 
   classFile?.labs && labsNamed(...classFile.labs);
 
 /**
- * Dates or weights by the numbers of their labs. Throws Fault `usage` for a lab that is unknown or named twice.
+ * Returns dates or weights with the numbers of their labs as keys. Throws Fault `usage` for a lab that is unknown or
+ * named twice.
  *
- * @param source the word or field that a message names
+ * @param source the option or field that an error message names
  */
 export const byLabNumber = <Value>(
   source: string,

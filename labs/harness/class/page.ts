@@ -1,4 +1,7 @@
-/** Pages of a grading: one file each, without scripts and without anything from the network. */
+/**
+ * The HTML frame and style that the report pages of `npm run grade` share. Each page is one file, without scripts and
+ * without anything from the network.
+ */
 import { textKind, type OutputKind } from '#reference/host/output-file.ts';
 import { plain } from './formats/plain.ts';
 
@@ -10,11 +13,11 @@ const SIGNS: { readonly [sign: string]: string } = {
   "'": '&#39;',
 };
 
-/** A text that stays a text, also in an attribute. */
+/** Escapes a text for HTML. The result is also safe in an attribute. */
 export const escaped = (text: string): string =>
   plain(text).replaceAll(/[&<>"']/g, (sign) => SIGNS[sign]!);
 
-/** What all pages have in common: readable on a phone, in the dark and on paper. */
+/** The CSS of all pages. It keeps them readable on a phone, in dark mode and on paper. */
 const STYLE = `
 :root { color-scheme: light dark; --line: #d4d4d8; --faint: #62626b; --soft: #f4f4f5;
   --good: #157347; --bad: #b42318; --open: #8a5a00; }
@@ -44,7 +47,7 @@ export interface Page {
   readonly title: string;
   /** What the page shows: HTML in which every text is escaped. */
   readonly body: string;
-  /** CSS after the common one. */
+  /** The page's own CSS, which follows the common CSS. */
   readonly style?: string;
 }
 
@@ -68,7 +71,7 @@ ${body}
 </html>
 `;
 
-/** The kind of a page from `pageOf` whose title ends like this. */
+/** Recognises a page from `pageOf` whose title ends with `titleEnd`. */
 export const pageKind = (name: string, titleEnd: RegExp): OutputKind =>
   textKind(
     name,

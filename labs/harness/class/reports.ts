@@ -1,4 +1,7 @@
-/** Files about a grading. Each is whole at every moment, also after the grader was killed. */
+/**
+ * Writes the report files of `npm run grade`, during and after the grading. No file is ever half written, even if the
+ * grader is killed.
+ */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { checkOutput, writeOutput, type OutputKind } from '#reference/host/output-file.ts';
@@ -26,15 +29,18 @@ export interface Report {
 }
 
 export interface Reports {
-  /** After a check. Throws if a file cannot be written. */
+  /** Writes the reports that are due after a check. Throws if a file cannot be written. */
   readonly update: (grade: Grade) => void;
-  /** At the end. */
+  /** Writes all reports at the end of the grading. */
   readonly finish: (grade: Grade) => void;
   /** The files from before this grading that were replaced. */
   readonly replaced: () => readonly string[];
 }
 
-/** All formats together take a twentieth of a second, and there are more than a hundred checks. */
+/**
+ * The time between updates of the slower reports. All formats together take a twentieth of a second, and there are more
+ * than a hundred checks.
+ */
 const PAUSE_MS = 1_000;
 
 export const createReports = (reports: readonly Report[]): Reports => {
@@ -52,7 +58,7 @@ export const createReports = (reports: readonly Report[]): Reports => {
       const isDue = performance.now() - writtenMs >= PAUSE_MS;
       for (const report of reports) {
         const { path, format } = report;
-        // A pipe cannot take back what it got, so it gets only the last report.
+        // Output to a pipe cannot be replaced, so a pipe gets only the final report.
         if ((isDue || format.isQuick) && checkReportFile(path, format.kind)) write(report, grade);
       }
       if (isDue) writtenMs = performance.now();

@@ -1,4 +1,7 @@
-/** `murmuration/result/1` as a schema: stored results are read with it. The type is that of the grader. */
+/**
+ * The schema of one lab's result, `murmuration/result/1`, with which stored results are read. It matches the grader's
+ * type `Result`.
+ */
 import * as z from 'zod';
 import type { CheckResult, Result } from '../grading/result.ts';
 

@@ -51,13 +51,13 @@ const optionSpec: OptionSpec = {
   help: { summary: 'these lines' },
 };
 
-/** What is written if nobody names a file. */
+/** The folder for the reports if the user names no file. */
 const REPORTS = 'reports';
 const BY_DEFAULT = [FORMATS.html, FORMATS.result];
 
 interface Wanted {
   readonly reports: readonly Report[];
-  /** Somebody has asked for these files, so a grading without them is of no use. */
+  /** Whether the user asked for these files. If so, a grading without them is of no use. */
   readonly isNamed: boolean;
 }
 
@@ -81,7 +81,7 @@ const reportsFor = ({ values }: ParsedArgs, { places }: CommandContext): Wanted 
   }
   for (const { path, format } of named) checkReportFile(path, format.kind);
   if (named.length > 0) return { reports: named, isNamed: true };
-  // The learner's own report does not give way to that of somebody else.
+  // A grading of somebody else's code must not overwrite the learner's own report.
   const own = values.has('of') ? [] : BY_DEFAULT;
   const reports = own.map((format) => ({
     path: path.join(places.course, REPORTS, format.file),
@@ -97,7 +97,7 @@ const aboutReplaced = (files: readonly string[], { places }: CommandContext): st
   return replacedLines(names, others.length === 0 ? folder : undefined);
 };
 
-/** Shows one line on a terminal, in the place of the one before; '' wipes it. */
+/** Shows one line on a terminal, in place of the previous one. An empty text clears the line. */
 const showProgress = (text: string): void => {
   if (process.stderr.isTTY) process.stderr.write(`\r\u001B[2K${text.slice(0, COLUMNS_MAX - 1)}`);
 };

@@ -1,4 +1,7 @@
-/** What a learner reads at the terminal after all labs were graded. */
+/**
+ * Formats the terminal output of `npm run grade` for one learner: the progress line, and the summary after all labs
+ * were graded.
+ */
 import { quoted } from '#reference/terminal/text.ts';
 import { allLabs, findLab } from '#labs/catalog.ts';
 import {
@@ -38,7 +41,10 @@ const rowOf = (result: Verdict, { good, bad, open }: Paint): readonly string[] =
   return lines.map((line, index) => (index === 0 ? dye(lab) + line.slice(lab.length) : line));
 };
 
-/** Where to go on: a lab that is begun and has a mistake, then one of the learner's own that is not done. */
+/**
+ * The command to suggest next. It prefers a lab that is begun and does not pass, and then, for the learner's own files,
+ * any lab that is not done.
+ */
 const nextFor = ({ labs }: Grade, { of, as }: SummaryOptions): string => {
   const open = labs.filter(({ checks }) => !checks.every(isPass));
   const next =
@@ -50,7 +56,7 @@ const nextFor = ({ labs }: Grade, { of, as }: SummaryOptions): string => {
 };
 
 export interface SummaryOptions {
-  /** The folder or zip file that was graded; undefined: the learner's own files. */
+  /** The folder or zip file that was graded, or undefined for the learner's own files. */
   readonly of: string | undefined;
   /** The student whose questions were asked, if one was named. */
   readonly as?: string | undefined;
@@ -79,7 +85,7 @@ export const linesOf = (grade: Grade, options: SummaryOptions): readonly string[
   ];
 };
 
-/** One line while the grader runs. */
+/** The progress line that is shown while the grader runs. */
 export const progressOf = ({ labs }: Grade): string => {
   const checks = labs.flatMap((result) => result.checks);
   const done = checks.filter(({ verdict }) => verdict !== 'environment').length;

@@ -1,4 +1,7 @@
-/** Moodle's grading worksheet in English, German, French, Spanish and Italian, and what a row of it says. */
+/**
+ * Parses a row of Moodle's grading worksheet, which `npm run grade` accepts as a class list. The worksheet may be in
+ * English, German, French, Spanish or Italian.
+ */
 import { PARTICIPANT } from './owners/file-names.ts';
 
 /** The cells of a row by their headings in lower case. */
@@ -10,19 +13,19 @@ type Headings = readonly [identifier: string, grade: string, modified: string, c
 /** A student's row. */
 export interface WorksheetRow {
   readonly headings: Headings;
-  /** `Participant 123`. */
+  /** The student's identifier, such as `Participant 123`. */
   readonly identifier: string;
-  /** `123`. Moodle gives a student another one in each assignment. */
+  /** The number in the identifier, such as `123`. Moodle gives a student a different number in each assignment. */
   readonly number: string;
-  /** Missing unless students hand in as groups. */
+  /** The student's group. It is missing unless students hand in as groups. */
   readonly group?: string;
   /** The first part of the status, in Moodle's words. */
   readonly status: string;
-  /** What these words mean. Missing if the kit does not know them. */
+  /** The meaning of `status`. It is missing if the kit does not know Moodle's words. */
   readonly state?: keyof typeof STATES;
-  /** `Extension granted until: ...`. */
+  /** The part of the status that reports an extension, such as `Extension granted until: ...`. */
   readonly extension?: string;
-  /** Nothing is handed in, and the time for it has passed. */
+  /** Whether nothing is handed in, and the deadline has passed. */
   readonly isOverdue: boolean;
   /** When the submission was last changed, in Moodle's words. */
   readonly submitted: string;
@@ -30,9 +33,9 @@ export interface WorksheetRow {
   readonly gradeMax: string;
   /** When the grade was last changed. */
   readonly modified: string;
-  /** Moodle accepts no grade, because the gradebook has locked or overridden it. */
+  /** Whether Moodle accepts no grade, because the gradebook has locked or overridden it. */
   readonly isLocked: boolean;
-  /** With the spaces around it. Missing if the assignment has no comments. */
+  /** The feedback comment, with the spaces around it. It is missing if the assignment has no comments. */
   readonly comment?: string;
 }
 
@@ -78,7 +81,7 @@ const EXTENSION = /extensi[oó]n|verlänger|prolongation|ampliado|proroga/i;
 const columnIn = (columns: Iterable<string>, pattern: RegExp): string | undefined =>
   [...columns].find((column) => pattern.test(column));
 
-/** Those of these columns that are read in a worksheet. */
+/** The columns that the kit reads in a worksheet with these `columns`, as headings in lower case. */
 export const worksheetColumns = (
   columns: readonly string[],
   { headings }: WorksheetRow,
@@ -152,7 +155,10 @@ export const worksheetIn = (
   };
 };
 
-/** What a row says in any language: whose it is. Its other words may only look like those of a known language. */
+/**
+ * Parses only the identifier and the group of a row, for a worksheet in an unknown language. Its other words may look
+ * like those of a known language without meaning the same.
+ */
 export const identityIn = (cells: Cells): WorksheetRow | undefined => {
   const isIdentity = (column: string): boolean =>
     COLUMNS.group.test(column) || WORKSHEETS.some(([first]) => first.toLowerCase() === column);
