@@ -1,4 +1,4 @@
-/** The verdicts of all checks: a row for each, or folded. */
+/** Formats the verdicts of all checks of a lab for the terminal: a row for each check, or a short summary. */
 import { asWritten } from '#reference/terminal/commands-here.ts';
 import {
   asWide,
@@ -30,7 +30,10 @@ const printedBelow = (lead: string, text: string): string[] => {
   );
 };
 
-/** A line a check: id, verdict, law. Below it what it printed, if it is not the one shown in full. */
+/**
+ * A row for each check, with its id, verdict and property. What the code printed follows below it, except for the check
+ * that is shown in full.
+ */
 export const checkLines = (
   checks: readonly ExplainedCheck[],
   shown: CheckResult | undefined,
@@ -71,7 +74,10 @@ const ORDER: readonly CheckVerdict[] = [
   'unfinished',
 ];
 
-/** `07.1 to 07.7 pass; 07.8 FAIL; 07.9 FAIL; 07.10 to 07.14 not written yet`. A search finds each failure. */
+/**
+ * `07.1 to 07.7 pass; 07.8 FAIL; 07.9 FAIL; 07.10 to 07.14 not written yet`. Failures are listed one by one, so that a
+ * text search finds each.
+ */
 export const foldedLines = (checks: readonly ExplainedCheck[], paint: Paint): string[] => {
   const parts = ORDER.flatMap((verdict) => {
     const matching = checks.filter((check) => check.verdict === verdict);

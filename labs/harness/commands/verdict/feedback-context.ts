@@ -1,4 +1,4 @@
-/** What the feedback depends on, besides the result. */
+/** The type of everything besides the result that `feedback.ts` needs to format a verdict for the terminal. */
 import type { Lab } from '#labs/catalog.ts';
 import type { Paint } from '#labs/harness/context/layout.ts';
 import type { Situation } from '../../verdict/verdict.ts';
@@ -7,11 +7,11 @@ export interface FeedbackContext extends Omit<Situation, 'isForeign'> {
   readonly lab: Lab;
   /** The words that name whose code it is in a command: ` of ../x`; '' for the learner's own. */
   readonly ofWords: string;
-  /** A graded file, as people read it. */
+  /** Returns the path of a graded file as it is shown to the learner. */
   readonly pathOf: (file: string) => string;
-  /** What to do after a pass. */
+  /** The command to suggest after a pass. */
   readonly afterPass: string;
-  /** The long verdict, which need not fit a screen. */
+  /** Whether the long verdict is wanted, which need not fit a screen. */
   readonly all?: boolean;
   /** The command for the long verdict of the same grading, if that takes more words than `ofWords`. */
   readonly allCommand?: string;

@@ -1,9 +1,10 @@
 /**
- * Feedback: what a learner reads. It renders the data of `verdictOf` as lines, with no clock, disk or terminal.
+ * Formats the verdict that a learner reads after `npm run lab 07`. It renders the data of `verdictOf` as lines, and
+ * uses no clock, disk or terminal.
  *
- * In this order: what was graded; the verdicts of all checks; the first check that does not pass, in full; one next
- * command. Without the word `all`, it is folded to fit one screen, and a failure comes without remarks and
- * without notes about other checks.
+ * The lines show, in this order: what was graded; the verdicts of all checks; the first check that does not pass, in
+ * full; one next command. Without the word `all`, the text is shortened ("folded") to fit one screen, and a failure
+ * comes without remarks and without notes about other checks.
  */
 import {
   COLUMNS_MAX,
@@ -36,13 +37,13 @@ const header = (result: Result, { lab, paint }: FeedbackContext): string[] => {
   const { subject, seed, points, pointsMax } = result;
   const lead = `lab ${lab.number}  ${lab.title}  `;
   const whose = Object.hasOwn(WHOSE, subject) ? WHOSE[subject] : `the code in ${subject}`;
-  // The learner's own schedules give none.
+  // The check of the learner's own schedules gives no points.
   const score = pointsMax === 0 ? '' : `, ${points} of ${counted(pointsMax, 'point')}`;
   const text = `${whose}, seed ${seed}${score}`;
   return paintLead(hanging(lead, text), lead.length, paint.strong);
 };
 
-/** The code could not be loaded: nothing else is known. */
+/** The lines for code that could not be loaded, so that no check has a verdict. */
 const loadLines = (
   { problem, next }: VerdictIn<'not-loaded'>,
   context: FeedbackContext,
@@ -61,7 +62,7 @@ const loadLines = (
   ];
 };
 
-/** What is said of all checks, above the one that is shown in full. */
+/** The lines about all checks, above the check that is shown in full. */
 const listLines = (verdict: Verdict, { all, paint }: FeedbackContext, room: Room): string[] => {
   const { checks, shown: open } = verdict;
   const notes = verdict.notes.flatMap((text) => field('note', text));
@@ -98,12 +99,12 @@ const linesIn = (
   ];
 };
 
-/** Everything that is said about a result. */
+/** Returns all lines of the verdict for a result. */
 export const feedback = (result: Result, context: FeedbackContext): string[] => {
   const verdict = verdictOf(result, context.lab, { ...context, isForeign: context.ofWords !== '' });
   const { state, checks, remarks = [] } = verdict;
   if (state === 'not-loaded') return [...header(verdict, context), ...loadLines(verdict, context)];
-  // A passed check is graded alone to see its remarks, or else its measurements.
+  // A learner who grades a passing check alone wants to see its remarks, or if it has none, its measurements.
   if (context.all || (checks.length === 1 && state === 'passed' && remarks.length === 0)) {
     return linesIn(verdict, { ...context, all: true }, FULL_ROOM);
   }

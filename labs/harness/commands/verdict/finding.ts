@@ -1,4 +1,4 @@
-/** The fields of a failure: input, saw, expected, because and where. */
+/** Formats the fields of a failure for the terminal: `input`, `saw`, `expected`, `because` and `where`. */
 import type { Finding } from '#checkpoint';
 import { field, fieldLine } from '#labs/harness/context/layout.ts';
 import type { SourceLine } from '../../grading/result.ts';
@@ -11,7 +11,7 @@ export const whereLine = (where: SourceLine, pathOf: (file: string) => string): 
 /** A step of a schedule; a line is not broken within one. */
 const STEP = /\b(?:write \w+|wait [\d.]+|(?:cut|mend|part|meet|lose|twice|late) \w+ \w+)(?=,|$)/g;
 
-/** What was put in. */
+/** The field `input`. */
 export const inputLines = (input: string, linesMax?: number): string[] =>
   field(
     'input',
@@ -19,7 +19,7 @@ export const inputLines = (input: string, linesMax?: number): string[] =>
     linesMax,
   ).map((line) => line.replaceAll('\u00A0', ' '));
 
-/** What was put in, what came out, what was wanted, and why. */
+/** The fields `input`, `saw`, `expected` and `because`. */
 export const findingLines = (
   { input, saw, expected, because }: Finding,
   linesMax = 3,

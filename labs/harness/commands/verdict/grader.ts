@@ -1,11 +1,14 @@
-/** Grading as the commands need it: opened once, asked as often as somebody saves. */
+/**
+ * The types of the grader as the commands of `npm run lab` use it. It is opened once, and can grade again at every
+ * save.
+ */
 import type { Lab } from '#labs/catalog.ts';
 import type { GradeOptions } from '../../grading/check.ts';
 import type { LabFolder } from '../../grading/others.ts';
 import type { Result } from '../../grading/result.ts';
 import type { Subject } from '#labs/harness/context/places.ts';
 
-/** What is graded, and with which chance. */
+/** The code to grade, with the seeds and options of the grading. */
 export interface Grading extends Pick<GradeOptions, 'withProgress' | 'showsOneFailure'> {
   readonly lab: Lab;
   readonly subject: Subject;
@@ -13,15 +16,15 @@ export interface Grading extends Pick<GradeOptions, 'withProgress' | 'showsOneFa
   readonly all?: boolean;
   /** The typed words that change the inputs or the layers: ` seed x with mine`. */
   readonly runWords?: string;
-  /** Of this run. */
+  /** The seed of this run's random inputs. */
   readonly seed: string;
-  /** Of this learner. */
+  /** The learner's seed, from which the questions follow. */
   readonly ownSeed: string;
   /** The student whose questions are asked, if one was named. */
   readonly student?: string;
-  /** Under the inspector, without limits of time. */
+  /** Whether the code runs under the Node.js inspector, without time limits. */
   readonly debug: boolean;
-  /** The only check to grade: the map remembers nothing of it. */
+  /** The only check to grade. Its result does not change the map. */
   readonly check?: string;
   /** The learner's other labs, whose layers are in place `with mine`. */
   readonly others?: readonly LabFolder[];
@@ -32,7 +35,7 @@ export type Watching = Pick<GradeOptions, 'first' | 'onCheck' | 'onLoop' | 'sign
 
 export interface Grader {
   grade(watching?: Watching): Promise<Result>;
-  /** Uses the time until the next save. */
+  /** Prepares the next grading while `watch` waits for a save. */
   prepare(): void;
   close(): Promise<void>;
 }

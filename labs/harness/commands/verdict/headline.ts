@@ -1,4 +1,6 @@
-/** The line that names a check with its verdict, and the lines that come before a grading has ended. */
+/**
+ * Colours the headline of a check by its verdict, and formats the lines that are printed while a grading still runs.
+ */
 import { hanging, type Paint } from '#labs/harness/context/layout.ts';
 import { allowanceText } from '../../grading/allowance.ts';
 import type { Loop } from '../../grading/loops.ts';
@@ -12,7 +14,10 @@ export const paintVerdict = (verdict: CheckVerdict, text: string, paint: Paint):
   return verdict === 'fail' || verdict === 'defect' ? paint.bad(text) : paint.open(text);
 };
 
-/** A painted lead in front of lines that were measured unpainted. */
+/**
+ * Colours the first `length` characters of the first line. The lines are wrapped before that, because colour codes
+ * would count as width.
+ */
 export const paintLead = (
   lines: readonly string[],
   length: number,
@@ -22,7 +27,7 @@ export const paintLead = (
     index === 0 ? dye(line.slice(0, length)) + line.slice(length) : line,
   );
 
-/** The verdict of the check that was red before a save. It stands above the report. */
+/** The verdict of the check that did not pass before a save. It is shown above the report. */
 export const firstLines = (check: CheckResult, paint: Paint): string[] => {
   const { id, verdict } = check;
   const lead = `${id} ${verdict === 'pass' ? 'passes now' : 'is still red'}  `;
@@ -32,7 +37,10 @@ export const firstLines = (check: CheckResult, paint: Paint): string[] => {
   );
 };
 
-/** The first endless loop. It names no check, because that check may still pass with a stand-in. */
+/**
+ * Reports the first endless loop. It names no check, because that check may still pass with a stand-in: the reference's
+ * version of a function.
+ */
 export const loopLines = (
   { reason, where }: Loop,
   pathOf: (file: string) => string,

@@ -1,4 +1,4 @@
-/** The one check that a verdict shows in full, and the next command. */
+/** Formats the one check that a verdict shows in full, which does not pass, and the next command. */
 import { asWritten } from '#reference/terminal/commands-here.ts';
 import {
   field,
@@ -21,12 +21,15 @@ import { eventLines, traceIn, withMark } from './trace.ts';
 
 const PRINTS_COLUMN = fieldLine('', '').length;
 
-/** What the code printed: its first lines, or of named calls those up to the failed one, which is marked. */
+/**
+ * Shows the first lines that the code printed. If the calls have names, it shows the lines up to the failed call, and
+ * marks that call.
+ */
 const printedLines = (
   { printed = '', printedByNodes, finding }: CheckResult,
   { prints }: Room,
 ): string[] => {
-  // What nodes print stands in the trace, with the names of the trace.
+  // Lines that nodes print are shown in the trace, with the names that the trace uses.
   if (printed === '' || prints === 0 || finding?.trace?.some((line) => line.printed)) return [];
   if (printedByNodes === undefined)
     return field('printed', asWritten(printed).trimEnd(), prints > 1 ? prints : wideLines(1));
@@ -79,7 +82,7 @@ const isReplayLonger = ({ finding, reason, printed = '', events = 0 }: CheckResu
   const isCut =
     findingLines(finding, FULL_ROOM.fieldLines).length < findingLines(finding, Infinity).length;
   const traced = (finding.trace ?? []).filter((line) => !line.printed).length;
-  // One event is what `saw` has told.
+  // A single event adds nothing to the field `saw`.
   return isCut || events > Math.max(1, Math.min(traced, FULL_ROOM.events));
 };
 
@@ -98,7 +101,7 @@ const commandForMore = (
   return textIn(room) === textIn(FULL_ROOM) ? undefined : allCommand;
 };
 
-/** A check that does not pass. The last lines say where to look and what to type. */
+/** The lines for a check that does not pass. The last ones say where to look and what to type. */
 export const openCheckLines = (
   { shown: check, next }: VerdictIn<'open'>,
   context: FeedbackContext,

@@ -1,4 +1,7 @@
-/** Opens the real grader; apart from grader.ts, because it loads the bundler. */
+/**
+ * Opens the real grader for the commands of `npm run lab`. This file is separate from grader.ts because it loads the
+ * bundler.
+ */
 import { createGrader } from '../../grading/grade.ts';
 import type { OpenGrader } from './grader.ts';
 import type { Subject } from '#labs/harness/context/places.ts';

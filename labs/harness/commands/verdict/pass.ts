@@ -1,4 +1,7 @@
-/** What a pass says. It ends with the number to beat. */
+/**
+ * Formats the verdict of a pass for the terminal. It ends with the lab's figure, a measurement that the learner can try
+ * to improve.
+ */
 import { counted, field, nextLine } from '#labs/harness/context/layout.ts';
 import type { ExplainedFigure } from '../../verdict/figure.ts';
 import type { Verdict, VerdictIn } from '../../verdict/verdict.ts';

@@ -1,4 +1,4 @@
-/** The remarks of a result as lines. */
+/** Formats the remarks of a result for the terminal. A remark reports a weakness of the code that costs no points. */
 import { counted, field } from '#labs/harness/context/layout.ts';
 import type { Remark, Result } from '../../grading/result.ts';
 import { checkCommand } from '../../verdict/command.ts';

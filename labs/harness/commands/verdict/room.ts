@@ -1,4 +1,4 @@
-/** How a verdict is folded until it fits a terminal of 80 columns and 24 rows. */
+/** Shortens ("folds") a verdict step by step, until it fits a terminal of 80 columns and 24 rows. */
 import { stripVTControlCharacters } from 'node:util';
 import { asWide, COLUMNS_MAX } from '#labs/harness/context/layout.ts';
 
@@ -31,7 +31,10 @@ export interface Room {
   readonly fieldLines: number;
   /** An empty row stands above the shown check. */
   readonly hasGap: boolean;
-  /** Without them, the other checks, the remarks, the step and the names of the rules are left to the long verdict. */
+  /**
+   * Whether the other checks, the remarks, the step and the names of the rules are shown. If not, they are left to the
+   * long verdict.
+   */
   readonly hasLists: boolean;
 }
 
@@ -45,7 +48,7 @@ export const FULL_ROOM: Room = {
   hasLists: true,
 };
 
-/** Each fold adds to those before it. Events go before any sentence is cut. */
+/** Each fold adds to those before it. Events are left out before any sentence is cut. */
 const FOLDS: readonly Partial<Room>[] = [
   { otherPrints: 1 },
   { remarks: 0 },

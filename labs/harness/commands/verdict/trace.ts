@@ -1,4 +1,4 @@
-/** The events of a trace as lines, and which of them a verdict has room for. */
+/** Formats the events of a trace for the terminal, and chooses those that a verdict has room for. */
 import { asWritten } from '#reference/terminal/commands-here.ts';
 import { timesOf } from '../../verdict/times.ts';
 import type { TraceLine } from '#checkpoint';
@@ -7,7 +7,7 @@ import type { Room } from './room.ts';
 
 const BAD_MARK = '  >  ';
 
-/** The mark behind the last of some lines; below it, if there is no room. */
+/** Appends the mark to the last line, or puts it on a new line if there is no room. */
 export const withMark = (
   lines: readonly string[],
   mark: string,
@@ -20,8 +20,8 @@ export const withMark = (
 };
 
 /**
- * Events, each in at most so many lines. Their times stand below each other; the first bad one is marked
- * in front and behind, and is never cut.
+ * Formats each event in at most `linesMax` lines, with the times aligned. The first bad event is marked at both ends,
+ * and is never cut.
  */
 export const eventLines = (
   events: readonly TraceLine[],
@@ -32,7 +32,7 @@ export const eventLines = (
   const width = Math.max(0, ...shown.map(({ length }) => length));
   return events.flatMap(({ text, bad = false, printed, mark = 'first bad event' }, index) => {
     const lead = (bad ? BAD_MARK : '     ') + shown[index]!.padStart(width);
-    // An object that has no room for its own lines says more on one.
+    // If the lines are limited, a printed object loses its line breaks, so that more of it is shown.
     const own = printed ? asWritten(text) : text;
     const words = printed && linesMax !== undefined ? own.replaceAll(/\s+/g, ' ') : own;
     const lines = hanging(lead, words, bad ? undefined : linesMax);

@@ -1,6 +1,7 @@
 /**
- * The compiler beside the run, started with a learner's folder and its files of code. Each line of its input names some
- * files as JSON. It answers with one line of JSON: the type error that says most about them, or null. See types.ts.
+ * The child process that type-checks a learner's code while it is graded. Its arguments are the learner's folder and
+ * the code files in it. Each line of its input is a JSON list of files. It answers with one line of JSON: the most
+ * helpful type error for these files, or null. See types.ts.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,13 +16,13 @@ import type { TypeProblem } from './types.ts';
 const [folder = '', ...codeFiles] = process.argv.slice(2);
 const options = readOptions();
 
-/** Parses each file once, also if a second question needs it. */
+/** Makes a compiler host that parses each file once, even if a second request needs it. */
 const createHost = (): ts.CompilerHost => {
   const host = ts.createCompilerHost(options);
   const { getSourceFile } = host;
   const parsed = new Map<string, ts.SourceFile | undefined>();
   host.jsDocParsingMode = ts.JSDocParsingMode.ParseForTypeErrors;
-  // The compiler takes UTF-16 without a mark for UTF-8.
+  // By itself, the compiler would read UTF-16 without a byte-order mark as UTF-8.
   host.readFile = (path) =>
     existsSync(path) ? unmarked(readFileSync(path)).toString() : undefined;
   host.getSourceFile = (path, ...rest) => {
@@ -32,7 +33,10 @@ const createHost = (): ts.CompilerHost => {
 };
 const host = createHost();
 
-/** The other files are searched for common mistakes alone, because these often make a different file fail. */
+/**
+ * Finds the first problem, beginning with the `shown` files. The other files are searched only for common mistakes,
+ * because these often make a different file fail.
+ */
 const firstProblem = (
   shown: readonly string[],
   changes: ts.CompilerOptions = {},

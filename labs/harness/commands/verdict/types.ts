@@ -1,6 +1,7 @@
 /**
- * Type errors in words. The loader strips types and never reads them; so when something failed, or all
- * passed, the compiler looks at the learner's files in a process of its own. The verdict is printed meanwhile.
+ * Adds a type error to the verdict of `npm run lab`. The loader strips types without checking them. So when a check has
+ * failed, or all have passed, the compiler checks the learner's files in a separate process. The verdict is printed
+ * meanwhile.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -30,7 +31,7 @@ export interface TypeProblem {
 
 /** Types were not looked at: the project has no compiler. */
 export interface NoCompiler {
-  /** Installs it. */
+  /** The command that installs the compiler. */
   readonly command: string;
 }
 
@@ -53,8 +54,8 @@ const mayBeOfTypes = (check: CheckResult): boolean =>
   check.verdict === 'fail' && !hasBrokenAnswers(check) && !needsNewerNode(check);
 
 /**
- * Whether types are worth a look: something failed, and the failure does not say so itself; or all is
- * written, and a type error would be the last thing that is wrong.
+ * Whether a type check is useful: something failed without naming its own cause, or all checks pass and a type error
+ * would be the last thing that is wrong.
  */
 export const wantsTypes = ({ problem, checks }: Result): boolean => {
   if (problem) return problem.kind !== 'syntax' && !needsNewerNode(problem);
@@ -64,19 +65,22 @@ export const wantsTypes = ({ problem, checks }: Result): boolean => {
 /** Where a learner waits for the compiler, a busy computer must still give it a good share. */
 const PRIORITY_IF_AWAITED = 5;
 
-/** The children of the checks run at the same time, and need the cores more. */
+/**
+ * Lowers the compiler's priority, because the child processes of the checks run at the same time and need the cores
+ * more.
+ */
 const stepBack = ({ pid }: ChildProcess, isInBackground: boolean): void => {
   const priority = isInBackground ? constants.priority.PRIORITY_BELOW_NORMAL : PRIORITY_IF_AWAITED;
   try {
     if (pid !== undefined) setPriority(pid, priority);
   } catch {
-    // It has ended already, or has a lower priority.
+    // The process has already ended, or has a lower priority.
   }
 };
 
 interface Compiler {
   readonly input: NodeJS.WritableStream;
-  /** Its last answer, after the end of the input. */
+  /** The compiler's last answer, which is known after the end of the input. */
   readonly answer: Promise<TypeProblem | undefined>;
 }
 
@@ -86,7 +90,7 @@ const startCompiler = async (
   signal: AbortSignal,
   isInBackground: boolean,
 ): Promise<Compiler> => {
-  // Nobody reads its stacks.
+  // The compiler process needs no source maps, because nobody reads its stack traces.
   const program = (await wordsToRun(CHILD)).filter((word) => word !== '--enable-source-maps');
   const codeFiles = files.filter((file) => file !== ANSWERS);
   const child = spawn(process.execPath, [...program, folder, ...codeFiles], {
@@ -100,7 +104,7 @@ const startCompiler = async (
     if (code !== 0) return undefined;
     return (JSON.parse(text.trim().split('\n').at(-1)!) as TypeProblem | null) ?? undefined;
   };
-  // A compiler that was stopped or could not start has nothing to say.
+  // A compiler that was stopped or could not start reports no problem.
   return { input: child.stdin.on('error', () => {}), answer: lastAnswer().catch(() => undefined) };
 };
 
@@ -157,10 +161,15 @@ export const createTypeCheck = (
 
 const LINES_MAX = 2;
 
-/** The verdict is printed before the compiler answers, and leaves so many rows free for it. */
+/**
+ * The number of rows that the verdict leaves free for a type error. The verdict is printed before the compiler answers.
+ */
 export const TYPE_ROWS = 2;
 
-/** Where a type error is, and the reason; or why nobody knows. If rows are short, the folder is left out. */
+/**
+ * Formats a type error with its location, or the note that there is no compiler. If too few rows are free, the folder
+ * is left out.
+ */
 export const typeLines = (
   problem: TypeFinding,
   pathOf: (file: string) => string,

@@ -1,12 +1,12 @@
-/** Chooses among the compiler's messages, and among the lines of one message. */
+/** Chooses the clearest of the compiler's messages about a learner's file, and the most useful line of one message. */
 import ts from 'typescript';
 
 const linesOf = ({ messageText }: ts.Diagnostic): readonly string[] =>
   ts.flattenDiagnosticMessageText(messageText, '\n').split('\n');
 
 /**
- * The innermost line of a message says what does not fit; the lines above it only say where. An id or a DID has a
- * type of its own by a brand, and the line about the brand explains nothing.
+ * Returns the innermost line of a message, which names the mismatch. The lines above it only say where it is. Ids and
+ * DIDs have branded types, and a line about the brand is skipped because it explains nothing.
  */
 export const reasonOf = (diagnostic: ts.Diagnostic): string =>
   (linesOf(diagnostic).findLast((line) => !line.includes('[brand]')) ?? '').trim();

@@ -1,4 +1,4 @@
-/** Finds a function that computes its result and does not return it. */
+/** Finds a function in a learner's code that computes its result and does not return it. */
 import ts from 'typescript';
 import { mayBe, methodOf, NO_DEMAND, NO_VALUE, type Mistake } from './syntax.ts';
 
@@ -47,13 +47,13 @@ const lacksReturn = (node: WithBlock, checker: ts.TypeChecker): boolean => {
   const result = resultTypeOf(node, checker);
   if (!result || mayBe(result, NO_DEMAND) || (result.flags & NO_VALUE) !== 0) return false;
   if (neverReturns || !mayBe(result, ts.TypeFlags.Undefined)) return true;
-  // `undefined` is a valid result here, so the end is wrong only if it drops a value that fits.
+  // `undefined` is a valid result here, so the end is wrong only if it drops a value of the result type.
   const dropped = droppedTypeOf(node.body.statements.at(-1), checker);
   if (!dropped || (dropped.flags & NO_VALUE) !== 0) return false;
   return checker.isTypeAssignableTo(dropped, checker.getBaseTypeOfLiteralType(result));
 };
 
-/** Returns the function without a result whose result this call uses. */
+/** If this call uses the result of a function that returns nothing, returns that function. */
 const voidFunctionUsedBy = (call: ts.Node, checker: ts.TypeChecker): ts.Node | undefined => {
   const isUsed = [
     ts.isVariableDeclaration,

@@ -1,4 +1,4 @@
-/** Finds a list that was put into another list as a whole, where its items were meant. */
+/** Finds a list in a learner's code that was put into another list as a whole, where its items were meant. */
 import ts from 'typescript';
 import {
   mayBe,

@@ -1,4 +1,7 @@
-/** What the searches for mistakes ask of the compiler's syntax tree and types. */
+/**
+ * Helpers for the TypeScript compiler's syntax tree and types, shared by the searches for common mistakes in this
+ * folder.
+ */
 import ts from 'typescript';
 
 export interface Mistake {
