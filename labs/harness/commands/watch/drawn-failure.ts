@@ -1,4 +1,6 @@
-/** Prepares a verdict of `watch` for its picture, which may show another failure than the screen does. */
+/**
+ * Prepares a verdict of `npm run lab watch` for its picture, which may show a different failure than the screen does.
+ */
 import { grade } from '../../grading/grade.ts';
 import type { CheckResult, Result } from '../../grading/result.ts';
 import type { Verdict } from '../../verdict/verdict.ts';

@@ -28,7 +28,7 @@ export interface Situation {
   readonly hasPicture: boolean;
 }
 
-/** Why the watch of one lab ends. */
+/** Where `watch` goes when it leaves a lab. */
 export type Leaving =
   | { readonly to: 'lab'; readonly lab: Lab }
   | { readonly to: 'command'; readonly command: Command }
@@ -39,15 +39,15 @@ export interface Key {
   readonly label: string;
   /** Completes "press h ..." in the line `next`. */
   readonly advice?: string | undefined;
-  /** Its text stands below the verdict, or replaces it and is shown from that end. */
+  /** Where the key's text is shown: below the verdict, or in its place and scrolled to the top or the end. */
   readonly place?: 'below' | 'top' | 'end';
-  /** Prints its text. `isAgain`: the text of this key is on the screen already. */
+  /** Prints the key's text. `isAgain` is true if that text is already on the screen. */
   readonly show?: (context: CommandContext, isAgain: boolean) => unknown;
-  /** A key that also has a text leaves only at the second press. */
+  /** Where the key leads. A key that also has a text leaves only at the second press. */
   readonly leaving?: Leaving;
 }
 
-/** Gives its key if that can do something now. */
+/** Returns a key if that key is useful in this situation. */
 type Offer = (situation: Situation, context: CommandContext) => Key | false | undefined;
 
 const isMine = ({ subject }: Watched): boolean => subject.name === 'mine';
@@ -61,7 +61,7 @@ const questionKey: Offer = ({ grading, verdict }) => {
       key: 'c',
       label: 'question',
       advice: 'to see the question',
-      // The question stands below the events of its case.
+      // The question is printed below the events that it is about.
       place: 'end',
       show: (context) =>
         showCase(grading, readRequest([grading.lab.number, 'questions', open.id]), context),
@@ -153,7 +153,10 @@ const diffKey: Offer = (situation, { places }) => {
   );
 };
 
-/** After a pass: the gate or the capstone if its turn has come, or else the graft. */
+/**
+ * The key `g` after a pass. It runs the gate or the capstone if that comes next, or else the graft (the layer in a real
+ * node).
+ */
 const nodeKey: Offer = (situation) => {
   if (!hasPassed(situation)) return undefined;
   const { known, grading } = situation;

@@ -1,4 +1,7 @@
-/** One lab on the screen of `watch`: its latest verdict, its progress, and what a key has shown. */
+/**
+ * Shows one lab on the screen of `npm run lab watch`: its latest verdict, its progress, and the output of a pressed
+ * key.
+ */
 import type { CommandContext } from '../../context/context.ts';
 import { field, hanging, type Paint } from '../../context/layout.ts';
 import { errorOutputOf } from '../../context/trouble.ts';
@@ -28,7 +31,7 @@ const progressItems = ({ verdict: { checks }, known }: Situation, paint: Paint):
   ];
 };
 
-/** The keys to press. Where no key helps, it is the `command` with which the verdict ends. */
+/** The line `next`, which names the keys to press. If no key helps, it is the `command` with which the verdict ends. */
 const nextLines = ({ verdict }: Situation, keys: readonly Key[], command: string): string[] => {
   const open = firstOpen(verdict.checks);
   const advice = keys.flatMap(({ key, advice }) =>
@@ -47,7 +50,7 @@ interface Graded {
   types?: TypeFinding;
 }
 
-/** What a key has printed, or else a command. It stays until the next save. */
+/** The output of a key or of a command. It stays until the next save. */
 interface Panel {
   readonly key?: Key;
   readonly lines: string[];
@@ -57,7 +60,7 @@ interface Panel {
 export interface LabViewTerms extends Pick<Situation, 'grading' | 'hasPicture'> {
   readonly context: CommandContext;
   readonly screen: Screen;
-  /** Of the command that ran before. */
+  /** The output of the command that ran before. */
   readonly output: readonly string[];
   /** Gives the notes that were not shown yet. */
   readonly takeNotes: () => readonly string[];

@@ -1,8 +1,8 @@
-/** A lab's page as lines for the terminal, so that it can be read where there is no browser. */
+/** Renders a lab's Markdown page as lines for the screen of `watch`, so that it can be read without a browser. */
 import { lexer, type MarkedToken, type Token, type Tokens } from 'marked';
 import { hanging, type Paint } from '../../context/layout.ts';
 
-/** Code keeps its backticks. Of a link or an emphasis, the words remain. */
+/** Returns the plain text. Code keeps its backticks, and a link or an emphasis keeps only its words. */
 const wordsOf = (tokens: readonly Token[]): string =>
   tokens
     .map((token) => ('tokens' in token && token.tokens ? wordsOf(token.tokens) : token.raw))
@@ -36,7 +36,11 @@ const blockLines = (block: Token, paint: Paint, lead = ''): string[] => {
   );
 };
 
-/** @param step counted from 1. The lines begin at its heading; for the first step, with the page. */
+/**
+ * Renders the page from the heading of a step on. For the first step, it renders the whole page.
+ *
+ * @param step The number of the step, counted from 1.
+ */
 export const pageLines = (markdown: string, step: number, paint: Paint): string[] => {
   const blocks = lexer(markdown);
   const start = blocks.findIndex(

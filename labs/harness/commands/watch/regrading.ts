@@ -1,4 +1,7 @@
-/** The loop of `watch`: grades a folder again at every save. The check that was red comes first. */
+/**
+ * The loop of `npm run lab watch`: grades a folder again at every save. The check that the last verdict showed in full
+ * runs first.
+ */
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,7 +19,7 @@ import type { Grading } from '../verdict/grader.ts';
 import { openGrader } from '../verdict/open-grader.ts';
 import { wantsTypes, type TypeCheck, type TypeFinding } from '../verdict/types.ts';
 
-/** Some editors remove a file and write it anew: the time in which it may be absent. */
+/** How long a file may be missing. Some editors save by removing the file and writing it again. */
 const ABSENT_MS_MAX = 300;
 const ABSENT_LOOK_MS = 15;
 
@@ -31,9 +34,9 @@ export type Watched = Grading & { readonly subject: FolderSubject };
 
 /** Receives the parts of one grading, in this order. Any of them may be missing. */
 export interface Report {
-  /** The check that was red before the save. */
+  /** Receives the result of the check that the last report showed in full. */
   first(check: CheckResult): void;
-  /** The first endless loop, after which the verdict takes some seconds. */
+  /** Receives the first endless loop, after which the verdict takes some seconds. */
   loop(loop: Loop): void;
   verdict(result: Result, notes: readonly string[]): void;
   types(finding: TypeFinding): void;

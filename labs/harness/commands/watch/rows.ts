@@ -1,4 +1,4 @@
-/** Fits lines into the rows of a screen. A row ends between words, so that a path stays in one piece. */
+/** Fits lines into the rows of the screen of `watch`. A row ends between words, so that a path stays in one piece. */
 import { stripVTControlCharacters } from 'node:util';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';

@@ -4,12 +4,12 @@ import { fitTerminal, type Paint } from '../../context/layout.ts';
 import { cutToRows } from './rows.ts';
 import { openTerminal } from './terminal.ts';
 
-/** What is shown, and what takes the keys that do not scroll. */
+/** The content of the screen. It also handles the keys that do not scroll. */
 export interface View {
   text(): readonly string[];
   /** Items of the status row, the most important first. */
   status(): readonly string[];
-  /** Such as `h hint`. */
+  /** The items of the list of keys, such as `h hint`. */
   keys(): readonly string[];
   press(key: string): void;
   /** The space bar writes a space, and does not scroll. */
@@ -18,7 +18,7 @@ export interface View {
 
 export interface Screen {
   show(view: View): void;
-  /** Draws the view again, at that end of its text, or else where it is. */
+  /** Draws the view again. `at` scrolls to the top or the end of its text, and without it the position stays. */
   draw(at?: 'top' | 'end'): void;
   close(): void;
 }
@@ -36,7 +36,7 @@ const packed = (items: readonly string[], columns: number): string[] => {
 
 export const openScreen = (paint: Paint): Screen => {
   let view: View | undefined;
-  /** The first row of the text that is seen, and how many are. */
+  /** The first visible row of the text, and the number of visible rows. */
   let [top, height] = [0, 1];
 
   const draw: Screen['draw'] = (at) => {

@@ -1,4 +1,7 @@
-/** The terminal of `watch`: single keys and a screen of its own. At any exit, it is again as it was found. */
+/**
+ * Controls the terminal for `npm run lab watch`: reads single keys, and draws on the alternate screen. The terminal is
+ * restored when the process exits.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { emitKeypressEvents, type Key } from 'node:readline';
 
@@ -8,7 +11,10 @@ const LEAVE = '\u001B[?25h\u001B[?1049l';
 const HOME = '\u001B[H';
 const ERASE_ROW = '\u001B[2K';
 
-/** The system stops a background job that reads keys. Only Linux tells: its process group is not the terminal's. */
+/**
+ * Whether this process is a background job, which the system would stop when it reads keys. This can be detected only
+ * on Linux: the job's process group is not the terminal's.
+ */
 const isInBackground = (): boolean => {
   const path = '/proc/self/stat';
   if (!existsSync(path)) return false;
@@ -31,8 +37,8 @@ export interface Terminal {
 }
 
 /**
- * @param onKey gets a typed character, or the name of another key, such as `escape`
- * @param onRedraw the screen is empty, or has another size
+ * @param onKey Gets a typed character, or the name of another key, such as `escape`.
+ * @param onRedraw Is called when the screen is empty, or has changed its size.
  */
 export const openTerminal = (onKey: (key: string) => void, onRedraw: () => void): Terminal => {
   const { stdin, stdout } = process;
@@ -48,7 +54,7 @@ export const openTerminal = (onKey: (key: string) => void, onRedraw: () => void)
     setTaken(true);
     onRedraw();
   };
-  // In raw mode, the terminal makes no signals of Ctrl-C and Ctrl-Z.
+  // In raw mode, the terminal does not turn Ctrl-C and Ctrl-Z into signals.
   const onKeypress = (text: string | undefined, { ctrl, name = '' }: Key): void => {
     if (!ctrl) onKey(/^\P{Cc}$/u.test(text ?? '') ? text! : name);
     else if (name === 'c' || name === 'd') process.emit('SIGINT');

@@ -1,4 +1,4 @@
-/** `npm run lab watch`. At a terminal it leads from lab to lab, until the learner quits. */
+/** `npm run lab watch`: grades a lab at every save. In a terminal, it leads from lab to lab until the learner quits. */
 import { EXIT } from '#reference/terminal/exit.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../../context/context.ts';
@@ -36,7 +36,10 @@ const watchLab = async (terms: Omit<LabViewTerms, 'hasPicture' | 'leave'>): Prom
   });
 };
 
-/** The lab of a command that only grades or watches a whole lab: the screen does that itself. */
+/**
+ * The lab of a command that only grades or watches a whole lab. The screen switches to that lab and does not run the
+ * command.
+ */
 const labToWatch = (command: Command, present: Lab): Lab | undefined => {
   const { words, asksFor, refusal } = labFlags(command.words);
   if (command.name !== 'lab' || asksFor || refusal) return undefined;
@@ -86,7 +89,7 @@ const watchCourse = async (
   }
 };
 
-/** @param prepare gives the grading of a request */
+/** @param prepare Returns the grading for a request. */
 export const watch = async (
   request: LabRequest,
   context: CommandContext,

@@ -1,7 +1,9 @@
-/** The kit's texts name commands for a shell. On the screen of `watch`, they name what can be typed there. */
+/**
+ * Rewrites the kit's texts for the screen of `watch`: shell commands become the keys and `:` commands that work there.
+ */
 import { fieldLine, hanging } from '../../context/layout.ts';
 
-/** A line may end within these words. */
+/** These patterns allow a line break between their words. */
 const BEFORE_LAB = /\b(?:npm\s+run|npx\s+murmuration-kit)\s+(?=(?:lab|grade)\b)/g;
 const WORD_ALL = /add\s+the\s+word\s+"all"/g;
 const WORD_JSON = /;\s+the\s+word\s+json\s+shows\s+them/g;
@@ -18,7 +20,10 @@ const keepingBreak =
 export const asTypedHere = (lines: readonly string[]): string[] =>
   lines.join('\n').replaceAll(BEFORE_LAB, keepingBreak(':')).split('\n');
 
-/** For the watched lab: a key stands for what it opens, and the keys replace the line `next`. */
+/**
+ * Rewrites a text about the watched lab. It names keys in place of commands, and drops the line `next`, which the keys
+ * replace.
+ */
 export const withKeys = (lines: readonly string[]): string[] =>
   asTypedHere(lines)
     .filter((line) => !line.startsWith(fieldLine('next', '')))
@@ -33,7 +38,9 @@ export const withKeys = (lines: readonly string[]): string[] =>
 export const needsShell = (lines: readonly string[]): boolean =>
   asTypedHere(lines).some((line) => /\b(?:npm|npx) /.test(line));
 
-/** The output of a command that has ended. The keys lead on from there, so nobody needs the map. */
+/**
+ * The output of a command that has ended. A suggestion to open the map is dropped, because the keys lead on from there.
+ */
 export const outputLines = (lines: readonly string[]): string[] => [
   ...asTypedHere(lines).filter((line) => line !== fieldLine('next', ':lab')),
   ...(needsShell(lines)
