@@ -1,4 +1,7 @@
-/** Whose code a request is about, whose questions it is asked, and with which chance it is graded. */
+/**
+ * Turns a request of `npm run lab` into a `Grading`: the code to grade (the subject), the seed of the questions in
+ * `answers.ts`, and the seed of the random inputs.
+ */
 import { Fault } from '#contracts/faults.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import type { Lab } from '#labs/catalog.ts';
@@ -11,7 +14,10 @@ import { seedFor, seedIn } from '../context/seed.ts';
 import type { LabRequest } from './request.ts';
 import type { Grading } from './verdict/grader.ts';
 
-/** The reference is spread over the node: what wants a folder cannot have it. */
+/**
+ * Returns the subject for an action that needs a folder. Throws Fault `usage` for the reference, whose files are spread
+ * over the node.
+ */
 export const withFolder = (subject: Subject, action: string): FolderSubject => {
   const { folder } = subject;
   if (folder === undefined) {
@@ -20,7 +26,9 @@ export const withFolder = (subject: Subject, action: string): FolderSubject => {
   return { ...subject, folder };
 };
 
-/** Code with the questions of a student: also the learner's own is no longer `mine`, so nothing of it is remembered. */
+/**
+ * Returns the subject for `as NAME`. The learner's own code then loses the name `mine`, so its result is not stored.
+ */
 const asStudent = (subject: Subject, student: string, { places }: CommandContext): Subject => ({
   ...subject,
   name: subject.name === 'mine' ? shown(places, subject.folder!) : subject.name,
@@ -28,8 +36,9 @@ const asStudent = (subject: Subject, student: string, { places }: CommandContext
 });
 
 /**
- * The seed of the questions comes with the folder, unless a student is named. Without a seed there, code of somebody
- * else is graded with this learner's, if there is any: nothing is recorded.
+ * Chooses the subject and the seeds. The seed of the questions comes from the graded folder, unless a student is named.
+ * If somebody else's folder has no seed, this learner's seed is used, if there is one. Nothing is recorded in that
+ * case.
  */
 export const gradingOf = (
   lab: Lab,
@@ -71,7 +80,7 @@ export const openGrading = async (
   return gradingOf(lab, request, context, subject);
 };
 
-/** What `seedFor` gives; `seed TEXT` hardly ever looks like it. */
+/** Matches a seed that `seedFor` returns. A seed that was typed with `seed TEXT` rarely has this form. */
 const DRAWN = /^[0-9a-f]{6}$/;
 
 /**

@@ -1,6 +1,7 @@
 /**
- * `npm run lab capstone`: a node made of the learner's layers, among nodes of the reference. Four stages: each layer by
- * itself, a simulation, real nodes over QUIC, a swarm. If one fails, the report names the layers at fault.
+ * `npm run lab capstone`: tests a node made of the learner's layers, among nodes of the reference. The four stages are
+ * each layer by itself, a simulation, real nodes over QUIC, and a swarm. If a stage fails, the report names the layers
+ * at fault.
  */
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
@@ -107,7 +108,7 @@ const faultText = ({ culprits, how }: StageFailure): string => {
   return culprits.length === 1 ? names : `${names}: each of them also fails alone`;
 };
 
-/** More places than these are left out. */
+/** The report shows the source location of at most this many layers at fault. */
 const PLACES_MAX = 3;
 
 const failureLines = (failure: StageFailure): string[] => {
@@ -129,10 +130,10 @@ const onwardLines = (choiceWords: string, keep: string | undefined): string[] =>
   ...(keep === undefined ? [] : [fieldLine('keep it', commandsHere(keep))]),
 ];
 
-/** What was played when a stage failed. */
+/** The run in which a stage failed. */
 interface Attempt {
   readonly stage: number;
-  /** How many layers of the learner's. */
+  /** The number of the learner's layers that took part. */
   readonly played: number;
   readonly ofWords: string;
   readonly seed: string;
@@ -141,12 +142,16 @@ interface Attempt {
 const mergedCalls = (outcomes: readonly StageOutcome[]): Calls =>
   Object.assign({}, ...outcomes.map(({ calls }) => calls ?? {})) as Calls;
 
-/** What to type after a failure: this very run with the layers at fault, or if this was it, one of them by itself. */
+/**
+ * Returns the command to type after a failure. It repeats this run with only the layers at fault. If the run had only
+ * those layers, or failed in the first stage, the command tests one of them by itself.
+ */
 const nextAfter = (failure: StageFailure, { stage, played, ofWords, seed }: Attempt): string => {
   const { culprits } = failure;
   const [first] = culprits;
   if (stage === 0) return `npm run lab ${first!.lab.number}`;
-  // Only the long run of this stage has steps, and `versus` plays short runs.
+  // In the simulation, only the long run reports the step before its failure. `versus` plays short runs, so it would
+  // not help there.
   const isLongRun = stage === 1 && failure.after !== undefined;
   if (culprits.length === played && !isLongRun) return `npm run lab ${first!.lab.number} versus`;
   const layers = culprits.map(({ lab }) => lab.layer).join(',');
@@ -193,7 +198,7 @@ export const capstone = async (
   }
   const played = ready.map(({ lab }) => lab);
   const areAll = !request.only && request.without.length === 0 && roll.unfinished.length === 0;
-  // A node reads only the learner's own folders.
+  // A learner's own node reads only the learner's own folders, so it cannot run the code that `of` names.
   const keep = of === undefined ? keepCommand(played, areAll, homeAt(undefined)) : undefined;
   const stages = [
     () => Promise.resolve<StageOutcome>(roll),

@@ -1,6 +1,7 @@
 /**
- * `npm run lab 07 questions`: what `answers.ts` is asked, drawn for this learner. `questions 07.14` shows all that
- * happened in its case, `questions 07.14 ann` what happened on one node. `of PATH` shows what is asked there.
+ * `npm run lab 07 questions`: prints the questions that this learner must answer in `answers.ts`. `questions 07.14`
+ * also shows all events of the run that the question is about, and `questions 07.14 ann` the events of one node. With
+ * `of PATH`, it shows the questions for that folder.
  */
 import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
@@ -41,7 +42,10 @@ const eventsOf = (
   );
 };
 
-/** The questions of one check. Their events can fill many screens, so these come first. */
+/**
+ * The lines for the questions of one check. Their events can fill many screens, so the events come before the
+ * questions.
+ */
 const asked = (
   questions: readonly Question[],
   again: string,
@@ -59,7 +63,7 @@ const asked = (
   return [...asks, `     all that happened: ${commandsHere(again)}`, ''];
 };
 
-/** Prints what is asked; the exit code. Throws Fault `usage` for a check that asks nothing. */
+/** Prints the questions, and returns the exit code. Throws Fault `usage` for a check that has no questions. */
 export const showCase = async (
   grading: Grading,
   { check: id, who, form, to }: LabRequest,

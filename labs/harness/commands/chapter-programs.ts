@@ -1,4 +1,4 @@
-/** The programs of the chapters, in the learner's `modules/run/`. A clone has them there already. */
+/** Copies the example programs of the chapters into the learner's `modules/run/`. A clone already has them there. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { copyFiles } from '../context/folder.ts';
@@ -6,7 +6,10 @@ import { shown, type Places } from '../context/places.ts';
 
 const PROGRAMS = 'modules/run';
 
-/** Whether programs and editors find the kit from there: a course folder and a clone name its files with `#`. */
+/**
+ * Whether programs and editors can find the kit from this folder. The `package.json` of a course folder or a clone maps
+ * imports with `#` to the kit's files.
+ */
 const findsKit = (folder: string): boolean => {
   const manifest = join(folder, 'package.json');
   return existsSync(manifest) && /"#(?:\*|checkpoint)"\s*:/.test(readFileSync(manifest, 'utf8'));
@@ -19,7 +22,7 @@ const namesIn = (folder: string): readonly string[] =>
 export const addPrograms = (places: Places, note: (line: string) => void): void => {
   const { root, course, state } = places;
   if (!findsKit(course)) {
-    // The first command in a project prints this advice, and makes the folder of the state.
+    // Only the first command in a project prints this advice, because that command also makes the state folder.
     if (!existsSync(state)) {
       note('To have the kit in your editor too, make a course folder:');
       note('npx murmuration-kit new my-course');
@@ -40,7 +43,7 @@ export const addPrograms = (places: Places, note: (line: string) => void): void 
     );
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    // Another command has just added them.
+    // EEXIST means that another command has just added the programs.
     if (code !== 'EEXIST') note(`${folder} cannot have the programs of the chapters (${code})`);
   }
 };

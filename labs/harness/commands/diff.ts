@@ -1,4 +1,6 @@
-/** The learner's files next to the stub's, or next to the solution's after a pass or a give-up. */
+/**
+ * `npm run lab 07 diff`: compares the learner's files with the stub, or with the solution after a pass or a give-up.
+ */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -37,7 +39,7 @@ const refuseSolutions = (lab: Lab, folder: string, context: CommandContext): voi
   );
 };
 
-/** What git says about itself. */
+/** The header lines of git's output, which are not shown. */
 const NOISE = /^(?:diff --git|index ) ?/;
 
 /** The lines in which two texts differ, as git shows them under these names. undefined: there is no git. */
@@ -85,7 +87,7 @@ const besideStub = async (
   const { course } = places;
   const sourceAt = async (path: string): Promise<SourceFile> => ({
     name: shown({ course, here: course }, path),
-    // As grading reads it: git takes UTF-16 for no text at all.
+    // The file is decoded as for grading, because git treats UTF-16 as binary data.
     text: await readText(path),
   });
   const lines: string[] = [];
@@ -113,7 +115,7 @@ const read = (folder: string, names: readonly string[]): Promise<readonly Source
       .map(async (name) => ({ name, text: await readText(join(folder, name)) })),
   );
 
-/** Each function that does something else than the solution's. */
+/** The diff of each function that differs from the solution's. */
 const besideSolution = async (
   lab: Lab,
   folder: string,
@@ -140,7 +142,7 @@ const besideSolution = async (
   return blocks.length === 0 ? [] : ['', ...blocks];
 };
 
-/** Exit code 0 whether they differ or not; 4 where there is no git. */
+/** Prints the diff. The exit code is 0 whether or not the files differ, and 4 if git or a needed package is missing. */
 export const diff = async (
   lab: Lab,
   subject: FolderSubject,

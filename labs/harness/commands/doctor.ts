@@ -1,6 +1,7 @@
 /**
- * The doctor: what this machine has, and the one-line fix for what it has not. Everything is looked for
- * at once and nothing for longer than a fraction of a second.
+ * Checks which of the kit's requirements this machine meets, and names a fix for those that it does not. `npm run lab`
+ * prints the result above the map of the course. All probes run at the same time, each for at most a fraction of a
+ * second.
  */
 import { execFile } from 'node:child_process';
 import { createSocket } from 'node:dgram';
@@ -12,10 +13,10 @@ import { tryWriting } from '#start/try-writing.mjs';
 import { LABS } from '#labs/catalog.ts';
 import { shown, type Places } from '../context/places.ts';
 
-/** One thing that was looked for. */
+/** The result of testing one requirement. */
 export interface Probe {
   readonly name: string;
-  /** undefined: it is there. Otherwise what is missing, what that means, and the fix. */
+  /** What is missing, what that means, and the fix. It is undefined if the requirement is met. */
   readonly problem?: string;
 }
 
@@ -36,12 +37,12 @@ const git = (): Promise<Probe> =>
   new Promise((resolve) => {
     execFile('git', ['--version'], { timeout: GIT_MS_MAX }, (error) => {
       const problem = 'only diff needs it: install it from https://git-scm.com';
-      // One that had to be ended is there: the machine is busy.
+      // If git was killed at the timeout, it is installed and the machine is just busy.
       resolve(error && !error.killed ? { name: 'git', problem } : { name: 'git' });
     });
   });
 
-/** Where the kit keeps what it remembers, and where the learner's files are. */
+/** Tests whether the state folder and the folder of the learner's files can be written. */
 const folder = ({ state, learners }: Places): Probe => {
   const name = 'writable folder';
   try {
@@ -70,7 +71,7 @@ const store = async (): Promise<Probe> => {
   );
 };
 
-/** Of the block for use within a site (RFC 2365, 6.2). */
+/** A multicast address from the block for use within a site (RFC 2365, 6.2). */
 const GROUP = '239.255.77.85';
 const LOOPBACK = '127.0.0.1';
 const MULTICAST_MS_MAX = 150;
@@ -87,7 +88,7 @@ const multicast = (places: Places): Promise<Probe> =>
       try {
         socket.close();
       } catch {
-        // Closed already.
+        // The socket is already closed.
       }
       resolve(finding);
     };
@@ -96,7 +97,7 @@ const multicast = (places: Places): Promise<Probe> =>
         name,
         problem: `a test packet did not come back. No lab needs multicast. For a node, name its peers by address: see ${page}`,
       });
-    // What came while a busy machine kept this process waiting is read first.
+    // `setImmediate` lets the socket first read a packet that arrived while a busy machine kept this process waiting.
     const timer = setTimeout(() => setImmediate(absent), MULTICAST_MS_MAX);
     socket.on('error', absent);
     socket.on('message', () => end({ name }));
@@ -112,7 +113,7 @@ const multicast = (places: Places): Promise<Probe> =>
     });
   });
 
-/** Looks for everything at once. */
+/** Runs all probes at the same time. */
 export const examine = (places: Places): Promise<Probe[]> =>
   Promise.all([
     Promise.resolve(nodeFinding(process.versions.node)),

@@ -1,8 +1,8 @@
 /**
- * The commands that change a learner's files: they add to them, put them into the attic, and bring them back.
+ * The actions of `npm run lab` that change a learner's files: adding missing files, `reset` and `undo`.
  *
- * Nothing is ever destroyed: before a file is replaced, the whole folder is copied to a folder of the attic
- * that did not exist before. A learner's tests are never replaced or removed.
+ * Nothing is ever destroyed. Before a file is replaced, the whole folder is copied to a new folder in the attic, which
+ * is the backup area in the state folder. A learner's tests are never replaced or removed.
  */
 import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -36,7 +36,7 @@ export const keepQuestions = (
   try {
     if (!existsSync(places.learners(lab))) note(restoreMissing(places, lab)!);
   } catch {
-    // Questions can be read where nothing can be written.
+    // The questions can still be shown if the folder cannot be written.
     return;
   }
   if (seedIn(places.learners(lab)) === undefined) keepSeed(places.learners(lab), ownSeed, note);
@@ -54,7 +54,7 @@ export const addExample = (lab: Lab, { places, state, note }: CommandContext): v
     try {
       copyFiles(stub, folder, [EXAMPLE_TEST]);
     } catch {
-      // A folder that cannot be written is graded all the same.
+      // A folder that cannot be written is still graded.
       return;
     }
     const text = `added ${EXAMPLE_TEST} to your files. To run it: npm run lab ${lab.number} test`;
@@ -63,7 +63,7 @@ export const addExample = (lab: Lab, { places, state, note }: CommandContext): v
   state.update(lab.name, { gotExample: true });
 };
 
-/** Copies the learner's files to a new folder of the attic; its number. */
+/** Copies the learner's files to a new folder of the attic, and returns that folder's number. */
 const store = ({ state, learners }: Places, lab: Lab): number => {
   makeStateFolder(state);
   const attic = join(state, 'attic', lab.name);
@@ -71,13 +71,16 @@ const store = ({ state, learners }: Places, lab: Lab): number => {
   const taken = readdirSync(attic).map(Number).filter(Number.isSafeInteger);
   const number = Math.max(0, ...taken) + 1;
   const folder = join(attic, String(number));
-  // Fails if it is there: another command has taken the number in between.
+  // This fails if another command has taken the same number in the meantime.
   mkdirSync(folder);
   copyFiles(learners(lab), folder, filesIn(learners(lab)));
   return number;
 };
 
-/** The learner's folder holds the files of `from` now, and what a reset leaves alone; the names of the copied ones. */
+/**
+ * Replaces the learner's files with those of `from`, and keeps the files that a reset leaves alone. Returns the names
+ * of the copied files.
+ */
 const replace = ({ learners }: Places, lab: Lab, from: string): readonly string[] => {
   const folder = learners(lab);
   const tests = filesIn(folder).filter(isTestFile);
@@ -91,8 +94,8 @@ const atticOf = ({ state }: Places, lab: Lab, number: number): string =>
   join(state, 'attic', lab.name, String(number));
 
 /**
- * What the last grading found is true of the files that leave, and not of those that are there now: it goes
- * with them, and comes back with them.
+ * Swaps the result of the last grading with the one that was set aside. A result belongs to the files that were graded,
+ * so it goes to the attic with them, and comes back with them.
  */
 const swapped = ({
   verdicts = {},
@@ -116,7 +119,7 @@ const swapped = ({
   aside: { verdicts, points, passed, files, edition, earlier, ...(code !== undefined && { code }) },
 });
 
-/** Back to the stub; the learner's files go to the attic first. */
+/** Puts the stub back, after copying the learner's files to the attic. */
 export const reset = (lab: Lab, { places, state, say }: CommandContext): number => {
   const restored = restoreMissing(places, lab);
   if (restored !== undefined) say(restored);
@@ -148,7 +151,7 @@ export const undo = (lab: Lab, { places, state, say }: CommandContext): number =
   if (attic === undefined || !existsSync(atticOf(places, lab, attic))) {
     throw new Fault('usage', `there is nothing to undo in lab ${lab.number}: no reset yet`);
   }
-  // So that the next undo has something to bring back.
+  // Missing files are restored first, so that the next undo has something to bring back.
   restoreMissing(places, lab);
   const number = store(places, lab);
   state.update(lab.name, { attic: number, ...swapped(progress) });

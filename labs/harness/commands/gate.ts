@@ -1,6 +1,7 @@
 /**
- * `npm run lab gate 1`: the end of a phase. Every lab so far is graded. Then one simulated node runs all of the
- * layers that the learner has written, among two of the reference. If the three do not agree, the layer at fault is named.
+ * `npm run lab gate 1`: the integration test at the end of a phase of the course. It grades every lab so far. Then one
+ * simulated node runs all layers that the learner has written, together with two nodes of the reference. If the three
+ * do not agree, the command names the layer at fault.
  */
 import { join, relative, resolve } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
@@ -26,9 +27,9 @@ export interface GradedLab {
   readonly lab: Lab;
   readonly subject: FolderSubject;
   readonly result: Result;
-  /** There is no folder of this lab: the result is that of the stub. */
+  /** Whether this lab has no folder. The result is then that of the stub. */
   readonly isUnbegun?: boolean;
-  /** No node can run its code. */
+  /** Whether the lab builds no layer that a node can run. */
   readonly isNoLayer?: boolean;
 }
 
@@ -36,7 +37,7 @@ export interface GradedLab {
 export const labsOf = ({ number }: Pick<Phase, 'number'>): readonly Lab[] =>
   LABS.filter(({ phase }) => phase <= number);
 
-/** What `of` means for one lab: a folder that is named holds a folder for each. */
+/** The value of `of` for one lab. A folder that is named holds a subfolder for each lab. */
 export const ofWord = (of: string | undefined, lab: Lab): string | undefined =>
   of === undefined || of === 'solution' ? of : join(of, lab.name);
 
@@ -45,7 +46,7 @@ export const ofWord = (of: string | undefined, lab: Lab): string | undefined =>
 /** The simulation takes up to four seconds; a slow layer on a busy machine needs more. */
 const LIMITS = { replyMs: 40_000 };
 
-/** Plays the scenario: as a lab without files of its own, among the layers of all others. */
+/** Runs the scenario. It is graded like a lab that has no files of its own and uses the layers of the written labs. */
 const playScenario = async (
   { number, gate }: Phase,
   written: readonly GradedLab[],
@@ -65,11 +66,11 @@ const playScenario = async (
   throw new Error(`the scenario of gate ${number} fails among the reference's layers`);
 };
 
-/** Whether there is code for every task; questions can wait. */
+/** Whether there is code for every task. The questions need not be answered. */
 const isWritten = ({ result: { problem, checks } }: GradedLab): boolean =>
   !problem && checks.every(({ verb, verdict }) => verb !== 'implement' || verdict !== 'unfinished');
 
-/** Layers that no simulated node has: their labs judge them. */
+/** Layers that no simulated node has. Only the checks of their labs test them. */
 const NOT_SIMULATED = ['discovery', 'hierarchy'];
 const isSimulated = ({ lab, isNoLayer = false }: GradedLab): boolean =>
   !isNoLayer && !NOT_SIMULATED.includes(lab.layer);
@@ -78,9 +79,9 @@ const isSimulated = ({ lab, isNoLayer = false }: GradedLab): boolean =>
 const culpritOf = (scenario: CheckResult | undefined, graded: readonly GradedLab[]) =>
   graded.find(({ lab }) => lab.number === scenario?.blockedBy);
 
-// --- What is said of it -------------------------------------------------------------------------------
+// --- The report ---------------------------------------------------------------------------------------
 
-/** What a lab has, and the first thing that it lacks. */
+/** Describes a lab's points, and its first check that does not pass. */
 const stateOf = ({ result, isUnbegun = false }: GradedLab): string => {
   if (isUnbegun) return 'not begun';
   const { problem, checks, points, pointsMax } = result;
@@ -102,14 +103,20 @@ const labLines = (graded: readonly GradedLab[], { good, open }: Paint): string[]
     return hanging(`     ${number}  ${title}  `, stateOf(each), 3).map(dye);
   });
 
-/** The line that the scenario blames. It names files from its own folder. */
+/**
+ * The source line that the scenario blames. Its path is relative to the scenario's folder, and is converted to one from
+ * the lab's folder.
+ */
 const whereIn = ({ folder }: FolderSubject, { where }: CheckResult): SourceLine | undefined =>
   where && {
     ...where,
     file: relative(folder, resolve(import.meta.dirname, where.file)).replaceAll('\\', '/'),
   };
 
-/** What went wrong in the node, in whose layer, and the line of the check that sees it too. */
+/**
+ * Reports what went wrong in the node, and in which layer. The source line comes from the lab's first check that does
+ * not pass, or else from the scenario.
+ */
 const faultLines = (scenario: CheckResult, culprit: GradedLab, paint: Paint): string[] => {
   const { finding, reason = '' } = scenario;
   const { lab, subject, result } = culprit;
@@ -160,7 +167,7 @@ const scenarioLines = (
   return [...lines, ...acts.flatMap((act, index) => field(`step ${index + 1}`, act))];
 };
 
-/** Plays the scenario, prints what came of everything, and gives the exit code. */
+/** Runs the scenario, prints its result and those of the labs, and returns the exit code. */
 export const gate = async (
   phase: Phase,
   graded: readonly GradedLab[],

@@ -1,4 +1,4 @@
-/** `npm run lab 07`: grades, prints, remembers. */
+/** `npm run lab 07`: grades a lab, prints the verdict, and stores the result of the learner's own code. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
@@ -35,7 +35,9 @@ import {
   type TypeCheck,
 } from './verdict/types.ts';
 
-/** Whether an answer is wrong, and nobody knows which questions it answers. */
+/**
+ * Whether an answer is wrong in a folder without a seed, so that it may be the answer to another learner's question.
+ */
 const mayAnswerOthers = ({ subject, student }: Grading, { checks }: Result): boolean =>
   checks.some(({ asks, verdict }) => asks === true && verdict === 'fail') &&
   subject.folder !== undefined &&
@@ -45,7 +47,7 @@ const mayAnswerOthers = ({ subject, student }: Grading, { checks }: Result): boo
 
 const OTHERS = `questions are drawn for each learner; without ${SEED_FILE} these may be another learner's`;
 
-/** Names the lab's row on the page that leads into the reference. A teacher's lab may have none. */
+/** Links to the lab's section in `reference/README.md`. A teacher's lab may have none. */
 const readingLines = (lab: Lab, places: Places): string[] => {
   const page = join(places.root, 'reference/README.md');
   const number = ownNumberOf(lab);
@@ -58,7 +60,10 @@ const readingLines = (lab: Lab, places: Places): string[] => {
     : [];
 };
 
-/** The course begins with lab 01, and its centre is lab 07. In a class, the teacher has chosen the way. */
+/**
+ * Suggests where to go after the warm-up: lab 01 begins the course, and lab 07 is its centre. In a class, the teacher
+ * has chosen the order.
+ */
 const waysOnLines = (context: CommandContext): string[] =>
   classOf(context)
     ? []
@@ -87,7 +92,10 @@ const notesOf = (grading: Grading, result: Result, context: CommandContext): str
   return mayAnswerOthers(grading, result) ? field('answers', OTHERS) : [];
 };
 
-/** Only a whole pass of the learner's own code among the reference's layers competes for the best figure. */
+/**
+ * Whether the result counts for the personal best. It must be a pass of all checks by the learner's own code, with the
+ * reference for the other layers.
+ */
 const competes = ({ subject, check, others = [] }: Grading, result: Result): boolean =>
   subject.name === 'mine' && check === undefined && others.length === 0 && isPass(result);
 
@@ -136,7 +144,7 @@ const pictureLines = async (
   return isDrawn ? [fieldLine('picture', commandsHere(command))] : [];
 };
 
-/** Grades once; what is missing in the learner's folder is restored first, and the result remembered. */
+/** Grades once. For the learner's own code, it first restores missing files, and afterwards stores the result. */
 export const gradeOnce = async (
   grader: Grader,
   grading: Grading,
@@ -159,7 +167,10 @@ export const gradeOnce = async (
   return result;
 };
 
-/** The type check for one grading. In a copy, the compiler would not find the kit by a path. */
+/**
+ * The type check for one grading. A temporary copy gets none, because the compiler would not find the kit from there by
+ * a path.
+ */
 export const typeCheckOf = ({ lab, subject }: Grading, watching: boolean): TypeCheck | undefined =>
   subject.folder !== undefined && !subject.isCopy
     ? createTypeCheck(lab, subject.folder, watching)
@@ -199,7 +210,7 @@ export const gradeLab = async (
     if (problem) context.say(...typeLines(problem, subject.pathOf, context.paint, rowsMax));
     const offer = problem ? [] : await pictureLines(grading, result);
     if (offer.length > 0 && rowsOf(offer) <= rowsMax) context.say(...offer);
-    // The next command is the last line, whatever else is said.
+    // The next command is always the last line.
     context.say(...lines.slice(-1));
     return exitCodeOf(result);
   } finally {

@@ -4,9 +4,9 @@ import type { OptionSpec } from '#reference/terminal/words.ts';
 
 /** The labs of the kit for which `html` draws something. */
 export const DRAWN_LABS = '00, 03, 05, 07 to 13 and 15 to 18';
-/** Those whose checks are runs of nodes. */
+/** The labs whose checks are runs of nodes. */
 const RECORDED_LABS = '00, 07 and 15 to 18';
-/** Those whose nodes can be run by hand. */
+/** The labs whose nodes can be run by hand, with `play`. */
 export const PLAYED_LABS = '00, 07 and 15 to 18';
 
 /** A learner needs these every day. The help begins with them. */

@@ -1,4 +1,7 @@
-/** `npm run lab help`: the words of the command. `npm run lab 01 help` leaves out what lab 01 lacks. */
+/**
+ * `npm run lab help`: lists the words of the command. `npm run lab 01 help` leaves out those that lab 01 does not
+ * support.
+ */
 import { describeWords, type OptionSpec } from '#reference/terminal/words.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';

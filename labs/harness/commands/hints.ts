@@ -1,4 +1,7 @@
-/** The hints for a failure or for a check, a rung at a time, and what is left when there are no more. */
+/**
+ * `npm run lab 07 hint` and `give-up`. Each call of `hint` shows one more hint for a failure or a check. In the names
+ * here, a list of hints is a ladder, and one hint is a rung.
+ */
 import { existsSync } from 'node:fs';
 import { Fault } from '#contracts/faults.ts';
 import type { Check, Checkpoint } from '#checkpoint';
@@ -19,7 +22,7 @@ const openCheck = (
   { verdicts = {}, lastGrading: { alone, outcomes } = {} }: LabProgress,
 ): Check | undefined => {
   const verdictOf = ({ id }: Check) => outcomes?.[id]?.verdict ?? verdicts[id];
-  // The learner's own inputs are tried only where there are any.
+  // The check of the learner's own inputs counts only if it has a verdict, because there may be no such inputs.
   const tried = own && verdictOf(own.check) ? [...checks, own.check] : checks;
   const graded = tried.map((check) => ({ check, verdict: verdictOf(check) ?? 'unfinished' }));
   return (firstOpen(graded.filter(({ check }) => check.id === alone)) ?? firstOpen(graded))?.check;
@@ -46,7 +49,7 @@ const showRung = (
   const shownBefore = Math.min(counts?.[name] ?? 0, hints.length);
   const rung = Math.min(shownBefore + 1, hints.length);
   state.update(lab.name, { hints: { ...counts, [name]: rung } });
-  // After the last one all are shown again: a person who asks once more has lost one of them.
+  // After the last hint all are shown again, because a learner who asks once more has probably lost one of them.
   const first = withEarlier || shownBefore === hints.length ? 1 : rung;
   for (let number = first; number <= rung; number += 1) {
     const lines = hints[number - 1]!.split('\n');
@@ -85,8 +88,9 @@ const leftLines = (lab: Lab, { places }: CommandContext): string[] => {
 };
 
 /**
- * `specific`: the hints about the failure, if it has any. `general`: those of its check. `both`: the first, then the
- * second, each time with the hints so far, because a screen keeps none of them.
+ * Which hints are shown. `specific`: those about the failure, if it has any. `general`: those of its check. `both`:
+ * first the specific and then the general ones, each time with the earlier hints, because the screen of `watch` does
+ * not keep them.
  */
 type Ladder = 'specific' | 'general' | 'both';
 
@@ -145,7 +149,10 @@ export const hint = async (
   return 0;
 };
 
-/** Opens the solution for `diff`; recorded. A class gets a kit without solutions, where nothing is to be opened. */
+/**
+ * Records that the learner gives up, which lets `diff` show the solution. The kit of a class has no solutions, and then
+ * nothing is recorded.
+ */
 export const giveUp = (lab: Lab, { places, state, say }: CommandContext): number => {
   const { passed = false } = state.progress(lab.name);
   if (!existsSync(places.solution(lab))) {

@@ -1,4 +1,7 @@
-/** The lab that a command means if it names none. */
+/**
+ * Chooses the lab for a command of `npm run lab` that names none. Usually it is the lab that the learner worked on
+ * last.
+ */
 import { existsSync } from 'node:fs';
 import { allLabs, type Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
@@ -9,7 +12,10 @@ import type { LabDefaults } from './request.ts';
 /** In this environment variable, `watch` names the lab on its screen to a command that it starts. */
 export const WATCHED_LAB = 'MURMURATION_WATCHED_LAB';
 
-/** An earlier release has stored only turns, and work from another computer has none: then the latest lab counts. */
+/**
+ * The lab that the learner worked on last. An earlier release stored only each lab's `turn`, and work from another
+ * computer has no `turn` either. In that case, the latest lab of the course is chosen.
+ */
 const lastLab = ({ places, state }: CommandContext): Lab | undefined => {
   const { labs, lastLab: name } = state.read();
   const turnOf = (lab: Lab): number => labs[lab.name]?.turn ?? 0;

@@ -1,11 +1,14 @@
-/** The rows of the map: one for each lab and for the capstone, with the phases and their gates beside them. */
+/**
+ * Lays out the map of the course that `npm run lab` prints: a row for each lab and for the capstone, with the phases
+ * and their gates (integration tests) beside them.
+ */
 import { PHASES, type Lab } from '#labs/catalog.ts';
 import { COLUMNS_MAX, counted, hanging, plain, type Paint } from '../context/layout.ts';
 import { statusOf, type Progress } from '../learner/progress.ts';
 import { keptOf } from '../learner/upgrade.ts';
 import { labsIn, type Known } from './next-step.ts';
 
-/** `1.5 hours`, to the next half. */
+/** Formats minutes as `1.5 hours`, rounded up to half an hour. */
 export const hoursText = (minutes: number): string => {
   const hours = Math.ceil(minutes / 30) / 2;
   if (hours < 1) return 'half an hour';
@@ -29,7 +32,7 @@ const describeWarmUp = (progress: Progress, minutes: number): string => {
   return status === 'yours' && !progress.isUngraded ? 'passed' : 'begun';
 };
 
-/** The star marks what earlier checks gave. */
+/** Adds a star to a result that comes from the checks before an upgrade of the kit. */
 const starred = (text: string, byEarlierChecks: boolean): string =>
   byEarlierChecks ? `${text}*` : text;
 
@@ -134,7 +137,7 @@ const asList = ({ first, phases, last }: Rows, strong: Paint['strong']): string[
   ];
 };
 
-/** What a gate is, at full length and for a map with long titles. */
+/** The description of a gate: the full one, and a short one for a map with long titles. */
 const ABOUT_GATE = ['integration test', 'test'] as const;
 
 /** The rows in columns, or as a list if the terminal is too narrow for that. */

@@ -1,4 +1,7 @@
-/** The map: what this machine has, the course by phases, which labs the learner has passed, and one next command. */
+/**
+ * `npm run lab` without a lab: prints the map of the course. It shows which tools this machine has, the labs by phase
+ * with the learner's progress, and one next command.
+ */
 import { printJson } from '#reference/terminal/envelope.ts';
 import { allLabs, CORE_PATH, PHASES, type Lab } from '#labs/catalog.ts';
 import { chapterTitleOf } from '../book/contents.ts';
@@ -13,7 +16,7 @@ import { keptOf } from '../learner/upgrade.ts';
 import { hoursText, rowLines } from './map-rows.ts';
 import { knownOf, stepOf, type Known } from './next-step.ts';
 
-/** A terminal of 80 by 24 shows so many lines above its prompt. A longer map has no empty lines. */
+/** The number of lines that a terminal of 80 by 24 shows above its prompt. A longer map leaves out its empty lines. */
 const LINES_MAX = 23;
 
 const STAR = 'given by earlier checks, before an upgrade of the kit';

@@ -1,4 +1,4 @@
-/** `npm run lab name anna.kovacs`: the name that this learner has in a class. */
+/** `npm run lab name anna.kovacs`: sets the learner's name in a class. The questions in `answers.ts` depend on it. */
 import { Fault } from '#contracts/faults.ts';
 import { CLASS_FILE } from '../context/class-file.ts';
 import type { CommandContext } from '../context/context.ts';
@@ -6,8 +6,8 @@ import { hanging, nextLine } from '../context/layout.ts';
 import { classIn } from '../context/questions.ts';
 
 /**
- * Stores the name, and says what follows from it; the exit code. Throws Fault `usage` for a damaged class file, and for
- * the word that stands for a name in instructions.
+ * Stores the name, prints what follows from it, and returns the exit code. Throws Fault `usage` for a damaged class
+ * file, and for the placeholders `NAME` and `YOUR.NAME` from the instructions.
  */
 export const name = (student: string, { places, state, say }: CommandContext): number => {
   if (/^(?:your\.)?name$/i.test(student.trim())) {
@@ -21,7 +21,7 @@ export const name = (student: string, { places, state, say }: CommandContext): n
   const meaning = classFile
     ? `Your questions in ${classFile.class} follow from this name, so write it as on the list of your class`
     : `A name matters only in a class: your teacher gives you the file ${CLASS_FILE} for ${places.course}. Without that file, your questions stay as they are`;
-  // Answers that fitted the questions of another name may be wrong now.
+  // Answers that were right for the questions of another name may be wrong for this one.
   const next = Object.keys(state.read().labs).length > 0 ? 'npm run grade' : 'npm run lab';
   say(...hanging('', `You are ${student.trim()}. ${meaning}.`), nextLine(next));
   return 0;

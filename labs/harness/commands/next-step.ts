@@ -1,4 +1,4 @@
-/** The way through the course: what is known of a learner, and which lab, gate or command comes next. */
+/** Collects a learner's progress, and chooses the lab, gate or command that `npm run lab` suggests next. */
 import { allLabs, ownNumberOf, PHASES, type Lab, type Phase } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
 import { classOf } from '../context/questions.ts';
@@ -8,13 +8,13 @@ import { hasGraft } from '../graft/layer-labs.ts';
 import { progressOf, statusOf, type LabStatus, type Progress } from '../learner/progress.ts';
 import { editionOfCapstone, editionOfGate, isEarlierPass } from '../learner/upgrade.ts';
 
-/** Where the state keeps that a gate was passed. */
+/** The key under which the state file records that a gate was passed. */
 export const gateName = ({ number }: Phase): string => `gate-${number}`;
 
-/** Where the state keeps that a node with all layers of the learner's has passed. */
+/** The key under which the state file records that the capstone was passed with all of the learner's layers. */
 export const CAPSTONE = 'capstone';
 
-/** What is known of the learner. */
+/** The labs of the course, and the learner's progress in them. */
 export interface Known {
   readonly warmUp: Lab | undefined;
   readonly labs: readonly Lab[];
@@ -24,7 +24,7 @@ export interface Known {
   readonly progressOf: (lab: Lab) => Progress;
   readonly hasPassed: (phase: Phase) => boolean;
   readonly hasPassedEarlier: (phase: Phase) => boolean;
-  /** A node with all layers of the learner's has passed. */
+  /** Whether the capstone was passed with all of the learner's layers. */
   readonly hasCapstone: boolean;
   readonly hasEarlierCapstone: boolean;
 }
@@ -72,14 +72,14 @@ export const openGate = (known: Known): Phase | undefined => {
 };
 
 /**
- * The lab to work on: the one that was worked on last, if it is not finished, or else the next one behind it. People take
- * the labs in any order, so an earlier one comes only when no later one is left.
+ * The lab to work on: the one that was worked on last, if it is not finished, or else the next one after it. People
+ * take the labs in any order, so an earlier one comes only when no later one is left.
  */
 const openLab = ({ assigned, progressOf }: Known): Lab | undefined => {
   const turnOf = (lab: Lab): number => {
     const { turn = 0 } = progressOf(lab);
     const status = statusOf(progressOf(lab));
-    // A look at a stub is no work. The files of a released version have no turn.
+    // Grading an unchanged stub does not count as work. Files from an earlier release may have no `turn`.
     return status === 'stub' ? -1 : turn || Number(status === 'begun') - 1;
   };
   const turns = assigned.map(turnOf);
@@ -89,17 +89,20 @@ const openLab = ({ assigned, progressOf }: Known): Lab | undefined => {
   );
 };
 
-/** The next unfinished lab behind this one, or else the first before it. An elective comes after all others. */
+/** The next unfinished lab after this one, or else the first before it. An elective comes after all others. */
 export const labAfter = (lab: Lab, { assigned, electives, progressOf }: Known): Lab | undefined =>
   [...assigned.slice(assigned.indexOf(lab) + 1), ...assigned, ...electives].find(
     (other) => other !== lab && ['stub', 'begun'].includes(statusOf(progressOf(other))),
   );
 
-/** After a pass: the graft, once; then the map. */
+/**
+ * The command to suggest after a pass: `graft`, which runs the layer in a real node, until that has passed once, and
+ * then the map.
+ */
 export const afterPass = (lab: Lab, { grafted = false }: LabProgress): string =>
   grafted || !hasGraft(lab) ? 'npm run lab' : `npm run lab ${lab.number} graft`;
 
-/** The next command, and what is said above it. */
+/** The next command, and the note above it. */
 interface Step {
   readonly next: string;
   readonly note?: readonly [name: string, text: string];

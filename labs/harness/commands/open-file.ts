@@ -1,4 +1,7 @@
-/** `npm run lab debug FILE`, which F5 runs in VS Code: an editor knows the open file, but not its lab. */
+/**
+ * `npm run lab debug FILE`: finds the lab that a file belongs to. F5 in VS Code runs this command, because the editor
+ * knows the open file but not its lab.
+ */
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, isAbsolute } from 'node:path';
 import { Fault } from '#contracts/faults.ts';

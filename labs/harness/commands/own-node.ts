@@ -1,4 +1,6 @@
-/** `npm run node start with mine`: a real node, in a real home, with the layers that a learner wrote. */
+/**
+ * `npm run node start with mine`: starts a real node on a real data directory, with the layers that the learner wrote.
+ */
 import { Fault } from '#contracts/faults.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import { runNode } from '#reference/commands/node/daemon/commands.ts';
@@ -20,9 +22,9 @@ import { progressOf, statusOf } from '../learner/progress.ts';
 import { labOf } from '../context/lab-name.ts';
 
 interface Choice {
-  /** In the order of the course. */
+  /** The labs whose layers the node runs, in the order of the course. */
   readonly labs: readonly Lab[];
-  /** What the learner may not expect. */
+  /** A warning about labs that have not passed. */
   readonly remark: string | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** `npm run sim ledgers with mine`: loads the learner's lab 15, so that a mistake in it is reported with its place. */
+/**
+ * `npm run sim ledgers with mine`: loads the learner's code of lab 15 (Raft), and wraps it so that a mistake is
+ * reported with its source location.
+ */
 import { Fault } from '#contracts/faults.ts';
 import type { CreateRaft, CreateService } from '#contracts/raft.ts';
 import { ELECTIVES } from '#labs/catalog.ts';
@@ -17,7 +20,10 @@ import { effectsForm, statusForm, type Form } from '../raft-world/forms.ts';
 const LAB = ELECTIVES.find(({ layer }) => layer === 'raft')!;
 const ADVICE = `Type "npm run lab ${LAB.number}"`;
 
-/** These functions of a part throw a Fault if their result does not have the form of the contract. */
+/**
+ * Wraps the named functions of a part, so that they throw a Fault if their result does not have the form of the
+ * contract.
+ */
 const checked = <Part extends object>(part: Part, forms: { [Name in keyof Part]: Form }): Part => {
   const functions = Object.entries<Form>(forms).map(([name, form]) => [
     name,

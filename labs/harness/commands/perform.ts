@@ -1,4 +1,7 @@
-/** Does what a request asks for. Everything that costs time to load is loaded here, when it is needed. */
+/**
+ * Runs a parsed request of `npm run lab` by calling the module of its action. Modules that are slow to load are
+ * imported here only when they are needed.
+ */
 import { existsSync } from 'node:fs';
 import { Fault } from '#contracts/faults.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
@@ -19,7 +22,10 @@ import type { LabRequest } from './request.ts';
 import type { Grading } from './verdict/grader.ts';
 import type { Watched } from './watch/regrading.ts';
 
-/** The learner's other labs, if they were asked for; says whose layers are in place. */
+/**
+ * Returns the learner's other labs for `with mine`, and prints which layers come from them and which from the
+ * reference.
+ */
 const othersFor = async (
   lab: Lab,
   { withMine, action }: LabRequest,
@@ -35,7 +41,7 @@ const othersFor = async (
   return others;
 };
 
-/** What `grade`, `debug` and `watch` grade. */
+/** Builds the `Grading` for `grade`, `debug` and `watch`. */
 const prepare = async (
   lab: Lab,
   request: LabRequest,
@@ -149,7 +155,9 @@ const versus = async (
   return versus({ lab, subject }, seed, next);
 };
 
-/** The graft of this layer: a pass of it is remembered, so that the map goes on to what comes next. */
+/**
+ * Runs `graft`, which puts the lab's layer into a real node. A pass is stored, so that the map suggests the next step.
+ */
 const graft = async (
   lab: Lab,
   subject: FolderSubject,
@@ -177,7 +185,7 @@ const capstone = async (request: LabRequest, context: CommandContext): Promise<n
   return stayAfter((keepNodes) => capstone(request, context, keepNodes), context);
 };
 
-/** The gate of a phase: every lab so far, then all of its layers in one node. */
+/** Runs the gate of a phase: grades every lab so far, and then runs their layers together in one node. */
 const gate = async (
   phase: Phase,
   request: LabRequest,
@@ -205,7 +213,7 @@ const gate = async (
   return gate(phase, graded, context, request.json);
 };
 
-/** Everything that is done to one lab. */
+/** Performs an action that is about one lab. */
 const performOn = async (
   lab: Lab,
   request: LabRequest,
@@ -269,7 +277,7 @@ const WORKING: readonly LabAction[] = [
   'play',
 ];
 
-/** Does it, and gives the exit code. */
+/** Performs the request, and returns the exit code. */
 export const perform = async (request: LabRequest, context: CommandContext): Promise<number> => {
   const { action, lab, phase, json, of, as, to } = request;
   if (action === 'help') return (await import('./help.ts')).help(lab, context);

@@ -1,6 +1,7 @@
 /**
- * `html`, `text` and `mermaid`: what code does with one input of a check, as a picture. `scene.ts` chooses the input.
- * On a page, the reference gets the same input beside the learner's code.
+ * The words `html`, `text` and `mermaid` of `npm run lab`: draws what the graded code does with one input of a check.
+ * `scene.ts` chooses that input, which is called the scene. A page shows the reference with the same input beside the
+ * learner's code.
  */
 import { Fault } from '#contracts/faults.ts';
 import type { Illustration, PageContent } from '#reference/picture/drawing.ts';
@@ -24,7 +25,7 @@ import { gradeOnce, linesOf } from './grade-lab.ts';
 import type { PictureForm } from './grammar.ts';
 import { refuseUndrawn, sceneOf, termsOf } from './scene.ts';
 
-/** How it is drawn, and where a page is written. */
+/** The form of the picture, and the file to which a page is written. */
 interface Wish {
   readonly form: PictureForm;
   readonly to: string | undefined;
@@ -43,7 +44,7 @@ const labelOf = ({ subject: { name } }: Grading, source?: Source): string =>
 const pathsOf = ({ subject }: Grading, source?: Source): ((file: string) => string) =>
   source ? (file) => file : subject.pathOf;
 
-/** Plays a run of nodes with that code. Throws Fault `usage` where the code does not get to the end. */
+/** Records a run of nodes with that code. Throws Fault `usage` if the code does not get to the end. */
 const record = async (
   scene: ReplayInput,
   grading: Grading,
@@ -56,7 +57,10 @@ const record = async (
   throw new Fault('usage', `there is no run to draw: ${loaded.problem.reason}`);
 };
 
-/** Both codes on the same scene. Where the learner's does not get to the end, the reference alone, and why. */
+/**
+ * Records the learner's code and the reference on the same input. If the learner's code does not get to the end, the
+ * result has only the reference, and the reason.
+ */
 const takesOf = async (
   scene: ReplayInput,
   grading: Grading,
@@ -75,7 +79,10 @@ const takesOf = async (
   return [{ ...beside, recording: { ...reference, title, held } }];
 };
 
-/** The graded code, then the reference. A question has no reference, because that would be its answer. */
+/**
+ * Draws the graded code, then the reference. For a question, the reference is left out, because it would show the
+ * answer.
+ */
 const illustrationsOf = (
   scene: ReplayInput,
   picture: Picture,
@@ -106,7 +113,7 @@ const faultOnly = (error: unknown): Fault => {
   throw error;
 };
 
-/** Writes the page, opens it in the browser unless it has a place of its own, and says where it is. */
+/** Writes the page, opens it in the browser unless `to` names a file, and prints its path. */
 export const drawPage = async (
   name: string,
   content: PageContent,
@@ -121,7 +128,9 @@ export const drawPage = async (
   );
 };
 
-/** Draws the scene: a page, or the trace on standard output. Whether the code keeps every law there. */
+/**
+ * Draws the scene as a page, or as a trace on standard output. Returns whether the code satisfies every property in it.
+ */
 export const draw = async (
   scene: ReplayInput,
   grading: Grading,
@@ -153,7 +162,7 @@ export const draw = async (
   return recording.finding === undefined;
 };
 
-/** Says so if the page does not show the failure that the verdict shows. */
+/** A note for the case that the page does not show the failure that the verdict shows. */
 const otherFailureLines = (
   { checks, problem }: Result,
   { check }: ReplayInput,
@@ -182,7 +191,7 @@ export const drawResult = async (
   for (const line of otherFailureLines(result, scene, holds)) context.say(line);
 };
 
-/** Grades, and draws a run; a page comes with the usual words. The exit code is that of the result. */
+/** Grades, and draws a run. With `html`, the usual verdict is printed too. The exit code is that of the result. */
 export const drawGraded = async (
   grading: Grading,
   wish: Wish,

@@ -1,4 +1,7 @@
-/** `play`: the learner's nodes in the browser; with a token or a check, from that run on. */
+/**
+ * `npm run lab 07 play`: runs the learner's nodes in the browser, where the learner decides what happens to each
+ * message. With a replay token or a check, it begins with that run.
+ */
 import { Fault } from '#contracts/faults.ts';
 import { grade } from '../grading/grade.ts';
 import { diskFiles } from '../grading/node/files.ts';
@@ -15,7 +18,10 @@ import { refuseUndrawn, sceneOf, sceneOfToken, termsOf } from './scene.ts';
 import type { LabRequest } from './request.ts';
 import type { Grading } from './verdict/grader.ts';
 
-/** Returns the last of the learner's schedules, which must have been graded. Throws Fault `usage` for a wrong line. */
+/**
+ * Returns the last of the learner's schedules, which must have been graded. Throws Fault `usage` for an invalid line in
+ * their file.
+ */
 const lastSchedule = async (grading: Grading): Promise<OpenedRun> => {
   const checkpoint = await grading.lab.checkpoint();
   const { folder, pathOf } = withFolder(grading.subject, 'play');
@@ -40,17 +46,17 @@ const openRun = async (
     seed: grading.seed,
     checks: [...after, check],
   });
-  // Until the checks that it needs pass, its failure shows only what they lack.
+  // Until the checks that this check needs pass, its failure shows only their mistakes.
   const first = result.checks.find(({ verdict }) => verdict !== 'pass');
   const checks = first?.id === check && first.verdict === 'fail' ? [first] : [];
-  // A wrong line fails without a token, and so without a run to begin with.
+  // An invalid line in the schedules fails without a token, so there is no run to begin with.
   if (check === checkpoint.own?.check.id && checks[0]?.token === undefined)
     return lastSchedule(grading);
   const scene = await sceneOf({ ...result, checks }, { ...grading, check }, 'html');
   return { ...scene, hasFailed: checks.length > 0 };
 };
 
-/** The exit code, when somebody has ended it. Throws Fault `usage` for a lab without nodes. */
+/** Returns the exit code when the learner has ended the command. Throws Fault `usage` for a lab without nodes. */
 export const play = async (
   grading: Grading,
   request: LabRequest,

@@ -11,7 +11,10 @@ import type { CommandContext } from '../context/context.ts';
 import { field, fieldLine, nextLine } from '../context/layout.ts';
 import { shown } from '../context/places.ts';
 
-/** Chapters and labs name a learner's files as they lie in a clone. The manual names both places. */
+/**
+ * Adapts the paths in chapters and labs, which name a learner's files as they are in a clone. The manual names both
+ * places.
+ */
 const forCourseFolder = (part: Part): Part => {
   if (part.title !== 'Course') return part;
   const pages = part.pages.map((page) => ({

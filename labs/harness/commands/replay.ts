@@ -1,4 +1,7 @@
-/** `npm run lab replay TOKEN`: a failing input once more, every event up to the bad one. */
+/**
+ * Prints the result of `npm run lab replay TOKEN`, which runs a failing input again: the verdict, and the events up to
+ * the first bad one.
+ */
 import { asWritten } from '#reference/terminal/commands-here.ts';
 import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import type { TraceLine } from '#checkpoint';
@@ -19,14 +22,17 @@ export interface ReplayOptions {
   readonly paint: Paint;
 }
 
-/** Whether what failed then holds now. */
+/** Whether the input that failed passes in the replay. */
 export const holds = ({ verdict }: Replay): boolean => verdict === 'pass';
 
-/** Events that follow the marked one: what comes of a fault is not its cause. */
+/** The number of events that are shown after the marked one. Few are enough, because they cannot be its cause. */
 const AFTER_MAX = 5;
-/** Events that are shown whole. Mostly nodes that talk without end have more. */
+/**
+ * A run with at most this many events keeps its repeated lines. Longer runs mostly come from nodes that send without
+ * end.
+ */
 const EVENTS_MAX = 100;
-/** Of a longer run a line is shown so many times. */
+/** In a longer run, the same line is shown at most this many times. */
 const TIMES_MAX = 3;
 
 /** The events up to the marked one, and a few more. */
@@ -38,7 +44,7 @@ const untilMarked = (events: readonly TraceLine[]): readonly TraceLine[] => {
   return [...events.slice(0, end), { text }];
 };
 
-/** The events; of a talk without end how it begins, and always the marked line. */
+/** Shortens a long run by leaving out repeated lines. The marked line always stays. */
 const withoutLoops = (events: readonly TraceLine[]): readonly TraceLine[] => {
   if (events.length <= EVENTS_MAX) return events;
   const times = new Map<string, number>();
@@ -108,7 +114,7 @@ export const replayLines = (replay: Replay, { pathOf, next, paint }: ReplayOptio
   ];
 };
 
-/** Prints it; the exit code is that of its verdict. */
+/** Prints a replay, and returns the exit code of its verdict. */
 export const printReplay = (
   replay: Replay,
   options: ReplayOptions,

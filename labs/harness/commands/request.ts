@@ -26,7 +26,7 @@ import { ACTIONS, FORMS, optionSpec, type LabAction, type PictureForm } from './
 export interface LabRequest {
   readonly action: Exclude<LabAction, 'case'>;
   readonly lab: Lab | undefined;
-  /** Why it is this lab, if none was typed. */
+  /** The reason why this lab was chosen, if none was typed. */
   readonly whyLab?: string;
   /** The one check that is meant. */
   readonly check: string | undefined;
@@ -43,7 +43,7 @@ export interface LabRequest {
   readonly form: PictureForm | undefined;
   /** Where the page is written. */
   readonly to: string | undefined;
-  /** The run of a token is played on. */
+  /** Whether `play` was typed. With `replay`, the learner continues the token's run by hand. */
   readonly isPlayed: boolean;
   /** The tests run again at every save. */
   readonly isWatched: boolean;
@@ -52,7 +52,7 @@ export interface LabRequest {
   /** The phase whose gate is wanted. */
   readonly phase: Phase | undefined;
   readonly json: boolean;
-  /** The long verdict, or the general hints of a check. */
+  /** Whether the long verdict is wanted, or with `hint`, the general hints of a check. */
   readonly all: boolean;
   readonly withMine: boolean;
   /** The layers that the capstone is about, if they were named. */
@@ -69,7 +69,7 @@ export interface LabDefaults {
   readonly watched?: Lab | undefined;
   /** The lab that the learner worked on last. */
   last(): Lab | undefined;
-  /** The lab with which their course begins. */
+  /** The lab with which the learner's course begins. */
   first(): Lab;
 }
 
@@ -114,7 +114,7 @@ const phaseNamed = (name: string): Phase => {
   throw usage(`this kit has no gate "${name}"; it has ${known}`);
 };
 
-/** `graft` passes on what follows it, but for `of PATH` and `with mine`. */
+/** Splits off the words after `graft`, which reads them itself, except for `of PATH` and `with mine`. */
 const splitGraft = (typed: readonly string[]): readonly [readonly string[], readonly string[]] => {
   const at = typed.indexOf('graft');
   if (at === -1) return [typed, []];
@@ -126,7 +126,10 @@ const splitGraft = (typed: readonly string[]): readonly [readonly string[], read
   return [[...typed.slice(0, at + 1), ...own], rest];
 };
 
-/** People forget the quotes around `Anna Kovacs`: the name goes on to the next word of the command, or to a lab. */
+/**
+ * Joins a name such as `Anna Kovacs` that was typed without quotes. The name ends at the next word of the command, or
+ * at the number of a lab or check.
+ */
 const joinNames = (typed: readonly string[]): readonly string[] => {
   const at = typed.findIndex((word) => word === 'as' || word === 'name') + 1;
   if (at === 0) return typed;

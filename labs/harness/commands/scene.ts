@@ -1,4 +1,7 @@
-/** Which input of which check is drawn: that of a token, the first that fails, or an example that passes. */
+/**
+ * Chooses the scene for a picture of `npm run lab`, that is, one input of one check: the input of a replay token, the
+ * first that fails, or an example that passes.
+ */
 import { Fault } from '#contracts/faults.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { Check } from '#checkpoint';
@@ -15,7 +18,7 @@ import { DRAWN_LABS, type PictureForm } from './grammar.ts';
 import type { Grading } from './verdict/grader.ts';
 import { sourceOf } from './verdict/open-grader.ts';
 
-/** The checks of a lab that can be drawn in this form. A timeline or a graph is only a page. */
+/** The checks of a lab that can be drawn in this form. A timeline or a graph can be drawn only as a page. */
 export const drawnChecks = async (lab: Lab, form: PictureForm): Promise<readonly Check[]> => {
   const { checks, own } = await lab.checkpoint();
   const pictures = form === 'html' ? await lab.pictures?.() : undefined;
@@ -45,7 +48,7 @@ export const refuseUndrawn = async (
   throw new Fault('usage', reason);
 };
 
-/** The terms on which the graded code, or other code, gets the inputs of this grading. */
+/** The request that runs the graded code, or other code, on the inputs of this grading. */
 export const termsOf = (
   { lab, subject, ownSeed }: Grading,
   source: Source = sourceOf(subject),

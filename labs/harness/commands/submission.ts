@@ -1,4 +1,4 @@
-/** `of PATH`: the code of somebody else, in the folder of a lab or in a submission as it was handed in. */
+/** `npm run lab 07 of PATH`: finds somebody else's code, in a lab folder or in a submission as it was handed in. */
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
@@ -31,7 +31,7 @@ const originOf = (place: string, copy: string, names: readonly string[]): string
     const found = [...folders].find(isOrigin);
     return found === undefined ? undefined : join(place, found);
   } catch {
-    // It is a file, or a part of it cannot be read.
+    // The submission is a single file, or a part of it cannot be read.
     return undefined;
   }
 };
@@ -62,7 +62,7 @@ const copyOf = async (lab: Lab, of: string, { places, note }: CommandContext): P
   return { ...inFolder(places, of === 'mine' ? './mine' : of, folder), pathOf, isCopy: true };
 };
 
-/** The code at a path, with the sandbox of this computer. Throws Fault `usage` if there is none. */
+/** The code at a path, with the sandbox of this computer. Throws Fault `usage` if the path has no such code. */
 export const subjectAt = async (
   lab: Lab,
   of: string,

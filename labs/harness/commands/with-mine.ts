@@ -1,4 +1,4 @@
-/** `with mine`: which of the learner's other labs take the place of the reference's layers. */
+/** The words `with mine` of `npm run lab`: chooses the learner's other labs whose layers replace the reference's. */
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import type { Naming } from '../naming.ts';
@@ -25,7 +25,7 @@ export const othersOf = (
       statusOf(progressOf(other, { places, state })) === 'yours',
   ).map((other) => ({ lab: other, subject: mineOf(places, other) }));
 
-/** Whose these layers are, beside the one that is graded. */
+/** Describes which of the other layers are the learner's, and which are the reference's. */
 export const otherLayers = (
   lab: Lab,
   layers: readonly string[],

@@ -1,4 +1,7 @@
-/** A learner's functions next to the solution's: the lines that differ, and a few around them. */
+/**
+ * Compares a learner's functions with the solution's, for `npm run lab 07 diff`. The result has the lines that differ,
+ * and a few lines around them.
+ */
 import { linesOf, partsOf, type Part, type SourceFile } from './functions.ts';
 
 export interface DiffRow {
@@ -7,7 +10,7 @@ export interface DiffRow {
 }
 
 export interface FunctionDiff {
-  /** File and function of the solution. */
+  /** `file` and `name` are those of the solution's function. */
   readonly file: string;
   readonly name: string;
   readonly rows: readonly DiffRow[];
@@ -20,7 +23,7 @@ const LIKENESSES: readonly ((mine: Part, theirs: Part) => boolean)[] = [
   (mine, theirs) => mine.essence === theirs.essence,
 ];
 
-/** Each function of the solution with the learner's, if there is one. */
+/** Pairs each function of the solution with the learner's, if there is one. */
 const pairsOf = (mine: readonly Part[], solution: readonly Part[]): Map<Part, Part | undefined> => {
   const left = new Set(mine);
   const pairs = new Map<Part, Part | undefined>(solution.map((part) => [part, undefined]));
@@ -34,9 +37,9 @@ const pairsOf = (mine: readonly Part[], solution: readonly Part[]): Map<Part, Pa
   return pairs;
 };
 
-/** All lines of both: those that both have once, in the longest order that they share. */
+/** A line diff by the longest common subsequence. It has all lines of both sides, and each common line once. */
 const beside = (mine: readonly string[], theirs: readonly string[]): DiffRow[] => {
-  // common[one][two]: how many lines the rest of both has in common, from these places on.
+  // common[one][two] is the length of the longest common subsequence of the lines from these indexes on.
   const common = Array.from({ length: mine.length + 1 }, () =>
     Array.from({ length: theirs.length + 1 }, () => 0),
   );
@@ -70,7 +73,7 @@ const beside = (mine: readonly string[], theirs: readonly string[]): DiffRow[] =
 
 const CONTEXT = 2;
 
-/** Without the lines that are far from a difference; dots stand for those between two others. */
+/** Leaves out the lines that are far from a difference. Dots mark each gap between the remaining lines. */
 const closeUp = (rows: readonly DiffRow[]): DiffRow[] => {
   const near = [...rows.keys()].filter((place) =>
     rows.slice(Math.max(0, place - CONTEXT), place + CONTEXT + 1).some(({ sign }) => sign !== ' '),

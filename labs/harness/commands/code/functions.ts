@@ -1,6 +1,6 @@
 /**
- * A TypeScript file as its functions, without types and comments and in one layout, so that the functions of two
- * people can be compared.
+ * Splits a TypeScript file into its functions, without types and comments and in one layout, so that
+ * `npm run lab 07 diff` can compare the learner's functions with the solution's.
  */
 import { transform } from 'esbuild';
 import { format } from 'prettier';
@@ -14,10 +14,10 @@ export interface SourceFile {
 
 export interface Part {
   readonly file: string;
-  /** The function; '' for the statements outside of functions. */
+  /** The function's name, or '' for the statements outside of functions. */
   readonly name: string;
   readonly code: string;
-  /** Equal for code that does the same in the same steps, however each step is written. */
+  /** The minified code. It is meant to be equal for code with the same steps, however each step is written. */
   readonly essence: string;
 }
 
@@ -75,7 +75,7 @@ const isSimple = (node: ts.Statement): boolean =>
   ts.isThrowStatement(node) ||
   ts.isBreakOrContinueStatement(node);
 
-/** Makes `if (a) b;` of `if (a) { b; }`. */
+/** Turns `if (a) { b; }` into `if (a) b;`. */
 const withoutBraces: ts.TransformerFactory<ts.SourceFile> = (context) => (file) => {
   const visit = (node: ts.Node): ts.Node => {
     if (ts.isBlock(node) && node.statements.length === 1 && isSimple(node.statements[0]!)) {
@@ -89,7 +89,7 @@ const withoutBraces: ts.TransformerFactory<ts.SourceFile> = (context) => (file) 
 
 const printer = ts.createPrinter({ removeComments: true });
 
-/** A function by its parameters and its body: arrows, methods and declarations look alike. */
+/** Prints a function as its parameters and its body, so that arrows, methods and declarations look alike. */
 const asArrow = (value: FunctionNode, source: ts.SourceFile): string => {
   const print = (node: ts.Node): string => printer.printNode(ts.EmitHint.Unspecified, node, source);
   const { body } = value;
@@ -104,7 +104,7 @@ const asArrow = (value: FunctionNode, source: ts.SourceFile): string => {
     : `${lead}${parameters} => ${steps}`;
 };
 
-/** Code that stands in a class may name its private fields. */
+/** Removes the `#` of private fields, because a method that uses them does not parse outside of its class. */
 const withoutPrivate = (code: string): string => code.replaceAll('this.#', 'this.');
 
 const partOf = async (file: string, name: string, code: string): Promise<Part> => {
@@ -116,7 +116,7 @@ const partOf = async (file: string, name: string, code: string): Promise<Part> =
   return { file, name, code, essence };
 };
 
-/** Reads one file. */
+/** Splits one file into its functions and the remaining statements. */
 export const partsOf = async ({ name: file, text }: SourceFile): Promise<readonly Part[]> => {
   const { ESNext: target } = ts.ScriptTarget;
   const { outputText } = ts.transpileModule(text, {
@@ -126,7 +126,7 @@ export const partsOf = async ({ name: file, text }: SourceFile): Promise<readonl
   const source = ts.createSourceFile('code.js', outputText, target, true);
   const [functions, rest] = split(source);
   const codes = functions.flatMap(({ name, value }) => {
-    // A factory such as `create` consists of functions again.
+    // A factory such as `create` contains functions of its own.
     const [inner, outer] = split(value);
     return [...inner, { name, value: outer }].map(
       (each) => [each.name, asArrow(each.value, source)] as const,
@@ -139,7 +139,7 @@ export const partsOf = async ({ name: file, text }: SourceFile): Promise<readonl
   );
 };
 
-/** Its lines, laid out for that width. */
+/** The lines of a part, formatted for that width. */
 export const linesOf = async ({ code }: Part, widthMax: number): Promise<readonly string[]> => {
   const options = { parser: 'babel', singleQuote: true, objectWrap: 'collapse' } as const;
   const text = await format(code, { ...options, printWidth: widthMax }).catch(() => code);

@@ -9,7 +9,7 @@ const UNIT = /^[ \t]*\/\*(?:[^*]|\*(?!\/))*\*\/[ \t]*\n|(?:^[ \t]*\/\/.*\n)+|[^\
 /** The marks of a comment, rules of dashes, and white space. */
 const COMMENT_LAYOUT = /^[ \t]*(?:\/\/|\/\*+|\*(?!\/))|\*\/|-{3,}|\s/gm;
 
-/** A unit without its layout, to which the comma at the end of a list belongs. */
+/** Returns a unit without its layout. A trailing comma in a list counts as layout. */
 const essenceOf = (unit: string, next = ''): string => {
   if (/^\s*\/[/*]/.test(unit)) return `//${unit.replaceAll(COMMENT_LAYOUT, '')}`;
   const code = unit.replaceAll(/\s/g, '');

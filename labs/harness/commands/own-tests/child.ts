@@ -1,6 +1,6 @@
 /**
- * Vitest for a learner's tests, in a process of its own: it finds the kit's imports from any folder, and ends at an
- * endless loop. Takes vitest's options, such as `--dir FOLDER`. See run.ts.
+ * The child process of `npm run lab test`, which runs a learner's tests with vitest. It resolves the kit's imports from
+ * any folder, and ends if a test loops without end. It takes vitest's options, such as `--dir FOLDER`. See run.ts.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,10 +16,10 @@ export type Outcome =
   | { readonly kind: 'unfinished'; readonly tasks: readonly string[] }
   | { readonly kind: 'endless'; readonly waitedMs: number };
 
-/** What the parent is sent. */
+/** A message to the parent process. */
 export type Report = { readonly running: Running } | { readonly outcome: Outcome };
 
-/** For loading a test file, and for its hooks. */
+/** The time limit for loading a test file, and for its hooks. */
 const OUTSIDE_TEST_MS = 20_000;
 /** Vitest reports a test that waits too long by itself, and needs a moment for that. */
 const MARGIN_MS = 1_000;

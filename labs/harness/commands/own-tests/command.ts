@@ -1,4 +1,4 @@
-/** `npm run lab 07 test`: runs the learner's own tests, and says what comes next. Nothing of it is remembered. */
+/** `npm run lab 07 test`: runs the learner's own tests, and prints the next command. The result is not stored. */
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -103,7 +103,10 @@ const watchTests = async (naming: Naming, context: CommandContext): Promise<neve
   }
 };
 
-/** The lab that was named, or else every lab that the learner has begun. Their folders are made complete. */
+/**
+ * The lab that was named, or else every lab that the learner has begun. Missing files in the learner's folders are
+ * restored.
+ */
 const labsToTest = ({ lab, of }: LabRequest, context: CommandContext): readonly Naming[] => {
   const { places } = context;
   if (lab && of !== undefined)
@@ -117,7 +120,7 @@ const labsToTest = ({ lab, of }: LabRequest, context: CommandContext): readonly 
   return labs.map((each) => ({ lab: each, subject: mineOf(places, each) }));
 };
 
-/** Of several labs, the first of these exit codes counts, as with the verdicts of checks. */
+/** With several labs, the first of these exit codes that occurs is returned, as with the verdicts of checks. */
 const WORST_FIRST: readonly number[] = [EXIT.environment, EXIT.failed, EXIT.unfinished, EXIT.ok];
 
 /** Exit code 0 if no test fails, 1 if one does, 3 at a `todo` or without a test, and 4 if vitest cannot run. */

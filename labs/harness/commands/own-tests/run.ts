@@ -1,4 +1,7 @@
-/** Runs the tests in one folder with vitest, which prints its own report. */
+/**
+ * Runs the tests in one folder for `npm run lab test`. It starts vitest in a child process, which prints its own
+ * report.
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { wordsToRun } from '#start/built.mjs';
@@ -27,11 +30,11 @@ export const runTests = async (
 ): Promise<TestRun> => {
   const words = [...(await wordsToRun(CHILD)), `--dir=${folder}`];
   const child = spawn(process.execPath, words, {
-    // Vitest names files from there.
+    // Vitest prints paths relative to this folder.
     cwd: places.here,
     // By itself, vitest also writes colours into a file or a pipe.
     env: { ...process.env, ...(paint === plain && { NO_COLOR: '1', FORCE_COLOR: undefined }) },
-    // Vitest prints failures on standard error. Here they belong to the answer, as those of checks do.
+    // Vitest prints failures on standard error. Here they go to standard output, as the failures of checks do.
     stdio: ['ignore', process.stdout, process.stdout, 'ipc'],
   });
   let run: TestRun = { outcome: undefined, running: undefined };
