@@ -1,6 +1,7 @@
 /**
- * `class.json`: what the members of a class share. Questions in `answers.ts` follow from its seed and a student's name,
- * so a student and a teacher see the same ones on different computers. `schedule.ts` reads its dates and weights.
+ * Reads and validates `class.json`, the settings that the members of a class share. The questions in `answers.ts`
+ * follow from its seed and a student's name, so a student and a teacher see the same ones on different computers.
+ * `schedule.ts` reads its dates and weights.
  */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,7 +24,7 @@ export interface ClassFile {
   readonly labs?: readonly string[];
   /** When single labs are due, by their numbers: ISO 8601. */
   readonly dates?: { readonly [lab: string]: string };
-  /** What the points of single labs are multiplied by. */
+  /** The factors by which the points of single labs are multiplied. */
   readonly weights?: { readonly [lab: string]: number };
   readonly penalty?: Penalty;
 }
@@ -44,7 +45,10 @@ const time = () =>
     error: 'expected a time with its zone, such as 2027-03-01T23:59:00+01:00',
   });
 
-/** Fields of later versions are no mistake. Made only if there is a class file: the first schema costs 20 ms. */
+/**
+ * Makes the schema, which accepts unknown fields from later versions. It is made only if there is a class file, because
+ * the first schema costs 20 ms.
+ */
 const createSchema = () =>
   z.object({
     schema: z.literal('murmuration/class/1', {
@@ -117,7 +121,10 @@ export const parseClassFile = (file: string, text: string, onUnread?: OnUnread):
   throw damaged(file, field === '' ? 'expected an object' : `${field}: ${issue!.message}`);
 };
 
-/** The name under which it was saved: in any letter case, and with the ending that Windows adds and hides. */
+/**
+ * Finds the name under which the class file was saved. It may be in any letter case, and may end in the `.txt` that
+ * Windows adds and hides.
+ */
 const fileIn = (folder: string): string | undefined => {
   if (!existsSync(folder)) return undefined;
   const names = readdirSync(folder).filter((name) => /^class\.json(?:\.txt)?$/i.test(name));
@@ -137,7 +144,7 @@ export const readClassFile = (folder: string, onUnread?: OnUnread): ClassFile | 
   return parseClassFile(file, unmarked(readFileSync(path)).toString(), onUnread);
 };
 
-/** For answers of which nobody knows the questions. Any seed serves, as long as it is always the same. */
+/** The seed for answers whose questions are unknown. Any value will do, as long as it is always the same. */
 export const NO_SEED = 'nobody';
 
 /** The first class file in these folders; undefined if there is none. Throws Fault `usage` if it is damaged. */
@@ -152,7 +159,7 @@ export const classFileIn = (
   return undefined;
 };
 
-/** The same, but a damaged file counts as none. */
+/** Like `classFileIn`, but a damaged file counts as none. */
 export const soundClassFileIn = (folders: readonly string[]): ClassFile | undefined => {
   try {
     return classFileIn(folders);

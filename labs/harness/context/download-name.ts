@@ -1,9 +1,12 @@
-/** The name of the workbench's download. The page writes it and `cohort` reads it, so this file needs nothing of Node.js. */
+/**
+ * Builds and parses the name of the zip file that a learner downloads from the workbench (the labs in a browser). The
+ * web page writes the name and `npm run grade cohort` reads it, so this file uses nothing from Node.js.
+ */
 
 const STEM = 'murmuration-work';
 /** A file's name may have 255 bytes, and a platform puts its own words before it. */
 const NAME_LENGTH_MAX = 50;
-/** What Windows or a browser refuses in the name of a file, and characters that cannot be seen. */
+/** Characters that Windows or a browser refuses in a file name, and invisible characters. */
 const UNSAFE = /[<>:"/\\|?*%\p{C}]/gu;
 
 /** `murmuration-work-Anna Kovács.zip`, or `murmuration-work.zip` if the learner has typed no name. */

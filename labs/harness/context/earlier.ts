@@ -1,6 +1,6 @@
 /**
- * With the first release, learners wrote in the lab's own folder, next to the kit's files. The files that they left
- * there move to the learner's folder.
+ * Migrates work from the first release, in which learners wrote in the lab's own folder, next to the kit's files. The
+ * files that they left there move to the learner's folder.
  */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import type { Lab } from '../../catalog.ts';
 import { copyFiles, filesIn, removeFiles } from './folder.ts';
 import { shown, type Places } from './places.ts';
 
-/** The names of the kit in that folder; every other name there is a learner's. */
+/** The names of the kit's files in that folder. Every other file there is a learner's. */
 export const KIT_NAMES: readonly string[] = [
   'README.md',
   'adapter.ts',
@@ -21,15 +21,15 @@ export const KIT_NAMES: readonly string[] = [
   'stub',
 ];
 
-/** Helpers that lay in the learner's folder then, and the import that has replaced each. */
+/** Helper files that the first release put beside the learner's files, and the import that replaces each. */
 const HELPERS = { 'given.ts': '#given', 'questions.ts': '#given/lab-07-gossip-sync' } as const;
 
-/** The lab that there was at that time. */
+/** The only lab of the first release. */
 const EARLIER = 'lab-07-gossip-sync';
 
 const earlierFolder = ({ course }: Places, lab: Lab): string => join(course, 'labs', lab.name);
 
-/** The learner's files in the folder of that time. */
+/** The learner's files in the folder that the first release used. */
 const leftIn = (places: Places, lab: Lab): string[] =>
   lab.name === EARLIER
     ? filesIn(earlierFolder(places, lab)).filter((name) => !KIT_NAMES.includes(name.split('/')[0]!))
@@ -39,7 +39,10 @@ const leftIn = (places: Places, lab: Lab): string[] =>
 export const isWorkLeft = (places: Places, lab: Lab): boolean =>
   leftIn(places, lab).some((name) => lab.files.includes(name));
 
-/** Moves the files that are left there, but none that the learner has already; a line that says so. */
+/**
+ * Moves the files that are left there, except those that the learner's folder already has. Returns a line that reports
+ * the move.
+ */
 export const moveLeft = (places: Places, lab: Lab): string | undefined => {
   const [from, to] = [earlierFolder(places, lab), places.learners(lab)];
   const moving = leftIn(places, lab).filter((name) => !existsSync(join(to, name)));
@@ -50,7 +53,7 @@ export const moveLeft = (places: Places, lab: Lab): string | undefined => {
   return `moved from ${shown(places, from)} to ${shown(places, to)}: ${names.join(', ')}`;
 };
 
-/** The same for a whole lab: what it imports from the folder of that time is there too. */
+/** Like `moveLeft`, for a whole lab. It also adds the helper files that the old code imports, if they are missing. */
 export const moveWork = (places: Places, lab: Lab): string | undefined => {
   const moved = moveLeft(places, lab);
   for (const [name, replacement] of Object.entries(HELPERS)) {

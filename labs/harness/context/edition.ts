@@ -1,6 +1,6 @@
 /**
- * The edition of some checks: a short hash of their source, which an upgrade may change. The npm package lacks these
- * sources: there, a table takes the place of this module.
+ * Computes the edition of the checks of a lab, the gates or the capstone: a short hash of their source, which an
+ * upgrade of the kit may change. The npm package lacks these sources, so there a table replaces this module.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -26,7 +26,7 @@ const sourceIn = (folder: string): string =>
     .map((file) => readFileSync(join(ROOT, 'labs', folder, file), 'latin1'))
     .join('');
 
-/** @param folder below `labs/`: the name of a lab, `harness/gates` or `harness/capstone`. */
+/** @param folder A folder below `labs/`: the name of a lab, `harness/gates` or `harness/capstone`. */
 export const editionOf = (folder: string): string => {
   const own = sourceIn(folder);
   const used = new Set(SHARED.filter(([name]) => own.includes(name)).flat());

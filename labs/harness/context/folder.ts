@@ -1,4 +1,7 @@
-/** A learner's folder with all that is in it: subfolders too, without packages, histories and what lies elsewhere. */
+/**
+ * Lists, copies, removes and compares the files of a learner's folder and its subfolders. It ignores `node_modules`,
+ * `.git` and links that lead out of the folder.
+ */
 import {
   constants,
   copyFileSync,
@@ -26,7 +29,7 @@ const staysWithin = (folder: string, path: string): boolean => {
   return !inside.startsWith('..') && !isAbsolute(inside) && !inside.includes('node_modules');
 };
 
-/** Its files, in order, as paths from the folder with `/`. A link out of the folder is none of them. */
+/** Lists the files, sorted, as paths from the folder with `/`. A link out of the folder is left out. */
 export const filesIn = (folder: string, below = ''): string[] => {
   if (!existsSync(join(folder, below))) return [];
   return readdirSync(join(folder, below), { withFileTypes: true })
@@ -49,7 +52,7 @@ export const foldersIn = (folder: string): string[] => {
   return [folder, ...below.flatMap(({ name }) => foldersIn(join(folder, name)))];
 };
 
-/** A link on the way to a file would lead out of the folder: it gives way. */
+/** Removes every symbolic link on the path to a file, because it could lead out of the folder. */
 const removeLinks = (folder: string, name: string): void => {
   if (name === '.') return;
   removeLinks(folder, dirname(name));
@@ -78,11 +81,14 @@ export const removeFiles = (folder: string, names: readonly string[]): void => {
   }
 };
 
-/** A text without what editors change on their own. Byte by byte, for other files too. */
+/**
+ * Reads a file without the differences that editors introduce in the encoding and the line ends. It decodes byte by
+ * byte, so it also works for files that are not text.
+ */
 const textAt = (path: string): string =>
   unmarked(readFileSync(path)).toString('latin1').replaceAll('\r\n', '\n');
 
-/** Whether both hold the same text under that name. */
+/** Whether both folders hold the same text under that name. */
 export const isSameFile = (left: string, right: string, name: string): boolean => {
   const paths = [join(left, name), join(right, name)] as const;
   return paths.every((path) => existsSync(path)) && textAt(paths[0]) === textAt(paths[1]);

@@ -1,6 +1,6 @@
 /**
- * Lines for a terminal: as wide as it is, at most 100 columns, wrapped with a hanging indent, coloured where a
- * person looks on. Colour repeats what the words say; without it nothing is lost.
+ * Wraps and colours the harness's output for a terminal. Lines are as wide as the terminal, at most 100 columns, and
+ * have a hanging indent. Colour only repeats what the words say, so nothing is lost without it.
  */
 import { Chalk, supportsColor } from 'chalk';
 import { counted, printable } from '#reference/terminal/text.ts';
@@ -28,7 +28,7 @@ const FIELD_COLUMN = 15;
 
 type Dye = (text: string) => string;
 
-/** What a text may be marked as. */
+/** A colouring function for each role that a text can have. */
 export interface Paint {
   readonly good: Dye;
   readonly bad: Dye;
@@ -42,7 +42,7 @@ const same: Dye = (text) => text;
 /** No colour at all. */
 export const plain: Paint = { good: same, bad: same, open: same, strong: same, faint: same };
 
-/** Colour for a terminal that shows it and a person who did not set NO_COLOR (no-color.org). */
+/** Returns colours if the stream is a terminal that supports them, and NO_COLOR (no-color.org) is not set. */
 export const paintFor = (stream: { readonly isTTY?: boolean }, environment: Environment): Paint => {
   const level = supportsColor === false ? 0 : supportsColor.level;
   if (stream.isTTY !== true || (environment['NO_COLOR'] ?? '') !== '' || level === 0) return plain;
@@ -89,9 +89,9 @@ const wrapLine = (line: string, widthMax: number): string[] => {
 };
 
 /**
- * A text in lines of at most that width; lines of its own stay apart. If there are several, a line that fits keeps its
- * spaces, because it can be a row of a table. What exceeds `linesMax` is left out, and the last line says so with three
- * dots.
+ * Wraps a text into lines of at most that width, and keeps its own line breaks. If the text has several lines, a line
+ * that fits keeps its spaces, because it can be a row of a table. Lines beyond `linesMax` are left out, and the last
+ * line then ends with three dots.
  */
 export const wrap = (
   text: string,
@@ -112,10 +112,10 @@ export const wrap = (
   return [...kept, `${cut.slice(0, widthMax - 4)} ...`];
 };
 
-/** As many lines as it takes to say what so many lines say on a wide terminal. */
+/** Converts a number of lines of 100 columns into the number of lines that the same text needs on this terminal. */
 export const asWide = (lines: number): number => Math.ceil((lines * COLUMNS.max) / COLUMNS_MAX);
 
-/** Where a text goes on if its lead takes more than a third of the line. */
+/** The column in which a wrapped text continues if its lead takes more than a third of the line. */
 export const NARROW_COLUMN = 7;
 
 /** The column of the second line of a text whose first line begins after `lead`. */
@@ -123,7 +123,7 @@ export const columnAfter = (lead: string): number =>
   3 * lead.length > COLUMNS_MAX ? NARROW_COLUMN : lead.length;
 
 /**
- * A text that begins with something and goes on below where that ended; on a narrow terminal, further left.
+ * Wraps a text after `lead`, with a hanging indent to the end of `lead`, or a smaller one on a narrow terminal.
  * `linesMax` counts lines of a wide terminal.
  */
 export const hanging = (
@@ -146,7 +146,7 @@ export const hanging = (
 export const fieldLine = (name: string, text: string): string =>
   `     ${name}`.padEnd(FIELD_COLUMN) + text;
 
-/** The same, wrapped. */
+/** Like `fieldLine`, but wrapped. */
 export const field = (name: string, text: string, linesMax?: number): string[] =>
   hanging(fieldLine(name, ''), text, linesMax);
 

@@ -1,8 +1,8 @@
-/** Makes a folder and those above it. */
+/** Makes a folder and its missing parent folders. */
 import { existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 
-/** Gives the first of the folders that were not there. Not `recursive`: Node 20 then never answers for /proc/x. */
+/** Returns the topmost folder that it made. It avoids the option `recursive`, with which Node 20 hangs on /proc/x. */
 export const makeFolder = (folder: string): string | undefined => {
   if (existsSync(folder)) return undefined;
   const above = makeFolder(path.dirname(folder));

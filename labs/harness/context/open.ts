@@ -1,11 +1,11 @@
-/** The context of a command that was typed in this process. */
+/** Creates the `CommandContext` of a command that runs in this process: its paths, state file and terminal output. */
 import { isEnvelopeOpen } from '#reference/terminal/envelope.ts';
 import { createStateFile } from './state.ts';
 import type { CommandContext } from './context.ts';
 import { fitTerminal, paintFor } from './layout.ts';
 import { placesFor } from './places.ts';
 
-/** @param isData standard output is for a program: notes go elsewhere */
+/** @param isData Whether a program reads standard output. Notes then go to standard error. */
 export const openContext = (isData: boolean): CommandContext => {
   const places = placesFor(process.env);
   fitTerminal(process.stdout, process.env);
@@ -23,7 +23,7 @@ export const openContext = (isData: boolean): CommandContext => {
     note,
     noted,
     clear() {
-      // The screen, what scrolled off it, and the cursor to the top.
+      // These codes clear the screen and the scrollback, and move the cursor to the top.
       if (process.stdout.isTTY) process.stdout.write('\u001B[2J\u001B[3J\u001B[H');
     },
   };

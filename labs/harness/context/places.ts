@@ -1,4 +1,7 @@
-/** Where everything is: the learner's files, the stub, the solution, the state. A clone has all of it in one folder. */
+/**
+ * The paths that commands use: the learner's files, the stub, the solution and the state. A clone has all of them in
+ * one folder. This file also defines the subject, which is the code that a command grades.
+ */
 import { existsSync, statSync } from 'node:fs';
 import { basename, isAbsolute, join, posix, relative, resolve } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
@@ -11,11 +14,11 @@ import type { Sandbox } from './sandbox.ts';
 export interface Places {
   /** The kit: its chapters, stubs and solutions. */
   readonly root: string;
-  /** The folder of what belongs to the learner. */
+  /** The course folder, which holds everything that belongs to the learner. */
   readonly course: string;
   /** The folder in which the command was typed. */
   readonly here: string;
-  /** Holds the state, the attic and what a defect left behind. */
+  /** The folder with the state file, the attic (backups from `reset`) and the report of a defect in the kit. */
   readonly state: string;
   /** Where the class file can be: with the learner's files, or in a package that was made for a class. */
   readonly classFolders: readonly string[];
@@ -26,7 +29,7 @@ export interface Places {
 
 type Environment = { readonly [name: string]: string | undefined };
 
-/** MURMURATION_STATE and MURMURATION_LABS put a learner's belongings elsewhere: for tests. */
+/** Returns the paths. Tests set MURMURATION_STATE and MURMURATION_LABS to put a learner's state and labs elsewhere. */
 export const placesFor = ({
   MURMURATION_STATE: state = '.state',
   MURMURATION_LABS: labs,
@@ -49,17 +52,20 @@ export const isBelow = (folder: string, path: string): boolean => {
 
 type Standpoint = Pick<Places, 'course' | 'here'>;
 
-/** The way to a path from where the person is, if both are in the course folder; else the whole path. */
+/** The path relative to the working directory, if both are in the course folder, or else the absolute path. */
 const wayTo = ({ course, here }: Standpoint, path: string): string => {
   const isNear = isBelow(course, path) && isBelow(course, here);
   return (isNear ? relative(here, path) : path).replaceAll('\\', '/');
 };
 
-/** A path as people read it and can type it. The folder in which they are is called by its name too. */
+/** A path as people read it and can type it. The working directory itself is shown as `../NAME`. */
 export const shown = (from: Standpoint, path: string): string =>
   wayTo(from, path) || `../${basename(path)}`;
 
-/** The reference's file for each file of a lab, from the root. The row of a teacher's lab may have its old path. */
+/**
+ * The reference's file for each file of a lab, from the root. A teacher's lab in the catalogue may name the old path of
+ * a moved file.
+ */
 export const referenceFilesOf = ({ reference }: Lab): Lab['reference'] =>
   Object.fromEntries(
     Object.entries(reference).map(([file, place]) => {
@@ -68,7 +74,7 @@ export const referenceFilesOf = ({ reference }: Lab): Lab['reference'] =>
     }),
   );
 
-/** What is graded, and how it is called. */
+/** The code that is graded, and its names. */
 export interface Subject {
   /** `mine`, `solution`, `reference`, or the path as it was typed. */
   readonly name: string;
@@ -78,25 +84,25 @@ export interface Subject {
   readonly words: string;
   /** The folder is a temporary copy of what a submission holds. */
   readonly isCopy?: boolean;
-  /** Around the code of somebody else. */
+  /** The sandbox in which somebody else's code runs. */
   readonly sandbox?: Sandbox;
-  /** A graded file, as people read it. */
+  /** Returns the path of a graded file as it is shown to the learner. */
   pathOf(file: string): string;
 }
 
 /** A subject that is one folder. */
 export type FolderSubject = Subject & { readonly folder: string };
 
-/** @param name as it was typed */
+/** @param name The folder's name as it was typed. */
 export const inFolder = (places: Places, name: string, folder: string): FolderSubject => ({
   name,
   folder,
   words: name === 'mine' ? '' : ` of ${quoted(name)}`,
-  // A file of another lab of theirs is named from this one's folder.
+  // `file` can be in another of the learner's labs, and is then relative to this lab's folder too.
   pathOf: (file) => posix.join(wayTo(places, folder), file),
 });
 
-/** Whether `of` names a path, and none of the kit's programs. */
+/** Whether `of` names a path, and not the solution or the reference. */
 export const isPath = (of: string | undefined): of is string =>
   of !== undefined && of !== 'solution' && of !== 'reference';
 

@@ -1,6 +1,7 @@
 /**
- * Which questions `answers.ts` is asked. In a class they follow from the class file and the student's name, so they are
- * the same on every computer. Without a class they belong to the folder, or to the learner on this computer.
+ * Chooses the seed of the questions that a learner answers in `answers.ts`. In a class it follows from the class file
+ * and the student's name, so the questions are the same on every computer. Without a class it belongs to the folder, or
+ * to the learner on this computer.
  */
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -67,13 +68,13 @@ export const classSeed = (context: CommandContext): string | undefined => {
   return classFile && questionsSeed(classFile, student!);
 };
 
-/** The seed for code of somebody else that came without one: this learner's, if there is any. */
+/** The seed for somebody else's code that came without one. It is this learner's seed, if there is one. */
 export const fallbackSeed = (context: CommandContext): string =>
   classSeed(context) ?? context.state.read().ownSeed ?? NO_SEED;
 
 export interface Questions {
   readonly ownSeed: string;
-  /** `class`: they follow from the class file and the name of this learner. */
+  /** `class` means that the questions follow from the class file and the name of this learner. */
   readonly of: 'class' | 'own';
 }
 

@@ -1,10 +1,10 @@
 /**
- * The stubs of earlier releases. An upgrade changes stubs, and leaves a learner's copies of them alone. The workbench
- * uses this file too, so it reads no files.
+ * Recognises the stubs of earlier releases by their hashes. An upgrade changes the stubs, but not a learner's copies of
+ * them. The workbench (the labs in a browser) uses this file too, so it reads no files.
  */
 import { createHash } from 'node:crypto';
 
-/** The first digits of their hashes. */
+/** The first digits of the hash of each released stub. */
 const RELEASED = `
   00a99ecf32f6 02c1251b23d1 03f64c9908d8 0b1148edf20c 0b9207905866 0bd038dabcd8 0fb4c6777493 0fde1c41b3b2
   10c62502d94d 111e27604a2f 13bd1c075197 150c7d46c167 17a11e57247c 18c5f056ec84 1938b7cee8aa 1a0a7d3cc144
@@ -31,6 +31,6 @@ const RELEASED = `
 
 export const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex');
 
-/** Whether the text with this hash is one of them. */
+/** Whether the text with this hash is a released stub. */
 export const isReleasedStub = (hash: string): boolean =>
   RELEASED.some((start) => hash.startsWith(start));

@@ -1,4 +1,7 @@
-/** What keeps the code under test from files, the network and other programs. `grading/node/sandbox.ts` finds it. */
+/**
+ * The type of the sandbox that keeps graded code away from files, the network and other programs.
+ * `grading/node/sandbox.ts` finds the sandbox of this computer.
+ */
 export interface Sandbox {
   /** The limits of the code, as the rest of a sentence: `cannot reach files, programs or network`. */
   readonly words: string;

@@ -1,8 +1,8 @@
 /**
- * Reports every save in a folder and its subfolders.
+ * Watches a learner's folder and its subfolders, and reports every save of a source file.
  *
- * The system is asked to report changes. Where it cannot (no watchers left, some network drives and containers),
- * the folder is looked at a few times a second.
+ * It uses the change notifications of the operating system. Where these do not work (no watchers left, some network
+ * drives and containers), it polls the folder a few times a second.
  */
 import { existsSync, realpathSync, statSync, watch as watchSystem, type FSWatcher } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ import { filesIn, foldersIn } from './folder.ts';
 /** An editor saves in several steps: this long after the last one the file is whole. */
 const SETTLE_MS = 15;
 const POLL_MS = 250;
-/** How often a watcher that reports nothing is doubted. */
+/** The interval at which the folder is checked for a change that the watchers have missed. */
 const DOUBT_MS = 1_000;
 const DOUBT_SETTLE_MS = 100;
 
@@ -34,7 +34,7 @@ interface Watchers {
   close(): void;
 }
 
-/** One watcher for each folder: not every system reports what happens further below. */
+/** Creates one watcher for each folder, because not every system reports changes in subfolders. */
 const createWatchers = (
   folder: string,
   reported: () => void,
@@ -66,12 +66,12 @@ const createWatchers = (
 };
 
 export interface FolderWatch {
-  /** How it is done, for people. */
+  /** Tells the user whether the folder is watched or polled. */
   readonly how: () => string;
   close(): void;
 }
 
-/** Calls `changed` after every save of a TypeScript file in that folder. */
+/** Calls `changed` after every save of a TypeScript or JavaScript file in that folder. */
 export const watchFolder = (
   folder: string,
   changed: () => void,
@@ -116,7 +116,7 @@ export const watchFolder = (
   const watchers = createWatchers(folder, reported, failed, system);
   const settled = (): void => {
     try {
-      // First the watchers: what is saved in a new folder from now on is reported.
+      // The watchers are renewed first, so that any later save in a new folder is reported.
       watchers.renew();
       look();
     } catch (error) {
@@ -125,7 +125,7 @@ export const watchFolder = (
   };
   const doubt = setInterval(() => {
     if (!existsSync(folder) || signatureOf(folder) === last) return;
-    // A report may be on its way. If none comes and the folder differs still, there are none.
+    // A notification may be on its way. If none comes and the folder still differs, notifications do not work here.
     setTimeout(() => {
       if (!closed && why === undefined && look()) poll('one was missed');
     }, DOUBT_SETTLE_MS);

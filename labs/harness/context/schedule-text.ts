@@ -1,18 +1,21 @@
-/** The schedule of a class as data and in words. The workbench shows it too, so this file needs nothing of Node.js. */
+/**
+ * The types of a class's schedule (due dates, weights and the penalty for late work), and its wording. The workbench
+ * (the labs in a browser) shows it too, so this file uses nothing from Node.js.
+ */
 
-/** What a late lab loses of the points that it earned. */
+/** The share of its earned points that a late lab loses. */
 export interface Penalty {
-  /** For each 24 hours, or part of them. */
+  /** The penalty for each 24 hours, or part of them. */
   readonly percentPerDay: number;
-  /** By default 100. */
+  /** The largest total penalty. The default is 100. */
   readonly percentMax?: number;
 }
 
-/** A lab that counts. */
+/** A lab that counts for the mark. */
 export interface ScheduledLab {
-  /** Its number. */
+  /** The lab's number. */
   readonly lab: string;
-  /** ISO 8601. */
+  /** The due time, in ISO 8601. */
   readonly due?: string;
   readonly weight: number;
 }

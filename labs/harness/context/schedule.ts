@@ -1,4 +1,4 @@
-/** The schedule of a class: which labs count, when each is due, and its weight in the mark. */
+/** Reads the schedule of a class from `class.json`: which labs count, when each is due, and its weight in the mark. */
 import { allLabs, LABS, type Lab } from '#labs/catalog.ts';
 import { listed } from '#reference/terminal/lists.ts';
 import { CLASS_FILE, type ClassFile } from './class-file.ts';
@@ -11,7 +11,7 @@ const valueFor = <Value>(
   byLab: { readonly [lab: string]: Value } = {},
 ): Value | undefined => Object.entries(byLab).find(([name]) => labOf(name)?.name === lab.name)?.[1];
 
-/** ISO 8601; undefined if neither the lab nor the class has a date. */
+/** The lab's due time in ISO 8601, or undefined if neither the lab nor the class has one. */
 export const dueOf = (classFile: ClassFile | undefined, lab: Lab): string | undefined =>
   valueFor(lab, classFile?.dates) ?? classFile?.due;
 
@@ -49,7 +49,7 @@ export const scheduleOf = (
     return { lab: lab.number, ...(due && { due }), weight: weightOf(classFile, lab) };
   });
 
-/** The same with the penalty, for a terminal. Teachers and students read the same lines. */
+/** The schedule and the penalty as lines for a terminal. Teachers and students read the same lines. */
 export const scheduleLines = (
   classFile: ClassFile,
   labs?: readonly Lab[],

@@ -1,4 +1,7 @@
-/** How seeds are derived, recognised and written down. These rules do no I/O, because a browser needs them too. */
+/**
+ * Derives and recognises the seeds of a learner's questions and random inputs, and defines the text of `seed.txt`. This
+ * file does no I/O, because a browser needs it too.
+ */
 import { createHash, createHmac } from 'node:crypto';
 import type { Lab } from '#labs/catalog.ts';
 
@@ -9,7 +12,9 @@ const CLASS_SEED_DIGITS = 16;
 export const isOfClass = (ownSeed: string): boolean =>
   ownSeed.length === CLASS_SEED_DIGITS && /^[0-9a-f]+$/.test(ownSeed);
 
-/** A name as it is compared: an accent that was typed in two ways, other letter cases and further spaces are equal. */
+/**
+ * Normalises a name for comparison, so that the encoding of accents, letter case and extra spaces make no difference.
+ */
 export const normalName = (name: string): string =>
   name.normalize('NFKC').trim().replaceAll(/\s+/g, ' ').toLowerCase();
 

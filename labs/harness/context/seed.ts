@@ -1,7 +1,7 @@
 /**
- * A learner's seeds. `seed.txt` in their folder has the seed of the questions that `answers.ts` answers, and the seed
- * of the random inputs follows from it. The file travels with the code, so the same folder gets the same points on
- * every machine.
+ * Reads and writes `seed.txt` in a learner's folder. It has the seed of the questions that `answers.ts` answers, and
+ * the seed of the random inputs follows from that. The file travels with the code, so the same folder gets the same
+ * points on every machine.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,14 +17,14 @@ export { SEED_FILE, seedFor } from './seed-rules.ts';
 export const seedIn = (folder: string): string | undefined => {
   const path = join(folder, SEED_FILE);
   if (!existsSync(path)) return undefined;
-  // Byte by byte: a byte-order mark has no letter, and the second bytes of UTF-16 are zeros.
+  // Reading byte by byte also handles UTF-16: a byte-order mark has no letter, and the other extra bytes are zeros.
   const text = readFileSync(path, 'latin1').replaceAll('\0', '');
   return seedInText(text);
 };
 
 /**
- * Writes the seed where there is none, or says in one line that it cannot. The seed of a student in a class takes the
- * place of any other, which stays readable below.
+ * Writes the seed if the folder has none, or notes in one line that it cannot. The seed of a student in a class
+ * replaces any other, and the file then names the old seed in a further line.
  */
 export const keepSeed = (folder: string, seed: string, note: (line: string) => void): void => {
   const before = seedIn(folder);

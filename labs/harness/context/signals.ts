@@ -1,4 +1,6 @@
-/** Signals, for commands that have nothing to end in order: what they started ends at `exit`. */
+/**
+ * Handles signals for commands that need no orderly shutdown, because whatever they started ends on the `exit` event.
+ */
 import { setImmediate } from 'node:timers/promises';
 
 const NUMBERS = [
@@ -7,7 +9,9 @@ const NUMBERS = [
   ['SIGTERM', 15],
 ] as const;
 
-/** From now on a signal ends this process, with 128 and its number; gives the way back. */
+/**
+ * Makes a signal end this process with the exit code 128 plus the signal's number. Returns a function that undoes this.
+ */
 export const endOnSignals = (): (() => void) => {
   const handlers = NUMBERS.map(
     ([signal, number]) => [signal, () => process.exit(128 + number)] as const,
@@ -23,7 +27,8 @@ export const endOnSignals = (): (() => void) => {
  * and what fails because of that is no defect.
  */
 export const signalsHandled = async (): Promise<void> => {
-  // Node.js may have looked for signals just before this one, when it found that such a process is gone.
+  // One turn of the event loop may not be enough. Node.js may have checked for signals just before this signal came,
+  // when it found that a child process had ended.
   await setImmediate();
   await setImmediate();
 };

@@ -1,7 +1,7 @@
 /**
- * What the kit remembers of a learner: `.state/labs.json`, small, sorted, readable.
+ * Reads and writes a learner's progress in `.state/labs.json`, a small, sorted and readable file.
  *
- * It is read anew for every use, since a `watch` may run beside other commands, and replaced as a whole.
+ * The file is read again for every use, because a `watch` may run beside other commands, and it is replaced as a whole.
  * Fields of a newer kit are kept. A damaged file is set aside and never ends a command.
  */
 import { randomBytes } from 'node:crypto';
@@ -12,19 +12,19 @@ import { PROJECT } from '#start/typed-in-clone.mjs';
 import { removeFile, renameSync, retryWhileBusySync } from '#start/busy-files.mjs';
 import type { CheckVerdict } from './verdict.ts';
 
-/** A grading by checks that an upgrade has replaced since. */
+/** The result of a grading by checks that an upgrade of the kit has since replaced. */
 export type Earlier = Pick<LabProgress, 'code' | 'verdicts' | 'points'>;
 
-/** The best figure that a whole pass has reached. */
+/** The learner's best figure (the lab's measurement) in a pass of all checks. */
 export interface Best {
   readonly value: number;
-  /** What that figure left out. */
+  /** The other side of the trade-off, which the figure does not show. */
   readonly price?: string | undefined;
   /** The best that it replaced. */
   readonly before?: number | undefined;
   /** Hash of the code that reached it. */
   readonly code: string;
-  /** Of the checks that measured it. */
+  /** The edition of the checks that measured it. */
   readonly edition: string;
 }
 
@@ -35,7 +35,7 @@ export interface Outcome {
   readonly files: string;
   readonly diagnosis?: string;
   readonly headline?: string;
-  /** What the code did wrong where no law was needed to see it, such as an exception. */
+  /** The cause of a failure other than a violated property, such as an exception. */
   readonly reason?: string;
   readonly where?: {
     readonly file: string;
@@ -45,19 +45,19 @@ export interface Outcome {
   };
 }
 
-/** What the learner saw last, also of one check alone. Only hints depend on it. */
+/** The last result that the learner saw, which may be that of a single check. Only hints depend on it. */
 export interface LastGrading {
   /** Why the files did not load. */
   readonly problem?: string;
   /** The id of the check, if only one was graded. */
   readonly alone?: string;
-  /** Of the checks that did not pass, and of those that were graded alone since. */
+  /** The outcomes of the checks that did not pass, and of those that were graded alone since. */
   readonly outcomes?: { readonly [check: string]: Outcome };
 }
 
-/** Of one lab. */
+/** The learner's progress in one lab. */
 export interface LabProgress {
-  /** Of the last grading. */
+  /** The verdicts of the last grading. */
   readonly verdicts?: { readonly [check: string]: CheckVerdict };
   readonly points?: number;
   readonly pointsMax?: number;
@@ -65,13 +65,13 @@ export interface LabProgress {
   readonly code?: string;
   /** Hash of the whole folder at that time, with its seed. Versions up to 1.0.0 stored none. */
   readonly files?: string | undefined;
-  /** Of the checks that gave the verdicts, or the pass of a gate. The first releases stored none. */
+  /** The edition of the checks that gave the verdicts, or the pass of a gate. The first releases stored none. */
   readonly edition?: string | undefined;
-  /** Kept while the files fail a check that they passed before an upgrade. */
+  /** The result from before an upgrade. It is kept while the files fail a check that they passed then. */
   readonly earlier?: Earlier | undefined;
   /** Why the files did not load at the last grading; empty if they did. The verdicts are then older. */
   readonly problem?: string;
-  /** Of all labs, the one with the highest number here was changed last. */
+  /** Orders the labs by their last change. The lab with the highest number was changed last. */
   readonly turn?: number;
   /** Every check passed, once at least. */
   readonly passed?: boolean;
@@ -81,12 +81,12 @@ export interface LabProgress {
   readonly gaveUp?: boolean;
   /** The example test was in the learner's folder, once at least. */
   readonly gotExample?: boolean;
-  /** Rungs of the ladder shown, by check, or by check and diagnosis: `02.1 little-endian`. */
+  /** The number of hints shown, by check, or by check and diagnosis: `02.1 little-endian`. */
   readonly hints?: { readonly [ladder: string]: number };
   readonly lastGrading?: LastGrading | undefined;
   /** Number of the copy that `undo` brings back. */
   readonly attic?: number;
-  /** What was known of the files in it. */
+  /** The grading result of the files in that copy. */
   readonly aside?: Pick<
     LabProgress,
     'verdicts' | 'points' | 'passed' | 'code' | 'files' | 'edition' | 'earlier'
@@ -94,13 +94,13 @@ export interface LabProgress {
 }
 
 export interface LearnerState {
-  /** Drawn once: the chance of this learner. */
+  /** The learner's own seed, which is chosen at random once. */
   readonly ownSeed?: string;
   /** The learner's name in a class, as it was typed. */
   readonly student?: string;
   /** The name of the lab that a command means if it names none. */
   readonly lastLab?: string;
-  /** By the lab's name. */
+  /** The progress in each lab, by the lab's name. */
   readonly labs: { readonly [lab: string]: LabProgress };
 }
 
@@ -109,16 +109,16 @@ export interface StateFile {
   progress(lab: string): LabProgress;
   /** The learner's own seed; drawn and remembered if there is none yet. */
   ownSeed(): string;
-  /** Remembers, or says in one line that it cannot. */
+  /** Stores the change, or notes in one line that it cannot. */
   update(lab: string, change: LabProgress): void;
   /** Remembers that the learner works on this lab now. */
   workOn(lab: string): void;
-  /** Remembers the learner's name in a class; false: it cannot, which is said in one line. */
+  /** Stores the learner's name in a class. If it cannot, it notes that in one line and returns false. */
   name(student: string): boolean;
 }
 
 const FILE = 'labs.json';
-/** No file, or no folder that could hold one. */
+/** The error codes for a missing file, or a missing folder above it. */
 const ABSENT = ['ENOENT', 'ENOTDIR'];
 
 const isRecord = (value: unknown): value is { readonly [name: string]: unknown } =>
@@ -163,7 +163,7 @@ const isState = (value: unknown): value is LearnerState =>
   isRecord(value['labs']) &&
   Object.values(value['labs']).every(isProgress);
 
-/** `07.2` before `07.10`, on every machine. */
+/** Sorts `07.2` before `07.10`, on every machine. */
 const inOrder = (left: string, right: string): number =>
   left.localeCompare(right, 'en', { numeric: true });
 
@@ -180,7 +180,7 @@ const sorted = (value: unknown): unknown =>
 const messageOf = (error: unknown): string =>
   (error as NodeJS.ErrnoException).code ?? (error as Error).message;
 
-/** The state in that directory. `note` is told, a line each, what is not as it should be. */
+/** Opens the state file in that directory. `note` gets a line for each problem with the file. */
 export const createStateFile = (directory: string, note: (line: string) => void): StateFile => {
   const path = join(directory, FILE);
 
@@ -188,7 +188,7 @@ export const createStateFile = (directory: string, note: (line: string) => void)
     try {
       removeFile(draft);
     } catch {
-      // What cannot be written cannot be removed either.
+      // Where the draft could not be written, it cannot be removed either.
     }
   };
 
@@ -213,7 +213,7 @@ export const createStateFile = (directory: string, note: (line: string) => void)
       const value: unknown = JSON.parse(text);
       if (isState(value)) return value;
     } catch {
-      // Not even JSON: damaged all the same.
+      // A file that is not JSON counts as damaged too.
     }
     setAside();
     return { labs: {} };

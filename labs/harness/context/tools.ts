@@ -1,6 +1,6 @@
 /**
- * Packages that read a learner's files: the type check, `diff` with the solution and `test` need them. A clone
- * and a course folder have them as development dependencies; another project may lack them.
+ * Checks whether the development tools are installed that the type check, `diff` with the solution and `test` need. A
+ * clone and a course folder have them as development dependencies. Another project may lack them.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -32,7 +32,7 @@ export const missingTools = (tools: readonly Tool[], root = ROOT): string | unde
   );
   if (missing.length === 0) return undefined;
   const versions = toolVersions();
-  // A shell of Windows reads ^ as its own.
+  // Only the major version is named, because ^ is a special character in a Windows shell.
   const named = missing.map((name) => `${name}@${/\d+/.exec(versions[name])![0]}`);
   return `npm install --save-dev${INCLUDE} ${named.join(' ')}`;
 };

@@ -1,4 +1,6 @@
-/** What a command says when it cannot do what was asked: one sentence, one next command, an exit code. */
+/**
+ * Turns an error of `npm run lab` or `npm run grade` into its output: one sentence, one next command and an exit code.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -11,14 +13,16 @@ import { makeStateFolder } from '#start/state-folder.mjs';
 import { COLUMNS_MAX, nextLine, wrap } from './layout.ts';
 import { shown, type Places } from './places.ts';
 
-/** The text with every place named from the kit or the course folder: a report does not show where these are. */
+/**
+ * Makes the paths in a text relative to the kit or the course folder, so that a report does not reveal where these are.
+ */
 const placeless = (text: string, { root, course }: Places): string =>
   [root, course].reduce(
     (rest, folder) => rest.replaceAll(pathToFileURL(folder).href, '.').replaceAll(folder, '.'),
     text,
   );
 
-/** Keeps what the kit's authors need; where, or nothing if the disk refuses. */
+/** Writes a defect report for the kit's authors. Returns its path, or undefined if it cannot be written. */
 const keepReport = (places: Places, typed: readonly string[], error: unknown) => {
   const { state } = places;
   const path = join(state, 'defect.txt');
@@ -44,7 +48,7 @@ const defectSentence = (places: Places, typed: readonly string[], error: unknown
   return `a defect of the kit: ${message}; please report ${what}`;
 };
 
-/** What is written where, and the exit code. */
+/** The lines for standard output and standard error, and the exit code. */
 export interface ErrorOutput {
   readonly out: readonly string[];
   readonly err: readonly string[];
@@ -52,9 +56,10 @@ export interface ErrorOutput {
 }
 
 /**
- * An error in words, or as JSON. If an envelope is open, the error goes into it, and there are no lines.
+ * Formats an error as text or as JSON. If an envelope (the JSON output of the word `envelope`) is open, the error goes
+ * into it, and there are no lines.
  *
- * @param name of the command: `lab`
+ * @param name The name of the command: `lab`.
  */
 export const errorOutputOf = (
   thrown: unknown,
@@ -77,7 +82,7 @@ export const errorOutputOf = (
   if (typed.includes('json')) {
     return { out: [JSON.stringify({ ok: false, status, reason })], err: [], code };
   }
-  // The first part of a wrapped git command can be a command too, and do something else.
+  // A git command is not wrapped, because its first line alone could be a valid command that does something else.
   const [, words, git] = /^(.*\btype:) (git .*)$/i.exec(sentence) ?? [];
   if (words && git) return { out: [], err: [...wrap(words, COLUMNS_MAX), `     ${git}`], code };
   // A sentence that ends with a command says already what to do.

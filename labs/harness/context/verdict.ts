@@ -1,11 +1,11 @@
 /**
- * The verdict of one check. The grader gives it, and the state file remembers it.
+ * The verdict of one check. The grader gives it, and the state file stores it.
  *
- *   pass         every input held
- *   fail         one did not, or the code threw, or ran out of time or memory
- *   unfinished   a body of the stub was reached
- *   blocked      a lab that this one stands on is not done (`with mine` alone)
- *   environment  this machine cannot run it
+ *   pass         the property held for every input
+ *   fail         it did not hold for one, or the code threw, or ran out of time or memory
+ *   unfinished   the code reached a `todo` of the stub
+ *   blocked      another of the learner's labs makes the check fail (only `with mine`)
+ *   environment  this machine cannot run the check
  *   defect       the kit is at fault
  */
 export type CheckVerdict = 'pass' | 'fail' | 'unfinished' | 'blocked' | 'environment' | 'defect';
