@@ -1,4 +1,7 @@
-/** Where npm finds this kit, as the package.json of a project names it. */
+/**
+ * Finds the address from which npm installed this kit, so that `murmuration-kit new` can write it into the package.json
+ * of a new course folder.
+ */
 import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { ROOT } from '#start/built.mjs';
@@ -7,13 +10,13 @@ import { KIT, manifestIn } from '../context/manifest.ts';
 export interface Address {
   /** A file, a folder, a repository or a range of versions. */
   readonly text: string;
-  /** The packed kit, as a whole path. A project that is to use it has a copy, and `text` names that. */
+  /** The absolute path of the packed kit. A project that uses it has a copy, and `text` names that copy. */
   readonly file?: string;
-  /** Nothing tells where the kit came from, so npm looks for it in its registry. */
+  /** Whether the kit's origin is unknown, so that npm looks for it in its registry. */
   readonly isGuess: boolean;
 }
 
-/** A folder is found from everywhere by its whole path. */
+/** The address of a folder is its absolute path, which works from anywhere. */
 const ofFolder = (folder: string): Address => ({
   text: `file:${folder.replaceAll('\\', '/')}`,
   isGuess: false,
@@ -22,7 +25,7 @@ const ofFolder = (folder: string): Address => ({
 /** The address from which the kit in that folder was installed. A version from the registry becomes a range. */
 export const addressOf = (root = ROOT): Address => {
   const packages = path.dirname(root);
-  // A link leads to a folder of the kit.
+  // A kit outside of `node_modules` was installed as a link to its folder.
   if (path.basename(packages) !== 'node_modules') {
     return ofFolder(root);
   }
@@ -38,7 +41,7 @@ export const addressOf = (root = ROOT): Address => {
     return { text: isVersion ? range : typed, isGuess: false };
   }
   const file = path.resolve(project, typed.slice('file:'.length));
-  // Somebody has removed it after the installation.
+  // The file or folder was removed after the installation.
   if (!existsSync(file)) return { text: range, isGuess: true };
   if (statSync(file).isDirectory()) return ofFolder(file);
   return { text: `file:${KIT}-${version}.tgz`, file, isGuess: false };

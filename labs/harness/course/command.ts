@@ -1,6 +1,6 @@
 /**
- * `murmuration-kit`, the command of the package: the commands of a clone, `npm run lab` and others, and `new`, which
- * makes a folder for a learner.
+ * The entry point of `murmuration-kit`, the command of the npm package. It offers the commands of a clone, such as
+ * `lab` for `npm run lab`, and also `new`, which makes a course folder for a learner.
  */
 import { Fault } from '#contracts/faults.ts';
 import { EXIT, reportFailure } from '#reference/terminal/exit.ts';
@@ -30,7 +30,7 @@ const help = (): string =>
     ...fitted([`npx ${KIT} COMMAND help: explains one command.`]),
   ].join('\n');
 
-/** Does what is neither a lab nor a command of the reference. */
+/** Handles `new`, the help, the version and unknown commands. */
 const perform = (name: string, typed: readonly string[]): number => {
   const { words, asksFor, refusal } = readFlags(name === 'new' ? typed : [], {});
   if (asksFor === 'version' || /^(?:-v|(?:--)?version)$/i.test(name)) {

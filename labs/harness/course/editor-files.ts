@@ -8,7 +8,7 @@ import { KIT } from '../context/manifest.ts';
 export interface Project {
   /** The script that `npm run lab` starts, from the project's root. */
   readonly program: string;
-  /** Its first argument. */
+  /** The script's first argument. */
   readonly command: string;
   readonly install: string;
 }
@@ -29,7 +29,7 @@ const configuration = ({ program, command }: Project, name: string, operand: str
   name,
   type: 'node',
   request: 'launch',
-  // Without npm and without a terminal, no shell reads these words.
+  // The script starts without npm and without a terminal, so no shell interprets the arguments.
   program: `\${workspaceFolder}/${program}`,
   args: [command, 'debug', operand],
   console: 'internalConsole',

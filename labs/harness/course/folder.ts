@@ -1,5 +1,6 @@
 /**
- * The files of a new course folder: only what a learner owns. The first `npm run lab 07` adds the files of that lab.
+ * The files that `murmuration-kit new` writes into a course folder. They are only those that a learner owns. The first
+ * `npm run lab 07` adds the files of that lab.
  */
 import { toolVersions } from '../context/tools.ts';
 import { KIT } from '../context/manifest.ts';
@@ -16,7 +17,7 @@ export const COMMANDS = {
 
 const json = (value: object): string => `${JSON.stringify(value, undefined, 2)}\n`;
 
-/** The packed kit lies in the course folder. */
+/** Whether the address names a packed kit in the course folder. */
 const isFile = (address: string): boolean => address.endsWith('.tgz') && !address.includes('/');
 
 /**
@@ -43,7 +44,7 @@ allowBuilds:
 packages: []
 `;
 
-/** It has no name: npm needs none for what nobody publishes, and so the folder may be called anything. */
+/** The package.json. It has no name, which npm needs only for publishing, so the folder may be called anything. */
 const manifest = (address: string): string =>
   json({
     private: true,
@@ -56,7 +57,7 @@ const manifest = (address: string): string =>
     },
     dependencies: { [KIT]: address },
     devDependencies: toolVersions(),
-    // These packages bring what their scripts would build.
+    // These packages come prebuilt, so their install scripts are not needed.
     allowScripts: { 'classic-level': false, esbuild: false },
   });
 

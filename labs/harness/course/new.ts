@@ -14,12 +14,12 @@ import { addressOf, type Address } from './address.ts';
 import { filesOf } from './folder.ts';
 import { makeFolder } from '../context/make-folder.ts';
 
-/** What a folder may hold and still count as empty: a history that was begun, and what macOS writes by itself. */
+/** A folder with only these entries counts as empty: a git repository, and a file that macOS writes by itself. */
 const UNSEEN = ['.git', '.DS_Store'];
 
 const OTHER = `choose another name: npx ${KIT} new NAME`;
 
-/** Throws Fault `usage` for a folder in which somebody has something. */
+/** Throws Fault `usage` if the path is a file, or a folder that is not empty. */
 const refuseUsed = (folder: string, typed: string): void => {
   if (!existsSync(folder)) return;
   if (!statSync(folder).isDirectory()) throw new Fault('usage', `${typed} is a file; ${OTHER}`);
@@ -68,7 +68,7 @@ const write = (folder: string, typed: string): Address => {
 const enterCommand = (folder: string): string =>
   path.isAbsolute(path.relative('.', folder)) ? 'pushd' : 'cd';
 
-/** What to type next, a command a line: in the new folder `npm run lab` is one. */
+/** The commands to type next, one for each line. `npm run lab` works once the learner is in the new folder. */
 const commandsFor = (folder: string, typed: string): string[] => [
   ...(path.relative(folder, '.') === '' ? [] : [`${enterCommand(folder)} ${quoted(typed)}`]),
   'npm install',

@@ -1,6 +1,6 @@
 /**
- * The files of a zip file. Only its directory is read at first, and then the files that are needed. So neither the
- * packages of a project nor a zip bomb costs time or room.
+ * Reads the files of a submission that is a zip archive. At first only its directory is read, and then the files that
+ * are needed. Neither the packages of a project nor a zip bomb therefore costs time or space.
  */
 import { isUtf8 } from 'node:buffer';
 import { createReadStream } from 'node:fs';
@@ -58,7 +58,11 @@ const read = async (zip: ZipFile, entry: ZipEntry, bytesMax: number): Promise<Bu
   return bytes;
 };
 
-/** @throws Error if it is damaged, has too many files, or a password for all of them. */
+/**
+ * Lists the entries of an open archive.
+ *
+ * @throws Error if the archive is damaged, has too many files, or has a password for all of them.
+ */
 export const zipEntries = async (zip: ZipFile, files: Quota): Promise<readonly Entry[]> => {
   files.use(zip.entryCount);
   const entries: Entry[] = [];
