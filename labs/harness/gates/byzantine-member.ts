@@ -1,6 +1,7 @@
 /**
- * A Byzantine member: it has a valid key, but runs a program of its own that breaks the rules. The stories of the
- * gates call it dan. It reaches every node, also one that is cut off from ann and ben.
+ * A Byzantine member for the gates, the integration tests at the end of each phase. It has a valid key, but runs a
+ * program of its own that breaks the rules. The scenarios call it dan. It reaches every node, even one that is cut off
+ * from ann and ben.
  */
 import type { TopicMessage } from '#contracts/messages.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
@@ -33,12 +34,12 @@ export interface ByzantineMember {
     amount: number,
     count: number,
   ): void;
-  /** dan sends `to` his last message again and again, so many times in each second. */
+  /** dan sends `to` his last message again and again, `perSecond` times a second. */
   flood(to: NodePlace, perSecond: number, seconds: number): void;
 }
 
 const PERIOD_MS = 50;
-/** Between the two visits that dan pays to a node. */
+/** The pause between dan's two connections to a node. */
 const PAUSE_MS = 300;
 
 type Entry = SignedRecord<'icn/entry/1'>;
@@ -76,7 +77,10 @@ export const createByzantineMember = (
   const liar = createLiar({ cluster, place, layers: referenceLayers, settings });
   let said = announce([]);
 
-  /** The Hello of lab 06 can have another text than dan's. Then the first link fails, and the second one works. */
+  /**
+   * Announces records to these nodes, and connects twice for that. The Hello of lab 06 (signed record) can sign a
+   * different text than dan's. The first connection then fails, and the second one works.
+   */
   const tell = (to: readonly NodePlace[], signed: readonly SignedRecord[]): void => {
     const message = announce(signed);
     said = message;

@@ -1,4 +1,7 @@
-/** Gate 1: names and frames. Records cross a stream that is cut anywhere, and are read again after a power cut. */
+/**
+ * The scenario of gate 1, the integration test of content addresses and frames. Records cross a byte stream that is
+ * split at arbitrary points, and are read again after a power cut.
+ */
 import type { Checkpoint } from '#checkpoint';
 import { scenario } from './scenario.ts';
 

@@ -1,4 +1,7 @@
-/** Gate 2: a node that decides. It takes orders one by one, bounds what a member may cost it, and judges debts. */
+/**
+ * The scenario of gate 2, the integration test that adds the mailbox, the trust gate and the ledger. The learner's node
+ * handles requests one at a time, limits the rate of each member, and enforces credit limits.
+ */
 import type { Checkpoint } from '#checkpoint';
 import { scenario } from './scenario.ts';
 

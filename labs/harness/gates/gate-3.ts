@@ -1,8 +1,11 @@
-/** Gate 3: a node in a bad network. It believes no forgery, and finds whatever it has missed. */
+/**
+ * The scenario of gate 3, the integration test that adds signed records, gossip and the pull protocol. In an unreliable
+ * network, the learner's node must refuse forgeries and fetch the entries that it has missed.
+ */
 import type { Checkpoint } from '#checkpoint';
 import { scenario } from './scenario.ts';
 
-/** Long enough for links to end that carry nothing. */
+/** A wait that is long enough for silent connections to time out. */
 const LINKS_END_MS = 5_000;
 
 export const checkpoint: Checkpoint = {

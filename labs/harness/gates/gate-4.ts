@@ -1,19 +1,22 @@
 /**
- * Gate 4: a node that its members can own. It settles forks, keeps its state, and accepts what enough stewards decided.
+ * The scenario of gate 4, the integration test of the last phase. The learner's node must resolve forks, restore its
+ * state from a snapshot, and accept what a quorum of stewards has decided.
  */
 import type { Checkpoint } from '#checkpoint';
 import { scenario } from './scenario.ts';
 
-/** Long enough for links to end that carry nothing. */
+/** A wait that is long enough for silent connections to time out. */
 const LINKS_END_MS = 5_000;
 
-/** With four of five votes, one of the five stewards may lie. */
+/** With a quorum of four, one of the five stewards may be Byzantine. */
 const STEWARDS = 5;
 
-/** More than nine: `10` comes before `9` if numbers are compared as texts. */
+/** There are more than nine snapshots, because `10` comes before `9` if numbers are compared as strings. */
 const SNAPSHOTS = 11;
 
-/** What ben and yours get from two rivals, one of which pays each: one, none or both of them may count. */
+/**
+ * The hours that ben and yours get from two conflicting entries, one paying each. One, none or both of them may count.
+ */
 const FORKED = [
   { ben: 1, yours: 0 },
   { ben: 0, yours: 1 },

@@ -1,11 +1,14 @@
-/** The layers of simulated nodes: one of the learner's, among others of the reference. */
+/**
+ * Chooses the layers of the simulated nodes in an integration test: one node runs the learner's layers, and the others
+ * run the reference's.
+ */
 import type { NodeLayers } from '#contracts/layers.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { searching } from './searching.ts';
 
 /**
- * `own`: the learner's layers, and the reference fills the rest. `others`: the reference, with rules that a network
- * must share.
+ * `own` has the learner's layers, and the reference's for the rest. `others` has the reference's layers, except for the
+ * learner's rule for forks, which all nodes of a network must share.
  */
 export const nodesWith = (
   layers: Partial<NodeLayers>,

@@ -1,9 +1,9 @@
 /**
- * The scenario of a gate: three simulated nodes, of which `yours` runs all the layers that the learner has
- * written so far. ann and ben run the reference's.
+ * Runs and judges the scenario of a gate, the integration test at the end of a phase. Of three simulated nodes, `yours`
+ * runs all the layers that the learner has written so far, and ann and ben run the reference's.
  *
- * It is a check like those of a lab. The learner's layers come as those of other labs do `with mine`, so the
- * grader finds out which of them is at fault: it plays the scenario with each of them in place by itself.
+ * The scenario is a check like those of a lab. It gets the learner's layers in the same way as a check that is graded
+ * `with mine`. The grader can therefore find the layer at fault, by running the scenario with one of them at a time.
  */
 import type { NodeLayers } from '#contracts/layers.ts';
 import { nodeName } from '#reference/commands/node-name.ts';
@@ -16,14 +16,17 @@ import { createStage, GARDEN, HOUR, NAMES, step, type Name, type Stage } from '.
 
 type Balances = { readonly [name in Name]: number };
 
-/** One thing that happens, and what must be so on every node soon after it. */
+/** One step of a scenario, and the state that every node must reach soon after it. */
 export interface Act {
   /** What happens, as a sentence. */
   readonly text: string;
   readonly play: (stage: Stage) => void | Promise<void>;
-  /** In whole hours. If there are several, a rule of the learner's chooses, and all nodes must show the same. */
+  /**
+   * The expected balances, in whole hours. If there are several choices, the learner's rule decides, and all nodes must
+   * show the same one.
+   */
   readonly balances: Balances | readonly Balances[];
-  /** So many certificates of the stewards count on every node. */
+  /** The number of the stewards' certificates that every node must have accepted. */
   readonly certificates?: number;
   /** Why all nodes come to these balances. */
   readonly because: string;
@@ -37,14 +40,14 @@ interface View {
   readonly certificates: number;
 }
 
-/** What became of an act. */
+/** The result of an act. */
 interface Outcome {
   readonly atMs: number;
   readonly seen: { readonly [name in Name]: View };
   readonly isAgreed: boolean;
 }
 
-/** Virtual time for all to agree: several digests. */
+/** The virtual time in which all nodes must agree. It is enough for several rounds of digests. */
 const AGREEMENT_TIMEOUT_MS = 60_000;
 
 const wordsOf = (balances: Balances): string =>
@@ -85,7 +88,7 @@ const look = (cluster: Cluster, expected: readonly string[]): Outcome['seen'] =>
   return Object.fromEntries(views) as Outcome['seen'];
 };
 
-/** What every node can show after an act. */
+/** The balances that are correct after an act, in words. */
 const expectedOf = ({ balances }: Act): readonly string[] => [balances].flat().map(wordsOf);
 
 const isSettled = ({ certificates }: Act, view: View): boolean =>
@@ -143,7 +146,7 @@ const judge = (acts: readonly Act[], outcomes: readonly Outcome[]): Finding | un
   const expected = expectedOf(act);
   const rest = { because: act.because, trace: traceOf(acts, outcomes) };
   const isAlike = NAMES.every((name) => seen[name].balances === seen.yours.balances);
-  // If a rule of the learner's chooses, no node is right by itself.
+  // If the learner's rule chooses among several results and the nodes disagree, none of them counts as right.
   const areAllWrong = expected.length > 1 && !isAlike;
   const wrong = NAMES.filter((name) => areAllWrong || !expected.includes(seen[name].balances));
   if (wrong.length > 0) {
@@ -179,8 +182,8 @@ const judge = (acts: readonly Act[], outcomes: readonly Outcome[]): Finding | un
 };
 
 /**
- * The check of a gate that plays these acts. `stewards`: so many nodes decide about certificates; ann, ben and yours
- * first.
+ * Makes the check of a gate that plays these acts. `stewards` is the number of nodes that vote on certificates. ann,
+ * ben and yours are the first of them.
  */
 export const scenario = (
   id: string,
@@ -210,7 +213,7 @@ export const scenario = (
         // Frames arrive in pieces.
         conditions: { cut: true },
       });
-      // Stewards that have no part in the acts.
+      // The stewards that have no part in the acts start here.
       for (const { index } of cluster.honest.slice(NAMES.length)) await cluster.start(index);
       const stage = createStage(cluster, layersOf);
       try {

@@ -1,8 +1,9 @@
 /**
- * Completes the gossip of lab 07 for a node that also has the reconciliation of lab 08.
+ * Extends the gossip of lab 07 (gossip sync) for a node that also has the set reconciliation of lab 08 (pull protocol).
  *
- * Lab 07 asks for what clocks show. Clocks do not show a fork whose branches have the same length. If a digest says
- * that something is hidden in this way, the peer gets a second question, with a filter.
+ * The gossip of lab 07 pulls the entries that version vectors show to be missing. Version vectors do not show a fork
+ * whose branches have the same length. If a digest reveals such a hidden difference, the peer gets a second pull
+ * request, with a Bloom filter.
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { CreateGossip } from '#contracts/gossip.ts';
@@ -11,14 +12,14 @@ import type { PullResponse } from '#contracts/messages.ts';
 import type { Pull } from '#contracts/reconciliation.ts';
 import { nonce } from '#given';
 
-/** The same gossip, which also asks with filters. */
+/** Wraps a gossip so that it also pulls with Bloom filters. */
 export const searching =
   (create: CreateGossip): CreateGossip =>
   (options) => {
     const { topic, reconciliation, random, settings } = options;
     const gossip = create(options);
     const receive = gossip.receive.bind(gossip);
-    /** The last question with a filter to each peer. */
+    /** The last pull request with a filter to each peer. */
     const questions = new Map<Did, { readonly pull: Pull; readonly nonce: string }>();
 
     const salt = (): string =>
@@ -34,7 +35,9 @@ export const searching =
       return [{ effect: 'send', peer, message }];
     };
 
-    /** The records enter as if the peer had announced them: lab 07 has not asked for them. */
+    /**
+     * Passes the records to the gossip as if the peer had announced them, because that gossip has not asked for them.
+     */
     const take = (now: number, peer: Did, pull: Pull, answer: PullResponse): readonly Effect[] => {
       const { records, done } = answer;
       const effects = receive(now, peer, { type: 'announce', topic, records, ids: [] });

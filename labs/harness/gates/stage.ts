@@ -1,6 +1,6 @@
 /**
- * What the acts of a gate can do: operators order payments, nodes start, lose power and are cut off, and dan, a member
- * who keeps no rules, does what he can.
+ * The operations that the scenario of a gate (an integration test) performs on its simulated nodes. Operators order
+ * payments, nodes start, lose power and are cut off, and dan, a Byzantine member, attacks them.
  */
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,7 +14,7 @@ import { CURRENCY, type Cluster } from '#reference/sim/cluster.ts';
 import { discardFolder } from '#start/busy-files.mjs';
 import { createByzantineMember } from './byzantine-member.ts';
 
-/** The nodes of a gate, by their places in the cluster. */
+/** The nodes of a gate, in the order of their indexes in the cluster. */
 export const NAMES = ['ann', 'ben', 'yours'] as const;
 /** A node of a gate. */
 export type Name = (typeof NAMES)[number];
@@ -33,11 +33,11 @@ export interface Stage {
   /** Nothing passes between this node and the other two, until `heal`. dan reaches it. */
   cut(name: Name): void;
   heal(): void;
-  /** The operator of `from` orders a payment: `from` owes `to` so many hours. */
+  /** The operator of `from` orders a payment: `from` owes `to` these hours. */
   pay(from: Name, to: Name, hours: number, memo?: string): void;
-  /** dan signs that he owes `to` so many hours, whatever his limit is, and sends it to all nodes. */
+  /** dan signs that he owes `to` these hours, whatever his limit is, and sends it to all nodes. */
   overdraw(to: Name, hours: number): void;
-  /** dan signs the next entry of `author` with his own key, with so many hours in it, and sends it to all nodes. */
+  /** dan signs the next entry of `author` with his own key, with these hours in it, and sends it to all nodes. */
   forge(author: Name, hours: number): void;
   /** dan sends `to` the last entry of `author` with another number of hours in it. */
   change(author: Name, to: Name, hours: number): void;
@@ -48,7 +48,7 @@ export interface Stage {
    * `name` gets the chain that pays `name`; the other nodes get the one that pays `to`.
    */
   split(name: Name, to: Name, count: number): void;
-  /** dan sends `to` his last message again and again, so many times in each second. */
+  /** dan sends `to` his last message again and again, `perSecond` times a second. */
   flood(to: Name, perSecond: number, seconds: number): void;
   /** All three nodes open the topic `garden:plans`. */
   openGarden(): void;
@@ -61,7 +61,7 @@ export interface Stage {
   wait(ms: number): Promise<void>;
 }
 
-/** Lets virtual time pass. Promises of the nodes are answered between two steps. */
+/** Lets virtual time pass. The nodes' pending promises run between two steps. */
 export const step = async (cluster: Cluster): Promise<void> => {
   cluster.runFor(STEP_MS);
   await new Promise((resolve) => void Promise.resolve().then(resolve));
@@ -73,10 +73,10 @@ interface Order {
   readonly memo?: string;
 }
 
-/** What a snapshot kept: reads it again. */
+/** Reads the state back from a saved snapshot. */
 type Saved = () => Promise<CoordinationState | undefined>;
 
-/** Saves a state with this layer: in a folder, if it has a way of its own to store it. */
+/** Saves a state with the snapshot layer: in a folder if the layer has `storeAt`, and otherwise as bytes in memory. */
 const saveWith = async (
   { snapshot, content }: NodeLayers,
   state: CoordinationState,
@@ -112,7 +112,7 @@ export const createStage = (
   const folderOfSnapshots = (): string =>
     (folder ??= mkdtempSync(path.join(tmpdir(), 'murmuration-gate-')));
 
-  /** A node does one order after the other, as the daemon does what its operator asks for. */
+  /** A node handles one order at a time, as a real node does with the requests of its operator. */
   const createOrderQueue = (name: Name): Mailbox<Order> =>
     layersOf(NAMES.indexOf(name)).mailbox<Order>({
       async handle(order) {
