@@ -1,7 +1,7 @@
 /**
- * What never happened: why an entry did not reach a node that could have had it. The search goes backwards
- * from the entry, through what was sent, received and logged. Each reason has its own diagnosis, because each leads
- * to another function.
+ * Diagnoses why an entry never reached a node in a simulated run of lab 07 (gossip sync). The search goes backwards
+ * from the entry, through the messages that were sent and received and the nodes' logs. Each reason has its own
+ * diagnosis, because each points to a different function.
  */
 import { isPulling } from '#reference/picture/fault.ts';
 import type { Diagnosed } from './diagnosis.ts';
@@ -10,7 +10,7 @@ import { whyAfterOldAnswer } from './overlap.ts';
 import { sendOf, type Entry, type Event, type WorldRun } from './run.ts';
 import { listText } from './describe-event.ts';
 
-/** A request for an entry, and its place among the events. */
+/** A request for an entry, and its index among the events. */
 interface Asked {
   readonly index: number;
   readonly to: string;
@@ -59,7 +59,7 @@ const whyNotAgain = ({ events, end }: WorldRun, node: string, asked: readonly As
       };
 };
 
-/** Why a node did not get by request an entry that a received one depends on. */
+/** Why a node did not get an entry by requesting its id, although an entry that it received depends on it. */
 const whyNotById = (run: WorldRun, node: string, entry: Entry): Why => {
   const { events, written, end } = run;
   const asked = events.flatMap((event, index) => {
@@ -91,7 +91,7 @@ const whyNotById = (run: WorldRun, node: string, entry: Entry): Why => {
   };
 };
 
-/** Why no pull brought it. */
+/** Why no pull brought the entry. */
 const whyNotByPull = (run: WorldRun, node: string, entry: Entry): Why => {
   const { events, written } = run;
   const { author, sequence } = written[entry]!;

@@ -1,4 +1,7 @@
-/** What came to a node, and why an entry that came is not held there. */
+/**
+ * Finds the entries that arrived at a node in a simulated run of lab 07 (gossip sync), and diagnoses why the node does
+ * not store one of them.
+ */
 import type { Diagnosed } from './diagnosis.ts';
 import { nonceText } from './trace.ts';
 import { sendOf, type Entry, type Event, type WorldRun } from './run.ts';
@@ -8,7 +11,7 @@ type SendEvent = Extract<Event, { on: 'say' }>;
 
 /** An entry comes to a node: written there, or in a message. */
 interface Arrival {
-  /** Its place among the events. */
+  /** The arrival's index among the events. */
   readonly index: number;
   /** Everything that came together. */
   readonly entries: readonly Entry[];
@@ -86,7 +89,7 @@ export const whyNotOnArrival = (run: WorldRun, node: string, entry: Entry): Why 
   if (!last) return undefined;
   const { held = [], waiting = 0 } = run.end[node] ?? {};
   const came = new Set(arrivals.flatMap(({ entries }) => entries));
-  // As many wait as came and are not held: this one is among them.
+  // If the number of waiting entries equals the number that arrived and are not stored, this entry is waiting too.
   if (waiting > 0 && waiting === [...came].filter((each) => !held.includes(each)).length) {
     return {
       diagnosis: 'left-waiting',

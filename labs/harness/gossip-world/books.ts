@@ -1,4 +1,7 @@
-/** The books of a node in a world: a ledger that counts what gossip delivers, under a quarantine. */
+/**
+ * The books of a node in the simulated network for gossip: a ledger with a quarantine, which computes balances from the
+ * entries that gossip delivers.
+ */
 import type { Genesis } from '#contracts/genesis.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
@@ -15,7 +18,7 @@ export type BookLayers = Partial<Pick<NodeLayers, 'ledger' | 'quarantine'>>;
 export interface Books {
   /** Counts the entries that one input of gossip has delivered, in this order. */
   deliver(now: number, delivered: readonly SignedRecord[]): void;
-  /** By name; an account that nobody named is left out. */
+  /** The balances by the accounts' names. An account that no entry mentions is left out. */
   balances(): Counters;
   /** Entries that are held and do not count. */
   aside(): readonly RecordId[];
@@ -23,7 +26,7 @@ export interface Books {
 
 const CURRENCY = 'hours';
 
-/** A cooperative of these nodes, each of whom may owe as much. */
+/** The founding document of a cooperative of these nodes, each with the same credit limit. */
 const genesisOf = (names: readonly Name[], creditLimit: number): Genesis => ({
   kind: 'icn/genesis/1',
   name: 'a world of labs',

@@ -1,6 +1,7 @@
 /**
- * A node's gossip as the world calls it. Whatever the code returns, the world gets a list of effects that
- * it can perform; what is wrong with an answer is noted, and so is what the code prints meanwhile.
+ * Wraps the calls from the simulated network of lab 07 (gossip sync) into a node's gossip code. Whatever the code
+ * returns, the simulation gets a list of effects that it can perform. Invalid results are recorded, and so is what the
+ * code prints.
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { Gossip } from '#contracts/gossip.ts';
@@ -9,17 +10,20 @@ import { EFFECT_SLIPS, slipOfItem } from '../world/effect-slips.ts';
 import { textOf, whileHearing } from '../world/hearing.ts';
 import { valueText } from '../world/value-text.ts';
 
-/** What the world is told about calls. */
+/** The callbacks through which the simulation learns what happened in a call. */
 export interface Notes {
-  /** The code printed this; gives the line that people read of it. */
+  /** Receives a text that the code printed, and returns the line that is shown for it. */
   printed(text: string): string;
-  /** A function returned something that is no list of effects: what, as the rest of a sentence; of which timer. */
+  /**
+   * Reports a function that returned no valid list of effects. `reason` completes "returned ...", and `timer` names the
+   * timer of an invalid effect.
+   */
   unusable(call: string, reason: string, timer?: string): void;
-  /** A text with the names of the world in place of DIDs and record ids. */
+  /** Replaces DIDs and record ids in a text with the names of nodes and entries. */
   named(text: string): string;
 }
 
-/** What is printed stands on one line, if that is no longer than this. */
+/** Printed values are shown on one line if that line has at most this many characters. */
 const ONE_LINE_MAX = 90;
 
 const isText = (value: unknown): boolean => typeof value === 'string';
@@ -36,7 +40,7 @@ const PEER: Field = ['peer', isDid, 'the DID of a peer'];
 const MESSAGE: Field = ['message', (value) => value !== undefined, 'a message'];
 const RECORD: Field = ['record', isRecord, 'an entry'];
 
-/** What the world needs of an effect, by its kind. */
+/** The fields that each kind of effect must have. */
 const FIELDS: { readonly [Kind in Effect['effect']]: readonly Field[] } = {
   store: [RECORD],
   deliver: [RECORD],

@@ -1,11 +1,14 @@
-/** What it took a world to agree: for comparison, and not for judgement. */
+/**
+ * Measures the messages and the time that the nodes needed to agree in a simulated run of lab 07 (gossip sync). These
+ * costs are for comparison, and do not decide a verdict.
+ */
 import type { WorldRun } from './run.ts';
 
 export interface Costs {
   readonly messages: number;
   /** Entries sent to a node that had been sent them before. */
   readonly copies: number;
-  /** From the last step that is no wait until the last entry was delivered, in seconds. */
+  /** The seconds from the last step that is not a wait until the last delivery of an entry. */
   readonly seconds: number;
 }
 

@@ -1,7 +1,7 @@
 /**
- * Checks of the verb `debug`: one of three nodes has a fault. The learner sees what happened, and says which
- * node it is, which part of the layer is wrong, and which fault that is. Two clusters have two faults, so a guess
- * is seldom right about both.
+ * Builds checks of the verb `debug`, as in lab 07 (gossip sync): one of three nodes has a planted fault. The learner
+ * sees the events, and answers which node it is, which part of the layer is wrong, and which fault it has. There are
+ * two clusters with different faults, so a guess is rarely right about both.
  */
 import type { Check } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
@@ -24,9 +24,9 @@ interface Debugging extends Task {
   readonly faults: PlantedFaults;
   /** What happens in each cluster. Every fault must show in the events, at every node. */
   readonly steps: readonly Step[];
-  /** The same in one sentence. */
+  /** The steps in one sentence. */
   readonly story: string;
-  /** What the parts are, in a line. */
+  /** A line that explains the parts of the layer. */
   readonly parts: string;
 }
 

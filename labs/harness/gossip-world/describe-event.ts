@@ -1,4 +1,4 @@
-/** Describes the events of a run as the lines of a trace. */
+/** Describes the events of a simulated run of lab 07 (gossip sync) as the lines of a trace. */
 import type { TraceLine } from '#checkpoint';
 import { printText } from '../world/timeline.ts';
 import { clockText, listText } from '#reference/picture/words.ts';
@@ -65,7 +65,7 @@ export const eventText = (event: Event): string | undefined => {
   }
 };
 
-/** Events that have words only where they are wrong. */
+/** The text for events that appear in a trace only if they are marked as bad. */
 const badText = (event: Event): string | undefined => {
   if (event.on === 'store') return `${event.node} stores ${event.entry}`;
   return event.on === 'hear' ? `${event.node} does not report it as missing` : undefined;

@@ -1,15 +1,18 @@
-/** Describes messages for the events of a run, with the names of nodes and entries in place of DIDs and ids. */
+/**
+ * Describes the messages of a simulated run of lab 07 (gossip sync), with the names of nodes and entries in place of
+ * DIDs and ids.
+ */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { TopicMessage } from '#contracts/messages.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { nameOf } from './entries.ts';
 import type { Counters, Entry, Said } from './run.ts';
 
-/** A clock by the names of its authors. */
+/** A version vector with the names of its authors as keys. */
 export const countersOf = (clock: Iterable<readonly [unknown, unknown]>): Counters =>
   Object.fromEntries([...clock].map(([did, count]) => [nameOf(did), Number(count)]));
 
-/** An answer to a pull, cut as a node cuts it that has more to send than a frame carries. */
+/** Splits the answer to a pull into pieces, as a node does when the answer does not fit into one frame. */
 export const piecesOf = (message: TopicMessage, pieceMax: number): readonly TopicMessage[] => {
   if (message.type !== 'pull-response' || message.records.length <= pieceMax) return [message];
   const { records, done } = message;

@@ -1,8 +1,11 @@
-/** Describes the steps of a schedule: as sentences, and as events of a recording. */
+/**
+ * Describes the steps of a schedule in lab 07 (gossip sync), such as `write ann`: as sentences, and as events of a
+ * recording.
+ */
 import type { StepEvent } from '#reference/picture/recording.ts';
 import { commonStepText } from '../world/steps.ts';
 
-/** A step as a sentence without its full stop. What is no step stays as it is. */
+/** A step as a sentence without its full stop. A text that is not a step stays as it is. */
 export const stepText = (step: string): string => {
   const [verb = '', left = '', right = '', count] = step.split(' ');
   switch (verb) {
@@ -25,7 +28,7 @@ export const stepText = (step: string): string => {
   }
 };
 
-/** The event of a recording that a step is. */
+/** Turns a step into an event of a recording. */
 export const stepEventOf = (step: string): StepEvent => {
   const [verb, left = '', right = ''] = step.split(' ');
   const pair = [[left, right]] as const;

@@ -1,13 +1,19 @@
-/** What a law finds, before it is put beside the schedule and the trace. */
+/**
+ * The types of a finding in lab 07 (gossip sync) before it gets its schedule, its trace and its place in the learner's
+ * code.
+ */
 import type { Finding, Place } from '#checkpoint';
 
-/** A finding that `placedBy` has yet to give its place. */
+/** A finding to which `placedBy` has not yet added the place in the learner's code. */
 export interface Unplaced extends Finding {
-  /** For a fault that several functions can have: a key of `Places` that is tried before the diagnosis. */
+  /** A key of `Places` that is tried before the diagnosis. It is for a fault that several functions can have. */
   readonly placeKey?: string;
 }
 
 export type Diagnosed = Omit<Unplaced, 'input' | 'trace'>;
 
-/** Each lab says where in the learner's files a diagnosis leads; one that is not here leads to the place of the check. */
+/**
+ * The place in the learner's files for each diagnosis of a lab. A diagnosis that is not listed gets the place of the
+ * check.
+ */
 export type Places = { readonly [diagnosis: string]: Place };

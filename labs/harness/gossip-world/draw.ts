@@ -1,24 +1,27 @@
-/** Schedules drawn from a seed, and the smaller ones that a failing schedule is cut down to. */
+/**
+ * Generates random schedules (lists of writes, faults and waits) for lab 07 (gossip sync) from a seed, and shrinks a
+ * failing schedule.
+ */
 import type { Random } from '#reference/sim/random.ts';
 import type { Play } from './run.ts';
 import type { Name, Step } from './step.ts';
 
-/** A play with an ending that is never cut away: links come back, and time passes. */
+/** A `Play` with an ending that shrinking never removes: connections come back, and time passes. */
 export interface Schedule extends Play {
   readonly ending: readonly Step[];
 }
 
-/** The whole play of a schedule. */
+/** The `Play` with a schedule's steps followed by its ending. */
 export const wholePlay = (schedule: Schedule): Play => ({
   ...schedule,
   steps: [...schedule.steps, ...schedule.ending],
 });
 
-/** Steps that may be drawn: each kind as often as it is listed. */
+/** The kinds of step that can be drawn. A kind that a list has several times is drawn more often. */
 export type StepKind =
   'write' | 'cut' | 'mend' | 'part' | 'meet' | 'lose' | 'twice' | 'late' | 'wait';
 
-/** So many steps among these nodes. */
+/** Draws `count` random steps among these nodes. */
 export const drawSteps = (
   random: Random,
   names: readonly Name[],
@@ -37,7 +40,7 @@ export const drawSteps = (
 export const pairsOf = (names: readonly Name[]): readonly (readonly [Name, Name])[] =>
   names.flatMap((left, index) => names.slice(index + 1).map((right) => [left, right] as const));
 
-/** Every cut is mended, and everybody is linked. */
+/** The steps that end every cut and connect every pair of nodes. */
 export const healed = (names: readonly Name[]): Step[] =>
   pairsOf(names).flatMap(([left, right]): Step[] => [
     `mend ${left} ${right}`,

@@ -1,4 +1,7 @@
-/** Messages that arrive and that their node drops. No event says so: it follows from what the node does next. */
+/**
+ * Finds the messages that a node received and dropped in a simulated run of lab 07 (gossip sync), and adds them to the
+ * trace. No event records a drop, so it is inferred from what the node does next.
+ */
 import type { TraceLine } from '#checkpoint';
 import { linesOf, listText } from './describe-event.ts';
 import { sendOf, type Entry, type Event, type WorldRun } from './run.ts';
@@ -12,7 +15,9 @@ const reactionTo = ({ events }: WorldRun, index: number, node: string): readonly
   return events.slice(index + 1, end).filter((event) => 'node' in event && event.node === node);
 };
 
-/** The drop in words. A copy of a stored entry is none, and neither is an entry that may wait for its parents. */
+/**
+ * Describes a drop. A duplicate of a stored entry is not a drop, and neither is an entry that may wait for its parents.
+ */
 const dropText = (
   run: WorldRun,
   arrival: Arrival,
@@ -45,7 +50,7 @@ const dropText = (
       !mayWait(entry),
   );
   if (dropped.length === 0) return undefined;
-  // A note does not name its record.
+  // A logged note does not name its record, so it is shown only for a message with one entry.
   return said.entries.length === 1 && notes.size === 1
     ? `${node} drops ${listText(dropped)}: ${[...notes].join('')}`
     : `${node} gets and does not store ${listText(dropped)}`;
