@@ -1,9 +1,10 @@
 /**
- * Entries of a world: records by nodes with names, signed without cryptography.
+ * Makes the ledger entries for the simulated network of lab 07 (gossip). Their authors have names such as ann, and sign
+ * without public-key cryptography.
  *
- * Shape, network, id and topic are judged by the reference's records layer. The signature is a keyed
- * hash that stands in for Ed25519, forged ones included: lab 06 is about signatures, and real ones
- * would cost this lab a second.
+ * The reference's records layer validates an entry's shape, network, id and topic. A keyed hash replaces the Ed25519
+ * signature, and detects forgeries too. Signatures are the subject of lab 06, and real ones would slow lab 07 down by a
+ * second.
  */
 import { createHash } from 'node:crypto';
 import type { Did, Json, NetworkId, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -30,7 +31,7 @@ const judge: Records = createRecords({
 type Opened = ReturnType<Records['open']>;
 const opened = new WeakMap<object, { readonly outcome: Opened; readonly json: string }>();
 
-/** What a claim was judged to be is remembered, once for all nodes, unless a node has changed the result. */
+/** Validates a record. All nodes share a cache of the results. A result that a node has mutated is computed again. */
 const open = (claim: Json): Opened => {
   const known = typeof claim === 'object' && claim !== null ? opened.get(claim) : undefined;
   if (known && JSON.stringify(known.outcome) === known.json) return known.outcome;
@@ -41,7 +42,7 @@ const open = (claim: Json): Opened => {
   return outcome;
 };
 
-/** Every node is handed the same one: no node can change it. */
+/** The records layer that all nodes share. It is frozen, so that no node can change it. */
 export const records: Records = Object.freeze({ ...judge, open });
 
 const signers = new Map<string, Signer>();
@@ -56,13 +57,13 @@ export const signerOf = (name: string): Signer => {
   return signer;
 };
 
-/** The name of a DID, or its last letters if it is nobody's. */
+/** Returns the name that belongs to a DID. An unknown DID is shown as `stranger` and its last letters. */
 export const nameOf = (did: unknown): string => {
   for (const [name, signer] of signers) if (signer.did === did) return name;
   return `stranger ${String(did).slice(-6)}`;
 };
 
-/** Nodes, a liar from outside, and somebody whom nobody lets publish. */
+/** The author of an entry: a node, the Byzantine outsider `mallory`, or `outlaw`, who may not publish. */
 export type Author = Name | 'mallory' | 'outlaw';
 
 /** The fields of an entry that its author chooses; `write` fills in the rest. */
@@ -72,11 +73,11 @@ export interface EntryDraft {
   readonly parents?: readonly RecordId[];
   readonly topic?: Topic;
   readonly memo?: string;
-  /** What it moves; nothing by default. */
+  /** The entry's debits and credits. By default it has none. */
   readonly lines?: readonly EntryLine[];
 }
 
-/** Signs an entry. Gossip carries one without lines like any other; a ledger counts nothing in it. */
+/** Signs an entry. If it has no lines, gossip carries it like any other, but it changes no balance. */
 export const write = (author: Author, draft: EntryDraft): SignedRecord => {
   const signer = signerOf(author);
   return records.sign(
@@ -95,6 +96,6 @@ export const write = (author: Author, draft: EntryDraft): SignedRecord => {
   );
 };
 
-/** A name that no record has. */
+/** Returns an id that no record has. */
 export const inventedId = (text: string): RecordId =>
   createHash('sha256').update(`invented ${text}`).digest('hex') as RecordId;

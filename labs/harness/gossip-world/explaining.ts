@@ -1,7 +1,8 @@
 /**
- * Checks of the verb `explain` about nodes. For each of two faults the learner writes a schedule after which a
- * node lacks an entry. The node is drawn for each learner. Nodes without the fault, or with the other one, must
- * hold everything after the same steps, so one schedule never answers both questions.
+ * Builds the checks with the verb `explain` for gossip (lab 07). For each of two faults, the learner writes a schedule
+ * (a list of steps) after which a certain node lacks an entry. That node is chosen at random for each learner. Nodes
+ * without the fault, or with the other fault, must store every entry after the same steps, so one schedule never
+ * answers both questions.
  */
 import type { Check } from '#checkpoint';
 import { witnessing, type Played, type Task } from '../checks/answering.ts';
@@ -15,21 +16,21 @@ import { linesOf, listText } from './describe-event.ts';
 
 interface Asked {
   readonly fault: string;
-  /** The node that must lack something in the end: this one alone. */
+  /** The only node that must lack an entry at the end. */
   readonly lacks: Name;
   /** The node that writes nothing. */
   readonly silent: Name;
-  /** As the first release asked: any node may lack an entry, also one with the other fault. */
+  /** Whether the question is that of the first release: any node may lack an entry, even with the other fault. */
   readonly isAnyHarm: boolean;
 }
 
 interface Explaining extends Task {
-  /** Two faults, each with a schedule that only this one does not stand. */
+  /** Two faults. For each, there is a schedule that exposes it and not the other. */
   readonly faults: PlantedFaults;
   readonly stepsMax: number;
 }
 
-/** What each node lacks in the end. */
+/** Returns the entries that each node lacks at the end. */
 const lackingIn = ({ names, written, end }: WorldRun) =>
   names.flatMap((node) =>
     Object.keys(written)
@@ -37,9 +38,12 @@ const lackingIn = ({ names, written, end }: WorldRun) =>
       .map((entry) => ({ node, entry })),
   );
 
-/** How entries reached one node: up to the first that came after all, or to the end if it lacks some. */
+/**
+ * Returns a trace of how entries reached one node. If the node lacks entries, the trace covers the whole run. Otherwise
+ * it ends when the node first delivers an entry whose message met a fault, or else at its last delivery.
+ */
 const traceAbout = (run: WorldRun, node: string, lacking: readonly string[]) => {
-  // The steps themselves stand above the trace.
+  // The trace leaves out the steps, because they are printed above it.
   const begun = run.events.slice(run.events.findIndex(({ on }) => on === 'step'));
   const events = begun.filter(({ on }) => on !== 'step');
   const isNear = concerns(node, Object.keys(run.written), run);

@@ -1,13 +1,13 @@
-/** The history of each node in a run, against which the invariants judge its next event. */
+/** Tracks what each node has done in a simulated run of gossip. The invariants need this to judge its next event. */
 import { sendOf, type Entry, type Event } from './run.ts';
 
 /** What a node has done so far. */
 export interface NodeHistory {
   readonly stored: Set<Entry>;
   readonly delivered: Set<Entry>;
-  /** Stored since the node's current input. */
+  /** The entries that the node has stored since its current input began. */
   readonly fresh: Set<Entry>;
-  /** If the current input is a message: its sender, its type and its entries. */
+  /** The sender, type and entries of the current input, if that is a message. */
   received:
     | {
         readonly by: string;
@@ -15,13 +15,15 @@ export interface NodeHistory {
         readonly entries: readonly Entry[];
       }
     | undefined;
-  /** If the current input is a timer: its name. */
+  /** The name of the timer that fired, if that is the current input. */
   firedTimer: string | undefined;
-  /** Entries that it wrote or was ever sent, whole, and the kind of message that brought each last. */
+  /**
+   * The entries that the node wrote or received in full, each with the message type or other source of its last copy.
+   */
   readonly given: Map<Entry, string>;
   /** For each entry stored since nodes last met, the peer whose message had it. */
   readonly senders: Map<Entry, string>;
-  /** Entries that it announced, and to whom, since nodes last met. */
+  /** The pairs of peer and entry that the node has announced since nodes last met. */
   readonly announced: Set<string>;
 }
 
@@ -40,7 +42,7 @@ export const createHistory = (): NodeHistory => ({
 export const importedIn = (step: string): readonly Entry[] =>
   /^\w+ imports (.*) from a file$/.exec(step)?.[1]!.match(/(?:altered )?\S+/g) ?? [];
 
-/** A node gets a new input. */
+/** Resets the parts of a history that describe the current input. */
 const begin = (history: NodeHistory): void => {
   history.fresh.clear();
   history.received = undefined;
@@ -63,7 +65,7 @@ export const updateHistories = (
     }
     const importer = histories.get(event.step.split(' ')[0]!);
     for (const entry of importedIn(event.step)) importer?.given.set(entry, 'file');
-    // With its process goes what it was sent and had not stored.
+    // A node that stops loses the entries that it has received and not stored.
     const stopped = histories.get(/^stop (?<node>.*)/.exec(event.step)?.groups?.['node'] ?? '');
     for (const entry of stopped?.given.keys() ?? []) {
       if (!stopped!.stored.has(entry)) stopped!.given.delete(entry);

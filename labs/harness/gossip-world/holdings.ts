@@ -1,10 +1,10 @@
-/** Compares the state that a node reports with what was stored and delivered there. */
+/** Checks that the state which a simulated gossip node reports matches the entries that it has stored and delivered. */
 import type { Diagnosed } from './diagnosis.ts';
 import type { NodeHistory } from './history.ts';
 import type { Counters, Entry, Event, WorldRun } from './run.ts';
 import { clockText, listText } from './describe-event.ts';
 
-/** The longest run of numbers from 1 that was delivered, per author. */
+/** Returns the version vector of these entries: for each author, how many were delivered without a gap from 1. */
 const clockOf = (run: WorldRun, delivered: ReadonlySet<Entry>): { [author: string]: number } => {
   const numbers = new Map<string, Set<number>>();
   for (const entry of delivered) {
@@ -24,7 +24,10 @@ const clockOf = (run: WorldRun, delivered: ReadonlySet<Entry>): { [author: strin
 /** The property that is broken if a node has an entry that nobody sent to it. */
 export const ONLY_BY_MESSAGE = 'an entry gets from one node to another only in a message';
 
-/** An entry that a node's log has, and that it neither stored nor delivered: by the way in which it came. */
+/**
+ * Diagnoses an entry that is in a node's log but was never delivered. If it was not stored either, the `placeKey`
+ * depends on whether it came in the answer to a pull.
+ */
 export const whyUnnoticed = (
   run: WorldRun,
   event: Extract<Event, { on: 'say' | 'state' }>,
@@ -33,7 +36,7 @@ export const whyUnnoticed = (
 ): Diagnosed | undefined => {
   const { node } = event;
   if (history.delivered.has(entry) || !history.given.has(entry)) return undefined;
-  // What its log had when it was asked next.
+  // The log's content is taken from the next state that the node reports.
   const asked = run.events
     .slice(run.events.indexOf(event))
     .find((each) => each.on === 'state' && each.node === node);
@@ -51,7 +54,7 @@ export const whyUnnoticed = (
   };
 };
 
-/** A clock may not claim more than was delivered. */
+/** Checks that a version vector counts no more entries than the node has delivered. */
 export const judgeClaim = (
   run: WorldRun,
   event: Extract<Event, { on: 'say' | 'state' }>,

@@ -1,6 +1,6 @@
 /**
- * The invariants of gossip, which hold at every event: what a node may store, deliver, send and claim, given its
- * history.
+ * Checks the invariants of gossip (lab 07) at each event of a simulated run: what a node may store, deliver, send and
+ * report, given its history.
  */
 import { EFFECT_SLIPS } from '../world/effect-slips.ts';
 import type { Diagnosed } from './diagnosis.ts';
@@ -17,7 +17,7 @@ const judgeStore = (
   history: NodeHistory,
 ): Diagnosed | undefined => {
   const facts = run.written[entry];
-  // What is forged goes by another name, so this one is signed as it should be.
+  // A forged copy has another name, `altered ...`, so this entry has a valid signature.
   if (facts?.bad && facts.why === undefined) {
     return {
       diagnosis: 'stored-what-does-not-fit',
@@ -183,7 +183,10 @@ const judgeSend = (
     : undefined;
 };
 
-/** Effects that cannot be performed, by the task that made them: `receive` and `publish` only pass them on. */
+/**
+ * Finds the learner's function that made invalid effects. `receive` and `publish` only pass effects on, so they are not
+ * blamed.
+ */
 const whoseEffects = (
   { call, timer }: Extract<Event, { on: 'unusable' }>,
   { received, firedTimer }: NodeHistory,
@@ -197,7 +200,7 @@ const whoseEffects = (
   return { place: { file: 'gossip.ts', symbol: call } };
 };
 
-/** The words do not name the call, because the stub gives most of the functions that a node calls. */
+/** Describes an invalid result. It does not name the call, because the stub provides most of the called functions. */
 const whyUnusable = ({ node, call, reason }: Extract<Event, { on: 'unusable' }>): Diagnosed => {
   const general = {
     diagnosis: 'effects-unusable',

@@ -1,9 +1,10 @@
 /**
- * The laws of gossip, held against what was observed of a world. They know nothing of how gossip is
- * written: entries, who stored and delivered them when, what was sent, and the states that nodes report.
+ * Checks the properties ("laws") of gossip against the record of a simulated run. The laws do not depend on how gossip
+ * is implemented. They see only the entries, which node stored and delivered them when, the messages, and the states
+ * that nodes report.
  *
- * The first violation in the order of events is reported, because everything after it may follow from
- * it; what never happens is looked for at the end.
+ * The earliest violation is reported, because everything after it may be a consequence. Liveness is checked at the end
+ * of the run.
  */
 import type { TraceLine } from '#checkpoint';
 import type { About } from '#reference/picture/recording.ts';
@@ -24,15 +25,15 @@ import { sendOf, type Entry, type Event, type Play, type WorldRun } from './run.
 import { TRACE_MAX, chainTo, concerns, entriesOf, traceOf } from './trace.ts';
 import { linesOf } from './describe-event.ts';
 
-/** What is asked of a run beyond the laws that hold at every moment. */
+/** The requirements for a run, in addition to the invariants. */
 export interface Demands {
-  /** In the end every node holds every entry that is not bad and that somebody holds whom it can reach. */
+  /** Whether, at the end, each node must store every valid entry that a node within its reach stores. */
   readonly everywhere?: boolean;
-  /** In the last wait nobody sends anything but digests. */
+  /** Whether the nodes must send only digests during the last `wait` step. */
   readonly quiet?: boolean;
-  /** At the end of each step, no entry waits that lacks nothing. */
+  /** Whether an entry must stop waiting by the end of the step in which all its parents are delivered. */
   readonly prompt?: boolean;
-  /** Entries that a node may keep waiting. */
+  /** The number of entries that a node may keep waiting. */
   readonly waitingMax?: number;
   /** Whether a broken invariant is ignored here, because another check reports it. */
   readonly waives?: (broken: Diagnosed) => boolean;
@@ -41,7 +42,7 @@ export interface Demands {
 /** A schedule on one line. */
 export const scheduleText = (steps: readonly string[]): string => steps.join(', ') || '(no step)';
 
-/** What is played among whom, on one line. */
+/** Returns the nodes, the missing connections and the steps of a run, on one line. */
 export const playText = ({
   names,
   steps,
@@ -82,7 +83,7 @@ const findBroken = (
         event.on === 'state'
           ? happensAt(node)
           : concerns(node, [...entriesOf(event), ...behind(run, event)], run);
-      // A digest that calls for a wrong answer is shown, also if it says that nothing is held.
+      // The trace shows a digest that caused a wrong answer, even if the digest is empty.
       const cause = event.on === 'say' ? chainTo(run, event).at(-2) : undefined;
       const isCause = (each: Event): boolean =>
         each === cause && each.on === 'say' && each.said.type === 'digest';
@@ -103,7 +104,7 @@ const aboutOf = ({ events }: WorldRun, event: Event, node: string): About => {
   return { node, ...(entry !== undefined && { entry }), event: events.indexOf(event) };
 };
 
-/** Entries that an event is about without naming them: what a delivered one rests on, what was asked for. */
+/** Returns the entries that an event concerns indirectly: the parents of a delivered entry, or the requested ids. */
 const behind = (run: WorldRun, event: Event): readonly string[] => {
   if (event.on === 'hear') return sendOf(run.events, event).said.ids;
   return event.on === 'deliver' ? (run.written[event.entry]?.links ?? []) : [];
@@ -117,7 +118,7 @@ const happensAt =
     (('node' in event && event.node === node) || (event.on === 'say' && event.to === node)) &&
     !(event.on === 'say' && Object.keys(event.said.clock ?? { any: 1 }).length === 0);
 
-/** What led to an event that no node can live with. */
+/** Returns the trace of the events that caused a node to return an invalid result. */
 const causesOf = (run: WorldRun, bad: Event): readonly TraceLine[] => {
   const lines = linesOf(chainTo(run, bad), (event) => event === bad);
   return lines.slice(-TRACE_MAX);
@@ -133,7 +134,7 @@ const repeatedIn = (lines: readonly TraceLine[]): string => {
     .join('; ');
 };
 
-/** How a loop begins: messages of which each calls for the next, or a timer that fires again and again. */
+/** Returns a trace of the start of a loop: messages that each cause the next, or a timer that keeps firing. */
 const loopOf = (run: WorldRun): readonly TraceLine[] => {
   const last = run.events.findLast(({ on }) => on === 'say' || on === 'timer')!;
   const { atMs } = last;
@@ -144,10 +145,10 @@ const loopOf = (run: WorldRun): readonly TraceLine[] => {
       : [],
   );
   const since = run.events.slice(run.events.indexOf(chain[0]!));
-  // Everything that is sent from there on: a message left out would look as if nobody had sent it.
+  // All messages from here on are included, because an omitted message would look as if it had not been sent.
   const traffic = since.filter(({ on }) => on === 'write' || on === 'say' || on === 'hear');
   const worded = traffic.filter((event) => linesWithDrops(run, [event]).length > 0);
-  // The lines reach as far as the first drop, and the message after it.
+  // Early lines are skipped, so that the trace includes the first dropped message and the message after it.
   const skipped = Math.max(0, worded.findIndex(({ on }) => on === 'hear') + 3 - TRACE_MAX);
   const isOfTimer = chain.length < TRACE_MAX && timeouts.length >= TRACE_MAX;
   const lines = isOfTimer ? timeouts : linesWithDrops(run, worded.slice(skipped));
@@ -157,7 +158,10 @@ const loopOf = (run: WorldRun): readonly TraceLine[] => {
   return [...lines.slice(0, TRACE_MAX - 1), more];
 };
 
-/** The entry to report: the lowest that is missing, or one above it that something which came names. */
+/**
+ * Chooses the missing entry to report. That is `lowest`, whose parents are all stored, unless the node has seen no
+ * mention of it. In that case a missing parent of a received entry is preferred.
+ */
 const entryToReport = ({ events, written, end }: WorldRun, node: string, lowest: Entry): Entry => {
   const isMissing = (entry: Entry): boolean => end[node]?.held.includes(entry) === false;
   const came = events.flatMap((event) =>
@@ -190,7 +194,7 @@ const judgeEnd = (
   };
   const lacking = (demands.everywhere ? run.names : []).flatMap((node) => {
     const others = [...links.get(node)!];
-    // The first by depth: what rests on it lacks for the same reason.
+    // Take a missing entry whose parents are all stored. Its descendants are missing for the same reason.
     const missing = good.find(
       (entry) =>
         !holds(node, entry) &&
@@ -199,7 +203,7 @@ const judgeEnd = (
     );
     return missing === undefined ? [] : [{ node, missing }];
   });
-  // Where an entry arrived and was not taken, the others lack it for that reason.
+  // Prefer a node that received the entry and did not store it, because that is why the others lack it.
   const first = lacking.find(({ node, missing }) => hasCome(run, node, missing)) ?? lacking[0];
   if (first) {
     const { node } = first;
@@ -214,17 +218,17 @@ const judgeEnd = (
     );
     const later = good.filter((entry) => run.written[entry]!.links.includes(missing));
     const concerned = concerns(node, [...related, ...later], run);
-    // What came and was not taken has nothing to do with digests.
+    // If the entry arrived and was not stored, digests are irrelevant.
     const isAside = (event: Event): boolean =>
       came && event.on === 'say' && event.said.type === 'digest';
     const near = (event: Event): boolean => concerned(event) && !isAside(event);
-    // Where nobody ever sent it there, how far it came is what there is to see.
+    // If the entry was never sent to this node, the trace shows how far it got.
     const isSent = run.events.some(
       (event) => event.on === 'say' && event.to === node && event.said.entries.includes(missing),
     );
     const matters = (event: Event): boolean =>
       near(event) ||
-      // Where nobody sends digests, the time that passes is what there is to see.
+      // If no node sends digests, the trace shows the steps, and so the time that passes.
       (why.diagnosis === 'never-compares-notes' && event.on === 'step') ||
       (!isSent && event.on !== 'store' && entriesOf(event).includes(missing));
     const { about = { node, entry: missing } } = why;

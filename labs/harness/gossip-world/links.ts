@@ -1,10 +1,10 @@
-/** Who is linked with whom, read off the beginning of a play and its steps. */
+/** Computes which nodes of a simulated gossip network are connected, from the initial connections and the steps. */
 import { pairName } from '../world/network.ts';
 import type { Play } from './run.ts';
 import type { Name } from './step.ts';
 import { pairsOf } from './draw.ts';
 
-/** The pairs that have met at the beginning. */
+/** Returns the pairs of nodes that are connected at the start. */
 export const initialLinks = ({
   names,
   apart = [],
@@ -13,7 +13,7 @@ export const initialLinks = ({
   return pairsOf(names).filter((pair) => !strangers.has(pairName(...pair)));
 };
 
-/** The nodes that each node can reach in the end, over others as well; itself among them. */
+/** Returns the nodes that each node can reach at the end, directly or through others. Each node reaches itself. */
 export const reachable = (
   play: Pick<Play, 'names' | 'steps' | 'apart'>,
 ): ReadonlyMap<string, ReadonlySet<string>> => {

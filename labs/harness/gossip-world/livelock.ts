@@ -1,13 +1,16 @@
-/** Diagnoses a livelock of anti-entropy: digests go to and fro, and each new pull closes the one that is being answered. */
+/**
+ * Diagnoses a livelock of anti-entropy in lab 07 (gossip): two nodes keep exchanging digests, and each new pull cancels
+ * the one that is being answered.
+ */
 import { linesOf } from './describe-event.ts';
 import type { Unplaced } from './diagnosis.ts';
 import { sendOf, type Event, type WorldRun } from './run.ts';
 import { nonceText, TRACE_MAX } from './trace.ts';
 
-/** So many events at the end of an endless run are part of its loop. */
+/** The number of events at the end of an endless run that are taken as its loop. */
 const LOOP = 200;
 
-/** For a run without end: the last answer that a node dropped because it had pulled again. */
+/** Finds the last answer in an endless run that a node dropped because it had already sent another pull. */
 export const findLivelock = ({ events }: WorldRun): Omit<Unplaced, 'input'> | undefined => {
   const loop = events.slice(-LOOP);
   const arrival = loop.findLast(

@@ -1,4 +1,4 @@
-/** Why a message is malformed: the kind of message, the field, and the value that is wrong there. */
+/** Explains why a gossip message from the learner's code is malformed: its type, the field, and the wrong value. */
 import type { TopicMessage } from '#contracts/messages.ts';
 import { schemas } from '#reference/layers/frames/schemas.ts';
 import { valueText } from '../world/value-text.ts';
@@ -17,7 +17,7 @@ const KINDS: readonly Kind[] = [
 
 /** What is wrong with a message. */
 export interface Malformed {
-  /** None for a message of no kind that gossip sends. */
+  /** The message's type. It is absent if the message has none of the types that gossip sends. */
   readonly type?: Kind;
   /** One sentence: "the request lacks `topic`". */
   readonly reason: string;
@@ -25,7 +25,7 @@ export interface Malformed {
 
 type Path = readonly PropertyKey[];
 
-/** `ranges[0].from` */
+/** Formats a path such as `ranges[0].from`. */
 const pathText = (path: Path): string =>
   path
     .map((key, index) =>
@@ -36,7 +36,7 @@ const pathText = (path: Path): string =>
 const valueAt = (message: unknown, path: Path): unknown =>
   path.reduce<unknown>((value, key) => Reflect.get(Object(value) as object, key), message);
 
-/** Types as a schema names them, in words. */
+/** Plain words for the type names in a schema's error messages. */
 const TYPES: { readonly [expected: string]: string } = {
   number: 'a number',
   int: 'a whole number',
@@ -45,7 +45,7 @@ const TYPES: { readonly [expected: string]: string } = {
   object: 'an object',
 };
 
-/** What a schema says it expected, without its own grammar. */
+/** Extracts the expected value from a schema's error message, and puts it in plain words. */
 const expectedIn = (complaint: string): string => {
   const expected = /expected (?<what>.*?)(?:, received .*)?$/.exec(complaint)?.groups?.['what'];
   const atLeast = /^number to be >=(?<least>\d+)$/.exec(expected ?? '')?.groups?.['least'];
@@ -63,7 +63,7 @@ interface Issue {
 const issueOf = (type: Kind, message: object): Issue | undefined =>
   schemas[type].safeParse(message).error?.issues[0];
 
-/** A field that is `undefined` is missing, unless the message is right without it. */
+/** Whether the message is valid without this top-level field. If not, a value of `undefined` counts as missing. */
 const isOptional = (type: Kind, message: object, path: Path): boolean => {
   const { [String(path[0])]: _, ...rest } = message as { readonly [field: string]: unknown };
   return path.length === 1 && issueOf(type, rest)?.path[0] !== path[0];
@@ -84,7 +84,7 @@ const issueText = (type: Kind, message: object, { code, path, message: text, key
     : `the ${type} lacks ${field}`;
 };
 
-/** A `Map` or a `Set` becomes `{}` on its way, without a complaint. */
+/** Finds a field with a `Map` or a `Set`, which serialization would silently turn into `{}`. */
 const findCollection = (message: object): readonly [field: string, value: object] | undefined =>
   Object.entries(message).find(
     (entry): entry is [string, object] =>
@@ -94,7 +94,7 @@ const findCollection = (message: object): readonly [field: string, value: object
       Symbol.iterator in entry[1],
   );
 
-/** Undefined if the message is well formed. How long the message is, is the node's business. */
+/** Returns undefined if the message is well formed. The size of the message is not checked here. */
 export const whyMalformed = (message: unknown): Malformed | undefined => {
   if (typeof message !== 'object' || message === null) {
     return { reason: `the message is ${valueText(message)}; expected an object with a \`type\`` };

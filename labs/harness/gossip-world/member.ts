@@ -1,8 +1,8 @@
 /**
- * A member of a world: one gossip core, and what its host does for it.
+ * Simulates one node of the network of lab 07: a gossip layer (the "core"), and the host around it.
  *
- * Each function below calls the function of the core that has the same job, and performs the effects that
- * it returns: stores go into a map, messages to the network, timers onto the virtual clock.
+ * Each function below calls the function of the core that has the same job, and performs the effects that it returns:
+ * stores go into a map, messages to the network, timers onto the virtual clock.
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { Gossip } from '#contracts/gossip.ts';
@@ -28,7 +28,7 @@ import type { Timeline } from '../world/timeline.ts';
 
 const PULL_BYTES_MAX = 1_048_576;
 
-/** Everybody may read, publish (except the outlaw), and costs what a partner costs. */
+/** Every peer may read, and has the budget of the trust class Partner. Every author but `outlaw` may publish. */
 const trust: Trust = Object.freeze<Trust>({
   score: () => 0.6,
   classOf: () => 'Partner',
@@ -39,7 +39,7 @@ const trust: Trust = Object.freeze<Trust>({
 
 /** The layers that a member runs on. */
 export const MEMBER_LAYERS = ['gossip', 'reconciliation', 'ledger', 'quarantine'] as const;
-/** Those that are given; the reference fills the others. */
+/** The layers that replace the reference's. The reference supplies the others. */
 export type MemberLayers = Partial<Pick<NodeLayers, (typeof MEMBER_LAYERS)[number]>>;
 
 export interface Member extends Process {
@@ -48,28 +48,28 @@ export interface Member extends Process {
   /** Entries that its core has delivered, in this order. */
   readonly delivered: readonly SignedRecord[];
   start(): void;
-  /** Its process runs again: a new core, with what the store holds. */
+  /** Restarts the node with a new core, which is restored from the store. */
   restart(): void;
   publish(record: SignedRecord): void;
   import(claims: readonly Json[]): void;
   joined(peer: string): void;
   left(peer: string): void;
   receive(peer: string, message: TopicMessage): void;
-  /** What the member answers when it is asked. */
+  /** Returns the state that the member reports. */
   state(): NodeState;
-  /** Notes the state, if it changed since it was last noted. */
+  /** Records the state in the timeline, if it has changed since it was last recorded. */
   noteState(): void;
 }
 
 export interface MemberOptions {
   readonly name: Name;
   readonly layers: MemberLayers;
-  /** What the member takes part in. */
+  /** The options of the run in which the member takes part. */
   readonly play: Omit<Play, 'steps'>;
   readonly timeline: Timeline<WorldHappening>;
   readonly registry: Registry;
   readonly network: Pick<WorldNetwork, 'send'>;
-  /** Called whenever the core has returned effects: the state may have changed. */
+  /** Is called whenever the core has returned effects, because the state may have changed. */
   readonly acted: (member: Member) => void;
 }
 

@@ -1,4 +1,4 @@
-/** The network of a world, for the messages of gossip. */
+/** Adapts the simulated network to gossip messages: validates them, and splits long answers to pulls. */
 import type { TopicMessage } from '#contracts/messages.ts';
 import { createNetwork as createAny, type InFlight, type Network } from '../world/network.ts';
 import type { Timeline } from '../world/timeline.ts';
@@ -10,13 +10,13 @@ import type { Said, WorldHappening } from './run.ts';
 export type InFlightMessage = InFlight<TopicMessage>;
 
 export interface WorldNetwork extends Network<TopicMessage, Said> {
-  /** Sends a message. If it is malformed, that is noted instead. */
+  /** Sends a message. A malformed message is not sent, and is recorded as an event. */
   send(from: string, to: string, message: TopicMessage): void;
-  /** The message may be forged. */
+  /** Records a message that the caller delivers itself. Its entries may be forged. */
   inject(from: string, to: string, message: TopicMessage): InFlightMessage;
 }
 
-/** `pieceMax`: an answer to a pull with more entries than this is sent in pieces. */
+/** Creates the network. An answer to a pull with more than `pieceMax` entries is sent in pieces. */
 export const createNetwork = (
   timeline: Timeline<WorldHappening>,
   { entryOf, recordOf }: Registry,

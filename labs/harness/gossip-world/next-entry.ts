@@ -1,4 +1,7 @@
-/** What a node of a world signs next: computed from what was delivered there, not asked of the node. */
+/**
+ * Drafts the next entry of a simulated gossip node. The draft is computed from the entries that the node has delivered,
+ * without asking the node.
+ */
 import type { Did } from '#contracts/identifiers.ts';
 import type { EntryLine, SignedRecord } from '#contracts/records.ts';
 import { paying } from './books.ts';
@@ -9,7 +12,7 @@ interface Author {
   readonly delivered: readonly SignedRecord[];
 }
 
-/** The next entry of its chain, which names the newest entries of others. */
+/** Returns the next entry of the author's chain. Its parents are the newest entries of other authors. */
 export const nextEntryOf = (
   { did, delivered }: Author,
   lines: readonly EntryLine[] = [],
@@ -25,7 +28,7 @@ export const nextEntryOf = (
   };
 };
 
-/** A second entry in place of the last one, which pays somebody else. */
+/** Returns a fork: an entry that conflicts with the author's last one, and pays `to`. */
 export const forkOfLast = ({ did, delivered }: Author, to: Did): EntryDraft => {
   const last = delivered.findLast(({ author }) => author === did);
   const { sequence = 1, previous = null, parents = [] } = last ?? {};

@@ -1,4 +1,7 @@
-/** Overlapping pulls: a node gets the answer to an earlier pull while a later one to the same peer is open. */
+/**
+ * Diagnoses overlapping pulls in lab 07 (gossip): a node gets the answer to an earlier pull while a later one to the
+ * same peer is open.
+ */
 import type { Why } from './arrival.ts';
 import type { Diagnosed } from './diagnosis.ts';
 import { sendOf, type Entry, type Event, type WorldRun } from './run.ts';

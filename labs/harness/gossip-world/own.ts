@@ -1,12 +1,12 @@
 /**
- * The learner's own schedules, one a line in `schedules.txt`:
+ * Reads and runs the learner's own test schedules for lab 07 (gossip). `schedules.txt` has one on each line:
  *
  *   # ben receives the second entry first
  *   ann, ben: lose ann ben, write ann, write ann
  *
- * The line `input` of a failure has the same form. After each schedule stopped nodes start, waiting messages
- * arrive and all links work. Then every node must come to hold every entry, in two ways: without any digest, but
- * with one more entry by each node; and with digests alone.
+ * The line `input` of a failure has the same form. After each schedule, stopped nodes start, waiting messages arrive
+ * and all connections work. Then every node must end up with every entry, in two separate runs: one without digests,
+ * but with one more entry by each node, and one with digests alone.
  */
 import type { Check, Kept, OwnInputs } from '#checkpoint';
 import {
@@ -23,16 +23,16 @@ import { NAMES, readStep, type Name, type Step } from './step.ts';
 
 export { SCHEDULES_FILE };
 
-/** Of one schedule, and the seconds that it may wait in all. */
+/** The limits of one schedule: its number of steps, and the seconds that it may wait in total. */
 const STEPS_MAX = 200;
 const SECONDS_MAX = 3_600;
 
-/** Who takes part, and what is done. */
+/** The nodes and the steps of a schedule, without its ending. */
 export type Beginning = Pick<Schedule, 'names' | 'steps'>;
 
 const NO_DIGEST = { digestIntervalMs: 600_000, digestIntervalMsMax: 600_000 };
 
-/** Undoes what these steps have left: stopped nodes, waiting messages, broken links, losses still to come. */
+/** Returns steps that undo the remaining faults: stopped nodes, waiting messages, broken links and future losses. */
 const restored = ({ names, steps }: Beginning): readonly Step[] => {
   const isLeft = (...endings: readonly string[]): boolean =>
     steps.some((step) => endings.some((each) => step.startsWith(each)));
@@ -49,11 +49,15 @@ const restored = ({ names, steps }: Beginning): readonly Step[] => {
   ];
 };
 
-/** Steps in which every message arrives at once: then an entry gets to all who are linked, also over others. */
+/**
+ * Matches the steps that lose and delay no message. With only these, an entry reaches all nodes that are connected to
+ * its author, directly or through others.
+ */
 const CALM = /^(?:write|wait|twice|part|meet) /;
 
 /**
- * Pushes and requests by id are enough: nothing was lost, or every entry is named by a later one that arrives.
+ * Completes a schedule for a run without digests. Pushes and requests by id are enough there, because either nothing
+ * was lost, or a later entry that arrives refers to each lost one.
  */
 export const withoutDigests = (given: Beginning): Schedule => {
   const isCalm = given.steps.every((step) => CALM.test(step));
@@ -68,7 +72,10 @@ export const withDigests = (given: Beginning): Schedule => ({
   ending: [...restored(given), 'wait 120', 'wait 120'],
 });
 
-/** How a schedule can end: first as it stands, for a law can be broken already. A token holds the place. */
+/**
+ * The ways to end a schedule. The first adds no steps, because a law may already be broken. A replay token stores an
+ * index into this list.
+ */
 export const ENDINGS: readonly ((given: Beginning) => Schedule)[] = [
   (given) => ({ ...given, seed: 'own', ending: [] }),
   withoutDigests,
@@ -78,7 +85,7 @@ export const ENDINGS: readonly ((given: Beginning) => Schedule)[] = [
 const endOf = ({ ending, settings }: Schedule): number =>
   ending.length === 0 ? 0 : settings ? 1 : 2;
 
-/** A schedule in numbers: who takes part, how it ends, and its steps. */
+/** Encodes a schedule as numbers for a replay token: its nodes, its ending and its steps. */
 const written: Kept<Schedule> = {
   write(schedule) {
     const { names, steps } = schedule;
@@ -92,13 +99,13 @@ const written: Kept<Schedule> = {
   },
 };
 
-/** Everything that is done in a schedule, as one of the learner's own. */
+/** Converts a whole schedule, including its ending, to the form of the learner's own schedules. */
 export const beginningOf = ({ names, apart = [], steps, ending }: Schedule): Beginning => ({
   names,
   steps: [...apart.map(([left, right]): Step => `part ${left} ${right}`), ...steps, ...ending],
 });
 
-/** The schedule as it stands in the file. */
+/** Formats a schedule as a line of the file. */
 export const lineOf = ({ names, steps }: Pick<Schedule, 'names' | 'steps'>): string =>
   `${names.join(', ')}: ${steps.join(', ')}`;
 
@@ -125,11 +132,11 @@ export const readLine = (line: string): Beginning | string => {
   return whyTooLong(steps, STEPS_MAX, SECONDS_MAX) ?? { names, steps: steps as Step[] };
 };
 
-/** Fewer steps leave less to undo, so the ending is made anew. */
+/** Shrinks a schedule. Each ending is computed again, because fewer steps leave less to undo. */
 const smaller = (schedule: Schedule): Schedule[] =>
   smallerSchedules(schedule).map(({ names, steps }) => ENDINGS[endOf(schedule)]!({ names, steps }));
 
-/** Plays them in the worlds of a lab. A schedule without an ending is only watched while it runs. */
+/** Makes the check that runs the learner's schedules. Without an ending, the nodes do not have to converge. */
 export const ownSchedules = (
   playing: (law: Law) => Check,
   law: Pick<Law, 'id' | 'place' | 'after'>,
@@ -146,7 +153,7 @@ export const ownSchedules = (
     demands: ({ ending }) => ({
       prompt: true,
       everywhere: ending.length > 0,
-      // Such a message goes nowhere, and does no harm.
+      // A node's message to itself goes nowhere, and does no harm.
       waives: ({ diagnosis }) => diagnosis === 'talks-to-itself',
     }),
     inputs: () => [],

@@ -1,4 +1,4 @@
-/** Checks that play schedules in worlds in which every node runs the learner's layers. */
+/** Builds checks that run schedules in the simulated gossip network, where every node runs the learner's layers. */
 import { check, type Check, type Finding, type Kept, type Place } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import type { Adapter } from '#checkpoint';
@@ -13,32 +13,32 @@ import { noteSharing, whySharing } from '../world/shared-state.ts';
 import { linesWithDrops } from './drops.ts';
 import { play } from './world.ts';
 
-/** A check in a world, without what is the same for all of them. */
+/** The definition of one such check, without the parts that all of them share. */
 export interface Law {
   readonly id: string;
   readonly law: string;
   readonly points: number;
   readonly place: Place;
   readonly after?: readonly string[];
-  /** Without them, the checkpoint must add them with `withHints`. */
+  /** If the hints are absent, the checkpoint must add them with `withHints`. */
   readonly hints?: Check['hints'];
   readonly demands: Demands | ((schedule: Schedule) => Demands);
   readonly inputs: (random: Random) => readonly Schedule[];
   readonly written?: Kept<Schedule>;
-  /** Whether a smaller schedule still asks for what the law promises. */
+  /** Whether a shrunk schedule is still one for which the law must hold. */
   readonly isFair?: (schedule: Schedule) => boolean;
-  /** A diagnosis in the words of this check. */
+  /** Rewrites a finding in the words of this check. */
   readonly sharpen?: (finding: Finding) => Finding;
   readonly proves: (count: number) => string;
-  /** The learner decides something here: a pass says what that cost, beside the reference. */
+  /** Whether the learner makes a design choice here. A pass then shows its costs beside those of the reference. */
   readonly isPriced?: boolean;
 }
 
-/** Schedules that the reference plays as well, for its costs: more of them would make every pass slower. */
+/** The number of schedules that the reference also runs, to compare costs. More would make every pass slower. */
 const PRICED = 3;
 const playReference = remembering((schedule: Schedule) => play(wholePlay(schedule)));
 
-/** Puts the place beside a finding that names none. */
+/** Adds a place in the learner's code to a finding that has none. */
 export const placedBy =
   (places: Places) =>
   ({ placeKey = '', ...finding }: Unplaced): Finding => {
@@ -46,7 +46,7 @@ export const placedBy =
     return place ? { ...finding, place } : finding;
   };
 
-/** Makes such checks for one lab. */
+/** Returns a function that builds the checks of one lab from their definitions. */
 export const playingWith = (adapter: Adapter, places: Places): ((law: Law) => Check) => {
   const placed = placedBy(places);
   return ({

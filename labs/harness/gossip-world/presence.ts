@@ -1,13 +1,13 @@
-/** Who runs in a world, and who is linked with whom: nodes meet and part, their processes stop and start. */
+/** Tracks which nodes of the simulated gossip network are running, and which are connected. */
 import type { Member } from './member.ts';
 import type { WorldNetwork } from './network.ts';
 
 export interface Presence {
-  /** A member that runs; undefined for a stopped one, and for somebody from outside. */
+  /** Returns a running member, or undefined for a stopped member or an outside peer. */
   running(name: string): Member | undefined;
-  /** A link between the two, which both notice. If one of them is stopped, they meet when it runs again. */
+  /** Connects two nodes, and notifies both. If one of them is stopped, they connect when it runs again. */
   meet(left: string, right: string): void;
-  /** The link ends, and both notice. */
+  /** Disconnects two nodes, and notifies both. */
   part(left: string, right: string): void;
   stop(name: string): void;
   /** Runs a stopped member again, and gives it its links back. */
@@ -18,7 +18,7 @@ export const createPresence = (
   members: ReadonlyMap<string, Member>,
   network: Pick<WorldNetwork, 'link' | 'unlink' | 'isLinked'>,
 ): Presence => {
-  /** Stopped members, each with those whom it meets again. */
+  /** The stopped members, each with the peers to which it connects when it restarts. */
   const stopped = new Map<string, Set<string>>();
 
   const running = (name: string): Member | undefined =>

@@ -1,12 +1,12 @@
-/** What nodes print, between the lines of a trace. */
+/** Inserts the console output of simulated gossip nodes between the lines of a failure's trace. */
 import type { Finding, TraceLine } from '#checkpoint';
 import type { Event, WorldRun } from './run.ts';
 import { linesOf } from './describe-event.ts';
 
-/** Printed lines in one trace. A replay has all of them. */
+/** The maximum number of printed lines in one trace. A replay shows all of them. */
 const PRINTS_MAX = 4;
 
-/** The places of the lines among the events; what no event says stands where the line before it stands. */
+/** Returns the index of each line's event. A line without an event gets the index of the line before it. */
 const placesOf = (lines: readonly TraceLine[], events: readonly Event[]): readonly number[] => {
   let place = -1;
   return lines.map(({ text, atMs, mark }) => {
@@ -17,13 +17,13 @@ const placesOf = (lines: readonly TraceLine[], events: readonly Event[]): readon
         linesOf([event], () => true).some((line) => line.text === text),
     );
     if (found >= 0) place = found;
-    // What never happened is said at the end.
+    // A marked line without an event describes something that never happened, so it goes at the end.
     else if (mark !== undefined) place = events.length;
     return place;
   });
 };
 
-/** For each event, the place of the one that made a node act: a step, a message that arrives, or a timer. */
+/** Returns, for each event, the index of the input that caused it: a step, a received message, or a timer. */
 const causesOf = (events: readonly Event[]): readonly number[] => {
   let cause = 0;
   return events.map(({ on }, index) => {
@@ -32,7 +32,10 @@ const causesOf = (events: readonly Event[]): readonly number[] => {
   });
 };
 
-/** The finding with some of what was printed up to its last line: what is near to other lines comes first. */
+/**
+ * Adds some printed lines to a finding's trace, from before its last line. Lines with the same cause as a line of the
+ * trace are preferred.
+ */
 export const withPrints = (finding: Finding, { events }: WorldRun): Finding => {
   const { trace = [] } = finding;
   const printed = events.flatMap((event, place) => (event.on === 'print' ? [place] : []));
@@ -54,7 +57,7 @@ export const withPrints = (finding: Finding, { events }: WorldRun): Finding => {
     ...trace.map((line, index) => ({ place: places[index]!, line })),
     ...chosen.map((place) => ({ place, line: linesOf([events[place]!])[0]! })),
   ];
-  // Lines of one place keep their order.
+  // Lines with the same index keep their order.
   const sorted = lines.sort((left, right) => left.place - right.place);
   return { ...finding, trace: sorted.map(({ line }) => line) };
 };

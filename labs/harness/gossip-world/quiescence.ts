@@ -1,4 +1,7 @@
-/** Diagnoses runs that never become quiescent: nodes send without end, or still send or wait when they agree. */
+/**
+ * Diagnoses simulated gossip runs that never become quiescent: nodes send without end, or they still send messages or
+ * keep entries waiting after they have converged.
+ */
 import { hasCome } from './arrival.ts';
 import type { Diagnosed } from './diagnosis.ts';
 import { ACTS, namedIn, type Event, type WorldRun } from './run.ts';
@@ -8,10 +11,10 @@ type SendEvent = Extract<Event, { on: 'say' }>;
 
 const isSend = (event: Event): event is SendEvent => event.on === 'say';
 
-/** Events of which a loop consists, at the end of a run. */
+/** The number of events at the end of a run that are taken as its loop. */
 const LOOP = 60;
 
-/** The same request at once, although its response came: what that brought did not enter. */
+/** Diagnoses a node that refuses the entries of a response, and repeats the same request at once. */
 const whyAskedAgain = ({ to, said }: SendEvent) => {
   const brought = listText(said.entries);
   return {
@@ -88,7 +91,7 @@ export const whyEndless = ({ events }: WorldRun): Diagnosed => {
   };
 };
 
-/** What is sent in the last wait. */
+/** Returns the messages that were sent during the last step, which is a `wait`. */
 const lastSent = ({ events }: WorldRun): readonly SendEvent[] =>
   events.slice(events.findLastIndex(({ on }) => on === 'step')).filter(isSend);
 
@@ -142,7 +145,7 @@ export const whyStuck = (run: WorldRun, node: string): Diagnosed => {
   if (brought !== undefined) {
     return {
       ...common,
-      // Without a reason of its own, an entry is refused by the log.
+      // An invalid entry without `why` is one that the log refuses, because it does not continue its chain.
       diagnosis: run.written[brought]?.why ? 'waits-for-the-refused' : 'waits-for-the-unfit',
       headline: `${node} waits for ever for ${brought}, ${run.written[brought]?.why ?? 'which does not fit its chain'}`,
       because: `${brought} came and was refused, and every other copy will be: an entry that depends on it can never enter`,

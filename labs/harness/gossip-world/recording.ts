@@ -1,4 +1,4 @@
-/** A run of a world as a recording, for a picture of it. */
+/** Converts a simulated gossip run to a `Recording`, from which a picture of the run is drawn. */
 import type { Finding } from '#checkpoint';
 import type { Event, Found, Recording } from '#reference/picture/recording.ts';
 import { endOf } from '../world/steps.ts';
@@ -10,12 +10,12 @@ export { endOf };
 const eventOf = (event: WorldRun['events'][number]): Event => {
   if (event.on === 'step') return { ...event, ...stepEventOf(event.step) };
   if (event.on !== 'state') return event;
-  // Which entries a node holds can be read off what it delivered.
+  // `held` is left out, because it follows from the entries that the node delivered.
   const { held: _, ...state } = event.state;
   return { ...event, state };
 };
 
-/** The recording, without what was found about it. */
+/** Returns the recording of a run, without a title or a finding. */
 export const recordingOf = (
   run: WorldRun,
   { apart }: Pick<Play, 'apart'> = {},
@@ -28,7 +28,7 @@ export const recordingOf = (
   endMs: endOf(run),
 });
 
-/** What is wrong with a run, as a picture says it; `where` is the line to look at. */
+/** Converts a finding to the form that a picture shows. `where` is the source line to look at. */
 export const foundIn = (
   { headline, saw, expected, because, about }: Finding,
   where: string,

@@ -1,4 +1,4 @@
-/** The registry of a world: every entry that exists, by the name under which people read of it. */
+/** Registers every entry of a simulated gossip run under a readable name, such as `ann#2`. */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { content, nameOf, TOPIC, write, type Author, type EntryDraft } from './entries.ts';
@@ -6,22 +6,24 @@ import type { Entry, Written } from './run.ts';
 
 export interface Registry {
   readonly written: { readonly [entry: Entry]: Written };
-  /** Ids and names, in the order in which they were noted. */
+  /** The name of each id, in the order of registration. */
   readonly names: ReadonlyMap<RecordId, Entry>;
-  /** The name of an id; `unknown` and its first letters for one that nobody noted. */
+  /** Returns the name of an id. An unregistered id is shown as `unknown` and its first letters. */
   entryOf(id: unknown): Entry;
-  /** The entry that a record is; what goes by the name of another is called altered. */
+  /**
+   * Returns the name of a record. If it differs from the registered one with its id, the name begins with `altered`.
+   */
   recordOf(record: SignedRecord): Entry;
   /** A text with the names of nodes and entries in place of DIDs and ids. */
   named(text: string): string;
-  /** Signs an entry and notes it, once. `bad`: no node may hold it. */
+  /** Signs an entry and registers it, once. `bad` marks an entry that no node may store. */
   note(author: Author, draft: EntryDraft, bad?: boolean): SignedRecord;
 }
 
 const REMEMBERED_MAX = 4_096;
 const LETTERS = 'bcdefghijklmnop'.split('');
 
-/** The one spelling of a record; what has none is spelled by the reason. */
+/** Returns the canonical form of a record, or the reason why it has none. */
 const textOf = (record: SignedRecord): string => {
   const text = content.canonicalize(record);
   return text.ok ? text.value : text.reason;
@@ -55,7 +57,7 @@ const sign = (author: Author, draft: EntryDraft): Signed => {
   return made;
 };
 
-/** Why no node may hold an entry that is signed as it should be. */
+/** Returns why no node may store an entry although its signature is valid, or undefined. */
 const whyBad = (author: Author, { topic = TOPIC }: EntryDraft): string | undefined => {
   if (author === 'outlaw') return 'whose author may not publish here';
   return topic === TOPIC ? undefined : 'which belongs to another topic';

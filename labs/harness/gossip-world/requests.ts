@@ -1,4 +1,4 @@
-/** The law of requests: for each requested entry a node sends the entry, or reports it as missing. */
+/** Checks a property of gossip (lab 07): for each requested entry, a node sends the entry or reports it as missing. */
 import type { Diagnosed } from './diagnosis.ts';
 import type { NodeHistory } from './history.ts';
 import { namedIn, sendOf, type Event, type WorldRun } from './run.ts';

@@ -1,6 +1,6 @@
 /**
- * What is observed of a world: every event in plain words and numbers, so that it can cross a process
- * boundary and be judged by laws that share no code with what they judge.
+ * The types that describe a run of the simulated gossip network (the "world"). Every event is plain data, so that it
+ * can cross a process boundary, and be judged by laws that share no code with the code under test.
  */
 import type { Claimed, Entry, Happening as Recorded } from '#reference/picture/recording.ts';
 import type { Name, Step } from './step.ts';
@@ -15,26 +15,26 @@ export type WorldHappening =
 /** Something that happened, with its time since the beginning of the run. */
 export type Event = { readonly atMs: number } & WorldHappening;
 
-/** What a node answers when it is asked. */
+/** The state that a node reports. */
 export interface NodeState extends Claimed {
   readonly held: readonly Entry[];
 }
 
-/** What an entry names, as the world knows it. */
+/** The simulator's facts about an entry. `links` are its parents. */
 export interface Written {
   readonly author: string;
   readonly sequence: number;
   readonly links: readonly Entry[];
-  /** No node may hold it: forged, or not the next of its chain. */
+  /** Whether no node may store the entry, for example because it is forged or is not the next of its chain. */
   readonly bad: boolean;
-  /** Why, as what follows its name in a sentence, if not that it is forged. */
+  /** Why the entry is bad, as a clause that follows its name. It is set for a forbidden author or a wrong topic. */
   readonly why?: string;
 }
 
 /**
- * A run is endless after so many messages and timers within 10 s. The reference needs about 50 in the checks. The
- * limit grows with each step and each entry. It is low for a short run, so that a slow computer reaches it before the
- * grader's time limit, and can say what the nodes send.
+ * The number of messages and timers within 10 s after which a run counts as endless. The reference needs about 50 in
+ * the checks. The limit grows with each step and each entry. It is low for a short run, so that a slow computer reaches
+ * it before the grader's time limit, and can report what the nodes send.
  */
 export const ACTS = { least: 500, perInput: 25, most: 2_000 } as const;
 
@@ -44,24 +44,24 @@ export interface WorldRun {
   readonly events: readonly Event[];
   /** The nodes never stopped sending: the run was ended in the middle. */
   readonly endless: boolean;
-  /** What is wrong with it comes of a variable that the nodes share. */
+  /** Whether the run's failure is caused by a variable that the nodes share. */
   readonly shares?: boolean;
   readonly end: { readonly [node: string]: NodeState };
 }
 
-/** A schedule, and the world it is played in. */
+/** A schedule, with the nodes and the options for running it. */
 export interface Play {
   readonly names: readonly Name[];
   readonly steps: readonly Step[];
   readonly seed: string;
   readonly settings?: { readonly [name: string]: number };
-  /** What each may owe. With it every node has a ledger and a quarantine; without it nobody counts. */
+  /** The amount that each node may owe. Nodes have a ledger and a quarantine only if it is set. */
   readonly creditLimit?: number;
   /** An answer to a pull with more entries than this arrives in pieces; without it, each arrives whole. */
   readonly pieceMax?: number;
-  /** What nodes send when they meet at the beginning is lost, so nobody has to understand it. */
+  /** Whether the messages that nodes send when they first connect are lost, so that no node has to handle them. */
   readonly lostGreetings?: boolean;
-  /** Pairs that have not met at the beginning; all others have. */
+  /** The pairs of nodes that are not connected at the start. All other pairs are. */
   readonly apart?: readonly (readonly [Name, Name])[];
 }
 

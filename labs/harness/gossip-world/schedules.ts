@@ -1,4 +1,4 @@
-/** Schedules that learners write as answers: whether an answer is one, and its steps as numbers for a token. */
+/** Validates the gossip schedules that learners write as answers, and encodes them as numbers for a replay token. */
 import type { Finding, Kept } from '#checkpoint';
 import { BETWEEN, readStep, type Name, type Step } from './step.ts';
 import { readSteps } from '../checks/steps.ts';
@@ -34,7 +34,7 @@ export const readSchedule = (
   });
 };
 
-/** A number for each step: its place among all steps, or beyond them the tenths of a second to wait. */
+/** Encodes each step as its index among all steps. A `wait` is the number of all steps plus its tenths of a second. */
 export const keptSchedules = (names: readonly Name[]): Kept<unknown> => {
   const known = stepsAmong(names);
   return {

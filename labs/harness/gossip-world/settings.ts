@@ -1,4 +1,4 @@
-/** The settings of gossip in a world. */
+/** The gossip settings of the simulated nodes of lab 07. */
 import type { GossipSettings } from '#contracts/gossip.ts';
 
 /** The defaults of the real node. */

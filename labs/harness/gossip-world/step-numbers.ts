@@ -1,6 +1,6 @@
 /**
- * Steps as numbers, for tokens. A token outlives the version that wrote it: verbs keep their places, and new ones
- * are added at the end.
+ * Encodes the steps of a gossip schedule as numbers, for replay tokens. Later versions must still read a token, so each
+ * verb keeps its index, and new verbs are added at the end.
  */
 import { NAMES, readStep, type Name, type Step } from './step.ts';
 
@@ -8,7 +8,7 @@ const VERBS =
   'wait hold release write stop start cut mend part meet lose twice late pass fork pay'.split(' ');
 const VERBS_MAX = 32;
 
-/** The verb, then the nodes, then the number; a second is counted in tenths. */
+/** Packs the verb, then the nodes, then the step's number into one integer. Time is counted in tenths of a second. */
 export const numberOf = (step: Step): number => {
   const read = readStep(step, NAMES)!;
   const rest = (): number => {

@@ -1,39 +1,39 @@
 /**
- * The steps of a schedule: what happens in a world, one line each. A schedule is data, so that it can be
- * drawn from a seed, shrunk, printed, and written by hand in `answers.ts`.
+ * Defines and parses the steps of a schedule, which is the script for a run of the simulated gossip network. A schedule
+ * is data, so that it can be generated from a seed, shrunk, printed, and written by hand in `answers.ts`.
  *
  *   write ann       ann signs her next entry
  *   pay ann ben 5   ann signs an entry by which she owes ben 5 more
- *   fork ann ben    ann signs a second entry in place of her last one, paying ben, and shows it to ben alone
+ *   fork ann ben    ann signs a second entry in place of her last one, paying ben, and sends it to ben alone
  *   cut ann ben     from now on everything between the two is lost; neither is notified
- *   mend ann ben    the cut ends, and what was still to be lost or late is not; neither is notified
- *   part ann ben    the link ends, and both notice
- *   meet ann ben    a link, and each learns that the other subscribes to the topic
+ *   mend ann ben    the cut ends, and planned losses and delays are cancelled; neither is notified
+ *   part ann ben    the connection ends, and both are notified
+ *   meet ann ben    the two connect, and each learns that the other subscribes to the topic
  *   lose ann ben    the next message from ann to ben is lost
  *   twice ann ben   the next message from ann to ben arrives twice
  *   late ann ben    the next message from ann to ben arrives half a second late
  *   stop ann        ann's process ends; what it stored stays
- *   start ann       it runs again from its store, and its links come back
- *   wait 30         so many seconds pass
+ *   start ann       it runs again from its store, and its connections come back
+ *   wait 30         30 seconds pass
  *
- * After every step the messages that are under way arrive, in the order in which they were sent. By hand they
- * arrive one at a time:
+ * After every step, the messages in flight arrive in the order in which they were sent. These steps let them arrive one
+ * at a time:
  *
  *   hold            from now on every message waits
  *   pass ann ben    the next waiting message from ann to ben arrives
  *   release         all waiting messages arrive, and no message waits any more
  *
- * `lose`, `twice` and `late` decide about a waiting message first. A number behind them or `pass` counts
- * messages that nothing has decided about: `lose ann ben 2` is about the second one.
+ * `lose`, `twice` and `late` apply to waiting messages before future ones. A number after them or after `pass` selects
+ * among the messages to which no step has applied yet: `lose ann ben 2` loses the second one.
  */
 export const NAMES = ['ann', 'ben', 'cleo', 'dora'] as const;
 export type Name = (typeof NAMES)[number];
 
-/** What a step does to the way between two nodes. */
+/** The verbs that affect the connection between two nodes. */
 export const BETWEEN = ['cut', 'mend', 'part', 'meet', 'lose', 'twice', 'late'] as const;
 type Between = (typeof BETWEEN)[number];
 
-/** What a step decides about one message. */
+/** The verbs that decide what happens to one message. */
 const ABOUT_ONE = ['lose', 'twice', 'late', 'pass'] as const;
 type AboutOne = (typeof ABOUT_ONE)[number];
 
@@ -52,7 +52,7 @@ export type Step =
 /** The longest that a schedule may wait at one time: an hour. */
 const WAIT_SECONDS_MAX = 3_600;
 
-/** A step in parts; undefined for what is no step among these nodes. */
+/** A parsed step. `readStep` returns undefined for a text that is not a valid step for the given nodes. */
 export type ReadStep =
   | { readonly verb: OfOneNode; readonly who: Name }
   | { readonly verb: 'hold' | 'release' }
@@ -62,7 +62,7 @@ export type ReadStep =
       readonly verb: Between | AboutOne;
       readonly left: Name;
       readonly right: Name;
-      /** Which of the messages that nothing has decided about, from 1. */
+      /** The message's position, from 1, among those to which no step has applied yet. */
       readonly place: number;
     }
   | { readonly verb: 'wait'; readonly seconds: number };

@@ -1,4 +1,4 @@
-/** The world of questions about nodes: ann, ben and cleo, linked to each other, and faults that they can have. */
+/** The setup for the questions about faulty gossip nodes: ann, ben and cleo, all connected, and the type of a fault. */
 import type { WorldRun } from './run.ts';
 import type { Name, Step } from './step.ts';
 import { play, type LayersOf } from './world.ts';
@@ -13,7 +13,7 @@ export const playThreeNodes = (steps: readonly Step[], layersOf?: LayersOf): Wor
 export interface PlantedFault {
   /** The part of the layer that is wrong. */
   readonly part: string;
-  /** The rest of a sentence that begins with the node. */
+  /** The fault's description, as the rest of a sentence whose subject is the node. */
   readonly does: string;
   readonly layers: ReturnType<LayersOf>;
 }

@@ -1,10 +1,10 @@
-/** Traces: the few events of a run that show what went wrong, and when. */
+/** Builds the trace of a failed gossip run: the few events that show what went wrong, and when. */
 import type { TraceLine } from '#checkpoint';
 import { linesWithDrops } from './drops.ts';
 import { namedIn, sendOf, type Entry, type Event, type WorldRun } from './run.ts';
 import { linesOf } from './describe-event.ts';
 
-/** Lines of one trace. */
+/** The maximum number of lines in one trace. */
 export const TRACE_MAX = 8;
 
 /** Whether an event has to do with one node and some entries. */
@@ -27,10 +27,10 @@ export const concerns =
     return answers || ranges || named.some((each) => entries.includes(each));
   };
 
-/** What made somebody do that: a message, an entry that was written, a step; nothing if it was a timer. */
+/** Returns the index of the message, write or step that caused an event, or -1 if a timer caused it. */
 const causeOf = ({ events, names }: WorldRun, index: number): number => {
   const event = events[index]!;
-  // Nobody notes what visitors receive.
+  // Messages to visitors (peers from outside) have no `hear` event, so the event of sending is used.
   if (event.on === 'say' && !names.includes(event.node)) {
     return events.findLastIndex(
       (each, place) => place < index && each.on === 'say' && each.to === event.node,
@@ -85,7 +85,9 @@ const shortened = (lines: readonly TraceLine[], kept: number): readonly TraceLin
   return [lines[0]!, GAP, lines[kept]!, ...(kept + 1 < tail ? [GAP] : []), ...lines.slice(tail)];
 };
 
-/** The first and last few lines that matter, the bad one at the end; of equal digests the last is enough. */
+/**
+ * Returns the first and the last few lines that matter, ending with the bad one. Of equal digests, the last is kept.
+ */
 export const traceOf = (
   run: WorldRun,
   bad: Event | undefined,
@@ -94,7 +96,7 @@ export const traceOf = (
   isAboutNonces = false,
 ): readonly TraceLine[] => {
   const until = bad ? run.events.indexOf(bad) + 1 : run.events.length;
-  // A node takes the entry that it writes: one line shows both.
+  // A node delivers the entry that it writes, so one line is enough for both events.
   const isOwn = (event: Event): boolean =>
     event.on === 'deliver' && run.written[event.entry]?.author === event.node;
   const isShown = (event: Event): boolean =>

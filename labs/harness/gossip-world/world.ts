@@ -1,14 +1,15 @@
 /**
- * A world: a few gossip cores in one process, with everything around them played by steps.
+ * Runs the "world" of lab 07: a few gossip nodes in one process, in a simulated network that a schedule of steps
+ * drives.
  *
- *   member.ts    a gossip core, and its host: store, timers, books
- *   network.ts   the messages of gossip on the links between members
- *   presence.ts  who runs, and who is linked with whom
+ *   member.ts    a node's gossip layer, and its host: store, timers, ledger
+ *   network.ts   the gossip messages on the connections between nodes
+ *   presence.ts  which nodes run, and which are connected
  *   registry.ts  every entry that exists, by name
- *   ../world/    the virtual clock, the fate of each message, and what happens next
+ *   ../world/    the virtual clock, the fate of each message, and the event loop
  *
- * A message arrives at once and in order unless a step says otherwise, so a schedule and a seed give the
- * same run every time. Everything that happens is noted; nothing is judged here.
+ * A message arrives at once and in order unless a step says otherwise, so a schedule and a seed give the same run every
+ * time. Everything that happens is recorded, and nothing is judged here.
  */
 import type { TopicMessage } from '#contracts/messages.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
@@ -28,7 +29,7 @@ import { forkOfLast, nextEntryOf } from './next-entry.ts';
 
 export { SETTINGS } from './settings.ts';
 
-/** What somebody from outside answers to a message. */
+/** Computes an outside peer's reply to a message. */
 export type Answer = (message: TopicMessage) => TopicMessage | undefined;
 
 export interface World {
@@ -36,22 +37,22 @@ export interface World {
   play(step: string): boolean;
   /** Delivers a message from outside to a node, and then all messages that follow from it. */
   inject(from: string, to: Name, message: TopicMessage): void;
-  /** A node gets these records from a file. */
+  /** Makes a node import these records, as from a file. */
   import(name: Name, records: readonly SignedRecord[]): void;
   /** A peer from outside subscribes to the topic at a node, and may answer its messages. */
   visit(from: string, to: Name, answer?: Answer): void;
-  /** From now on this peer from outside answers so, whether or not it has subscribed. */
+  /** Sets how this outside peer replies from now on, whether or not it has subscribed. */
   answerAs(name: string, answer: Answer): void;
-  /** The visit ends. */
+  /** Disconnects an outside peer from a node. */
   leave(from: string, to: Name): void;
-  /** Notes an entry that exists without any node: for `inject`. */
+  /** Signs and registers an entry that no node has written, for use with `inject`. */
   readonly note: Registry['note'];
-  /** Notes a step that the caller plays itself. */
+  /** Records a step that the caller performs itself. */
   mark(step: string): void;
   run(): WorldRun;
 }
 
-/** The layers that a node runs on; the reference fills the others. */
+/** Returns the layers of a node that replace the reference's. */
 export type LayersOf = (name: Name) => MemberLayers;
 
 export interface WorldOptions extends Omit<Play, 'steps'> {
@@ -65,7 +66,7 @@ export const play = (given: Play, layersOf?: LayersOf): WorldRun => {
   return world.run();
 };
 
-/** A world in which all members have met, except those who are `apart`. */
+/** Creates a world in which all pairs of members are connected, except those in `apart`. */
 export const createWorld = ({ layersOf = () => ({}), ...options }: WorldOptions): World => {
   const { names, lostGreetings = false, pieceMax = Infinity } = options;
   const timeline = createTimeline<WorldHappening>();
@@ -110,7 +111,7 @@ export const createWorld = ({ layersOf = () => ({}), ...options }: WorldOptions)
     active.clear();
   };
 
-  /** What a step does before the messages that follow from it arrive. */
+  /** Performs a step. The messages that it causes arrive afterwards. */
   const take = (step: ReadStep): void => {
     switch (step.verb) {
       case 'write': {
