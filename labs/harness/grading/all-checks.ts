@@ -1,4 +1,7 @@
-/** Grades all checks of loaded code: distributes them among the children, then adds remarks, the figure and rules. */
+/**
+ * Grades all checks of a lab. It distributes them among the children (the processes that run the learner's code), and
+ * then adds remarks, the lab's figure (a measured number to beat), and the state of a failed check's rules.
+ */
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Check, Figure } from '#checkpoint';
 import { gradeAmong } from './blocked.ts';

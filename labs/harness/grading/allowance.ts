@@ -1,5 +1,6 @@
 /**
- * Describes a check's allowance to the learner: the stand-ins that it used, and the failing inputs that it left out.
+ * Describes a check's allowance to the learner: the reference's functions that replaced faulty ones (stand-ins), and
+ * the failing inputs that were left out because another check reports their cause.
  */
 import { counted, listed } from '../context/layout.ts';
 import type { Allowance, CheckResult, LeftOutInputs, StandIn } from './result.ts';

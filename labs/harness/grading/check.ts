@@ -83,7 +83,7 @@ const originOf = ({ lab, bundle }: LoadedCode): Pick<Token, 'code' | 'isElective
   isElective: lab.isElective === true,
 });
 
-/** Returns a token that holds the whole input, or undefined if the input cannot be serialised or is too long. */
+/** Returns a token that holds the whole input, or undefined if the input cannot be serialized or is too long. */
 export const writtenToken = (
   { id, written }: Check,
   seed: string,

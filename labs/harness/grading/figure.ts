@@ -1,11 +1,13 @@
-/** Measures the figure of a passed check, on inputs that are the same for every learner. */
+/**
+ * Measures the figure of a passed check (a number for the learner to beat), on inputs that are the same for everyone.
+ */
 import type { Check, Figure } from '#checkpoint';
 import { judgeReply } from './judge.ts';
 import type { LoadedCode } from './target.ts';
 import { createTimeLimits } from './time-limit.ts';
 import { LIMITS } from './wire.ts';
 
-/** A workload is longer than the inputs of a check, and a wasteful design is the one that most needs its figure. */
+/** The figure gets more time, because its inputs are longer than a check's, and wasteful code needs its figure most. */
 const TIME_FACTOR = 4;
 
 /** Returns undefined if the check has no `figureInputs`, or if the code fails on one of them. */

@@ -1,6 +1,6 @@
 /**
- * Grades one lab, from a folder to a result. A child only observes the code under test. The grader decides every
- * verdict, so that code cannot forge one.
+ * Grades one lab, from a folder to a result. A child (a separate process or Web Worker) only observes the code under
+ * test. The grader decides every verdict, so that code cannot forge one.
  */
 import { Fault } from '#contracts/faults.ts';
 import { gradeAll, unable } from './all-checks.ts';

@@ -1,6 +1,7 @@
 /**
- * Limits what an endless loop costs a learner who waits for a verdict. Every check that reaches the loop takes one
- * timeout. The first timeout is therefore reported at once, and later checks try their stand-ins first (see `slips.ts`).
+ * Limits the time that an endless loop costs a learner who waits for a verdict. Every check that reaches the loop takes
+ * one timeout. The first timeout is therefore reported at once, and later checks try their stand-ins first: the
+ * reference's functions in place of faulty ones (see `slips.ts`).
  */
 import type { Code } from './judge.ts';
 import type { SourceLine } from './result.ts';

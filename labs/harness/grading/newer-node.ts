@@ -2,7 +2,8 @@
  * Finds the failures caused by a built-in that only a newer Node.js has, and reports that as their reason.
  *
  * The error message is not enough: the code may catch the error, and `map is not a function` can be about a Set or an
- * iterator. The failed checks therefore run again, in a child with traps. That run changes no verdict.
+ * iterator. The failed checks therefore run again, in a child process with traps: getters that report each read of a
+ * missing built-in. That run changes no verdict.
  */
 import type { Check } from '#checkpoint';
 import type { Bundle } from './bundle.ts';

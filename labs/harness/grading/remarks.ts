@@ -1,5 +1,6 @@
 /**
- * Runs the probes of a passed check and returns remarks. A remark costs no points, even if the code throws or hangs.
+ * Runs the probes (extra inputs) of a passed check, and returns a remark for each probe that fails. A remark costs no
+ * points, even if the code throws or hangs.
  */
 import type { Probe } from '#checkpoint';
 import type { Remark } from './result.ts';

@@ -1,4 +1,4 @@
-/** Replays the failing input that a token identifies, on the code that failed or on any other code. */
+/** Replays the failing input that a token identifies (see `token.ts`), on the code that failed or on any other code. */
 import { Fault } from '#contracts/faults.ts';
 import type { GraderHost, HostFiles } from './host.ts';
 import type { Check, TraceLine } from '#checkpoint';

@@ -20,7 +20,9 @@ export interface SourceLine {
 
 export interface RuleResult {
   readonly name: string;
-  /** It is absent if the rule is not tested yet, because another mistake has ended one of its runs. */
+  /**
+   * Whether the rule holds. It is absent if the rule is not tested yet, because another mistake ended one of its runs.
+   */
   readonly holds?: boolean;
 }
 

@@ -35,7 +35,7 @@ const lastDrawn = new WeakMap<
   { readonly key: string; readonly inputs: readonly unknown[] }
 >();
 
-/** Returns a check's inputs, cached for the most recent seeds. In lab 06, `watch` gains 100 ms at every save. */
+/** Returns a check's inputs, cached for the most recent seeds. In lab 06, this makes `watch` 100 ms faster per save. */
 export const inputsOf = (
   check: Check,
   seeds: Seeds,

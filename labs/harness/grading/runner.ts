@@ -1,6 +1,7 @@
 /**
- * Implements the runner, the grader's handle for a child. A runner sends inputs to the child, and receives one reply
- * for each. If the child dies, the current input fails, and the next request gets a new child.
+ * Implements the runner, the grader's handle for a child (the process or Web Worker that runs the code under test). A
+ * runner sends inputs to the child, and receives one reply for each. If the child dies, the current input fails, and
+ * the next request gets a new child.
  */
 import { Fault } from '#contracts/faults.ts';
 import type { Sandbox } from '../context/sandbox.ts';

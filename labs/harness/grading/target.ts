@@ -1,4 +1,7 @@
-/** Defines the target of a grading run, and loads the target's code into children. */
+/**
+ * Defines the target of a grading run (the code, its lab and the settings), and loads that code into the children: the
+ * processes or Web Workers that run it.
+ */
 import { createRandom } from '#reference/sim/random.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { Check, Draw } from '#checkpoint';
@@ -64,7 +67,7 @@ export interface LoadedCode {
   readonly code: Code;
   readonly bundle: Bundle;
   readonly runner: Runner;
-  /** JSON and marks are graded without it, because it can change which stand-ins a pass names. */
+  /** Watches for endless loops. It is absent for JSON and marks, because it can change the stand-ins of a pass. */
   readonly loops?: LoopWatch;
 }
 

@@ -1,6 +1,8 @@
 /** Puts an exception of the code under test into words, and names the mistake where the exception shows it. */
 
-/** The other value is mostly a number, or the `undefined` of a missing field or key. */
+/**
+ * The message for mixing a bigint with another value, which is usually a number or the `undefined` of a missing key.
+ */
 const MIXED_BIGINT =
   'mixes a bigint with another type: write 0n for 0, and ?? 0n for a value that can be missing';
 

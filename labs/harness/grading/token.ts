@@ -14,7 +14,7 @@ export interface Token {
   readonly seed: string;
   /**
    * The index of the input, followed by the index chosen at each shrinking step. A check with `kept` or `written`
-   * stores its serialised answer or input here.
+   * stores its serialized answer or input here.
    */
   readonly choices: readonly number[];
   /** The first six digits of the hash of the code that failed. */
@@ -72,7 +72,7 @@ export const checkSeed = (seed: string): void => {
   throw usage(`a seed is 1 to 16 letters, digits or _: ${JSON.stringify(seed)} is not`);
 };
 
-/** Serialises a token. Returns undefined if the text would be longer than `charactersMax`. */
+/** Serializes a token. Returns undefined if the text would be longer than `charactersMax`. */
 export const writeToken = (
   { check, seed, choices, code, isElective = false }: Token,
   charactersMax = CHARACTERS_MAX,

@@ -1,4 +1,7 @@
-/** The protocol between the grader and a child. Each message is one JSON value, and the host carries it. */
+/**
+ * The protocol between the grader and a child, the process or Web Worker that runs the code under test. Each message is
+ * one JSON value, and the host (Node.js or the browser) carries it.
+ */
 import type { Place } from '#checkpoint';
 
 /** The file name of the bundled code under test in stack traces. */
@@ -24,7 +27,7 @@ export interface Limits {
   readonly replyMs: number;
   /** The heap limit. */
   readonly memoryMB: number;
-  /** The size limit for one observation, serialised as JSON. */
+  /** The size limit for one observation, serialized as JSON. */
   readonly observationMB: number;
   /** The limit on the console output that is kept for one input. */
   readonly printedCharactersMax: number;

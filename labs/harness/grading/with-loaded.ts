@@ -1,4 +1,4 @@
-/** Loads a target's code into a child for the duration of one callback. */
+/** Loads the code under test into a child process of the grader, for the duration of one callback. */
 import { createBundler } from './bundle.ts';
 import type { GraderHost } from './host.ts';
 import type { BundledLab } from './others.ts';

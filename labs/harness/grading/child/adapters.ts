@@ -1,4 +1,7 @@
-/** Loads the adapters of the learner's other labs, for a child that runs those labs together with the graded lab. */
+/**
+ * Loads the adapters of the learner's other labs, for a child process of the grader that runs those labs together with
+ * the graded lab. An adapter builds a layer of the node from the learner's functions.
+ */
 import { findLab } from '#labs/catalog.ts';
 import type { Adapter } from '#checkpoint';
 

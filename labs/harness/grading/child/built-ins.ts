@@ -1,4 +1,7 @@
-/** Lists the built-ins added after Node.js 20, and sets traps: getters that report a read of a missing built-in. */
+/**
+ * Lists the built-ins added after Node.js 20, and sets traps: getters that report a read of a missing built-in. The
+ * grader uses them to explain a failure that a newer Node.js would not have.
+ */
 import { SCRIPT } from '../wire.ts';
 
 /** The new members of each built-in object, by the first long-term support release that has them. */

@@ -88,7 +88,7 @@ const thrownAsJson = (host: ChildHost, thrown: unknown): string => {
 };
 
 /**
- * Calls `act`, and returns the serialised outcome: the observation, the reason why it is unusable, or the exception.
+ * Calls `act`, and returns the serialized outcome: the observation, the reason why it is unusable, or the exception.
  */
 const attempt = (host: ChildHost, act: () => unknown, observationMB: number): string => {
   const unusable = (reason: string) =>

@@ -1,9 +1,10 @@
 /**
- * Implements a child's host in Node.js. Requests arrive on standard input, and messages leave on file descriptor 3, one
- * per line.
+ * Implements the Node.js host of a child, the process in which the grader runs the code under test. Requests arrive on
+ * standard input, and messages leave on file descriptor 3, one per line.
  *
  * The first line from the grader is a nonce. Every line from the child begins with the nonce, so the code under test
- * cannot forge a message. This file imports `process` and `setImmediate`, because the closed realm has no such globals.
+ * cannot forge a message. This file imports `process` and `setImmediate`, because `../child/realm.ts` removes these
+ * globals.
  */
 import { writeSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -1,4 +1,7 @@
-/** The grader's host in Node.js. `child-host.ts` is its other half, which runs in each child. */
+/**
+ * Assembles the grader's host in Node.js: its access to files, the bundler and child processes. `child-host.ts` is the
+ * other half, which runs in each child.
+ */
 import { availableParallelism } from 'node:os';
 import { explained } from '#reference/terminal/exit.ts';
 import type { GraderHost } from '../host.ts';

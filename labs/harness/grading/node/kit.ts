@@ -1,6 +1,7 @@
 /**
- * Builds the kit script: the single script that a child runs with plain `node`. It contains the child's own code, and a
- * lab's checkpoint with all of its imports. The code under test is sent to the child later.
+ * Builds the kit script: the single script that a child process of the grader runs with plain `node`. It contains the
+ * child's own code, and a lab's checkpoint (its checks) with all of its imports. The code under test is sent to the
+ * child later.
  */
 import { built } from '#start/built.mjs';
 import { programOf } from '#start/bundle.mjs';

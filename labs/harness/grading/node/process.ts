@@ -1,4 +1,7 @@
-/** Starts a child process, reads its messages, enforces its time and memory limits, and reports how it ended. */
+/**
+ * Starts a child process for the grader, reads its messages, enforces its time and memory limits, and reports how it
+ * ended.
+ */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import type { Readable } from 'node:stream';

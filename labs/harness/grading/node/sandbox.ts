@@ -1,7 +1,7 @@
 /**
- * Sets up the sandbox, which blocks access to files, the network and other programs as far as the system supports that.
- * Two protections work on every system: the realm is closed (`../child/realm.ts`), and verdicts are decided outside the
- * child's process.
+ * Sets up the sandbox for the grader's child process, which runs the code under test. It blocks access to files, the
+ * network and other programs as far as the system supports that. Two protections work on every system: the globals that
+ * reach the machine are removed (`../child/realm.ts`), and verdicts are decided outside the child's process.
  */
 import { execFile } from 'node:child_process';
 import { realpathSync } from 'node:fs';
