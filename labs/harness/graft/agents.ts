@@ -1,4 +1,7 @@
-/** The process in which many agents run a learner's code: plays the `swarmStory` of a lab, and prints what it says. */
+/**
+ * The child process in which `npm run lab NN graft` runs a learner's code in a swarm of many agents. It runs the lab's
+ * `swarmStory` (a scripted scenario), and prints that story's lines.
+ */
 import { readFileSync, writeSync } from 'node:fs';
 import { Fault } from '#contracts/faults.ts';
 import { findLab } from '#labs/catalog.ts';

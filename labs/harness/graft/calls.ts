@@ -1,4 +1,4 @@
-/** What layers did: how often each function of the learner's was called, told from one process to another. */
+/** Counts the calls of a learner's functions in a node or a swarm, and reports them to the parent process. */
 import { writeSync } from 'node:fs';
 import type { Watch } from './guard.ts';
 
@@ -9,7 +9,7 @@ const EVENT = 'layers_called';
 const STDERR = 2;
 const PERIOD_MS = 200;
 
-/** Counts the calls of this process, and reports them now and then. */
+/** Counts the calls in this process, and reports the totals on standard error periodically and at exit. */
 export const createCounter = () => {
   const calls: { [layer: string]: { [name: string]: number } } = {};
   let isNews = false;
@@ -21,7 +21,7 @@ export const createCounter = () => {
   setInterval(tell, PERIOD_MS).unref();
   process.on('exit', tell);
   return {
-    /** The same watch, which also counts what it is told as done by this layer. */
+    /** Wraps a watch, so that it also counts each call for this layer. */
     counting<Watching extends Omit<Watch, 'failed'>>(layer: string, watch: Watching): Watching {
       const counts = (calls[layer] ??= {});
       return {
@@ -38,7 +38,7 @@ export const createCounter = () => {
 
 /** Adds up what processes report. */
 export interface CallCounts {
-  /** Takes a line of a log; false if it is about something else. */
+  /** Reads a line of a process's log. Returns false if the line is not a report of calls. */
   read(line: string): boolean;
   sum(): Calls;
 }

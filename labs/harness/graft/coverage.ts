@@ -1,12 +1,12 @@
 /**
- * Counts the calls of every function in a learner's files, by the code coverage of V8. A wrapper would see only the
- * exported ones, and miss `addReady` inside of `create`.
+ * Counts the calls of every function in a learner's files while they run in a real node, by the code coverage of V8. A
+ * wrapper would see only the exported functions, and miss `addReady` inside `create`.
  */
 import type { Graft } from './guarding.ts';
 
 /** How often one function was called. */
 export interface FunctionCount {
-  /** The function as a line of a stack, which its bundle can locate. */
+  /** The function's position as a line of a stack trace, which its bundle can map to a source line. */
   readonly frame: string;
   readonly count: number;
 }
@@ -16,7 +16,10 @@ const frameOf = ({ script, filename }: Graft, name: string, offset: number): str
   return `at ${name} (${filename}:${lines.length}:${lines.at(-1)!.length + 1})`;
 };
 
-/** Call it before the scripts are evaluated. Gives a function that takes the counts since it was last called. */
+/**
+ * Starts counting, which must happen before the scripts are evaluated. Returns a function that collects the counts
+ * since its last call.
+ */
 export const startCoverage = async (
   grafts: readonly Graft[],
 ): Promise<() => Promise<readonly FunctionCount[]>> => {

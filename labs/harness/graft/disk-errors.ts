@@ -1,4 +1,4 @@
-/** A disk that is full or busy is no fault of the learner's code. */
+/** Recognises a real node's failure that a full or busy disk caused, so that the learner's code is not blamed. */
 import { tmpdir } from 'node:os';
 import { Fault } from '#contracts/faults.ts';
 import { diskAdvice } from '#reference/host/disk-advice.ts';

@@ -1,4 +1,7 @@
-/** Entries that a story signs for a member who has a key and no node. */
+/**
+ * Helpers for the scenarios ("stories") that run on real nodes: they sign and import ledger entries for a member who
+ * has a key but no node.
+ */
 import type { NetworkId, RecordId } from '#contracts/identifiers.ts';
 import type { EntryBody, EntryLine, SignedRecord } from '#contracts/records.ts';
 import type { Actor } from '#reference/commands/node-process.ts';

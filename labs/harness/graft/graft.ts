@@ -1,9 +1,10 @@
 /**
- * `npm run lab 07 graft`: a real node with a learner's layer in it, between two of the reference.
+ * Implements `npm run lab 07 graft`: runs a real node with a learner's layer, together with two reference nodes,
+ * through a scripted scenario (a "story").
  *
- * Three processes, real links over loopback, stores in a temporary folder. The lab is bundled under the rules of
- * grading and handed to `graft/member.ts`, where its adapter makes layers of it; the rest of the node is the
- * reference. However it ends, every process is ended and the folder removed.
+ * The three processes have real connections over loopback, and their stores in a temporary folder. The lab is bundled
+ * under the rules of grading and passed to `graft/member.ts`, where the lab's adapter builds layers from it. The rest
+ * of the node is the reference. However the run ends, every process is ended and the folder is removed.
  */
 import { mkdtemp, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -49,7 +50,7 @@ import { commandOf, fail, placed, print, unfinishedWords, type Naming } from '..
 /** A node that has not stopped after this time is killed: none of its data needs to be kept. */
 const STOP_TIMEOUT_MS = 500;
 
-/** The layers that go into a node; or the exit code, when all has been said. */
+/** Returns the layers for the node. If they cannot run, it prints why and returns the exit code. */
 const prepare = async (
   naming: Naming,
   others: readonly Naming[],
@@ -86,21 +87,21 @@ const prepare = async (
     }
     grafts.push({ ...bundled, pathOf: other.subject.pathOf });
   }
-  // Last: where two labs build one layer, the one that was asked for is played.
+  // The requested lab comes last, so that its layer is used if two labs build the same one.
   return [...grafts, { ...graft, failing }];
 };
 
-/** Told each line that the process of a node logs. */
+/** Receives each line that the process of a node logs. */
 type Logged = (name: string, line: string) => void;
 
-/** Three keys, one founding document, and the learner's code where its nodes find it. */
+/** Prepares the nodes: their keys, one founding document, and files with the learner's code for them to load. */
 const rehearse = async (
   { story, grafts, transport, say, tally }: Play,
   directory: string,
   logged: Logged,
 ): Promise<Cast> => {
   const { everywhere = false, multicast = false, quiet = false, absent = [] } = story;
-  /** A program for nodes that run these layers of the learner's. */
+  /** Returns the program for nodes that run these layers of the learner. */
   const memberWith = async (
     name: string,
     among: readonly Grafted[],
@@ -124,7 +125,7 @@ const rehearse = async (
     ...(tally ? ['counts'] : []),
     ...(story.createTap ? ['tap'] : []),
   ]);
-  // Without a program of its own, an actor finds others by mDNS on loopback.
+  // An actor without a program of its own runs the default node, which finds the others by mDNS on loopback.
   const reference = multicast ? undefined : NODE_ALONE;
   const other = shared.length > 0 ? await memberWith('shared', shared) : reference;
   const heard = quiet ? () => {} : tellOfDeliveries(say);
@@ -149,7 +150,7 @@ const rehearse = async (
   return { yours, ann, ben, actors, grafted, labs, failing, absent: without, say };
 };
 
-/** A promise that somebody keeps from outside. */
+/** Creates a promise, together with the function that resolves it. */
 const createNews = <Value>() => {
   let tell: (value: Value) => void = () => {};
   const told = new Promise<Value>((resolve) => {
@@ -164,13 +165,13 @@ export type StoryEnding =
   | { readonly how: 'trouble'; readonly trouble: Trouble }
   | { readonly how: 'failed'; readonly error: unknown };
 
-/** The last lines after a story that was told to its end. That is no pass for code that fails a check. */
+/** Returns the last lines after a completed story. For code that fails a check, they show that this is not a pass. */
 const closingLines = (naming: Naming, { failing = [] }: Grafted): string[] =>
   failing.length === 0
     ? [nextLine('npm run lab')]
     : [`this run did not show the mistake that ${failing[0]} finds`, nextLine(commandOf(naming))];
 
-/** What is said of the end, and the exit code. */
+/** Prints how the story ended, and returns the exit code. */
 const conclude = async (
   ending: StoryEnding,
   cast: Cast,
@@ -217,7 +218,7 @@ const conclude = async (
   }
 };
 
-/** Throws `environment` if a story has failed because of the disk, so that nobody looks for the cause in their code. */
+/** Throws `environment` if a story has failed because of the disk, so that the learner's code is not blamed. */
 const ruleOutDisk = (ending: StoryEnding, { actors }: Cast): void => {
   const lines: string[] = [];
   if (ending.how === 'trouble' && ending.trouble.kind === 'threw')
@@ -229,19 +230,19 @@ const ruleOutDisk = (ending: StoryEnding, { actors }: Cast): void => {
   throwIfOfDisk(lines.join(' '));
 };
 
-/** What is played, and with which layers in the node of yours. */
+/** A story to run, with the learner's layers for the node `yours`. */
 export interface Play {
   readonly story: Story;
   readonly grafts: readonly Grafted[];
   readonly transport: TransportKind;
   readonly say: Cast['say'];
-  /** Told what the layers of yours did. */
+  /** Receives the counts of calls from the node `yours`. */
   readonly tally?: CallCounts;
 }
 
 /**
- * Plays a story to its end, whichever it is, and hands it to `conclude` while the nodes still run. However it ends,
- * every process is ended and the folder removed.
+ * Runs a story, and passes its ending to `conclude` while the nodes still run. However it ends, every process is ended
+ * and the folder is removed.
  */
 export const playNodes = async <Value>(
   play: Play,
@@ -261,7 +262,7 @@ export const playNodes = async <Value>(
 
   const directory = await mkdtemp(path.join(tmpdir(), 'murmuration-graft-'));
   let cast: Cast | undefined;
-  // Where we are ended in the middle, by a pipe that nobody reads: no time is left to ask politely.
+  // A closed output pipe can end this process in the middle of the run. There is then no time for a graceful stop.
   const endNow = (): void => {
     for (const { pid, ended } of cast?.actors ?? []) {
       if (pid !== undefined && ended === undefined) process.kill(pid, 'SIGKILL');
@@ -283,7 +284,7 @@ export const playNodes = async <Value>(
     );
     let ending = await Promise.race([told, interruption.told, misfortune.told]);
     if (ending.how === 'failed') {
-      // What its last line said may be on its way, and so may its end.
+      // A node's last log line, or the news of its exit, may still be on the way.
       const later = setTimeout(STOP_TIMEOUT_MS, ending);
       ending = await Promise.race([interruption.told, misfortune.told, later]);
       const trouble = grafted.map(({ ended }) => troubleOfEnd(ended, NODE)).find((each) => each);
@@ -301,7 +302,7 @@ export const playNodes = async <Value>(
   }
 };
 
-/** Plays the story of a lab, and says how it ended. */
+/** Runs the story of a lab, prints how it ended, and returns the exit code. */
 const perform = async (
   naming: Naming,
   grafts: readonly Grafted[],
@@ -314,7 +315,7 @@ const perform = async (
   );
 };
 
-/** Plays the lab's story of many agents; gives the exit code. */
+/** Runs the lab's swarm story, and returns the exit code. */
 const performSwarm = async (naming: Naming, graft: Grafted, say: Cast['say']): Promise<number> => {
   const listenNoMore = endOnSignals();
   const { trouble, printed } = await tellSwarm(graft, say);
@@ -326,7 +327,10 @@ const performSwarm = async (naming: Naming, graft: Grafted, say: Cast['say']): P
   return fail(naming, [chalk.red(words), ...said], exit);
 };
 
-/** Many agents first, if the lab has a story of them; then the nodes, if its layer is one of a node. */
+/**
+ * Runs the lab's Raft cluster, if it has one. Otherwise runs its swarm story, if any, and then the nodes, if its layer
+ * is part of a node.
+ */
 const performAll = async (naming: Naming, grafts: readonly Grafted[]): Promise<number> => {
   const { layer, swarmStory } = naming.lab;
   const say = createFittedTeller();
@@ -348,8 +352,8 @@ const performAll = async (naming: Naming, grafts: readonly Grafted[]): Promise<n
 };
 
 /**
- * Runs the command on a folder laid out like the lab's; gives its exit code. `others` are the learner's
- * other labs, whose layers go into the same node.
+ * Runs the command on a folder with the lab's files, and returns the exit code. `others` are the learner's other labs,
+ * whose layers go into the same node.
  */
 export const graft = async (
   naming: Naming,
@@ -360,7 +364,7 @@ export const graft = async (
   if (values.has('help')) return help(naming.lab);
   if (process.env['NO_COLOR']) chalk.level = 0;
   const listenNoMore = endOnSignals();
-  // The checks are run first, and the nodes need a moment to start: nobody should wait before an empty screen.
+  // The checks and the start of the nodes take a moment, so a line is printed first.
   const { lab } = naming;
   print(`running the ${lab.layer} layer of lab ${lab.number} in ${graftPlace(lab)} ...`);
   const grafts = await prepare(naming, others);

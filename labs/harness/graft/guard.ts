@@ -1,15 +1,18 @@
-/** A layer whose exceptions end the node, wherever in the node they would otherwise be caught. */
+/**
+ * Wraps a learner's layer for use in a real node. Each call is reported to a `Watch`, and an exception ends the node,
+ * even where the node would otherwise catch it.
+ */
 
 export interface Watch {
-  /** A function of the learner's is called. */
+  /** Reports that a function of the learner is being called. */
   called(name: string): void;
-  /** It came back. */
+  /** Reports that the call has returned. */
   returned(): void;
-  /** It threw; does not return. */
+  /** Reports that the call has thrown. This method does not return. */
   failed(thrown: unknown): never;
 }
 
-/** What a layer has. The functions of an instance are inherited from its class. */
+/** Returns the property names of a layer, including the methods that an instance inherits from its class. */
 const namesOf = (layer: object): ReadonlySet<string | symbol> => {
   const names = new Set<string | symbol>();
   let holder: unknown = layer;
@@ -23,17 +26,17 @@ const namesOf = (layer: object): ReadonlySet<string | symbol> => {
 
 const COLLECTIONS = [Array, Map, Set, Promise];
 
-/** Data is handed over as it is: an array in a shell would be no array. */
+/** Whether to wrap a value. Collections are passed on unchanged, because a wrapped array would not be an array. */
 const isPart = (value: unknown): value is object =>
   typeof value === 'object' &&
   value !== null &&
   !ArrayBuffer.isView(value) &&
   !COLLECTIONS.some((collection) => value instanceof collection);
 
-/** Methods of frames, quarantine and snapshot whose result goes on calling the learner's code. */
+/** The methods of the layers frames, quarantine and snapshot that return an object with more of the learner's code. */
 const FACTORIES = ['decoder', 'begin', 'storeAt'];
 
-/** One call of the learner's function of this name. */
+/** Makes one call of the learner's function with this name, and reports it to `watch`. */
 export const watched = <Value>(watch: Watch, name: string, call: () => Value): Value => {
   watch.called(name);
   try {
@@ -46,8 +49,8 @@ export const watched = <Value>(watch: Watch, name: string, call: () => Value): V
 };
 
 /**
- * The same layer, watched: its functions, and those of the objects that are its properties. All of them are
- * properties of the result itself, so `{ ...layer }` has them too, also those of a class instance.
+ * Wraps a layer, so that its functions, and those of the objects in its properties, are watched. All of them are own
+ * properties of the result, so `{ ...layer }` copies them too, even for a class instance.
  */
 export const guarded = <Layer extends object>(layer: Layer, watch: Watch): Layer => {
   const shells = new WeakMap<object, object>();
@@ -82,7 +85,7 @@ export const guarded = <Layer extends object>(layer: Layer, watch: Watch): Layer
   return shellOf(layer) as Layer;
 };
 
-/** The factories of an adapter, so that each makes a watched layer. */
+/** Wraps the factories of an adapter, so that each makes a watched layer. */
 export const guardedLayers = <Factories extends object>(
   factories: Factories,
   watch: Watch,

@@ -1,6 +1,6 @@
 /**
- * A process that runs a learner's code. If this code throws, does not come back, uses too much memory or ends the
- * process, the last line on standard error says which line of the learner's it was (`trouble.ts`).
+ * Guards a process that runs a learner's code in a real node or a swarm. If this code throws, does not return, uses too
+ * much memory or ends the process, the last line on standard error reports where that happened (`trouble.ts`).
  */
 import { Console } from 'node:console';
 import { pathToFileURL } from 'node:url';
@@ -27,13 +27,13 @@ import {
 export interface Graft {
   readonly lab: string;
   readonly script: string;
-  /** The name under which it appears in stacks. */
+  /** The script's name in stack traces. */
   readonly filename: string;
 }
 
 let isLeaving = false;
 
-/** From now on the process may end. */
+/** Marks the coming exit as intended, so that it is not reported as a failure. */
 export const leave = (): void => {
   isLeaving = true;
 };
@@ -46,8 +46,9 @@ export const failed = (thrown: unknown): never => {
 };
 
 /**
- * Begins to look whether this thread comes back from its calls; gives what is to be told of each. `lastWords` is for a
- * process that a person has started. It words a failure of the current call in advance, because a thread that hangs cannot.
+ * Starts a thread that checks whether this thread returns from its calls. Returns the hooks to call around each call.
+ * `lastWords` is for a process that a person has started. It formats the message for a failure of the current call in
+ * advance, because a thread that hangs cannot do that.
  */
 export const startWatchdog = async (
   limits: ProcessLimits,
@@ -55,7 +56,7 @@ export const startWatchdog = async (
 ): Promise<Omit<Watch, 'failed'>> => {
   const words = await wordsToRun('labs/harness/graft/watchdog.ts');
   const script = JSON.stringify(pathToFileURL(words.at(-1)!).href);
-  // A thread has no loader of its own; what is kept as a script needs none, and starts a second sooner.
+  // A worker thread has no TypeScript loader of its own. A prebuilt script needs none, and starts a second sooner.
   const load = words.includes('--import')
     ? `import('tsx/esm/api').then(({ tsImport }) => tsImport(${script}, ${script}))`
     : `import(${script})`;
@@ -101,9 +102,9 @@ export const startWatchdog = async (
   };
 };
 
-/** Guards this process from now on; gives what is to be told of each call. */
+/** Guards this process from now on. Returns the hooks to call around each call of the learner's code. */
 export const guardProcess = (limits: ProcessLimits): Promise<Omit<Watch, 'failed'>> => {
-  // The parent process reads the log, and nothing else.
+  // All console output goes to standard error, because the parent process reads only that log.
   globalThis.console = new Console(process.stderr);
   Error.stackTraceLimit = 50;
   process.on('uncaughtException', failed);
@@ -115,7 +116,10 @@ export const guardProcess = (limits: ProcessLimits): Promise<Omit<Watch, 'failed
   return startWatchdog(limits);
 };
 
-/** The learner's functions, watched: what they throw is for the caller, who may expect it. */
+/**
+ * Evaluates the learner's script, and wraps its functions to report calls. An exception passes through to the caller,
+ * which may expect it.
+ */
 export const partsOf = (
   { script, filename }: Graft,
   { called, returned }: Omit<Watch, 'failed'>,

@@ -1,4 +1,4 @@
-/** `npm run lab 07 graft help`. */
+/** Prints the help of the command that runs a learner's layer in a real node: `npm run lab 07 graft help`. */
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { describeWords, type OptionSpec } from '#reference/terminal/words.ts';

@@ -1,8 +1,11 @@
-/** Which labs build a layer. A teacher's own lab may be an exercise that no node and no swarm runs. */
+/**
+ * Decides which labs build a layer that a real node or a swarm can run. A teacher's own lab may be an exercise that
+ * neither of them runs.
+ */
 import type { NodeLayers } from '#contracts/layers.ts';
 import type { Lab } from '#labs/catalog.ts';
 
-/** Only the names, because the map would start slower with the layers themselves. */
+/** The names of the node's layers. Importing the layers themselves would slow down the start of `npm run lab`. */
 const NODE_LAYERS: { readonly [Name in keyof NodeLayers]: true } = {
   content: true,
   frames: true,
@@ -19,7 +22,7 @@ const NODE_LAYERS: { readonly [Name in keyof NodeLayers]: true } = {
   council: true,
 };
 
-/** Hierarchy is a layer of the course, and of no node. */
+/** Whether a lab builds a layer of the node. The hierarchy of lab 13 is a layer of the course, but not of a node. */
 export const isOfNode = ({ layer, adapter }: Lab): boolean =>
   adapter !== undefined && Object.hasOwn(NODE_LAYERS, layer);
 
@@ -32,7 +35,7 @@ export const objectionTo = (lab: Lab): string | undefined => {
     : undefined;
 };
 
-/** Whether the row of a lab gives `graft` something to run. */
+/** Whether a lab's row in the catalogue gives `graft` something to run. */
 export const hasGraft = (lab: Lab): boolean =>
   isOfNode(lab) || lab.swarmStory !== undefined || lab.hasCluster === true;
 
@@ -44,7 +47,7 @@ export const graftPlace = (lab: Lab): string =>
     ...(lab.hasCluster ? ['three real servers'] : []),
   ].join(', then in ');
 
-/** Whether its adapter makes any layer. A lab of an earlier release needed an adapter, so it may have an empty one. */
+/** Whether a lab's adapter makes any layer. An earlier release required an adapter, so a lab may have an empty one. */
 export const makesLayers = async (lab: Lab): Promise<boolean> => {
   const adapter = await lab.adapter?.();
   if (!adapter) return false;

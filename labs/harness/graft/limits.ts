@@ -1,22 +1,22 @@
-/** What a process that runs a learner's code may use. */
+/** The limits on memory and time for a process that runs a learner's code in a real node or a swarm. */
 
-/** How often its thread shows that it comes back from its calls. */
+/** The interval of the heartbeats with which the main thread shows the watchdog that it does not hang. */
 export const BEAT_MS = 100;
 
 export interface ProcessLimits {
-  /** Of its heap. */
+  /** The limit on the heap. */
   readonly heapMB: number;
-  /** Of everything, buffers outside the heap included. */
+  /** The limit on all memory, including buffers outside the heap. */
   readonly residentMB: number;
-  /** Beats in a row that may be missed: counted, because a process that is stopped misses none. */
+  /** The heartbeats in a row that may be missed. They are counted, not timed, so a suspended process misses none. */
   readonly missedMax: number;
 }
 
-/** A node: each call works on a message or an entry. */
+/** The limits for a node, where each call works on a message or an entry. */
 export const NODE: ProcessLimits = { heapMB: 256, residentMB: 768, missedMax: 20 };
 
-/** Many agents in one process: one call may work on a million of them. */
+/** The limits for a swarm in one process, where one call may work on a million agents. */
 export const SWARM: ProcessLimits = { heapMB: 1_024, residentMB: 1_536, missedMax: 200 };
 
-/** A learner's own node: its store grows for weeks, and the labs ask for no fast code. */
+/** The limits for a learner's own node. Its store grows for weeks, and the labs do not ask for fast code. */
 export const OWN_NODE: ProcessLimits = SWARM;

@@ -1,6 +1,6 @@
 /**
- * The process of a node that runs the reference's layers, except those that a learner wrote. What one of
- * these throws ends the process, and the last thing it says is which line it was.
+ * The process of a real node in which a learner's layers replace the reference's (a "graft"). An exception in one of
+ * those layers ends the process, whose last log line reports where it was thrown.
  */
 import { readFileSync } from 'node:fs';
 import type { NodeLayers } from '#contracts/layers.ts';
@@ -29,7 +29,7 @@ const optionSpec: OptionSpec = {
   transport: { value: 'KIND', summary: 'the transport of its links, if that is not QUIC' },
 };
 
-/** The reference's layers with the learner's in the place of its own. */
+/** Returns the reference's layers, with the learner's layers in place of those that they replace. */
 const graftedLayers = async (
   grafts: readonly Graft[],
   isCounted: boolean,

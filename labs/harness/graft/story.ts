@@ -1,6 +1,9 @@
 /**
- * What happens in a graft: three nodes find each other and write; one is cut off, both sides go on, the
- * cut heals; it is killed and comes back from its store. And what each holds, if they do not agree.
+ * Defines stories: the scripted scenarios in which `npm run lab NN graft` runs a learner's layer on real nodes.
+ *
+ * In the default story, three nodes connect and make payments. One is cut off, both sides keep paying, and the
+ * partition heals. Then that node is killed, and restarts from its store. If the nodes do not agree, `whoLacksWhat`
+ * lists the entries that each one lacks.
  */
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
@@ -23,31 +26,34 @@ export interface Cast extends LocalCluster {
   readonly yours: Actor;
   readonly ann: Actor;
   readonly ben: Actor;
-  /** Those that run the learner's layers: yours, or everybody. */
+  /** The nodes that run the learner's layers: `yours`, or all three. */
   readonly grafted: readonly Actor[];
-  /** Numbers of the labs whose layers these run. */
+  /** The numbers of the labs whose layers those nodes run. */
   readonly labs: readonly string[];
   /** The checks of the played lab that the learner's code is known to fail. */
   readonly failing: readonly string[];
-  /** Members of the cooperative whose nodes nobody starts. */
+  /** The members of the cooperative whose nodes are not started. */
   readonly absent: readonly Actor[];
 }
 
-/** What is played in a graft. */
+/** A scenario for three real nodes, with its options. */
 export interface Story {
-  /** All three nodes run the learner's layer, or those named here: for a rule that a network must share. */
+  /**
+   * Whether all three nodes run the learner's layers, or a list of the layers that all three run. This is for a rule
+   * that a whole network must share.
+   */
   readonly everywhere?: boolean | readonly string[];
   /** Names of further members. They have keys, and no node. */
   readonly absent?: readonly string[];
-  /** The nodes find each other by mDNS on loopback: nobody needs to tell them an address. */
+  /** Whether the nodes find each other by mDNS on loopback, so that they need not be given addresses. */
   readonly multicast?: boolean;
-  /** No line is printed when a node takes a record. */
+  /** Whether to omit the line that is printed when a node delivers a record. */
   readonly quiet?: boolean;
-  /** By default QUIC, if this computer has it. */
+  /** The default is QUIC, if this computer supports it. */
   readonly transport?: TransportKind;
-  /** Called in the process of yours, before its node starts. */
+  /** Creates the story's part inside the node `yours`. It is called in that process, before the node starts. */
   readonly createTap?: () => Tap;
-  /** Tells all of it. Rejects with a `LayerFault`, or with the Fault of whatever did not happen in time. */
+  /** Runs the story. Rejects with a `LayerFault`, or with a `Fault` if something did not happen in time. */
   tell(cast: Cast): Promise<void>;
 }
 
@@ -65,17 +71,17 @@ export class LayerFault extends Fault {
 }
 
 /**
- * What is played with the learner's functions in one process, with many agents and without a node. It is told before
- * the nodes start. If the lab's layer is no layer of a node, it is all there is.
+ * A scenario that runs the learner's functions in one process, with many agents and without a node. It runs before the
+ * nodes start. If the lab's layer is not part of a node, no nodes start.
  */
 export interface SwarmStory {
-  /** Says what happens. Rejects with the Fault of whatever did not hold. */
+  /** Runs the story, and prints its progress with `say`. Rejects with a `Fault` if a property does not hold. */
   tell(parts: Parts, say: (line: string) => void): Promise<void>;
 }
 
-/** Longest time to agree: what is told at once is there within 100 ms. */
+/** The time limit for the nodes to agree. An entry that is pushed at once arrives within 100 ms. */
 const AGREE_MS = 6_000;
-/** To say what it holds; who has not answered by then does not. */
+/** The time limit for a node to report its entries. After that, it counts as not answering. */
 const ANSWER_MS = 1_000;
 
 /** All nodes start, and none knows the address of another. */
@@ -93,7 +99,7 @@ export const connecting = async ({ yours, actors, say }: Cast): Promise<void> =>
   say(`the three nodes connect over ${yours.transport}`);
 };
 
-/** All nodes start and link; the first payments. Other stories may begin with it. */
+/** Starts and connects all nodes, and makes the first payments. Other stories may begin with this. */
 export const finding = async (cast: Cast): Promise<void> => {
   const { yours, ann, ben, actors, grafted, say } = cast;
   await Promise.all(actors.map((actor) => actor.start()));
@@ -152,7 +158,7 @@ interface Row {
   readonly sequence: number;
 }
 
-/** Entries that a node counts, by author and number; undefined if it does not say. */
+/** Returns the entries that a node counts, by author and number, or undefined if the node does not answer. */
 const heldBy = async (actor: Actor, names: readonly string[]): Promise<Set<string> | undefined> => {
   const histories = Promise.all(
     names.map((account) => actor.ask('ledger.history', { account })),
@@ -169,7 +175,10 @@ const waitingOn = async (actor: Actor): Promise<number> => {
   return views.reduce((sum, { waiting }) => sum + Number(waiting), 0);
 };
 
-/** What each node has of all that anybody has: a line a node, one if they all have the same, none if that is nothing. */
+/**
+ * Lists the entries that each node lacks and another has, one line per node. If all nodes have the same entries, it
+ * returns one line, or none if they have no entries.
+ */
 export const whoLacksWhat = async ({ actors: all }: LocalCluster): Promise<string[]> => {
   // A story can end before it has started every node.
   const actors = all.filter(({ pid }) => pid !== undefined);

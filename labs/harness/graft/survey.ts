@@ -1,4 +1,4 @@
-/** What is known of a layer before it goes into a node: which tasks are unfinished, which checks fail. */
+/** Checks a learner's layer quickly before it runs in a real node: which task is unfinished, and which checks fail. */
 import { drawFor, type LoadedCode } from '../grading/target.ts';
 import type { Failure, Judgement } from '../grading/judge.ts';
 import { runCheck } from '../grading/run.ts';
@@ -6,9 +6,9 @@ import { decide } from '../grading/slips.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { Check } from '#checkpoint';
 
-/** Any chance will do: whoever wants the verdict in full asks for it. */
+/** Any fixed seed is enough here, because the full verdict comes from grading the lab. */
 const SEEDS = { seed: 'graft', ownSeed: 'graft' };
-/** The plainest come first; what only a rare input shows, the network may show as well. */
+/** The number of inputs per check. The simplest come first, and a rarer mistake may still show on the real nodes. */
 const INPUTS_MAX = 6;
 
 export interface Survey {
@@ -16,11 +16,11 @@ export interface Survey {
   readonly unfinished?: Extract<Judgement, { readonly verdict: 'unfinished' }>;
   /** Ids of checks that fail. */
   readonly failing: readonly string[];
-  /** What the first of them says. */
+  /** The failure of the first of these checks. */
   readonly first?: Failure;
 }
 
-/** The first judgement that counts against the code, and whether the child died over it. */
+/** Returns the first judgement against the code, and whether the child process died on that input. */
 const judgeFirst = async (loaded: LoadedCode, check: Check, inputsMax: number) => {
   const inputs = check.inputs(drawFor(check, SEEDS)).slice(0, inputsMax);
   const { miss } = await decide({ loaded, check, seeds: SEEDS }, (standIns) =>
@@ -30,7 +30,7 @@ const judgeFirst = async (loaded: LoadedCode, check: Check, inputsMax: number) =
   return miss && { judgement: miss.judgement, died: miss.reply.kind === 'died' };
 };
 
-/** Looks at the code alone, not at answers; gives up early over code that does not come back. */
+/** Runs the checks of the code, not those of the answers. Stops early at an unfinished task, or if the child dies. */
 export const survey = async (
   lab: Lab,
   loaded: LoadedCode,

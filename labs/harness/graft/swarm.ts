@@ -1,4 +1,4 @@
-/** Plays the `swarmStory` of a lab with a learner's code, in a process of its own. */
+/** Runs the `swarmStory` of a lab (a scenario with many agents) on a learner's code, in a separate process. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
@@ -9,20 +9,20 @@ import { SWARM } from './limits.ts';
 import { readTrouble, troubleOfEnd, type Grafted, type Trouble } from './trouble.ts';
 
 export interface SwarmReport {
-  /** What the learner's code did wrong; undefined: the story was told to its end. */
+  /** The failure of the learner's code, or undefined if the story ran to its end. */
   readonly trouble: Trouble | undefined;
   /** What the learner's code printed. */
   readonly printed: readonly string[];
   readonly calls: Calls;
 }
 
-/** Of what was printed, the last lines are kept. */
+/** The number of lines that are kept from the end of the output. */
 const PRINTED_MAX = 12;
 
 /**
- * Plays it, and says each of its lines. The process ends with this one, however that ends.
+ * Runs the story, and passes each of its lines to `say`. The child process is killed when this process exits.
  *
- * @throws Error if the process ended without a reason that it could name.
+ * @throws Error if the child process failed without reporting a reason.
  */
 export const tellSwarm = async (
   { lab, bundle: { script, filename } }: Grafted,
@@ -43,7 +43,7 @@ export const tellSwarm = async (
     trouble ??= found;
     if (!found && printed.push(line) > PRINTED_MAX) printed.shift();
   });
-  // A process that is gone has told why on its standard error.
+  // A write error is ignored, because a process that has ended has reported why on its standard error.
   child.stdin.on('error', () => {});
   child.stdin.end(JSON.stringify({ lab: lab.number, script, filename } satisfies Graft));
   const [code, signal] = (await once(child, 'close')) as [number | null, string | null];

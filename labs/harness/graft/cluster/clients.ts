@@ -1,4 +1,7 @@
-/** Three concurrent clients. Each sends its open command to all servers, again and again, until one answers. */
+/**
+ * The three concurrent clients of the real Raft cluster of lab 15. Each sends its open command to all servers, again
+ * and again, until one answers.
+ */
 import type { Command, Operation } from '#contracts/raft.ts';
 import { createClient, type Client } from '../../raft-world/client.ts';
 import { nameOf, type Event, type Happening } from '../../raft-world/run.ts';

@@ -1,4 +1,4 @@
-/** The processes of a cluster, as the command sees them: it starts and kills them, and waits for their reports. */
+/** Manages the three Raft processes of `npm run lab 15 graft`: starts and kills them, and waits for their reports. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { EventEmitter, once } from 'node:events';
 import { createInterface } from 'node:readline';
@@ -10,7 +10,10 @@ import { stalls, whyNotRestored, type Goal } from './failures.ts';
 import type { Promised } from './promises.ts';
 import type { Failure, Order, Report, Setup } from './protocol.ts';
 
-/** Ends a wait that would hang. Seconds are counted, so the time in which a computer sleeps is left out. */
+/**
+ * The time limits for a wait that depends on the learner's code, and for one that depends only on the computer. Timer
+ * ticks are counted, so the time in which a computer sleeps is left out.
+ */
 const DEADLINE_SECONDS = { code: 30, computer: 120 };
 /**
  * Raft makes progress only if messages and writes are much faster than an election timeout (§5.6). If a wait lasts
@@ -27,13 +30,13 @@ export interface Server {
   /** The last lines that the learner's code printed. */
   readonly printed: string[];
   address?: string;
-  /** What it found in its file. */
+  /** The state that the server read from its file at the start. */
   stored?: Stored;
   state: State;
   isPaused?: boolean;
 }
 
-/** Why a story ends early. */
+/** The reason why the scenario ends early. */
 export type Ending =
   | { readonly how: 'failed'; readonly failure: Failure; readonly server?: Server }
   | { readonly how: 'trouble'; readonly trouble: Trouble; readonly server: Server }
@@ -64,18 +67,18 @@ export class Unstored extends Error {
 export interface Cluster {
   /** The processes that have not been killed. */
   readonly running: ReadonlyMap<string, Server>;
-  /** Resolves when each has called `start`. The server named `late` then waits for a leader's message. */
+  /** Resolves when each server has called `start`. The server named `late` then waits for a leader's message. */
   start(names: readonly string[], late?: string): Promise<readonly Server[]>;
   /** Sends SIGKILL at once, by default to all. Resolves when every killed process is gone. */
   kill(names?: readonly string[]): Promise<void>;
   order(name: string, order: Order): void;
   onAnswer(listener: (from: string, answer: Answer) => void): void;
-  /** Looks after each report, until `find` has a value. Rejects with `Ended` or `Unstored`. */
+  /** Calls `find` after each report, until it returns a value. Rejects with `Ended` or `Unstored`. */
   until<Value>(goal: Goal, find: () => Value | false | undefined): Promise<Value>;
 }
 
 export interface ClusterOptions {
-  /** The words for Node.js that run `server.ts`. */
+  /** The arguments with which Node.js runs `server.ts`. */
   readonly words: readonly string[];
   readonly setup: Omit<Setup, 'name'>;
   readonly interruption: AbortSignal;

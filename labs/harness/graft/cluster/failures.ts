@@ -1,4 +1,4 @@
-/** What can go wrong in a cluster, in words for the learner. */
+/** Describes to the learner the failures that `npm run lab 15 graft` can find in a real Raft cluster. */
 import type { Place } from '#checkpoint';
 import { logText } from '../../raft-world/describe.ts';
 import {
@@ -11,7 +11,7 @@ import {
 import { lostOf, VARIABLES, type Promised } from './promises.ts';
 import type { Failure } from './protocol.ts';
 
-/** A function of the stub, in its file. */
+/** Returns the place of a function of the stub: its file and its name. */
 export const placeOf = (symbol: string): Place => ({
   file: ['request', 'apply'].includes(symbol) ? 'service.ts' : 'raft.ts',
   symbol,
@@ -41,7 +41,7 @@ export const floods = (name: string, to: string, messagesMax: number): Failure =
   place: placeOf('receive'),
 });
 
-/** A variable of `shown`. If two logs read alike, it names the first command in which they differ. */
+/** Formats the lost variable of `shown`. If both logs look the same, it names the first command that differs. */
 const textOf = (lost: keyof typeof VARIABLES, shown: Stored, other: Stored): string => {
   const { text } = VARIABLES[lost];
   if (text(shown) !== text(other)) return text(shown);
@@ -81,7 +81,10 @@ export const whyNotRestored = (name: string, file: Stored, state: State): Failur
   );
 };
 
-/** What a story waits for, and the learner's function that brings it about. Without one, it is up to the computer. */
+/**
+ * An event that the scenario waits for. `symbol` is the learner's function that should cause it. Without `symbol`, the
+ * event depends only on the computer.
+ */
 export interface Goal {
   readonly what: string;
   readonly symbol?: string;

@@ -1,4 +1,7 @@
-/** The server of the checks, on a real clock. What it stores and sends is collected until its process takes it. */
+/**
+ * Runs the Raft server of lab 15's checks (`../../raft-world/server.ts`) on a real clock. Its writes and messages are
+ * collected in a batch, until the server's process takes that batch.
+ */
 import type { Command, Message, PersistentState } from '#contracts/raft.ts';
 import { FIRST_STATE, type Happening, type State, type Stored } from '../../raft-world/run.ts';
 import { createServer, Unusable, type Program, type Send } from '../../raft-world/server.ts';
@@ -11,14 +14,17 @@ import { NAMES, type Report } from './protocol.ts';
 
 /** More different messages than this to one receiver in one batch are a flood. */
 const MESSAGES_MAX = 2_000;
-/** `setTimeout` takes a longer delay, such as Infinity, as 1 ms. */
+/** The longest delay that `setTimeout` accepts. It treats a longer one, such as Infinity, as 1 ms. */
 const DELAY_MS_MAX = 2 ** 31 - 1;
 
 /** What a server has done since the last batch. */
 export interface Batch {
-  /** The content of its file. It must be durable before anything else of the batch leaves. */
+  /** The content of the server's file. It must be durable before anything else in the batch is sent. */
   readonly disk: string;
-  /** JSON, by receiver. Equal messages go once, or those of a leader that sends after every reply would multiply. */
+  /**
+   * The messages as JSON, by receiver. Equal messages are sent once, because otherwise the messages of a leader that
+   * sends after every reply would multiply.
+   */
   readonly outbox: ReadonlyMap<string, ReadonlySet<string>>;
   readonly state: State;
   readonly isPaused: boolean;
@@ -29,7 +35,7 @@ export interface Host {
   start(awaitsLeader: boolean): void;
   receive(from: string, message: Message): void;
   request(command: Command): void;
-  /** The learner's code is not called again. */
+  /** Stops calling the learner's code. */
   pause(): void;
   slowDown(factor: number): void;
   take(): Batch;
@@ -74,7 +80,7 @@ export const createHost = (
     report({ type: 'failed', failure: floods(node, to, MESSAGES_MAX) });
     throw new Unusable();
   };
-  // It keeps no events, because a real run has no bound on their number.
+  // This timeline keeps no events, because a real run has no bound on their number.
   const timeline = { ...createTimeline<Happening>(), note };
   const server = createServer({
     name: node,
@@ -102,7 +108,7 @@ export const createHost = (
     setTimer();
   };
 
-  /** One real timer stands for the server's next one. */
+  /** Sets one real timer, for the server's timer that is due next. */
   const setTimer = (): void => {
     const next = nextTimer(server);
     if (next?.name === timer?.name && next?.atMs === timer?.atMs) return;

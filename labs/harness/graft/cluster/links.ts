@@ -1,4 +1,4 @@
-/** The links of one server: it dials each peer, and sends a line of JSON for each message. */
+/** Connects a real Raft server of lab 15 to its peers: it dials each one, and sends a line of JSON for each message. */
 import { randomBytes } from 'node:crypto';
 import type { Message } from '#contracts/raft.ts';
 import type { Link } from '#contracts/transport.ts';
@@ -6,7 +6,7 @@ import type { Home } from '#reference/daemon/home/home.ts';
 import { openTransport } from '#reference/daemon/transports.ts';
 import type { Addresses, Setup } from './protocol.ts';
 
-/** The link of a killed peer counts until it times out. */
+/** The limit on inbound connections. The connection of a killed peer counts until it times out. */
 const INBOUND_LINKS_MAX = 32;
 
 export interface Links {

@@ -1,6 +1,6 @@
 /**
- * `npm run lab 15 graft`: the learner's Raft in three processes, with their files in a temporary folder. However it
- * ends, every process is ended and the folder removed.
+ * Implements `npm run lab 15 graft`: runs the learner's Raft in three processes, with their files in a temporary
+ * folder. However the run ends, every process is ended and the folder is removed.
  */
 import { randomUUID } from 'node:crypto';
 import { mkdtempSync } from 'node:fs';
@@ -32,7 +32,7 @@ const endingOf = (error: unknown): Ending => {
   throw error;
 };
 
-/** Returns why the story ended early, if it did. */
+/** Runs the scenario of `story.ts`. Returns why it ended early, if it did. */
 export const playCluster = async (
   { lab, bundle: { script, filename } }: BundledLab,
   say: Say,
@@ -51,7 +51,7 @@ export const playCluster = async (
   };
   const options = { words, setup, interruption: controller.signal, say };
   let cluster = createCluster(options);
-  // A pipe that nobody reads ends this process in the middle.
+  // A closed output pipe can end this process in the middle of the run.
   const endNow = (): void => {
     void cluster.kill();
     discardFolder(directory);
@@ -67,7 +67,7 @@ export const playCluster = async (
     const ending = await tell(cluster, TRANSPORT_NAMES[transport], say)
       .catch(restartUnstored)
       .catch(endingOf);
-    // Ctrl-C also ends the servers, and that news may come first.
+    // Ctrl-C also ends the servers, and their exit may be reported before this process handles the signal.
     await signalsHandled();
     return controller.signal.aborted ? { how: 'interrupted' } : ending;
   } finally {
@@ -102,7 +102,7 @@ const failureLines = (failure: Failure, { subject, bundle, pathOf }: Grafted): s
   ];
 };
 
-/** Plays the story, says how it ended, and gives the exit code. Throws `environment` if the computer has failed. */
+/** Runs the scenario, prints how it ended, and returns the exit code. Throws `environment` if the computer failed. */
 export const performCluster = async (naming: Naming, graft: Grafted, say: Say): Promise<number> => {
   const ending = await playCluster(graft, say);
   if (!ending && graft.failing?.length) {

@@ -1,6 +1,6 @@
 /**
- * What a server has promised to others, and so must have after a restart: its term, its vote, and the entries that
- * count towards a majority. It may lose anything else.
+ * Tracks the state that a Raft server of lab 15 has promised to others, and so must still have after a restart: its
+ * term, its vote, and the entries that count towards a majority. It may lose anything else.
  */
 import type { Message } from '#contracts/raft.ts';
 import { logText } from '../../raft-world/describe.ts';
@@ -36,7 +36,7 @@ export const VARIABLES = {
   },
 };
 
-/** The first variable in which `held` falls short of `promised`. A vote ends with its term. */
+/** Returns the first variable in which `held` has less than `promised`. A vote matters only during its term. */
 export const lostOf = (promised: Stored, held: Stored): keyof typeof VARIABLES | undefined => {
   const { term, votedFor, log } = promised;
   if (votedFor !== null && held.term <= term && held.votedFor !== votedFor) return 'vote';
@@ -44,7 +44,7 @@ export const lostOf = (promised: Stored, held: Stored): keyof typeof VARIABLES |
   return sharedLength(log, held.log) < log.length ? 'log' : undefined;
 };
 
-/** One call of a server. */
+/** One call of a server: its state before and after, and the messages that it sent. */
 export interface Turn {
   readonly before: State;
   readonly after: State;
@@ -57,7 +57,7 @@ export interface Promises {
   unstored(turn: Turn, stored: Stored): Promised | undefined;
 }
 
-/** Follows one process. All that its file has at the start may have been promised before. */
+/** Tracks the promises of one process. Its whole file at the start counts as promised, because it may have been. */
 export const createPromises = (peers: readonly string[], file: Stored): Promises => {
   let { term, votedFor, log } = file;
   /** The highest `matchIndex`, by peer and term. */

@@ -1,4 +1,4 @@
-/** What the command and the process of a server send each other. Messages of Raft do not take this way. */
+/** The messages between `npm run lab 15 graft` and its server processes. Raft's own messages use `links.ts` instead. */
 import type { Finding, Place } from '#checkpoint';
 import type { Command } from '#contracts/raft.ts';
 import type { TransportKind } from '#reference/daemon/transports.ts';
@@ -20,9 +20,9 @@ export interface Setup {
   readonly name: string;
   readonly graft: Graft;
   readonly transport: TransportKind;
-  /** Holds a folder for each server. */
+  /** The directory that holds a folder for each server. */
   readonly directory: string;
-  /** Begins each message between servers, because any program on this computer can connect to their ports. */
+  /** A secret that begins each message between servers, because any local program can connect to their ports. */
   readonly token: string;
 }
 
@@ -40,7 +40,7 @@ export type Report =
   | { readonly type: 'started'; readonly stored: Stored; readonly state: State }
   | { readonly type: 'state'; readonly state: State; readonly isPaused: boolean }
   | { readonly type: 'answer'; readonly answer: Answer }
-  /** Its file lacks something that it has promised. It has paused, so that a kill comes at exactly this point. */
+  /** The server's file lacks something that it has promised. It has paused, so that it is killed at this point. */
   | { readonly type: 'unstored'; readonly promised: Promised }
   | { readonly type: 'failed'; readonly failure: Failure }
   /** A batch, with its write, took longer than a heartbeat interval. */

@@ -1,4 +1,7 @@
-/** The process of one server: the learner's Raft and service, guarded, with a real file and real links. */
+/**
+ * The process of one server in `npm run lab 15 graft`. It runs the learner's Raft and service with a real file and real
+ * connections, and guards against their exceptions, endless loops and use of memory.
+ */
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -22,7 +25,7 @@ const FIRST_BOOT: PersistentState = { currentTerm: 0, votedFor: null, log: [] };
 /** The pause between two batches. */
 const BATCH_MS = 5;
 
-/** An error means that the parent is gone, and `disconnect` follows. */
+/** Sends a report. An error is ignored, because it means that the parent is gone, and `disconnect` follows. */
 const report = (message: Report): void => void process.send!(message, () => {});
 
 const programOf = async (graft: Graft): Promise<Program> => {
@@ -83,5 +86,5 @@ const run = async (): Promise<void> => {
   await flushForEver(host, links, file);
 };
 
-// What the learner's code throws does not arrive here: it ends the process at once.
+// Exceptions of the learner's code do not arrive here, because they end the process at once.
 await run().catch((error: unknown) => report({ type: 'environment', reason: messageOf(error) }));

@@ -1,4 +1,7 @@
-/** What happens to a cluster: clients pay while its leader is killed, and then all servers. Their history is judged. */
+/**
+ * The scenario of `npm run lab 15 graft`: clients make payments while first the Raft leader is killed, and then all
+ * servers. At the end, the clients' history is checked for linearizability.
+ */
 import chalk from 'chalk';
 import type { Operation } from '#contracts/raft.ts';
 import { checkLinearizability } from '#reference/sim/linearizability/check.ts';
@@ -19,7 +22,7 @@ interface Stage {
   readonly say: Say;
 }
 
-/** All money flows to one account, and stays within the credit limit: a lost or doubled payment shows in the end. */
+/** All payments go to this account, within the credit limit, so a lost or doubled payment shows at the end. */
 const PAYEE = 'dora';
 
 const read = (account: string): Operation => ({ type: 'read', account });
@@ -42,7 +45,7 @@ const backText = ({ name, child, stored }: Server): string => {
   return `${name} is back as process ${child.pid}; its file: term ${term}, ${vote}, ${entriesText(log)}`;
 };
 
-/** Of the servers that see themselves as leader, the one with the highest term. */
+/** Returns the unpaused server with the highest term among those that consider themselves leader. */
 const leaderOf = ({ running }: Cluster): Server | undefined => {
   const leaders = [...running.values()].filter(
     ({ state, isPaused }) => state.role === 'leader' && !isPaused,
@@ -50,7 +53,7 @@ const leaderOf = ({ running }: Cluster): Server | undefined => {
   return leaders.sort((left, right) => right.state.term - left.state.term)[0];
 };
 
-/** Throws if the history has no order. */
+/** Throws if the clients' history is not linearizable. */
 const judge = ({ cluster, clients: { events } }: Stage): void => {
   const history = historyOf({ events });
   const checked = checkLinearizability(VILLAGE, history);
@@ -92,7 +95,7 @@ const confirming = async (stage: Stage, who: string): Promise<void> => {
   stage.say(`${who}: ${stage.clients.counts().confirmed} operations are confirmed`);
 };
 
-/** Kills servers, and returns the time of it. */
+/** Kills servers, and returns the time of the kill. */
 const killing = async (
   { cluster, clients, say }: Stage,
   names: readonly string[],
@@ -118,7 +121,10 @@ const electing = async ({ cluster, clients, say }: Stage, killedAtMs?: number): 
   clients.retry();
 };
 
-/** Compares logs, because after one more election `commitIndex` need not move before the next command. */
+/**
+ * Waits until a server has all committed entries. It compares logs, because after another election `commitIndex` need
+ * not advance before the next command.
+ */
 const catchingUp = async ({ cluster, say }: Stage, name: string): Promise<void> => {
   const states = [...cluster.running.values()].map(({ state }) => state);
   const { log, commitIndex } = states.sort(
@@ -141,7 +147,7 @@ const starting = async (stage: Stage, transport: string): Promise<void> => {
     );
   }
   await electing(stage);
-  // If the leader has appended a no-op, it commits it alone: the store of a command would hide that it is not stored.
+  // A leader's no-op must be committed alone. Storing a command would hide that the no-op was not stored.
   await cluster.until({ what: 'the first commit', symbol: 'advanceCommitIndex' }, () => {
     const state = leaderOf(cluster)?.state;
     return state && (state.commitIndex > 0 || termAt(state.log, state.log.length) !== state.term);
@@ -162,8 +168,8 @@ const losingLeader = async (stage: Stage): Promise<void> => {
 };
 
 /**
- * The leader is cut off, appends retries that reach nobody, and is paused. This tail is longer than what replaces it
- * later, so its log must be stored although it shrinks. Returns its name.
+ * Cuts the leader off, lets it append retries that reach no other server, and pauses it. This tail is longer than the
+ * entries that replace it later, so the server must store a log that has shrunk. Returns the leader's name.
  */
 const isolatingLeader = async (stage: Stage): Promise<string> => {
   const { cluster, clients, say } = stage;
@@ -182,9 +188,9 @@ const isolatingLeader = async (stage: Stage): Promise<string> => {
 };
 
 /**
- * The server that is `behind` misses the next election. It then learns the new term from a request that it must
- * refuse, so neither a vote nor an entry stores that term for it. The RequestVote arrives after that, so no new term
- * stores its vote.
+ * Kills and restarts all servers. The one that is `behind` misses the next election, and learns the new term from an
+ * AppendEntries that it must refuse. It therefore has to store that term without a vote or an entry that causes a write
+ * anyway. The RequestVote arrives afterwards, so it has to store its vote without a change of term.
  */
 const losingAll = async (stage: Stage, behind: string): Promise<void> => {
   const { cluster, clients, say } = stage;
@@ -216,7 +222,7 @@ const auditing = async (stage: Stage): Promise<void> => {
   );
 };
 
-/** Tells all of it. Rejects with `Ended` or `Unstored` if anything goes wrong. */
+/** Runs the whole scenario. Rejects with `Ended` or `Unstored` if anything goes wrong. */
 export const tell = async (cluster: Cluster, transport: string, say: Say): Promise<void> => {
   const stage = { cluster, clients: createClients(cluster), say };
   await starting(stage, transport);
