@@ -1,6 +1,7 @@
 /**
- * A tap is the part of a story that runs inside the node of yours. From outside, a story would miss many faults, because
- * the other layers repair them: gossip fetches a payment again that a wrong gate has dropped.
+ * Defines the tap: the part of a graft's test scenario (its story) that runs inside the node with the learner's layer.
+ * From outside, a story would miss many faults, because the other layers repair them. For example, gossip fetches a
+ * payment again that a wrong trust layer has dropped.
  */
 import type { Parts } from '#checkpoint';
 import type { NodeLayers } from '#contracts/layers.ts';
@@ -15,14 +16,14 @@ export interface Tap<Report = unknown> {
   answer(command: string): Report;
 }
 
-/** Only for a node that hangs: what a story waits for takes milliseconds. */
+/** The timeout for an event. It matters only if a node hangs, because the events of a story take milliseconds. */
 export const EVENT_MS_MAX = 20_000;
 
 /** The report of the tap, after this command. Ask one question at a time. */
 export const askTap = <Report>(yours: Actor, command = 'report'): Promise<Report> =>
   yours.askProgram(command) as Promise<Report>;
 
-/** The first report of the tap that shows `what`. */
+/** Polls the tap until `isShown` accepts a report, and returns that report. `what` names the awaited event. */
 export const waitForTap = <Report>(
   yours: Actor,
   what: string,

@@ -1,6 +1,6 @@
 /**
- * Trouble that a learner's code makes in the process of its node: one line on its standard error, written
- * there and read here, so that it arrives even if that process can do nothing else any more.
+ * Reports a failure of the learner's code (a `Trouble`) from the process of its node to the parent process, and puts it
+ * into words. The report is one line on standard error, so that it arrives even if that process can do nothing else.
  */
 import { writeSync } from 'node:fs';
 import { oneLine } from '../grading/judge.ts';
@@ -11,34 +11,34 @@ import { whereIs } from '../grading/where.ts';
 import { unfinishedWords } from '../naming.ts';
 import type { ProcessLimits } from './limits.ts';
 
-/** What happened; a stack names lines of the bundle. */
+/** A failure of the learner's code. The line numbers in a stack are those of the bundle. */
 export type Trouble =
   | ReturnType<typeof describeThrown>
-  /** A call of this function did not come back. */
+  /** A call of the function `call` did not return. */
   | { readonly kind: 'time'; readonly seconds: number; readonly call: string }
   | { readonly kind: 'memory'; readonly megabytes: number }
-  /** It ended the process. */
+  /** The learner's code ended the process. */
   | { readonly kind: 'ended'; readonly stack: string }
-  /** The story has seen that a law does not hold. */
+  /** The graft's test scenario has found a violated property. */
   | { readonly kind: 'refuted'; readonly reason: string };
 
 const EVENT = 'layer_failed';
 const STACK_CHARACTERS_MAX = 8_000;
 const STDERR = 2;
 
-/** Says it, at once. */
+/** Writes the report to standard error, synchronously. */
 export const report = (trouble: Trouble): void => {
   const stack = 'stack' in trouble && { stack: trouble.stack.slice(0, STACK_CHARACTERS_MAX) };
   writeSync(STDERR, `${JSON.stringify({ event: EVENT, trouble: { ...trouble, ...stack } })}\n`);
 };
 
-/** The trouble that a line of a log tells of, if it does. */
+/** Returns the trouble that a log line reports, or undefined for any other line. */
 export const readTrouble = (line: string): Trouble | undefined => {
   if (!line.startsWith(`{"event":"${EVENT}"`)) return undefined;
   return (JSON.parse(line) as { readonly trouble: Trouble }).trouble;
 };
 
-/** The trouble of a process that could not say anything: the memory of its heap was used up. */
+/** Returns the trouble of a process that was aborted without a report, which means that its heap was full. */
 export const troubleOfEnd = (
   ended: string | undefined,
   { heapMB }: ProcessLimits,
@@ -62,14 +62,17 @@ const predicateOf = (
   }
 };
 
-/** The learner's files of one lab, and how people read their names. */
+/** The learner's bundled files of one lab. `pathOf` gives the path of a file as it is shown to people. */
 export interface Grafted extends BundledLab {
   pathOf(file: string): string;
-  /** The checks of its lab that it is known to fail. */
+  /** The checks of the lab that this code is known to fail. */
   readonly failing?: readonly string[];
 }
 
-/** The function that did not come back: the last file that defines it, for files build on those before. */
+/**
+ * Finds the definition of the function `symbol`. If several files define it, the last one counts, because files build
+ * on those before them.
+ */
 export const definitionOf = (symbol: string, grafts: readonly Grafted[]) => {
   const found = grafts.flatMap((code) =>
     code.lab.files
@@ -81,7 +84,8 @@ export const definitionOf = (symbol: string, grafts: readonly Grafted[]) => {
 };
 
 /**
- * In one line that begins with the learner's own file and line, where one is known. `whose`: the subject, if none is.
+ * Describes the trouble in one line, which begins with the learner's file and line number. If these are unknown, it
+ * begins with `whose`.
  */
 export const troubleWords = (
   trouble: Trouble,

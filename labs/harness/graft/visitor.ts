@@ -1,4 +1,7 @@
-/** A peer that a story plays itself, over real connections: it can send what no node would. Nobody knows its key. */
+/**
+ * A visitor is a peer that a graft's test scenario controls directly. It uses real connections, and can send what no
+ * correct node would. Its key is new, so no node knows it.
+ */
 import { randomBytes } from 'node:crypto';
 import { Fault } from '#contracts/faults.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -80,7 +83,7 @@ const connect = async (transport: Transport, node: Actor): Promise<Connection> =
   };
 };
 
-/** Plays a scene with a visitor, and closes its connections afterwards. */
+/** Runs `scene` with a new visitor, and closes the visitor's connections afterwards. */
 export const withVisitor = async (
   cast: Cast,
   scene: (visitor: Visitor) => Promise<void>,
@@ -90,7 +93,7 @@ export const withVisitor = async (
   const network = await networkOf(cast);
   const records = createRecords({ content, network });
   const kind = cast.yours.transport === 'QUIC' ? 'quic' : 'webtransport';
-  // A transport uses its home only if it listens.
+  // A transport uses its data directory only if it listens, so the visitor can borrow ann's.
   const { home } = cast.ann;
   const transport = await openTransport({ kind, home, seed, inboundLinksMax: 1, warned() {} });
 

@@ -1,17 +1,21 @@
 /**
- * A thread beside one that runs a learner's code: notices when that one does not come back from a call, or
- * uses too much memory, says so and ends the process. It also ends it when nobody waits for it any more.
+ * The watchdog: a worker thread that monitors the thread that runs a learner's code. If a call does not return, or the
+ * process uses too much memory, it reports that and kills the process. It also kills a child process whose parent has
+ * gone.
  */
 import { writeSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';
 import { BEAT_MS, type ProcessLimits } from './limits.ts';
 import { report, type Trouble } from './trouble.ts';
 
-/** What both threads see: how often the other one has shown itself, and the number of the function that it calls. */
+/**
+ * The data that both threads share. `beats` counts the heartbeats of the monitored thread, and has the number of the
+ * function that this thread is running.
+ */
 export interface Watched {
   readonly beats: Int32Array;
   readonly limits: ProcessLimits;
-  /** Another command of the kit has started the process, and reads its reports. */
+  /** Whether another command of the kit has started the process, and reads its reports. */
   readonly isChild: boolean;
 }
 
@@ -23,9 +27,12 @@ export interface Call {
 }
 
 export const [BEATS, CALL] = [0, 1];
-/** The same for the outermost call: an endless loop may call other layers, which come back. */
+/**
+ * The slots of `beats` for the outermost call. They are needed because an endless loop may call other layers, and those
+ * calls return.
+ */
 export const [OUTER_BEATS, OUTER_CALL] = [2, 3];
-/** In place of a number: none of the learner's functions is called. */
+/** The function number which means that none of the learner's functions is running. */
 export const NO_CALL = 0;
 
 const STDERR = 2;
@@ -52,7 +59,7 @@ const watch = ({ beats, limits, isChild }: Watched): void => {
       return missed;
     };
   };
-  // The parent of a child has deadlines of its own for a loop of calls.
+  // A child process watches only the innermost call, because its parent has its own timeouts for a loop of calls.
   const [inner, outer] = [countMissed(BEATS), countMissed(isChild ? BEATS : OUTER_BEATS)];
   setInterval(() => {
     const missed = outer();
