@@ -32,7 +32,7 @@ const outcomeOf = ({ verdict, finding, reason, where }: CheckResult, files: stri
 });
 
 /**
- * What is to be remembered after this result.
+ * Returns the outcomes to store after this result.
  *
  * @param alone the id of the only check that was graded. The others keep their outcomes.
  */

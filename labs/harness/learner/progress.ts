@@ -1,4 +1,4 @@
-/** How far a learner is in a lab. The files decide: what is remembered counts only for the files that were graded. */
+/** Determines a learner's progress in a lab. A stored result counts only while the files are those that were graded. */
 import type { Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
 import { isWorkLeft } from '../context/earlier.ts';
@@ -17,7 +17,7 @@ export interface Progress extends LabProgress {
 
 export type LabStatus = 'yours' | 'gave up' | 'stub' | 'begun';
 
-/** By the last grading. Work that was never graded is `begun`. */
+/** Returns the status according to the last grading. Work that was never graded is `begun`. */
 export const statusOf = (progress: Progress): LabStatus => {
   const { verdicts, points = 0, gaveUp = false, problem, isUngraded } = progress;
   if (problem) return gaveUp ? 'gave up' : 'begun';
@@ -28,7 +28,7 @@ export const statusOf = (progress: Progress): LabStatus => {
   return points === 0 && untouched && !isUngraded ? 'stub' : 'begun';
 };
 
-/** Changes with the learner's code and with their questions. */
+/** Returns a fingerprint that changes with the learner's code and with the seed of their questions. */
 export const fingerprintOf = ({ learners }: Places, lab: Lab): string =>
   `${hashOfFiles(learners(lab))} ${seedIn(learners(lab))}`;
 
@@ -40,20 +40,23 @@ export const hasWork = (places: Places, lab: Lab): boolean => {
   try {
     return isWorkLeft(places, lab) || lab.files.some(isWritten);
   } catch {
-    // A grading says why the files cannot be read.
+    // The files cannot be read. A grading will report why.
     return true;
   }
 };
 
 const isGraded = (stored: LabProgress, places: Places, lab: Lab): boolean => {
   if (stored.files !== undefined) return stored.files === fingerprintOf(places, lab);
-  // Earlier releases stored a hash of the folder at most beside a check that did not pass.
+  // Earlier releases stored a hash of the folder, if at all, only in the outcome of a check that did not pass.
   const [outcome] = Object.values(stored.lastGrading?.outcomes ?? {});
   if (outcome) return outcome.files === hashOfFiles(places.learners(lab));
   return statusOf({ ...stored, gaveUp: false }) !== 'stub';
 };
 
-/** What is known of the files that are there now. Nothing is forgotten, so files that come back have their points. */
+/**
+ * Returns the progress for the current files. The stored result is kept, so files that are restored get their points
+ * back.
+ */
 export const progressOf = (
   lab: Lab,
   { places, state }: Pick<CommandContext, 'places' | 'state'>,

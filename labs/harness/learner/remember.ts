@@ -7,16 +7,16 @@ import { lastGradingOf } from './last-grading.ts';
 import { fingerprintOf, hasWork } from './progress.ts';
 import { earlierOf } from './upgrade.ts';
 
-/** Every check passed. */
+/** Whether every check passed. */
 export const isPass = ({ checks, problem }: Result): boolean =>
   !problem && checks.length > 0 && checks.every(({ verdict }) => verdict === 'pass');
 
-/** Such verdicts say nothing about the code: another lab is in the way, or the computer, or the kit. */
+/** The verdicts that say nothing about the code, because their cause is another lab, the computer or the kit. */
 export const UNTRIED: readonly CheckVerdict[] = ['blocked', 'environment', 'defect'];
 
 /**
- * Keeps what the map and the hints need. Code that was not loaded or not tried leaves the verdicts as they were, and so
- * does a check that was graded `alone`.
+ * Stores what the course map and the hints need. The stored verdicts stay unchanged if the code could not be loaded or
+ * tested, or if one check was graded `alone`.
  *
  * @param files the fingerprint from before the grading, because a learner may save meanwhile
  */
@@ -38,7 +38,7 @@ export const remember = (
   const { labs } = state.read();
   const before = labs[lab.name] ?? {};
   const turns = Object.values(labs).map(({ turn = 0 }) => turn);
-  // A gate grades all labs again, and that is no work on them.
+  // Only changed code counts as work on a lab, because a gate (the end of a phase) grades all its labs again.
   const worked = code !== before.code && { turn: Math.max(0, ...turns) + 1 };
   if (worked && hasWork(context.places, lab)) state.workOn(lab.name);
   const earlier = earlierOf(lab, before, result);

@@ -1,4 +1,7 @@
-/** Completes a learner's folder with work from the first release, or else with the stub's files. */
+/**
+ * Fills in the missing files of a learner's lab folder. They come from the place where the kit's first release kept the
+ * learner's work, or else from the stub.
+ */
 import { existsSync, renameSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Lab } from '#labs/catalog.ts';
@@ -39,7 +42,10 @@ export const offersExample = ({ stub }: Places, lab: Lab): boolean =>
 export const lacksExample = (places: Places, lab: Lab): boolean =>
   offersExample(places, lab) && !existsSync(join(places.learners(lab), EXAMPLE_TEST));
 
-/** Renames `Clock.ts` to `clock.ts`, as which a teacher grades it. Returns a line about it, if any. */
+/**
+ * Renames a file such as `Clock.ts` to `clock.ts`, the name under which a teacher grades it. Returns a line about it,
+ * if any.
+ */
 const fixLetterCase = (places: Places, lab: Lab): string | undefined => {
   const folder = places.learners(lab);
   const renamed: string[] = [];
@@ -52,7 +58,7 @@ const fixLetterCase = (places: Places, lab: Lab): string | undefined => {
   return renamed.length > 0 ? `${shown(places, folder)}: renamed ${renamed.join(', ')}` : undefined;
 };
 
-/** Puts the stub's file where the learner has none; a line that says so, if there were any. */
+/** Copies the stub's version of each file that the learner lacks. Returns a line about it, if anything was changed. */
 export const restoreMissing = (places: Places, lab: Lab): string | undefined => {
   const folder = places.learners(lab);
   const moved = takeOver(places, lab) ?? fixLetterCase(places, lab);

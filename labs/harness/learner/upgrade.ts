@@ -1,4 +1,7 @@
-/** After an upgrade of the kit: which points came from earlier checks, and what a learner is told who loses any. */
+/**
+ * Handles an upgrade of the kit that changes checks. It tracks which points came from the earlier checks, and explains
+ * to a learner why unchanged files lose points. An edition is a hash of the source of some checks.
+ */
 import { LABS, type Lab, type Phase } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
 import { editionOf } from '../context/edition.ts';
@@ -7,7 +10,7 @@ import type { Earlier, LabProgress } from '../context/state.ts';
 import type { Result } from '../grading/result.ts';
 import type { Progress } from './progress.ts';
 
-/** A gate changes with its scenario, and with each lab that it grades. */
+/** Returns the edition of a gate, which changes with the gate's scenario and with each lab that it grades. */
 export const editionOfGate = ({ number }: Phase): string => {
   const labs = LABS.filter(({ phase }) => phase <= number).map(({ name }) => name);
   return ['harness/gates', ...labs].map(editionOf).join(' ');
@@ -15,7 +18,7 @@ export const editionOfGate = ({ number }: Phase): string => {
 
 export const editionOfCapstone = (): string => editionOf('harness/capstone');
 
-/** The ids of the checks that passed then, and that the code does not pass now. */
+/** The ids of the checks that passed in the earlier grading, and that the code does not pass in this result. */
 const lostSince = ({ verdicts = {} }: Earlier, { checks }: Result): readonly string[] =>
   checks
     .filter(
@@ -23,7 +26,10 @@ const lostSince = ({ verdicts = {} }: Earlier, { checks }: Result): readonly str
     )
     .map(({ id }) => id);
 
-/** The grading to keep beside this result: from when unchanged files lose a check, until they pass it again. */
+/**
+ * Returns the grading from before an upgrade, if it must be stored with this result. It is kept from the moment when
+ * unchanged files lose a check, until that check passes again.
+ */
 export const earlierOf = (lab: Lab, before: LabProgress, result: Result): Earlier | undefined => {
   const { code, verdicts = {}, points = 0, problem, edition } = before;
   const isUpgraded = code === result.code && !problem && edition !== editionOf(lab.name);
@@ -43,7 +49,7 @@ export const upgradeLines = (lab: Lab, result: Result, { state }: CommandContext
   );
 };
 
-/** The same as a note, beside an answer that has no place for it. */
+/** Shows `upgradeLines` as notes, for a command whose own output has no room for them. */
 export const noteUpgrade = (lab: Lab, result: Result, context: CommandContext): void => {
   for (const line of upgradeLines(lab, result, context)) context.note(line);
 };
@@ -52,13 +58,13 @@ export const noteUpgrade = (lab: Lab, result: Result, context: CommandContext): 
 export const isEarlierPass = (progress: LabProgress, edition: string): boolean =>
   progress.passed === true && progress.edition !== edition;
 
-/** For a gate or the capstone that fails now. */
+/** Returns the explanation for a gate or a capstone that fails, but was passed before an upgrade. */
 export const passKeptLines = (progress: LabProgress, edition: string): string[] =>
   isEarlierPass(progress, edition)
     ? field('upgrade', 'the checks have changed since you passed. The map keeps that pass')
     : [];
 
-/** A lab as the map shows it: files keep the points that earlier checks gave them. */
+/** Returns a lab's progress as the course map shows it: files keep the points that earlier checks gave them. */
 export const keptOf = (
   lab: Lab,
   progress: Progress,
