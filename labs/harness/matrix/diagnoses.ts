@@ -1,4 +1,7 @@
-/** Finds feedback that no mutant reaches, and that therefore nobody has read. Diagnoses are read from the source. */
+/**
+ * Finds feedback of a lab's checks that no mutant (a deliberately wrong solution) triggers, so that `npm run matrix`
+ * never tests it. The names of the diagnoses are read from the source code.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
@@ -14,7 +17,9 @@ const SHARED = [
   'labs/harness/protocol-world',
 ];
 
-/** The names that an expression can give. A computed name stands as its source text, which no mutant declares. */
+/**
+ * The names that an expression can evaluate to. For a computed name this is its source text, which no mutant declares.
+ */
 const namesOf = (value: ts.Expression): readonly string[] => {
   if (ts.isStringLiteralLike(value)) return [value.text];
   if (ts.isConditionalExpression(value)) return [value.whenTrue, value.whenFalse].flatMap(namesOf);
@@ -25,7 +30,7 @@ const namesOf = (value: ts.Expression): readonly string[] => {
   return isPassedOn ? [] : [value.getText()];
 };
 
-/** What stands behind each `diagnosis:` of a source text. */
+/** The values of all `diagnosis:` properties in a source text. */
 const diagnosesIn = (text: string): readonly string[] => {
   const found: string[] = [];
   const visit = (node: ts.Node): void => {
@@ -59,7 +64,7 @@ export const unreachedBy = (
   if (!covers) return unprobed;
   const written = covers.flatMap(diagnosesUnder);
   const declared = mutants.map(({ diagnosis }) => diagnosis);
-  // A name that is passed around in another form may have neighbours that this search cannot see.
+  // If the search misses a declared name, the source writes it in another form, and may hide more names in that way.
   const hidden = without(declared, [NO_RESULT, ...written, ...SHARED.flatMap(diagnosesUnder)]);
   return [
     ...unprobed,

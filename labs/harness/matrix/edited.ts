@@ -1,4 +1,7 @@
-/** Which of the learner's functions a mutant changes: whoever wrote that mutant should be shown this one. */
+/**
+ * Finds the functions that a mutant (a deliberately wrong solution) changes. `npm run matrix` uses them to test whether
+ * the feedback points a learner to the faulty function.
+ */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
@@ -52,7 +55,7 @@ export const editedBy = (
   edits.flatMap(({ file, find }) => {
     if (!lab.files.includes(file)) return [];
     const text = readFileSync(path.join(solutionOf(lab), file), 'utf8');
-    // A lab with several roles tells only the roles apart, and not their handlers.
+    // In a lab with several roles, the feedback names only the role, and not one of its handlers.
     const roles = checks.flatMap(({ place }) =>
       place.file === file && place.or ? [place.symbol, ...place.or] : [],
     );
@@ -63,11 +66,12 @@ export const editedBy = (
     const functions = functionsIn(text);
     const outside = around(functions, text.indexOf(find), find.length);
     const helper = outside.at(-1)?.name;
-    // A function that has a body already may be what a check asks to change.
+    // A check may also ask the learner to change a function that the stub already implements.
     const isPlace = checks.some(({ place }) => place.file === file && place.symbol === helper);
     const inner = outside.findLast(({ name }) => asked.has(name))?.name ?? (isPlace && helper);
     if (inner) return [{ file, symbol: inner }];
-    // In what is given, an edit changes the function that is called there; in a helper, those that call it.
+    // An edit in given code counts for the functions that it calls there. An edit in a helper counts for the helper's
+    // callers.
     const called = [...asked].filter((name) => mentions(find, name));
     const callers = functions.filter(
       ({ name, text }) => asked.has(name) && helper !== undefined && mentions(text, helper),

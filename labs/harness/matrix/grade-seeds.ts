@@ -1,6 +1,6 @@
 /**
- * One subject graded under many seeds. A child is started once and kept, because starting it costs more
- * than grading; the parts are loaded anew for every check, as they are for a learner.
+ * Grades one program (a subject) under many seeds, for `npm run matrix`. The child process is started once and reused,
+ * because starting it costs more than grading. The code is loaded again for every check, as it is for a learner.
  */
 import type { Check } from '#checkpoint';
 import { gradeCheck } from '../grading/check.ts';
@@ -11,11 +11,11 @@ import type { Runner } from '../grading/runner.ts';
 import { type LoadedCode, openRunner, type Target } from '../grading/target.ts';
 import { withLoaded } from '../grading/with-loaded.ts';
 
-/** What came of one seed: a result for each check, in their order. */
+/** The results under one seed: one for each check, in the order of the checks. */
 export interface SeedResult {
   readonly seed: string;
   readonly checks: readonly CheckResult[];
-  /** Of a subject that passes every check. */
+  /** The remarks of the probes. Only a subject that passes every check gets any. */
   readonly remarks: readonly Remark[];
 }
 
@@ -46,9 +46,9 @@ export const createSharedChild = (): SharedChild => {
 export interface SeedTerms {
   readonly checks: readonly Check[];
   readonly seeds: readonly string[];
-  /** Look no further, under a seed, than the first check that does not pass. */
+  /** Whether the grading under a seed stops at the first check that does not pass. */
   readonly untilFirst: boolean;
-  /** Without it, the subject gets a new child, as a learner's code does. */
+  /** A child to reuse. Without it, the subject gets a new child, as a learner's code does. */
   readonly child?: SharedChild;
 }
 

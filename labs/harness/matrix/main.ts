@@ -1,11 +1,11 @@
 /**
- * `npm run matrix`: proves that the checks of the labs are neither too strict nor too lax, and that the layers of two
- * labs fit together.
+ * `npm run matrix`: tests that the checks of the labs are neither too strict nor too lax, and that the layers of two
+ * labs work together.
  *
  *   npm run matrix                 every lab, 2 seeds: about ten minutes on two cores
  *   npm run matrix lab 07          one lab
- *   npm run matrix seeds 100       so many seeds: for a night
- *   npm run matrix without 07.4    leaves a check out, and must then fail: the red control
+ *   npm run matrix seeds 100       100 seeds, for a run overnight
+ *   npm run matrix without 07.4    leaves a check out, and must then fail: a negative control
  */
 import modules from 'node:module';
 import { availableParallelism } from 'node:os';
@@ -37,10 +37,10 @@ import { stop } from '../grading/grade.ts';
 
 const SEEDS = 2;
 const SEEDS_MAX = 10_000;
-/** A mutant that is caught under so many seeds is not caught by luck. */
+/** The most seeds for a mutant. One that is caught under this many seeds is not caught by luck. */
 const MUTANT_SEEDS_MAX = 20;
 
-/** Every word of the command. */
+/** The options of the command. */
 const optionSpec: OptionSpec = {
   lab: { value: 'NUMBER', summary: 'that lab alone' },
   seeds: { value: 'N', summary: 'seeds of what must pass', byDefault: String(SEEDS) },
@@ -105,7 +105,7 @@ const sayMutantPair = ({ number }: Lab, { names, exception, problems }: GradedPa
   );
 };
 
-/** `wheats 4/4 x 100 seeds`. */
+/** Returns the total for one kind of subject, such as `wheats 4/4 x 100 seeds`. */
 const totalOf = ({ rows }: Matrix, kind: SubjectKind, words: (seeds: number) => string): string => {
   const graded = rows.filter((row) => row.kind === kind);
   const clean = graded.filter(({ problems }) => problems.length === 0);
@@ -139,7 +139,9 @@ const survivorsOf = ({ rows }: Matrix): string => {
   return `mutants that are not killed as they declare: ${missed.map(({ name }) => name).join(', ')}`;
 };
 
-/** How often the line that a learner is shown lies in the function that is wrong; to reach are nine of ten. */
+/**
+ * Reports for how many mutants the line that a learner is shown lies in the faulty function. The target is nine of ten.
+ */
 const placesOf = ({ rows }: Matrix): string[] => {
   const mutants = rows.filter(({ kind }) => kind === 'mutant');
   const astray = mutants.filter((row) => !isWellPlaced(row));
@@ -199,7 +201,7 @@ const main = async (typed: readonly string[]): Promise<number> => {
   return isClean(matrix) && isFitting && wrongPairs.length === 0 ? EXIT.ok : EXIT.failed;
 };
 
-// Node.js 20 has only `register`, and Node.js 26 warns of it.
+// Node.js 20 has only `register`, and Node.js 26 prints a warning when that is used.
 const { registerHooks } = modules as { readonly registerHooks?: (hooks: object) => void };
 if (registerHooks) registerHooks(await import('./old-paths-hook.mjs'));
 else modules.register('./old-paths-hook.mjs', import.meta.url);

@@ -1,12 +1,13 @@
 /**
- * The matrix: proof that the checks of a lab are neither too strict nor too lax.
+ * Runs the matrix, which tests that the checks of a lab are neither too strict nor too lax. It grades correct and wrong
+ * programs (subjects), and requires the following.
  *
- *   stub        nothing is written yet, and every check says so; that of the warm-up fails every check
- *   right       solution, reference and wheats pass under every seed
- *   mutants     each is caught first by the check that claims it, with the diagnosis that it declares
- *   slips       no second check fails
- *   checks      none is idle: each catches a mutant that it claims
- *   feedback    each diagnosis and each remark is that of a mutant
+ *   stub        every check reports that its task is not written; the warm-up's stub fails every check
+ *   correct     the solution, the reference and the wheats (other correct programs) pass under every seed
+ *   mutants     each of these wrong programs fails first in the check that it names, with its diagnosis
+ *   slips       a mutant with a small mistake fails no second check
+ *   checks      none is idle: each catches a mutant that names it
+ *   feedback    each diagnosis and each remark is triggered by a mutant
  */
 import { messageOf } from '#contracts/faults.ts';
 import type { Lab } from '#labs/catalog.ts';
@@ -19,35 +20,37 @@ import type { Target } from '../grading/target.ts';
 
 export type SubjectKind = 'stub' | 'solution' | 'reference' | 'wheat' | 'mutant';
 
-/** One subject, and what is not as it should be. */
+/** One graded subject, and the problems that were found with it. */
 export interface MatrixRow {
   readonly lab: string;
   readonly kind: SubjectKind;
   readonly name: string;
   readonly seeds: number;
-  /** Of a mutant: the check that claims it. */
+  /** The check that must catch the subject, if it is a mutant. */
   readonly claimedBy?: string;
-  /** Of a mutant: the functions that it changes, one of which a learner should be shown. */
+  /** The functions that a mutant changes. A learner should be shown one of them. */
   readonly edited?: readonly Place[];
-  /** What came of the first seed; undefined if the code could not be graded. */
+  /** The results under the first seed; undefined if the code could not be graded. */
   readonly first?: SeedResult;
-  /** Empty: all is as it should be. */
+  /** The differences from the expected results. The list is empty if there are none. */
   readonly problems: readonly string[];
 }
 
 export interface MatrixTerms {
   readonly labs: readonly Lab[];
-  /** Seeds of stub, solution, reference and wheats. */
+  /** The number of seeds for the stub, the solution, the reference and the wheats. */
   readonly seeds: number;
-  /** Seeds of mutants. */
+  /** The number of seeds for mutants. */
   readonly mutantSeeds: number;
-  /** Gives a check fewer inputs, for mutants that another check claims. Slips and correct programs get all inputs. */
+  /**
+   * Gives a check fewer inputs, for mutants that another check must catch. Slips and correct programs get all inputs.
+   */
   readonly sample?: (check: Check) => Check;
-  /** Checks that are left out: the red control. */
+  /** Checks that are left out as a negative control: the matrix must then fail. */
   readonly without?: readonly string[];
-  /** Whom to grade; everybody, if not said. */
+  /** Selects the subjects to grade. By default, all are graded. */
   readonly only?: (row: Pick<MatrixRow, 'lab' | 'kind' | 'name' | 'claimedBy'>) => boolean;
-  /** Subjects that are graded at the same time. */
+  /** The number of subjects that are graded at the same time. */
   readonly atOnce: number;
   /** Called as soon as a subject has been graded. */
   readonly onRow?: (row: MatrixRow) => void;
@@ -55,13 +58,13 @@ export interface MatrixTerms {
 
 export interface Matrix {
   readonly rows: readonly MatrixRow[];
-  /** Checks that caught nothing that they claim. */
+  /** The checks that caught none of the mutants that name them. */
   readonly idle: readonly string[];
   /** Diagnoses and remarks that no mutant reaches, in words. */
   readonly unreached: readonly string[];
 }
 
-/** What a check says, for somebody who wrote it. */
+/** Describes the result of a check for the check's author. */
 const wordsOf = ({ id, verdict, finding, reason }: CheckResult): string => {
   const why = finding ? `${finding.diagnosis}: ${finding.headline}` : reason;
   return `${id} ${verdict}${why === undefined ? '' : `, ${why}`}`;
@@ -102,7 +105,7 @@ const mutantProblems =
     return isShown ? [] : [`shows ${file} ${symbol}; declared is ${place.file} ${place.symbol}`];
   };
 
-/** The checks that a mutant meets. `sampled` has each of `checks` with fewer inputs. */
+/** Returns the checks that run on a mutant. `sampled` has each of `checks` with fewer inputs. */
 const checksFor = (
   { edits, killedBy, isSlip }: Mutant,
   checks: readonly Check[],
@@ -119,10 +122,13 @@ const checksFor = (
 interface Job extends Pick<MatrixRow, 'lab' | 'kind' | 'name' | 'seeds' | 'claimedBy' | 'edited'> {
   readonly checks: readonly Check[];
   readonly untilFirst: boolean;
-  /** It may share a child with others. Correct code must keep the time limits in a new one, and a loop shortens them. */
+  /**
+   * Whether the subject may share a child with others. Correct code may not, because it must meet the time limits in a
+   * new child. Nor may code that loops, because a timeout shortens those limits.
+   */
   readonly shares?: boolean;
   problemsOf(result: SeedResult): readonly string[];
-  /** Hands over the target for as long as it is graded. */
+  /** Calls `use` with the target. The target's files may be deleted when `use` has finished. */
   withTarget<Value>(use: (target: Target) => Promise<Value>): Promise<Value>;
 }
 
@@ -133,7 +139,7 @@ const jobsOf = async (lab: Lab, terms: MatrixTerms): Promise<readonly Job[]> => 
   const implement = checks.filter(({ verb }) => verb === 'implement');
   const sampled = terms.sample ? checks.map(terms.sample) : checks;
   const solution = solutionOf(lab);
-  // It loads a compiler, which nobody waits for who mistyped a word.
+  // This module loads a compiler. It is imported late, so that a mistyped option is reported without that delay.
   const { editedBy } = await import('./edited.ts');
 
   const job = (kind: SubjectKind, name: string, target: Target, more: Partial<Job> = {}): Job => ({

@@ -1,8 +1,9 @@
 /**
- * Pairs of mutants: both sides of the rule for slips.
+ * Grades programs with the mistakes of two mutants, to test both sides of the rule that a slip (a small mistake) costs
+ * points only once.
  *
- * A second mistake must earn no points, because its repair would then cost them. And beside a second mistake, a slip must
- * still be charged once.
+ * Adding a second mistake must not earn points, because fixing it would then cost them. And a slip must still be
+ * charged only once when there is a second mistake.
  */
 import { messageOf } from '#contracts/faults.ts';
 import type { Lab } from '#labs/catalog.ts';
@@ -14,7 +15,7 @@ import { loadMutants, solutionOf } from './subjects.ts';
 type Marks = readonly Pick<CheckResult, 'id' | 'verdict' | 'points'>[];
 
 export interface GradedPair extends MutantPair {
-  /** Empty: all is as the pair declares. */
+  /** The differences from what the pair declares. The list is empty if there are none. */
   readonly problems: readonly string[];
 }
 

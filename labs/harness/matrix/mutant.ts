@@ -1,8 +1,9 @@
 /**
- * A mutant: a wrong program that somebody might well hand in, as edits of the solution.
+ * The types and helpers with which a lab declares its mutants. A mutant is a wrong program that a learner might well
+ * hand in, written as edits of the solution.
  *
- * It says which check must catch it and what that check must say, so that a check that no longer looks,
- * or says something misleading, is found before a learner finds it.
+ * It declares which check must catch it, and with which diagnosis. In this way, a check that misses the mistake or
+ * gives misleading feedback is found before a learner meets it.
  */
 import type { Place } from '#checkpoint';
 import type { Edit } from '../grading/subject.ts';
@@ -10,33 +11,40 @@ import type { Edit } from '../grading/subject.ts';
 export interface Mutant {
   /** What goes wrong, in a few words joined by hyphens: `merge-overwrites`. */
   readonly name: string;
-  /** What somebody believes who writes this, in one sentence of their own. */
+  /** The wrong belief behind this mistake, as one sentence in the learner's own words. */
   readonly misconception: string;
   readonly edits: readonly Edit[];
   /** The first check, in order, that does not pass: `07.1`. With `remark`, the check that has this probe. */
   readonly killedBy: string;
-  /** It passes every check, and gets one remark: that of the probe with this name. */
+  /** The name of a probe. If it is set, the mutant passes every check, and gets only the remark of this probe. */
   readonly remark?: string;
-  /** A small mistake beside the idea of the lab, such as `<` for `<=`: every other check must pass. */
+  /**
+   * Whether the mistake is small and not about the lab's idea, such as `<` for `<=`. Every other check must then pass.
+   */
   readonly isSlip?: boolean;
-  /** What it must take the mutant for. `NO_RESULT` if the mutant throws or does not return. */
+  /** The diagnosis that the check must give. It is `NO_RESULT` if the mutant throws or does not return. */
   readonly diagnosis: string;
-  /** The function that it must show, if that is declared. */
+  /** The function that the feedback must point to, if that is declared. */
   readonly place?: Place;
   /** The first words of each "common mistake" of the lab page or the chapter that this mutant makes. */
   readonly listedAs?: readonly string[];
 }
 
-/** Two independent mistakes in one program. It earns no more than the worse alone, and fails only checks that one of them fails. */
+/**
+ * Two independent mistakes in one program. Two rules apply: it earns no more than the worse mutant alone, and it fails
+ * only checks that one of the mutants fails.
+ */
 export interface MutantPair {
   readonly names: readonly [string, string];
-  /** Why both cannot hold for this pair. The matrix prints it, and demands that one of them is broken. */
+  /**
+   * The reason why this pair cannot keep both rules. The matrix prints it, and requires that one rule is really broken.
+   */
   readonly exception?: string;
 }
 
 /** What a lab's file of mutants exports. */
 export interface Mutants {
-  /** In the order in which their checks come. */
+  /** The mutants, in the order of the checks that catch them. */
   readonly mutants: readonly Mutant[];
   readonly pairs?: readonly MutantPair[];
   /** Folders, from the root of the kit: each diagnosis in them must be that of one of these mutants. */

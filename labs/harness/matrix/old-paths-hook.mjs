@@ -1,4 +1,7 @@
-/** A module hook of Node.js. The matrix loads labs without a bundler, and this lets it follow old relative imports. */
+/**
+ * A Node.js module hook that redirects relative imports of moved files to their new paths. `npm run matrix` needs it,
+ * because it loads labs without a bundler.
+ */
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { ROOT } from '#start/bundle.mjs';
 import { movedTo } from '#start/old-paths.mjs';

@@ -1,8 +1,9 @@
 /**
- * Pairs of layers: correct code of two labs together in one simulated node, among three nodes of the reference.
+ * Tests pairs of layers for `npm run matrix`: correct code of two labs runs together in one simulated node, among three
+ * reference nodes.
  *
- * A check looks at one layer between those of the reference. Two layers can be right there and still not fit together,
- * if one of them needs something that only the reference does.
+ * A lab's check tests one layer between the layers of the reference. Two layers can pass there and still not work
+ * together, if one of them relies on something that only the reference does.
  */
 import { Script } from 'node:vm';
 import type { LayerName, NodeLayers } from '#contracts/layers.ts';
@@ -30,12 +31,12 @@ const SIMULATED: readonly LayerName[] = [
 
 /** Two variants of correct code, and what is wrong with them together. */
 export interface Pair {
-  /** `content (solution) with ledger (classes)`. */
+  /** A name such as `content (solution) with ledger (classes)`. */
   readonly name: string;
   readonly problem: string | undefined;
 }
 
-/** Correct code of a lab: the solution, or a wheat by its name. */
+/** Correct code of a lab: the solution, or a wheat (another correct program) by its name. */
 interface Variant {
   readonly lab: Lab;
   readonly wheat: string | undefined;
@@ -55,7 +56,7 @@ const partsOf = async ({ lab, wheat }: Variant): Promise<Parts> => {
   return wheat === undefined ? load(solutionOf(lab)) : withWheat(lab, wheat, load);
 };
 
-/** A node with both. The second one may complete the layer of the first. */
+/** Returns the layers of a node with both variants. The second one may complete the layer of the first. */
 const layersWith = async (variants: readonly Variant[]): Promise<NodeLayers> => {
   let layers: NodeLayers = referenceLayers;
   for (const variant of variants) {
@@ -84,7 +85,7 @@ const play = async (variants: readonly Variant[], seed: string): Promise<string 
   return problemOf(await simulate({ plan, layersOf }));
 };
 
-/** Plays each pair once in which there is one of `labs`. The variants take turns. */
+/** Runs each pair of labs that includes one of `labs`, once. The variants of correct code are used in rotation. */
 export async function* playPairs(
   labs: readonly Lab[],
   all: readonly Lab[] = LABS,

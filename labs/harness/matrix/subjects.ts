@@ -1,8 +1,8 @@
 /**
- * What the matrix grades of a lab: stub, solution, reference, wheats and mutants.
+ * Finds the programs of a lab that `npm run matrix` grades: stub, solution, reference, wheats and mutants.
  *
- * A wheat is correct and built otherwise than the solution; its folder holds the files that differ, which
- * import the others from there: `../../log.ts`.
+ * A wheat is a correct program that is built differently from the solution. Its folder holds only the files that
+ * differ, and these import the others from the solution's folder: `../../log.ts`.
  */
 import {
   cpSync,
@@ -32,7 +32,8 @@ export const stubOf = ({ name }: Lab): string => path.join(ROOT, 'labs', name, '
 export const loadMutants = async ({ name }: Lab): Promise<Mutants> => {
   const file = `solutions/${name}/mutants/mutants.ts`;
   if (!existsSync(path.join(ROOT, file))) return { mutants: [] };
-  // As a script: a program that is one itself cannot load TypeScript.
+  // The file is built into a script first, because this program may run as a built script, which cannot load
+  // TypeScript.
   const script = await built(programOf(file), `export * from './${file}';`);
   return (await import(pathToFileURL(script).href)) as Mutants;
 };
@@ -47,13 +48,13 @@ const wheatsFolder = (lab: Lab): string => path.join(solutionOf(lab), 'wheats');
 export const wheatsOf = (lab: Lab): readonly string[] =>
   existsSync(wheatsFolder(lab)) ? readdirSync(wheatsFolder(lab)).sort() : [];
 
-/** Puts a wheat together in a folder of its own, for as long as it is used. */
+/** Assembles a wheat in a temporary folder, calls `use` with that folder, and deletes it afterwards. */
 export const withWheat = async <Value>(
   lab: Lab,
   wheat: string,
   use: (folder: string) => Promise<Value>,
 ): Promise<Value> => {
-  // The real path: a temporary folder may be reached through a link.
+  // The real path is needed, because a temporary folder may be reached through a symbolic link.
   const folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'wheat-')));
   try {
     for (const file of lab.files) {
@@ -62,7 +63,7 @@ export const withWheat = async <Value>(
     const own = path.join(wheatsFolder(lab), wheat);
     for (const file of readdirSync(own)) {
       const text = readFileSync(path.join(own, file), 'utf8');
-      // Put together, they lie in one folder, as a learner's do.
+      // The assembled files are all in one folder, as a learner's are.
       writeFileSync(path.join(folder, file), text.replaceAll("from '../../", "from './"));
     }
     return await use(folder);
