@@ -1,4 +1,4 @@
-/** Makes one script of the files that a learner has written for a lab. */
+/** Bundles the files that a learner has written for a lab into one script, for the learner's own node. */
 import { existsSync } from 'node:fs';
 import { Fault } from '#contracts/faults.ts';
 import type { Lab } from '#labs/catalog.ts';

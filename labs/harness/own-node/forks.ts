@@ -1,4 +1,7 @@
-/** Fixed forks, with which a node compares the learner's rule of lab 09 with the rule of the reference. */
+/**
+ * Compares the learner's fork choice rule from lab 09 (merge and quarantine) with the reference's rule, on a fixed list
+ * of forks. The learner's own node does this when it starts.
+ */
 import type { SignedRecord } from '#contracts/records.ts';
 import { signs, type Entry, type Rule } from '#given/lab-09-merge-quarantine';
 import { standing } from '#reference/layers/ledger/plain/fork-rule.ts';
@@ -32,7 +35,7 @@ const FORKS: { readonly [story: string]: readonly Entry[] } = {
 const countedBy = (counting: ReadonlySet<string>, entries: readonly Entry[]): string =>
   listed(entries.flatMap(({ id }) => (counting.has(id) ? [id] : [])).sort()) || 'no entry';
 
-/** The first fork at which the rules differ, in words. Undefined is no proof that they are equal. */
+/** Describes the first fork at which the rules differ. A result of undefined does not prove that they are equal. */
 export const differenceAtForks = (rule: Rule): string | undefined => {
   for (const [story, entries] of Object.entries(FORKS)) {
     const expected = countedBy(standing(entries as readonly SignedRecord[]), entries);

@@ -1,8 +1,9 @@
 /**
- * The layers of a learner's own node: what the adapters make of the labs, each inside its guard.
+ * Builds the layers of a learner's own node. Each lab's adapter makes a layer from the learner's functions, and a guard
+ * checks that layer while it runs.
  *
- * A graft runs the same adapters without guards, because it has to show what a wrong layer does. This node has a key and
- * a store that outlive the mistake.
+ * A graft (a test run in a real node) uses the same adapters without guards, because it has to show what a wrong layer
+ * does. The learner's own node needs guards, because its key and its store outlive a mistake.
  */
 import type { Parts } from '#checkpoint';
 import type { CreateGossip } from '#contracts/gossip.ts';
@@ -26,7 +27,10 @@ export interface LoadedLab {
   readonly watch: Watch;
 }
 
-/** The learner's layers carry the ledgers. Other topics hold votes, or forget old records, which no lab teaches. */
+/**
+ * Uses the learner's gossip and reconciliation only for ledger topics. Other topics hold votes, or forget old records,
+ * which no lab teaches.
+ */
 const gossipOf = (own: Partial<NodeLayers>, reporter: Reporter): CreateGossip => {
   const create = own.gossip ? guardGossip(own.gossip, reporter) : referenceLayers.gossip;
   const pulls = own.reconciliation?.({ content: referenceLayers.content() });
@@ -54,7 +58,7 @@ export const ownLayers = async (
   return {
     ...referenceLayers,
     ...(own.content && { content: guardContent(own.content, reporter) }),
-    // Its adapter compares each frame with that of the reference.
+    // The frames layer needs no guard, because its adapter compares each frame with that of the reference.
     ...(own.frames && { frames: own.frames }),
     ...(own.mailbox && { mailbox: guardMailbox(own.mailbox, reporter) }),
     ...(own.trust && { trust: guardTrust(own.trust, reporter) }),
@@ -63,7 +67,7 @@ export const ownLayers = async (
     gossip: gossipOf(own, reporter),
     ...(own.quarantine && { quarantine: guardQuarantine(own.quarantine) }),
     ...(own.snapshot && { snapshot: guardSnapshot(own.snapshot, reporter) }),
-    // It only suggests addresses, and the Hello proves who is there.
+    // Discovery needs no guard, because it only suggests addresses, and the Hello proves who is there.
     ...(own.discovery && { discovery: own.discovery }),
   };
 };

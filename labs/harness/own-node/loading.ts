@@ -1,10 +1,10 @@
 /**
- * Loads a learner's labs into this process, for a node of their own.
+ * Loads a learner's labs into this process, for a long-running node of their own.
  *
- *   bundling.ts        their files as one script
- *   layers.ts          their layers, each inside its guard
- *   guards/            what the reference checks, so that a mistake damages neither the home nor the account
- *   forks.ts           whether the learner's rule for forks is that of the reference
+ *   bundling.ts        bundles their files into one script
+ *   layers.ts          builds their layers, each inside its guard
+ *   guards/            check the layers, so that a mistake damages neither the data directory nor the account
+ *   forks.ts           compares the learner's fork choice rule with that of the reference
  *   reports.ts         names a layer that differs or fails
  *   start-progress.ts  names a function that makes the start slow
  */
@@ -25,8 +25,8 @@ import { createReports, type Reports } from './reports.ts';
 import { createStartProgress, type StartProgress } from './start-progress.ts';
 
 /**
- * In lab 05, only the learner's ledger calls the learner's past. With this, the past's methods are named too. What they
- * throw goes to that ledger, which may expect it.
+ * Wraps the learner's `past` (the causal history of lab 05), so that reports can name its methods too. Only the
+ * learner's ledger calls them. What they throw goes to that ledger, which may expect it.
  */
 const withWatchedPast = (parts: Parts, { called, returned }: Watch): Parts => {
   const createPast = parts['past']?.['createPast'] as (() => object) | undefined;
@@ -46,14 +46,20 @@ const withWatchedPast = (parts: Parts, { called, returned }: Watch): Parts => {
   return { ...parts, past: { createPast: () => new Proxy(createPast(), { get }) } };
 };
 
-/** Runs the learner's scripts. From now on, a call that throws or hangs ends the node with its place. */
+/**
+ * Runs the learner's scripts. After this, a call that throws or hangs ends the node, with a message that names its file
+ * and line.
+ */
 const load = async (
   grafts: readonly Grafted[],
   reports: Reports,
   progress: StartProgress,
 ): Promise<LoadedLab[]> => {
   const calls: Culprit[] = [];
-  /** Only the mailbox uses a result after the call of its layer has ended. */
+  /**
+   * The call that returned last, if it was one of the mailbox. Only the mailbox uses a result after the call of its
+   * layer has ended.
+   */
   let returned: Culprit | undefined;
   const failed = (error: unknown): never => reports.threw(error, calls.at(-1) ?? returned);
   Error.stackTraceLimit = 50;
@@ -89,7 +95,7 @@ const playForks = ({ lab, parts, watch }: LoadedLab, reports: Reports): void => 
   const rule = parts['forks']?.['standing'] as Rule | undefined;
   const difference = rule && watched(watch, 'standing', () => differenceAtForks(rule));
   if (difference === undefined) return;
-  // As a note, so that the first real difference still gets its warning.
+  // This is a note and not a warning, so that the first real difference still gets its warning.
   reports.note(
     reports.describe(
       [lab.layer, 'standing'],
@@ -111,7 +117,10 @@ const countingEntries =
     };
   };
 
-/** With `json`, a failure is printed as JSON. `storedRecords` is 0 if the home has not noted their number. */
+/**
+ * Loads the learner's layers. With `json`, a failure is printed as JSON. `storedRecords` is 0 if the data directory
+ * does not have the number of its records.
+ */
 export const loadLayers = async (
   grafts: readonly Grafted[],
   json: boolean,

@@ -1,4 +1,7 @@
-/** What a node says about the learner's layers: each sentence names the layer, and its file and line. */
+/**
+ * Prints the warnings and errors of a learner's own node about their layers. Each names the layer, and its file and
+ * line.
+ */
 import { Fault } from '#contracts/faults.ts';
 import { advised } from '#reference/terminal/commands-here.ts';
 import { explained, reportFailure } from '#reference/terminal/exit.ts';
@@ -14,7 +17,7 @@ import { definitionOf, type Grafted } from '../graft/trouble.ts';
 import type { Culprit, Reporter } from './guards/reporter.ts';
 
 export interface Reports extends Reporter {
-  /** Notes come last, because the live page folds all but the first. */
+  /** The warnings, and then the notes. Notes come last, because the live page collapses all items but the first. */
   readonly warnings: readonly string[];
   /** Reports an error and ends the node. `caller` is the function that ran last, for a stack without a learner's line. */
   threw(error: unknown, caller?: Culprit): never;
@@ -46,11 +49,11 @@ export const createReports = async (
   json: boolean,
 ): Promise<Reports> => {
   const checkpoints = await Promise.all(grafts.map(({ lab }) => lab.checkpoint()));
-  /** By function. */
+  /** The first warning about each function. */
   const warnings = new Map<string, string>();
   const notes = new Set<string>();
 
-  /** The main function of the lab stands for one that the learner has renamed. */
+  /** Finds the source line of a function. If the learner has renamed it, the lab's main function is used. */
   const locate = ([layer, symbol]: Culprit): Location => {
     const index = grafts.findLastIndex(({ lab }) => lab.layer === layer);
     const code = grafts.at(index)!;
@@ -62,7 +65,7 @@ export const createReports = async (
     return { code, where: checked ?? definitionOf(symbol, [code])?.where ?? places.at(-1)! };
   };
 
-  // The node ends as in a crash, because to close it would call the layers again.
+  // The node exits as in a crash, because closing it would call the layers again.
   const end = (error: unknown): never => process.exit(reportFailure(error, json));
 
   return {

@@ -1,4 +1,7 @@
-/** A slow start: shows how many entries the node has replayed, and names a function that takes most of the time. */
+/**
+ * Reports on a slow start of a learner's own node. It shows how many entries the node has replayed, and names a
+ * function that takes most of the time.
+ */
 import type { Culprit } from './guards/reporter.ts';
 
 const FIRST_LINE_MS = 2_000;
@@ -9,19 +12,19 @@ const SLOW_SHARE = 0.6;
 export interface StartProgressOptions {
   readonly nowMs: () => number;
   readonly onProgress: (entries: number) => void;
-  /** Called at most once. `share` is the function's part of the time since the last progress, from 0 to 1. */
+  /** Is called at most once. `share` is the function's part of the time since the last progress report, from 0 to 1. */
   readonly onSlow: (culprit: Culprit, share: number) => void;
 }
 
 export interface StartProgress {
   /**
-   * The time since the last call of `charge` was spent in this function, or else in none of the learner's. Give the same
-   * array for a function each time.
+   * Adds the time since the last call of `charge` to this function, or to none of the learner's if `culprit` is
+   * undefined. The caller must pass the same array for a function each time.
    */
   charge(culprit: Culprit | undefined): void;
-  /** One more entry is replayed. The replay gives timers no turn, so this also reports the progress. */
+  /** Counts one replayed entry. It also reports the progress, because timers cannot run during the replay. */
   onEntry(): void;
-  /** The node runs: nothing is measured or reported from now on. */
+  /** Stops all measuring and reporting, when the node has started. */
   end(): void;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Guards for questions that have one right answer: ids, signatures and access. The learner's layer and the reference
- * both answer. If they differ, the node warns and uses the answer of the reference.
+ * The guards of a learner's own node for questions that have one right answer: ids, signatures and access. The
+ * learner's layer and the reference both answer. If they differ, the node warns and uses the answer of the reference.
  *
  * The learner's functions get copies, because they might change their arguments.
  */
@@ -70,11 +70,16 @@ export const guardContent =
   };
 
 export interface GuardedRecords extends Records {
-  /** For other guards: the tools of lab 06 take milliseconds for a signature. */
+  /**
+   * The reference's layer, for use by other guards, because the helpers of lab 06 take milliseconds for a signature.
+   */
   readonly reference?: Records;
 }
 
-/** The Hello is the reference's: learners choose their own text, and two nodes link only if they sign the same one. */
+/**
+ * Guards the records layer. The reference makes the Hello, because learners choose their own text to sign, and two
+ * nodes connect only if they sign the same text.
+ */
 export const guardRecords =
   (create: CreateRecords, reporter: Reporter): CreateRecords =>
   (options): GuardedRecords => {

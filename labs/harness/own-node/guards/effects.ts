@@ -1,6 +1,6 @@
 /**
- * Checks the effects of a learner's gossip before the node performs any of them. An effect that made the node throw in
- * the middle of a step would leave records in memory that the store lacks.
+ * Checks the effects of a learner's gossip layer before their own node performs any of them. An effect that made the
+ * node throw in the middle of a step would leave records in memory that the store lacks.
  */
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
@@ -15,7 +15,7 @@ import { claimedId } from '#reference/layers/gossip/claim.ts';
 import { malformation } from './messages.ts';
 import type { Reporter } from './reporter.ts';
 
-/** The guard reports these itself, with the claim for the quarantine. */
+/** The refusals that the gossip guard logs itself, together with the unverified record for the quarantine. */
 const REFUSALS = [...RECORD_STATUSES, 'topic_unknown', 'not_permitted'] as const;
 export type Refusal = (typeof REFUSALS)[number];
 
@@ -42,7 +42,10 @@ export interface CheckedTopic {
   summary(): Summary;
 }
 
-/** Gives the effects that the node performs, and adds delivered records to the log. `symbol` has returned them. */
+/**
+ * Returns the effects that the node may perform, and adds delivered records to the log. `symbol` names the learner's
+ * function that returned `effects`.
+ */
 type CheckEffects = (symbol: string, effects: readonly Effect[], peer?: Did) => readonly Effect[];
 
 export const createEffectCheck = (
@@ -74,7 +77,7 @@ export const createEffectCheck = (
       reporter.warn(['gossip', symbol], `made ${what} that the node has dropped: ${why}`);
       return [];
     };
-    // Copies, because messages wait for a commit.
+    // The effects are copied, because their messages are sent only after a commit.
     const effects = structuredClone(given).flatMap((effect) => {
       const { data, error } = effectSchema.safeParse(effect);
       const [issue] = error?.issues ?? [];

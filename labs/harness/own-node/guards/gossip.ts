@@ -1,8 +1,9 @@
 /**
- * The guard of gossip. The learner's gossip decides what to deliver, what to send, and when.
+ * Guards the gossip layer in a learner's own node. The learner's gossip decides what to deliver, what to send, and
+ * when.
  *
- * A record is stored only if the reference has checked its id and signature, and a log of the reference has taken it.
- * The node reads this log, so a wrong log of the learner's cannot make it sign one number twice.
+ * A record is stored only if the reference has checked its id and signature, and a log of the reference has accepted
+ * it. The node reads this log, so a mistake in the learner's log cannot make it sign one sequence number twice.
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { CreateGossip } from '#contracts/gossip.ts';
@@ -22,14 +23,14 @@ export const guardGossip =
     const { self, topic, trust, settings, reconciliation, isCertified = () => true } = options;
     const records = (options.records as GuardedRecords).reference ?? options.records;
     const log = createLog(topic);
-    /** Lab 07 has no certificates. So an entry that names one without a quorum waits here. */
+    /** Entries whose certificate has no quorum yet. They wait here, because lab 07 has no certificates. */
     const uncertified = new Map<RecordId, SignedRecord>();
-    /** Delivered by the import that is running, and not stored before its end. */
+    /** The records that the running import has delivered. They are not stored before the import ends. */
     const imported = new Map<RecordId, SignedRecord>();
-    /** The highest number that this node's key is known to have signed. */
+    /** The highest sequence number that this node's key is known to have signed. */
     let ownSequence = 0;
 
-    /** Only this topic: the store also has the records of private ones. */
+    /** Reads only records of this topic, because the store also has the records of private topics. */
     const read: CheckedTopic['read'] = (id) =>
       id !== undefined && log.has(id) ? (imported.get(id) ?? options.read(id)) : undefined;
 
@@ -53,7 +54,10 @@ export const guardGossip =
     const lacksCertificate = ({ certificate }: SignedRecord): boolean =>
       certificate !== undefined && !isCertified(certificate);
 
-    /** The reference sees new claims first. The learner's gossip gets the refused ones too, and has to find them. */
+    /**
+     * Lets the reference verify new records first. The learner's gossip gets the refused ones too, and has to detect
+     * them.
+     */
     const screen = (claims: readonly Json[], peer: Did) => {
       const refusals: Effect[] = [];
       const signed: SignedRecord[] = [];
@@ -68,7 +72,7 @@ export const guardGossip =
         const record = opened.value;
         if (record.author === self) ownSequence = Math.max(ownSequence, record.sequence);
         if (lacksCertificate(record)) {
-          // Without room, a later pull brings it again.
+          // If there is no room, a later pull brings the record again.
           if (uncertified.size < settings.waitingMax) uncertified.set(record.id, record);
           return false;
         }
@@ -78,14 +82,17 @@ export const guardGossip =
       return { passed, refusals, signed };
     };
 
-    /** The node confirms an own record after this step. If it were not stored, its number would be signed again. */
+    /**
+     * Ends the node if the learner's gossip has not delivered a record that this node has signed. The node confirms
+     * such a record after this step, and if it were not stored, its sequence number would be signed again.
+     */
     const demandDelivered = (symbol: string, signed: readonly SignedRecord[]): void => {
       // The log takes only a record that is new, and whose parents are there.
       if (!signed.some((record) => log.add(record))) return;
       reporter.fail(['gossip', symbol], 'does not deliver a record that this node has signed');
     };
 
-    /** In batches, because each call of the learner's code has a time limit. */
+    /** Imports records in batches, because each call of the learner's code has a time limit. */
     const importClaims = (now: number, claims: readonly Json[]): readonly Effect[] => {
       const { passed, refusals: effects, signed } = screen(claims, self);
       for (let from = 0; from < passed.length; from += BATCH_MAX) {

@@ -1,6 +1,7 @@
 /**
- * The guard of the ledger. The learner's ledger and the reference's get the same entries. People see the balances of the
- * learner's. The reference's answers all other questions, so it decides what is signed, stored and voted for.
+ * Guards the ledger in a learner's own node. The learner's ledger and the reference ledger get the same entries. People
+ * see the balances of the learner's ledger. The reference ledger answers all other questions, so it decides what is
+ * signed, stored and voted for.
  *
  * Each verdict is compared at once. The learner's `balances` may add up all entries, so a call after each entry would
  * make a start or a long pull quadratic. In a large ledger, balances are compared when somebody looks at them, and when
@@ -19,11 +20,14 @@ import type { Culprit, Reporter } from './reporter.ts';
 
 const BALANCES: Culprit = ['ledger', 'balances'];
 
-/** Up to so many changes of a topic, its balances are compared after each. */
+/** Up to this number of changes in a topic, its balances are compared after each change. */
 const SMALL_CHANGES_MAX = 100;
 const GROWTH_FACTOR = 2;
 
-/** The learner's balances of a topic, after `comparedAt` of its `changes`. */
+/**
+ * The learner's balances of a topic. `changes` counts the topic's changes, and `comparedAt` is that count at the last
+ * comparison.
+ */
 interface Shown {
   balances: ReadonlyMap<Did, bigint>;
   changes: number;
@@ -38,7 +42,10 @@ const amountText = ({ currencies }: Genesis, topic: Topic, amount: bigint): stri
   return `${formatAmount(amount, decimals ?? 0, true)} ${unit}`;
 };
 
-/** `yours` are the learner's layers: verdicts and sums are those of lab 05, and the rule for forks is that of lab 09. */
+/**
+ * Guards the ledger. `yours` names the learner's layers: verdicts and sums come from lab 05, and the fork choice rule
+ * from lab 09.
+ */
 export const guardLedger =
   (create: CreateLedger, reporter: Reporter, yours: readonly string[]): CreateLedger =>
   (options) => {

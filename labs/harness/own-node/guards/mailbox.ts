@@ -1,10 +1,13 @@
-/** The guard of the mailbox. Its messages are orders such as `pay`: each runs at most once, and gets a true answer. */
+/**
+ * Guards the mailbox in a learner's own node. Its messages are commands such as `pay`. The guard checks that each runs
+ * at most once, and that its reported outcome is true.
+ */
 import type { Cancel } from '#contracts/host.ts';
 import { POST_STATUSES, type CreateMailbox, type MailboxOptions } from '#contracts/mailbox.ts';
 import type { Culprit, Reporter } from './reporter.ts';
 
 const NEXT: Culprit = ['mailbox', 'next'];
-/** After the deadline of a message, the queue has had its turn. */
+/** The extra time that the learner's queue gets after a message's deadline to end that message. */
 const GRACE_MS = 1_000;
 
 interface Order<Message> {
@@ -36,7 +39,7 @@ export const guardMailbox =
         if (!isGivenUp && ending !== order.state) {
           reporter.fail(NEXT, `ends a message as ${ending}, although it is ${order.state}`);
         }
-        // Its caller now learns that it has not begun, and may send it again.
+        // The caller is about to learn that the message has not begun, and may send it again. So it must not run later.
         if (order.state === 'waiting') order.state = 'withdrawn';
         options.ended(order.message, ending, error);
       },

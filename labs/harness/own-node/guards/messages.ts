@@ -1,4 +1,4 @@
-/** Guards for what peers get from the learner's gossip or reconciliation. */
+/** The guards of a learner's own node for the messages that their gossip or reconciliation layer sends to peers. */
 import type { Gossip, GossipOptions } from '#contracts/gossip.ts';
 import type { TopicMessage } from '#contracts/messages.ts';
 import type { Pull, Reconciliation } from '#contracts/reconciliation.ts';
@@ -32,8 +32,9 @@ export const guardReconciliation = (own: Reconciliation, reporter: Reporter): Re
 };
 
 /**
- * A peer that pulls its own records has lost some, and numbers its next one by the answer. An incomplete answer would
- * make it sign one number twice, so the reference gives this one. `options` have the reference's reconciliation.
+ * Lets the reference answer a peer that pulls its own records. Such a peer has lost some, and takes its next sequence
+ * number from the answer. An incomplete answer would make it sign one number twice. `options` must have the reference's
+ * reconciliation.
  */
 export const guardRecovery = (gossip: Gossip, options: GossipOptions): Gossip => {
   const responder = createResponder(options, gossip.knowledge);

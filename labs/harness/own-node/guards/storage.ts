@@ -1,6 +1,6 @@
 /**
- * Guards for the two layers that choose their own format on disk. The reference goes on writing its formats, so a node
- * without the learner's layers finds everything.
+ * The guards of a learner's own node for the two layers that choose their own format on disk: quarantine and snapshot.
+ * The reference goes on writing its formats, so a node that starts without the learner's layers finds everything.
  */
 import { messageOf } from '#contracts/faults.ts';
 import type { CreateQuarantine } from '#contracts/quarantine.ts';
@@ -9,7 +9,10 @@ import { createSnapshotFile } from '#reference/host/snapshot-file.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import type { Reporter } from './reporter.ts';
 
-/** People see the learner's inbox. It lives in memory, and each start fills it with the items of the reference. */
+/**
+ * Guards the quarantine. People see the learner's quarantine, which lives in memory. Each start fills it with the items
+ * of the reference.
+ */
 export const guardQuarantine =
   (create: CreateQuarantine): CreateQuarantine =>
   (options) => {
