@@ -1,4 +1,7 @@
-/** Another fate for a message of the past: the steps that would have given it. */
+/**
+ * Lets a learner on the `play` page change what happened to an earlier message. It computes the steps that would have
+ * delivered, lost, duplicated or delayed that message.
+ */
 import type { Event } from '#reference/picture/recording.ts';
 import { settledBy, type Decision } from './letters.ts';
 import type { Turn } from './turns.ts';
@@ -11,8 +14,9 @@ export interface Amendment {
 const DECISIONS: readonly Decision[] = ['pass', 'lose', 'twice', 'late'];
 
 /**
- * What can be changed about the message that is sent, heard or lost at this event. A message that waited gets another
- * decision; one that nobody held back gets a step before the one in which it was sent, or loses such a step.
+ * Returns the possible changes for the message that is sent, received or lost at this event. If the message waited, its
+ * decision is replaced. Otherwise a deciding step is inserted before the step in which it was sent, or such a step is
+ * removed.
  */
 export const amendmentsOf = (
   events: readonly Event[],

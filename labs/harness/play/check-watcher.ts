@@ -1,6 +1,6 @@
 /**
- * What the terminal says of the lab's checks. A play shows what a fault does to nodes; an earlier check knows better
- * where it is, and which task comes next.
+ * Grades the learner's code in the background while the `play` page is open. The page shows what a mistake does to the
+ * nodes, but an earlier check of the lab locates the mistake better, and shows which task comes next.
  */
 import type { Lab } from '#labs/catalog.ts';
 import { seedFor, seedIn } from '../context/seed.ts';
@@ -10,9 +10,12 @@ import { openChecksIn } from './open-checks.ts';
 import type { OpenChecks } from './world.ts';
 
 export interface CheckWatcher {
-  /** Of the code as it is now, which is graded once. Empty: every check passes, or nobody knows. */
+  /**
+   * Returns the open checks of the current code, which is graded once. The result is empty if every check passes, or if
+   * the code could not be graded.
+   */
   now(): Promise<OpenChecks>;
-  /** The code has changed. */
+  /** Discards the result, because the code has changed. */
   renew(): void;
   close(): Promise<void>;
 }
@@ -20,7 +23,10 @@ export interface CheckWatcher {
 export const createCheckWatcher = (lab: Lab, subject: FolderSubject): CheckWatcher => {
   const { name, folder, pathOf } = subject;
   let known: Promise<OpenChecks> | undefined;
-  /** One grade at a time, and each to its end: a bundler that is stopped in the middle breaks this process. */
+  /**
+   * The latest grading. Gradings run one at a time and to their end, because a bundler that is stopped in the middle
+   * breaks this process.
+   */
   let last: Promise<OpenChecks> = Promise.resolve({});
   let isClosed = false;
 
@@ -31,7 +37,7 @@ export const createCheckWatcher = (lab: Lab, subject: FolderSubject): CheckWatch
     const asked = checks.filter(({ verb }) => verb === 'implement').map(({ id }) => id);
     const terms = { seed: seedFor(ownSeed, lab), ownSeed, checks: asked };
     const result = await grade({ lab, subject: name, folder, ...terms });
-    // Code that cannot be loaded cannot be played either: that is said already.
+    // Code that cannot be loaded cannot be played either, so the page already reports that problem.
     return result.problem ? {} : openChecksIn(result.checks, pathOf);
   };
 

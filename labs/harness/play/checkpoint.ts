@@ -1,6 +1,7 @@
 /**
- * What a play asks of the learner's code, in the same child process and under the same limits as every check of
- * the labs: to play some steps, as far as the code is written, and to hold as an own schedule does.
+ * The checks through which the `play` page runs the learner's code of labs 07 (gossip) and 15 (Raft). They use the same
+ * child process and the same limits as every check of the labs. For each lab, one check runs steps as far as the code
+ * is written, and the other judges them like a schedule from the learner's `schedules.txt`.
  */
 import { check, type Checkpoint } from '#checkpoint';
 import { adapter } from '#labs/lab-07-gossip-sync/adapter.ts';
@@ -13,7 +14,7 @@ import { own as raftOwn, playerOf } from '#labs/lab-15-replicated-log/checks/own
 import { forgivingParts } from './forgiving-raft.ts';
 import { createAttempts, forgiving, type Thrown } from './forgiving.ts';
 
-/** What came of some steps. */
+/** The result of running some steps. */
 export interface Seen {
   readonly run: unknown;
   /** The error that ended the run, or else the first task that is not written. */

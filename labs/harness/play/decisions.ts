@@ -1,4 +1,7 @@
-/** Which messages wait at each step, and words for a step that decides about one: `ann#1 arrives at ben`. */
+/**
+ * Finds the messages that wait at each step on the `play` page, and describes a step that decides about one of them:
+ * `ann#1 arrives at ben`.
+ */
 import type { Event, Recording } from '#reference/picture/recording.ts';
 import { listed } from '#reference/picture/sentences.ts';
 import { lettersOf, settledBy, type Letter } from './letters.ts';
@@ -6,7 +9,7 @@ import { lettersOf, settledBy, type Letter } from './letters.ts';
 type Say = Extract<Event, { readonly on: 'say' }>;
 type Message = Pick<Letter, 'from' | 'said'>;
 
-/** What a message is, and whether that is more than one thing. */
+/** Returns a noun phrase for a message, and whether that phrase is plural. */
 const subjectOf = ({ from: node, said }: Message): readonly [string, boolean] => {
   if (said.text?.startsWith(`${node}#`)) return [`the command ${said.text}`, false];
   if (said.text !== undefined) return [`${said.text} from ${node}`, false];
@@ -16,7 +19,7 @@ const subjectOf = ({ from: node, said }: Message): readonly [string, boolean] =>
   return [`the message of ${node}`, false];
 };
 
-/** `ann#1`, `the digest of ann`. */
+/** Returns a noun phrase for a message, such as `ann#1` or `the digest of ann`. */
 export const messageOf = (message: Message): string => subjectOf(message)[0];
 
 const wordsOf = (verb: string, say: Say): string | undefined => {
@@ -40,9 +43,10 @@ const wordsOf = (verb: string, say: Say): string | undefined => {
 export const SKIP = 'skip';
 
 /**
- * Follows the messages that wait through these events. In the world of `explore`, every message waits at first.
+ * Tracks the waiting messages through these events. In the world of `explore`, every message waits at first.
  *
- * @returns the places of those that wait in the end, and for each step the place of the message that it decides about.
+ * @returns the event indexes of the messages that wait in the end, and for each step the event index of the message
+ * that it decides about.
  */
 const follow = (
   events: readonly Event[],
@@ -68,7 +72,10 @@ const follow = (
   return { waiting, decided };
 };
 
-/** The events with such words. A step about a message that is sent later keeps its own, and a `pass` is then skipped. */
+/**
+ * Returns the events, with a description in each step that decides about a waiting message. A step about a message that
+ * is sent later keeps its own words, but a `pass` of such a message is marked as skipped.
+ */
 export const withDecisions = (events: readonly Event[]): readonly Event[] => {
   const { decided } = follow(events);
   return events.map((event, place) => {
@@ -81,7 +88,7 @@ export const withDecisions = (events: readonly Event[]): readonly Event[] => {
   });
 };
 
-/** Returns the messages that waited after so many steps of the run, whatever became of them later. */
+/** Returns the messages that waited after the first `steps` steps of the run, whatever became of them later. */
 export const lettersAfter = (
   { events, stepStarts, cards }: Recording,
   steps: number,

@@ -1,4 +1,7 @@
-/** A Raft and a service that do nothing in a call which needs an unwritten task. A real error ends the run. */
+/**
+ * Wraps the learner's Raft and service of lab 15, so that unfinished code can run on the `play` page. A call that
+ * reaches an unwritten task does nothing. A real error ends the run.
+ */
 import type { Parts } from '#checkpoint';
 import type { CreateRaft, CreateService, Effect, Raft } from '#contracts/raft.ts';
 import { Unusable } from '../raft-world/server.ts';

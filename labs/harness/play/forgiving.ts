@@ -1,6 +1,6 @@
 /**
- * Gossip that goes on where a part of it is not written yet: there it does nothing. A half written gossip can be
- * played with, and the first missing task is reported.
+ * Wraps the learner's gossip of lab 07, so that unfinished code can run on the `play` page. A call that reaches an
+ * unwritten task does nothing, and the first such task is reported.
  */
 import type { CreateGossip, Gossip } from '#contracts/gossip.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
@@ -14,7 +14,7 @@ export interface Attempts {
   readonly attempt: <Value>(act: () => Value, otherwise: Value) => Value;
   /** The first real error, or else the first task that was reached and is not written. */
   readonly thrown: () => Thrown | undefined;
-  /** A real error was thrown. From then on no node does anything. */
+  /** Whether a real error was thrown. From then on no node does anything. */
   readonly isOver: () => boolean;
 }
 
@@ -56,7 +56,7 @@ export const createAttempts = (): Attempts => {
 };
 
 export const forgiving = (create: CreateGossip, { attempt }: Attempts): CreateGossip => {
-  /** What a world asks of it. */
+  /** Wraps the members of `knowledge` that the simulated world uses. */
   const forgiveKnowledge = (knowledge: Knowledge): Knowledge =>
     ({
       get count() {
@@ -84,7 +84,7 @@ export const forgiving = (create: CreateGossip, { attempt }: Attempts): CreateGo
 
   return (options) => {
     const gossip = attempt(() => create(options), IDLE);
-    // What is no gossip at all is noted by the world.
+    // A value that is not an object is passed on unchanged, and the world reports it.
     return typeof gossip === 'object' && gossip !== null ? forgive(gossip) : gossip;
   };
 };

@@ -1,4 +1,7 @@
-/** The play of lab 07. Steps are judged as own schedules are: as they stand, and with both endings. */
+/**
+ * The rules of the `play` page for lab 07 (gossip). Steps are judged like a schedule from the learner's
+ * `schedules.txt`: first as they are, and then with two endings, one without digests and one with them.
+ */
 import { own } from '#labs/lab-07-gossip-sync/checks/gossip.ts';
 import type { Schedule } from '../gossip-world/draw.ts';
 import {
@@ -15,14 +18,14 @@ import { THREE_NODES } from '../gossip-world/three-nodes.ts';
 import { playCheck } from './checkpoint.ts';
 import type { Rules } from './rules.ts';
 
-/** Messages wait from the first step on: so there is something to decide at once. */
+/** The opening steps. Messages wait from the first step on, so the learner has something to decide at once. */
 export const FIRST_STEPS: readonly Step[] = ['hold', 'write ann'];
 
 const FIRST: Beginning = { names: THREE_NODES, steps: FIRST_STEPS };
 
 const isDeed = (step: string): boolean => step !== 'hold';
 
-/** A schedule is made smaller as long as something is done in it. */
+/** Shrinks a schedule, but keeps at least one step other than `hold`. */
 const smaller = (schedule: unknown): readonly unknown[] =>
   own.check.smaller!(schedule).filter((each) => (each as Schedule).steps.some(isDeed));
 
@@ -46,7 +49,7 @@ export const gossipRules = ({ names, steps: first }: Beginning = FIRST): Rules<
       return { schedule, goesOn, isBeforeDigests: ending === withoutDigests };
     }),
   testsOf(given: readonly Step[]) {
-    // A fault that shows without any step needs one all the same, to be a schedule.
+    // A schedule needs at least one step, even for a fault that shows without any.
     const steps = given.some(isDeed) ? given : [`write ${names[0]!}` as const];
     return [withoutDigests, withDigests].map((ending) => ending({ names, steps }));
   },

@@ -1,4 +1,7 @@
-/** What to say of a run as it stands: what there is to do now, and what followed from the last step. */
+/**
+ * The texts of the `play` page about the current run: what the learner can do next, what the last step has caused, and
+ * the list of steps.
+ */
 import type { Moment, Moments } from '#reference/picture/moments.ts';
 import type { Recording } from '#reference/picture/recording.ts';
 import { capital } from '#reference/picture/sentences.ts';
@@ -14,7 +17,7 @@ const COUNTS = [
   'three messages wait',
 ];
 
-/** How it stands, without a full stop: `two messages wait`. */
+/** Describes the current state, without a full stop: `two messages wait`. */
 export const situationOf = (recording: Recording): string => {
   const letters = lettersOf(recording);
   const waiting = letters.filter(({ fate }) => fate === 'waits').length;
@@ -45,7 +48,7 @@ export const guideOf = (recording: Recording): string => {
   return 'Let time pass, write another entry, cut a connection or stop a node.';
 };
 
-/** Sentences that are read out after a step. */
+/** The most sentences that a screen reader reads out after a step. */
 const SPOKEN_MAX = 4;
 const SILENT = ['pause', 'quiet', 'end'];
 
@@ -60,7 +63,7 @@ export const newsOf = ({ moments, recording }: Moments): string => {
   const isNews = ({ kind, event }: Moment): boolean => {
     const happened = events[event];
     if (event < last || SILENT.includes(kind)) return false;
-    // The step says already that the message is lost.
+    // The words of the step already say that the message is lost.
     if (kind === 'miss' && step.on === 'step' && step.step.startsWith('lose')) return false;
     return happened?.on !== 'step' || happened.step !== 'hold';
   };
@@ -70,7 +73,7 @@ export const newsOf = ({ moments, recording }: Moments): string => {
   return [...words, ...(more > 0 ? [`And ${more} more.`] : [])].join(' ');
 };
 
-/** Returns the places of the steps that had no effect, for example because the code now sends other messages. */
+/** Returns the indexes of the steps that had no effect, for example because changed code sends other messages. */
 export const skippedIn = ({ events, stepStarts }: Recording): readonly number[] => {
   const steps = events.flatMap((event, at) => (event.on === 'step' ? [{ ...event, at }] : []));
   return steps.flatMap(({ step, at }, place) =>
@@ -85,7 +88,7 @@ export interface StepRow {
   readonly text: string;
 }
 
-/** @param isVerbatim Whether a row has its step as a schedule has it, which an answer to a question needs. */
+/** @param isVerbatim Whether a row shows its step in the syntax of a schedule, which an answer to a question needs. */
 export const stepRows = (
   steps: readonly string[],
   recording: Recording,
@@ -95,7 +98,7 @@ export const stepRows = (
   const skipped = skippedIn(recording);
   const told = events.flatMap((event) => (event.on === 'step' ? [event.words] : []));
   return steps.flatMap((step, place): StepRow[] => {
-    // That messages wait belongs to the play. Nobody can remove it.
+    // The page adds `hold` itself, and the learner cannot remove it, so it gets no row.
     if (step === 'hold') return [];
     const count = step === 'release' && steps[place + 1] === 'hold' ? 2 : 1;
     if (isVerbatim || recording.cards)

@@ -1,4 +1,4 @@
-/** Chooses the rules of a lab's play, and the steps with which it begins. */
+/** Chooses the rules of the `play` page for a lab, and the steps with which the page begins. */
 import type { Check, Checkpoint, OwnInputs } from '#checkpoint';
 import { Fault } from '#contracts/faults.ts';
 import type { Lab } from '#labs/catalog.ts';
@@ -35,7 +35,7 @@ export const rulesOf = (lab: Lab, own: OwnInputs, opened: OpenedRun | undefined)
   if (!opened) return isRaft ? raftRules() : gossipRules();
   const { check, input, hasFailed } = opened;
   const isOwn = check === own.check;
-  // The ending of an own schedule is added to whatever is played.
+  // The learner's own schedule is opened without its ending, because the rules add an ending to whatever is played.
   if (!isRaft) return gossipRules(isOwn ? (input as Schedule) : beginningOf(input as Schedule));
   return raftRules({ ...(input as OwnSchedule), ...(hasFailed && !isOwn && { check: check.id }) });
 };

@@ -1,6 +1,6 @@
-/** One piece of work at a time. A newer request takes the place of one that waits. */
+/** Runs the requests to the `play` server one at a time. A newer request replaces one that is still waiting. */
 
-/** What a request gets that was replaced. */
+/** The result of a request that was replaced. */
 export const REPLACED = Symbol('replaced');
 
 export type RunLatest = <Value>(work: () => Promise<Value>) => Promise<Value | typeof REPLACED>;

@@ -1,22 +1,28 @@
-/** The messages of a recording that are still under way: those that wait for a decision, and those that come late. */
+/**
+ * Finds the messages of a recorded run that are still in transit (`Letter`), for the `play` page: those that wait for
+ * the learner's decision, and those that are delayed.
+ */
 import type { Event, Fate, Recording, Said } from '#reference/picture/recording.ts';
 
 export interface Letter {
-  /** The place of its `say` among the events. */
+  /** The index of the `say` event in which the message was sent. */
   readonly event: number;
   readonly from: string;
   readonly to: string;
   readonly said: Said;
   readonly fate: Extract<Fate, 'waits' | 'comes late'>;
-  /** Among those that wait on the same way, from 1: the number that a step names. */
+  /** Its position, from 1, among the waiting messages with the same sender and receiver. A step uses this number. */
   readonly place: number;
 }
 
-/** The place of the message that arrives or is lost in this event. A late copy leaves the message itself where it is. */
+/**
+ * Returns the event index of the message that arrives or is lost in this event. A late copy does not count, because it
+ * leaves the original message where it is.
+ */
 export const settledBy = (event: Event): number | undefined =>
   event.on === 'miss' || (event.on === 'hear' && !event.isCopy) ? event.of : undefined;
 
-/** In the order in which they were sent. */
+/** Returns the messages in transit, in the order in which they were sent. */
 export const lettersOf = ({ events }: Pick<Recording, 'events'>): readonly Letter[] => {
   const over = new Set(events.map(settledBy));
   const places = new Map<string, number>();

@@ -1,4 +1,7 @@
-/** Picks from a grading what a play mentions: the first check that fails, and the first that is not written. */
+/**
+ * Picks the two checks of a grading that the `play` page mentions: the first that fails, and the first whose task is
+ * not written.
+ */
 import type { CheckResult, CheckVerdict } from '../grading/result.ts';
 import { whereText } from '../naming.ts';
 import type { OpenCheck, OpenChecks } from './world.ts';
@@ -12,7 +15,8 @@ export const openChecksIn = (
     const found = checks.find((check) => check.verdict === verdict);
     if (!found) return undefined;
     const { id, task = id, finding, reason, law, where } = found;
-    // A check can reach the body of a later task first: that is not where to begin.
+    // A check can reach the stub of a later task first. That line is not shown, because the learner should not begin
+    // there.
     const at = where && task === id && { where: whereText(where, pathOf) };
     return { check: id, headline: finding?.headline ?? reason ?? law, ...at };
   };

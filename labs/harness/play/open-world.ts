@@ -1,4 +1,7 @@
-/** The world of a learner's folder on the disk: a referee that follows each save, and writes to `schedules.txt`. */
+/**
+ * Makes the `PlayWorld` for a learner's folder on disk, which `play` uses in a terminal. It runs and judges steps,
+ * reloads the code after each save, and writes to `schedules.txt`.
+ */
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -20,7 +23,7 @@ export interface PlayWorldOptions {
   readonly lab: Lab;
   readonly subject: FolderSubject;
   readonly rules: Rules;
-  /** Told in a line how saves are followed, where the system does not report them. */
+  /** Receives a line that explains how saves are detected, if the operating system does not report them. */
   readonly note?: (line: string) => void;
 }
 
@@ -36,7 +39,7 @@ export const openWorld = (options: PlayWorldOptions): PlayWorld => {
     checkpoint,
   );
   const referee = createReferee({ lab, rules, mine, reference: reference.ready, pathOf });
-  // The code loads while the browser opens. The first play reports a defect.
+  // The code loads while the browser opens. If loading throws, the first run reports the error.
   mine.ready().catch(() => undefined);
   const checkWatcher = createCheckWatcher(lab, subject);
   const listeners = new Set<() => void>();

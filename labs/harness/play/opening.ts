@@ -1,4 +1,4 @@
-/** Opens the page of a play for the person at this terminal, or says how to reach it from where they are. */
+/** Opens the `play` page in the user's browser, or explains how to reach it from a remote terminal. */
 import { randomBytes } from 'node:crypto';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
@@ -14,7 +14,7 @@ export const hasDisplay = (environment: Environment, platform: string): boolean 
   return (platform !== 'linux' || WSL_DISTRO_NAME !== undefined) && SSH_CONNECTION === undefined;
 };
 
-/** What to do where no browser can be seen. */
+/** Returns the instructions for a terminal without a display. */
 export const remoteLines = (address: string, environment: Environment = {}): readonly string[] => {
   const { port, hash } = new URL(address);
   const { CODESPACE_NAME: name, GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN: domain } = environment;
@@ -34,7 +34,7 @@ export const remoteLines = (address: string, environment: Environment = {}): rea
   ];
 };
 
-/** A page that goes on to this address. */
+/** Returns an HTML page that redirects to this address. */
 const redirectTo = (address: string): string => `<!doctype html>
 <meta charset="utf-8">
 <meta http-equiv="refresh" content="0; url=${address}">
@@ -43,10 +43,11 @@ const redirectTo = (address: string): string => `<!doctype html>
 `;
 
 /**
- * Opens the address without naming it to the program that opens the browser: other accounts on this machine can read
- * the words of every command, and the token is in them. A file that only this person can read leads there.
+ * Opens the address without passing it to the program that opens the browser. The address contains the token, and other
+ * accounts on this machine can read the arguments of every command. So the browser opens a file that only this user can
+ * read, and that file redirects to the address.
  *
- * @returns removes the file.
+ * @returns a function that removes the file.
  */
 export const openPrivately = async (
   address: string,

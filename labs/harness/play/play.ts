@@ -1,4 +1,7 @@
-/** `play`: a page on this machine in which the learner's nodes run, until Ctrl-C. */
+/**
+ * Runs `npm run lab NN play`: serves a local page on which the learner's nodes run, and on which the learner decides
+ * what happens to each message. It ends with Ctrl-C.
+ */
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { bundlePage } from '#reference/picture/document.ts';
@@ -21,7 +24,7 @@ export interface Playing {
 
 const PAGE = fileURLToPath(new URL('./page/main.tsx', import.meta.url));
 
-/** The first signal that asks this process to end, or what broke the server. */
+/** Waits for the first signal that asks this process to end. Throws if the server fails first. */
 const untilEnded = async (died: Promise<Error>): Promise<void> => {
   const listening = new AbortController();
   const { signal } = listening;
@@ -33,8 +36,8 @@ const untilEnded = async (died: Promise<Error>): Promise<void> => {
 };
 
 /**
- * Serves the page until a signal ends it. The caller leaves the signals to it: then the page is told, and nothing
- * stays behind.
+ * Serves the page until a signal ends it. The caller must leave the signals to this function, so that it can notify the
+ * page and clean up.
  *
  * @returns the exit code.
  */
@@ -62,7 +65,7 @@ export const play = async (playing: Playing): Promise<number> => {
         `play      ${address}`,
         '          Your code runs here, and the page shows it. Ctrl-C ends it.',
       );
-      // From now on a signal ends the play in order, and the file is removed.
+      // From here on, a signal ends the command cleanly, and the redirect file is removed.
       const ended = untilEnded(broken);
       ended.catch(() => undefined);
       if (hasDisplay(process.env, process.platform)) {
@@ -74,7 +77,7 @@ export const play = async (playing: Playing): Promise<number> => {
       await server.close();
     }
   } finally {
-    // The process ends now: nobody waits for a grade that still runs.
+    // The process is about to end, so it does not wait for a grading that is still running.
     void world.close();
   }
   return 0;

@@ -1,4 +1,7 @@
-/** Somebody's code in a child of the grader, loaded again after every change, and what it makes of schedules. */
+/**
+ * Runs schedules for the `play` page on the learner's or the reference's code, in a child of the grader. The code is
+ * loaded again after every change.
+ */
 import type { Check } from '#checkpoint';
 import { type Bundler, createBundler } from '../grading/bundle.ts';
 import type { GraderHost } from '../grading/host.ts';
@@ -26,14 +29,17 @@ export interface PlayableCode {
 }
 
 export interface Player {
-  /** The code, loaded; or why it cannot be. */
+  /** Returns the loaded code, or the reason why it cannot be loaded. */
   ready(): Promise<LoadedCode | LoadProblem>;
   /** The code has changed. A run of the old code throws, and the new code is loaded when it is asked for. */
   renew(): void;
   close(): Promise<void>;
 }
 
-/** A closed runner starts a new child for the next input, and nobody would end that child. This one throws instead. */
+/**
+ * Wraps a runner so that it closes on `signal`, and throws from then on. A plain closed runner would start a new child
+ * for the next input, and nothing would end that child.
+ */
 const closingOn = (signal: AbortSignal, runner: Runner): Runner => {
   if (signal.aborted) runner.close();
   signal.addEventListener('abort', () => runner.close());
@@ -58,7 +64,7 @@ export const createPlayer = (
   const target: Target = { ...given, checkpoint };
   let bundler: Bundler | undefined;
   let loading: Promise<LoadedCode | LoadProblem> | undefined;
-  /** The bundler serves one loading at a time. */
+  /** The latest load. Loads run in sequence, because the bundler serves one at a time. */
   let last: Promise<unknown> = Promise.resolve();
   let outdated = new AbortController();
 

@@ -1,4 +1,7 @@
-/** The play of every lab on the world of `explore`. Steps are judged as they stand, and then after a `calm`. */
+/**
+ * The rules of the `play` page for the labs that run in the simulator of `explore` (00 and 16 to 18). Steps are judged
+ * as they are, and then with a final `calm`, the step that ends all faults.
+ */
 import type { Check } from '#checkpoint';
 import type { Observed } from '../protocol-world/checks.ts';
 import { namesIn, operationsOf, roleOf, type Cluster } from '../protocol-world/cluster.ts';
@@ -16,14 +19,20 @@ import {
 import type { Rules } from './rules.ts';
 import type { Turn } from './turns.ts';
 
-/** The page gives each number a new value, as a search does. A role that makes up its own requests keeps its numbers. */
+/**
+ * Returns the requests for a node's buttons. The page gives each number in them a new value, as a search does. For a
+ * role that generates its own requests, the numbers become strings, so they stay unchanged.
+ */
 const buttonsOf = (cluster: Cluster, node: string): readonly Operation[] => {
   const examples = operationsOf(cluster, node);
   if (!cluster.roles[roleOf(cluster, node)!]!.request) return examples;
   return examples.map((example) => withNumbers(example, String));
 };
 
-/** The world would skip a step that needs a fault which the cluster does not have. */
+/**
+ * Returns the verbs that the page offers. The world would skip a step that needs a fault which the cluster does not
+ * have.
+ */
 const verbsOf = ({ faults, roles }: Cluster): readonly string[] => {
   const isPossible: { readonly [verb: string]: boolean } = {
     lose: faults.includes('lose'),

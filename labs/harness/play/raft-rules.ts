@@ -1,4 +1,7 @@
-/** The play of lab 15. Steps are judged as own schedules are: as they stand, and then after a time without faults. */
+/**
+ * The rules of the `play` page for lab 15 (Raft). Steps are judged like a schedule from the learner's `schedules.txt`:
+ * first as they are, and then after a time without faults.
+ */
 import {
   lineOf,
   SEED,
@@ -13,7 +16,7 @@ import { raftPlayCheck } from './checkpoint.ts';
 import type { Rules } from './rules.ts';
 import { firstDifference, type Turn } from './turns.ts';
 
-/** A candidate whose requests wait: so there is something to decide at once. */
+/** The opening: a candidate whose vote requests wait, so the learner has something to decide at once. */
 const FIRST: OwnSchedule = { size: 3, steps: ['hold', 'timeout s1'], seed: SEED };
 
 export const raftRules = (first: OwnSchedule = FIRST): Rules<OwnSchedule, RaftRun> => {

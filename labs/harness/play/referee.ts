@@ -1,7 +1,7 @@
 /**
- * Plays steps on somebody's code, and judges them. The steps are played as far as the code is written, and then as own
- * schedules are, so a play finds what the lab finds in `schedules.txt`. This file does no I/O: the terminal and the
- * workbench both use it.
+ * Runs the steps of the `play` page on the learner's or the reference's code, and judges them. The steps first run as
+ * far as the code is written. Then they are judged like the learner's own schedules, so the page finds what the lab
+ * finds in `schedules.txt`. This file does no I/O: the terminal and the workbench both use it.
  */
 import { Fault } from '#contracts/faults.ts';
 import type { Recording } from '#reference/picture/recording.ts';
@@ -24,7 +24,7 @@ export interface RefereeOptions {
   readonly rules: Rules;
   readonly mine: Player;
   readonly reference: () => Promise<PlayableCode | LoadProblem>;
-  /** Returns a file of the learner's as people read it. */
+  /** Returns the path of a learner's file as it is shown to people. */
   readonly pathOf: (file: string) => string;
 }
 
@@ -77,7 +77,7 @@ export const createReferee = (options: RefereeOptions): Referee => {
   };
   const empty = recorded(rules.emptyRun);
 
-  /** Plays the steps. If the code comes to no end, a binary search finds how many of them it can play. */
+  /** Plays the steps. If the run does not finish, a binary search finds how many of the steps the code can play. */
   const see = async (
     loaded: PlayableCode,
     steps: Turn,
@@ -105,7 +105,10 @@ export const createReferee = (options: RefereeOptions): Referee => {
     return { seen, problem: whole.problem && { ...whole.problem, step: steps[most] } };
   };
 
-  /** The first law that is broken, now or in the end; or else what stands in the way of knowing. */
+  /**
+   * Finds the first violated property, during the steps or in an ending after them. If there is none, returns any
+   * problem that kept an ending from being judged.
+   */
   const foresee = async (
     loaded: PlayableCode | LoadedCode,
     steps: Turn,
@@ -138,7 +141,7 @@ export const createReferee = (options: RefereeOptions): Referee => {
     }
     const { seen, problem } = await see(loaded, steps, whose);
     const recording = seen ? recorded(seen.run) : empty;
-    // An error is met again in every ending.
+    // After an error, the endings are not tried, because each would meet the same error.
     if (problem && problem.task === undefined) return { recording, problem };
     return { recording, ...(await foresee(loaded, steps, whose)), ...(problem && { problem }) };
   };

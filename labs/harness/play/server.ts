@@ -1,14 +1,14 @@
 /**
- * The server of a play: one page, and a world to play with, for the person who started it.
+ * The HTTP server of the `play` page. It serves the page, and runs steps for the person who started the command.
  *
- *   GET  /          the page, and how it begins
- *   POST /play      { steps, whose }: what the steps give
+ *   GET  /          the page, with its initial data
+ *   POST /play      { steps, whose }: the result of the steps
  *   POST /keep      { steps, whose }: writes them into the learner's schedules, shrunk if they fail
- *   GET  /standing  how the lab's checks stand
+ *   GET  /standing  the lab's first checks that do not pass
  *   GET  /saved     a line for each save of a code file, as long as the command runs
  *
- * The token stands behind the # of the address: a browser sends that part to nobody, and the page takes it out
- * of the address bar.
+ * The token follows the # of the address. A browser does not send that part to any server, and the page removes it from
+ * the address bar.
  */
 import { randomBytes } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
@@ -21,10 +21,10 @@ import type { Beginning, PlayWorld } from './world.ts';
 
 /** A schedule of the longest kind has some kilobytes. */
 export const BODY_BYTES_MAX = 65_536;
-/** Steps that one schedule may have. */
+/** The most steps that one schedule may have. */
 export const STEPS_MAX = 500;
 const STEP_CHARACTERS_MAX = 60;
-/** Tabs that hear of saves. */
+/** The most browser tabs that can be notified of saves. */
 const TABS_MAX = 16;
 
 export interface PlayServer {
@@ -47,7 +47,7 @@ interface Asked {
 
 const usage = (message: string): Fault => new Fault('usage', message);
 
-/** What a body asks for. @throws Fault `usage` for anything else. */
+/** Parses the body of a request. @throws Fault `usage` if it is not valid. */
 const readAsked = (body: Buffer): Asked => {
   let value: unknown;
   try {
@@ -67,7 +67,7 @@ const readAsked = (body: Buffer): Asked => {
   return { steps, whose };
 };
 
-/** Streams that say a word for each save; who listens learns by their end that the command has ended. */
+/** Makes the streams that send a line for each save. When its stream ends, a tab knows that the command has ended. */
 const createSaves = () => {
   const tabs = new Set<ServerResponse>();
   const serve: Route = (_request, response) => {

@@ -1,6 +1,6 @@
 /**
- * A session of play: turns, what came of the one that is seen, and everything that a person can do. The page draws
- * it; it needs no page itself.
+ * The state of the `play` page: the turns (the lists of steps that the learner has tried), the result of the current
+ * one, and every action that the learner can take. The page renders this state, but this file needs no page.
  */
 import type { Take } from '#reference/picture/recording.ts';
 import { counted } from '#reference/terminal/printable.ts';
@@ -18,9 +18,9 @@ import {
 } from './turns.ts';
 import type { PlayedSchedule, OpenChecks, Whose, PlayWorld } from './world.ts';
 
-/** The server as the page has it. */
+/** The server's interface, as the page uses it. */
 export interface Server extends Pick<PlayWorld, 'keep' | 'standing'> {
-  /** undefined: a newer request took its place. @throws Ended */
+  /** Returns undefined if a newer request has replaced this one. @throws Ended */
   play(steps: Turn, whose: Whose): Promise<PlayedSchedule | undefined>;
 }
 
@@ -38,16 +38,16 @@ export class Ended extends Error {
   }
 }
 
-/** What came of a run. */
+/** A short summary of a run's result. */
 export interface RunOutcome {
   readonly tone: 'good' | 'bad' | 'calm';
-  /** Without its full stop. */
+  /** A sentence without its full stop. */
   readonly text: string;
 }
 
 const outcomeOf = ({ recording, outlook, problem }: PlayedSchedule): RunOutcome => {
   const found = recording.finding ?? outlook;
-  // An error stands in the way of everything else; a task that is not written does not.
+  // An error is reported before everything else, but an unwritten task is not.
   if (problem && problem.task === undefined)
     return { tone: 'bad', text: 'the code does not get to the end' };
   if (found) return { tone: 'bad', text: found.headline };
@@ -56,7 +56,7 @@ const outcomeOf = ({ recording, outlook, problem }: PlayedSchedule): RunOutcome 
   return { tone: 'good', text: 'in the end every node holds every entry' };
 };
 
-/** What a saved file has changed. */
+/** Describes how saving a file has changed the result. */
 const changeText = (earlier: PlayedSchedule, played: PlayedSchedule): RunOutcome => {
   const [before, now] = [outcomeOf(earlier), outcomeOf(played)];
   const { length } = skippedIn(played.recording);
@@ -70,22 +70,22 @@ const changeText = (earlier: PlayedSchedule, played: PlayedSchedule): RunOutcome
 export interface View {
   readonly turns: Turns;
   readonly whose: Whose;
-  /** Missing until the first answer. */
+  /** The result of the current turn. It is missing until the server's first answer. */
   readonly played?: PlayedSchedule;
-  /** What was seen before, if this is to be compared with it. */
+  /** The run that was shown before, if the current one is to be compared with it. */
   readonly beside?: Take & { readonly turn: Turn; readonly whose: Whose };
   /** What a saved file has changed, or what went wrong. */
   readonly notice?: RunOutcome | undefined;
   /** What was written into a file of the learner's. */
   readonly kept?: { readonly line: string; readonly file: string };
-  /** How the lab's checks stand in the terminal; empty until that is known. */
+  /** The lab's first checks that do not pass, as the terminal would report them. It is empty until they are known. */
   readonly standing: OpenChecks;
   readonly canUndo: boolean;
-  /** What is seen came of an undo. */
+  /** Whether this view is the result of an undo. */
   readonly isUndone?: boolean;
-  /** An answer is awaited; until then nothing else is done. */
+  /** Whether the page waits for the server's answer. Until it arrives, nothing else is done. */
   readonly isBusy: boolean;
-  /** Nothing more can be done. */
+  /** The reason why nothing more can be done, if the session has ended. */
   readonly end?: End;
 }
 
@@ -101,7 +101,7 @@ export interface Session {
   playWith(whose: Whose): Promise<void>;
   /** Writes the steps into the learner's schedules, or into the answers if they answer a question. */
   keep(): Promise<void>;
-  /** Plays what is seen: at the beginning, and after the learner saved a file. */
+  /** Plays the current turn: at the beginning, and after the learner saved a file. */
   playAgain(): Promise<void>;
   /** The command in the terminal has ended. */
   ended(): void;
@@ -112,7 +112,7 @@ export const labelsOf = (isQuestion: boolean): { readonly [whose in Whose]: stri
     ? { mine: 'With the fault', reference: 'Without it' }
     : { mine: 'Your code', reference: 'Reference' };
 
-/** Changes that can be undone. */
+/** The most changes that can be undone. */
 const PAST_MAX = 200;
 
 /** Begins with these turns, or with these steps. `changed` is called after every change. */
@@ -139,7 +139,7 @@ export const createSession = (
     changed(view);
   };
 
-  /** Asks the server; what goes wrong becomes words. */
+  /** Sends a request to the server, and turns an error into a message in the view. */
   const asking = async (ask: () => Promise<void>): Promise<void> => {
     if (view.end) return;
     set({ isBusy: true });
@@ -155,7 +155,7 @@ export const createSession = (
 
   type Next = Pick<View, 'turns'> & Partial<Pick<View, 'whose' | 'beside' | 'isUndone'>>;
 
-  /** Plays, and shows all of it at once when the answer is there. */
+  /** Plays a turn, and updates the whole view at once when the answer has arrived. */
   const play = (
     next: Next,
     noticeOf?: (played: PlayedSchedule) => RunOutcome | undefined,
@@ -170,7 +170,7 @@ export const createSession = (
       view = { ...shown, ...next, played, ...(notice && { notice }) };
     });
 
-  /** Shows how the checks stand, as soon as that is known and if it is about the newest code. */
+  /** Fetches the lab's open checks, and shows them unless the code has changed again meanwhile. */
   const look = async (): Promise<void> => {
     const now = ++looks;
     const standing = await server.standing().catch(() => ({}));
@@ -187,7 +187,7 @@ export const createSession = (
     void look();
   };
 
-  /** What is seen now, to be compared with what comes next. */
+  /** Captures the current run, to be compared with the next one. */
   const seen = (label: string): Partial<Pick<View, 'beside'>> => {
     const { played, turns, whose } = view;
     return played
@@ -195,7 +195,10 @@ export const createSession = (
       : {};
   };
 
-  /** A change that can be undone. While an answer is awaited, nobody knows yet what there is to change. */
+  /**
+   * Makes a change that can be undone. It is ignored while an answer is awaited, because the state to change is not
+   * known yet.
+   */
   const change = async (turns: Turns): Promise<void> => {
     const before = view.turns;
     if (view.isBusy) return;

@@ -1,16 +1,16 @@
 /**
- * Turns: schedules that begin alike. Somebody who goes back and does something else takes another turn from there,
- * and the first one stays as it was.
+ * The turns of the `play` page. A turn is one list of steps that the learner has tried. If the learner goes back and
+ * does something else, a new turn branches off at that step, and the first one stays as it was.
  */
 export type Turn = readonly string[];
 
 export interface Turns {
-  /** At least one. */
+  /** The turns. There is at least one. */
   readonly all: readonly Turn[];
   readonly current: number;
 }
 
-/** Turns that are kept: the oldest one goes first. */
+/** The most turns that are kept. The oldest one is dropped first. */
 const TURNS_MAX = 9;
 
 /** Whether the input of a check is a schedule. In other inputs, the check itself plays the peers. */
@@ -20,13 +20,13 @@ export const begin = (steps: Turn): Turns => ({ all: [steps], current: 0 });
 
 export const turnOf = ({ all, current }: Turns): Turn => all[current]!;
 
-/** The turn that is seen, with other steps. */
+/** Replaces the steps of the current turn. */
 export const change = ({ all, current }: Turns, steps: Turn): Turns => ({
   all: all.with(current, steps),
   current,
 });
 
-/** Another turn, which is seen from now on. */
+/** Adds a turn, and makes it the current one. */
 export const branch = ({ all, current }: Turns, steps: Turn): Turns => {
   const oldest = current === 0 ? 1 : 0;
   const kept = all.length < TURNS_MAX ? all : all.toSpliced(oldest, 1);
@@ -44,17 +44,20 @@ export const extend = (turns: Turns, from: number, ...steps: Turn): Turns => {
   return from >= turn.length ? change(turns, next) : branch(turns, next);
 };
 
-/** Like `extend`, but from then on messages wait. That belongs to a play, and nobody has to ask for it. */
+/**
+ * Works like `extend`, but first adds `hold` if messages do not wait already. On the page, the learner need not ask for
+ * that.
+ */
 export const act = (turns: Turns, from: number, ...steps: Turn): Turns =>
   extend(turns, from, ...(isHolding(turnOf(turns).slice(0, from)) ? [] : ['hold']), ...steps);
 
-/** Leaves out `count` steps from this place on. */
+/** Removes `count` steps, beginning at the index `place`. */
 export const leaveOut = (turns: Turns, place: number, count = 1): Turns =>
   change(turns, turnOf(turns).toSpliced(place, count));
 
 export const choose = ({ all }: Turns, current: number): Turns => ({ all, current });
 
-/** The place of the first step in which two turns differ; undefined if they are equal. */
+/** The index of the first step in which two turns differ; undefined if they are equal. */
 export const firstDifference = (left: Turn, right: Turn): number | undefined => {
   const length = Math.max(left.length, right.length);
   for (let place = 0; place < length; place++) {

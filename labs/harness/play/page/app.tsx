@@ -1,4 +1,7 @@
-/** The page of a play: the drawing of the run, with everything that can be done to it. */
+/**
+ * The root component of the `play` page, on which a learner decides what happens to each message. It shows the drawing
+ * of the run, with all its controls.
+ */
 import { useMemo, useState } from 'preact/hooks';
 import {
   type ButtonAction,
@@ -72,11 +75,11 @@ const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
       ? RAFT
       : GOSSIP;
   const decisions = DECISIONS.filter(([decision]) => allows(decision));
-  /** What is chosen belongs to one answer of the server: with the next one it is over. */
+  /** The server's answer whose ending is shown. The next answer hides the ending again. */
   const [shownEnd, showEndOf] = useState<PlayedSchedule>();
   const showsEnding = shownEnd === played;
   const showEnding = (shows: boolean): void => showEndOf(shows ? played : undefined);
-  /** An error in the code comes before everything else. */
+  /** Whether the code failed to load or to run the steps. That is shown before everything else. */
   const isBroken =
     played.problem !== undefined && played.problem.task === undefined && !played.problem.isInEnding;
   const recording = useMemo(
@@ -96,11 +99,16 @@ const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
     setChosen({ of: recording, at: moments.findLastIndex((each) => each.steps <= steps), steps });
 
   const moment = moments[at]!;
-  /** Where somebody who goes back does something else; from the end on, everything is appended. */
+  /**
+   * The number of steps before the next action. It is less than the length of the turn if the learner has gone back.
+   * Otherwise new steps are appended.
+   */
   const from = showsEnding
     ? turn.length
     : (chosen?.steps ?? (at === last ? turn.length : moment.steps));
-  /** After an error, and after a broken law in the world of `explore`, further steps would not be played. */
+  /**
+   * Whether further steps would not be played: after an error, or after a violated property in the world of `explore`.
+   */
   const hasEnded = isBroken || (cards !== undefined && played.recording.finding !== undefined);
   const canActAfter = (steps: number): boolean => !hasEnded || steps < turn.length;
   const act = (...steps: readonly string[]): void => void session.act(from, ...steps);
@@ -113,7 +121,7 @@ const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
         run: () => act(...steps),
       }));
 
-  /** Of a message of the past: what else could have become of it. */
+  /** The other things that could have happened to the earlier message at the chosen moment. */
   const amendments =
     showsEnding ||
     cards ||
@@ -127,7 +135,10 @@ const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
   });
 
   const lastLetters = lettersOf(played.recording);
-  /** Arrow keys and clicks can pick a message that still waits. It is decided at the end, and begins no other turn. */
+  /**
+   * Whether arrow keys or a click have picked a message that still waits. Its decision is appended at the end, and
+   * begins no other turn.
+   */
   const isPicking =
     chosen?.steps === undefined &&
     !hasEnded &&
@@ -152,7 +163,9 @@ const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
     ...controls.waits,
     { label: 'All arrive', key: 'a', off: letters.length === 0, steps: release },
   ]);
-  /** The later steps stay in their turn, and a new one begins with the messages that wait here. */
+  /**
+   * The button that begins a new turn with the messages that wait at this moment. The later steps stay in their turn.
+   */
   const resuming =
     from < turn.length ? [{ label: 'Play from here', key: 'p', run: () => act() }] : [];
 
@@ -183,7 +196,9 @@ const Board = (props: AppProps & { readonly played: PlayedSchedule }) => {
       : guideOf(played.recording);
   const labels = labelsOf(question !== undefined);
 
-  /** It grows with each step, so it stands below the buttons until it shows a fault. */
+  /**
+   * The clients' history and the logs. They grow with each step, so they are below the buttons until they show a fault.
+   */
   const overview = (
     <>
       <History {...{ recording, at, choose }} />

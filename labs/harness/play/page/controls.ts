@@ -1,4 +1,4 @@
-/** What the page of a play must know about a protocol: its buttons and its words. */
+/** The types of the buttons and texts that the `play` page needs for each protocol. */
 import type { FunctionComponent } from 'preact';
 import type { NodeState } from '#reference/picture/moments.ts';
 import type { ButtonAction } from '#reference/picture/page/view.tsx';
@@ -15,19 +15,19 @@ export interface Move extends Omit<ButtonAction, 'run'> {
 
 export interface PanelProps {
   readonly recording: Recording;
-  /** The next step follows so many others. */
+  /** The number of steps before the next one. */
   readonly from: number;
   readonly act: Act;
 }
 
 export interface Controls {
-  /** What there is to do now. */
+  /** Returns a text about what the learner can do next. */
   readonly guideOf: (recording: Recording) => string;
-  /** What happens after the steps, in the run that shows an outlook. */
+  /** Describes the ending: what happens after the learner's steps, in the run that shows the final outcome. */
   readonly endingOf: (played: PlayedSchedule) => string;
   /** The buttons that let time pass. */
   readonly waits: readonly Move[];
   readonly ofNode: (node: NodeState) => readonly Move[];
-  /** More to do, beside the drawing. */
+  /** A component with more controls, beside the drawing. */
   readonly Panel?: FunctionComponent<PanelProps>;
 }

@@ -1,4 +1,7 @@
-/** The messages that wait, the one that the keys are about, and the buttons that decide about each. */
+/**
+ * A hook of the `play` page for deciding about waiting messages. It tracks which message the keyboard shortcuts apply
+ * to, and makes the buttons of each message.
+ */
 import { useState } from 'preact/hooks';
 import { useKeys, type ButtonAction } from '#reference/picture/page/view.tsx';
 import { messageOf } from '../decisions.ts';
@@ -18,9 +21,9 @@ interface DecidingOptions {
   readonly decisions: readonly DecisionButton[];
   /** The chosen moment. A message that was picked at another one is forgotten. */
   readonly moment: { readonly event: number };
-  /** Whether the keys are free for these messages. */
+  /** Whether the keyboard shortcuts are available for these messages. */
   readonly hasKeys: boolean;
-  /** Without it, nothing can be decided. */
+  /** Takes the step of a decision. Without it, nothing can be decided. */
   readonly take: ((step: string) => void) | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** The controls of lab 07. */
+/** The buttons and texts of the `play` page for lab 07 (gossip). */
 import { guideOf } from '../guide.ts';
 import type { Controls } from './controls.ts';
 

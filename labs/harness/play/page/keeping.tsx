@@ -1,4 +1,7 @@
-/** The button that keeps the steps in a file of the learner's, and what that file has afterwards. */
+/**
+ * The button of the `play` page that saves the steps in one of the learner's files, and the box that then shows the
+ * saved line.
+ */
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Session, View } from '../session.ts';
@@ -13,9 +16,9 @@ interface KeepingProps {
   readonly view: View;
   readonly session: Session;
   readonly beginning: Beginning;
-  /** Without a label there is no button. */
+  /** The text of the button. Without a label there is no button. */
   readonly label: string | undefined;
-  /** These buttons stand before it. */
+  /** Other buttons, which are shown before this one. */
   readonly children?: ComponentChildren;
 }
 

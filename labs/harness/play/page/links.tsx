@@ -1,4 +1,4 @@
-/** The links between nodes: each can be cut and mended. */
+/** The buttons of the `play` page that cut and restore the connection between two nodes. */
 import type { NodeState } from '#reference/picture/moments.ts';
 
 interface LinksProps {

@@ -1,4 +1,7 @@
-/** The page of a play in a terminal. Its server is the command's process, and the tab remembers the turns. */
+/**
+ * The entry point of the `play` page when the command in a terminal serves it. The browser tab stores the turns (the
+ * learner's lists of steps).
+ */
 import type { Turns } from '../turns.ts';
 import type { Beginning } from '../world.ts';
 import { connect } from './server.ts';
@@ -7,7 +10,10 @@ import { startPage } from './start.tsx';
 const TOKEN = 'play-token';
 const TURNS = 'play-turns';
 
-/** The token comes behind the # and leaves the address bar at once; this tab keeps it, for a reload. */
+/**
+ * Reads the token after the # of the address, and removes it from the address bar at once. This tab keeps it for a
+ * reload.
+ */
 const takeToken = (): string => {
   const given = location.hash.slice(1);
   if (given === '') return sessionStorage.getItem(TOKEN) ?? '';

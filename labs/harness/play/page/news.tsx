@@ -1,4 +1,7 @@
-/** What stands beside the drawing: a broken law, a problem of the code, the state of an answer, the end of the command. */
+/**
+ * The notices beside the drawing of the `play` page: a violated property, a problem with the code, the state of an
+ * answer, or the end of the command.
+ */
 import { createContext } from 'preact';
 import { useContext, useEffect, useRef } from 'preact/hooks';
 import { capital } from '#reference/picture/sentences.ts';
@@ -14,7 +17,7 @@ interface NewsProps {
   readonly session: Session;
   readonly beginning: Beginning;
   readonly showLine?: ShowLine | undefined;
-  /** The ending is shown in place of what happened so far. */
+  /** Whether the ending is shown in place of what happened so far. */
   readonly showsEnding: boolean;
   readonly showEnding: (shows: boolean) => void;
 }
@@ -53,7 +56,7 @@ const Found = (props: NewsProps & { readonly played: PlayedSchedule }) => {
   const found = recording.finding ?? outlook;
   if (!found) return null;
   const { headline, saw, because } = found;
-  // Two places for one fault confuse: an earlier check names the one that causes it.
+  // Two locations for one mistake would confuse. If an earlier check fails, it names the location of the cause.
   const where = failingOf(view) ? undefined : found.where;
   const reason = because === undefined ? '' : `${capital(because, recording.names)}.`;
   return (
@@ -111,7 +114,10 @@ const Answer = (props: NewsProps & { readonly lines: readonly string[] }) => {
   );
 };
 
-/** The learner's own code is played, and a check of the lab fails at another place than this run. */
+/**
+ * Returns the lab's first failing check, if the learner's own code is played and that check points to another source
+ * line than this run.
+ */
 const failingOf = ({ whose, standing: { failing }, played }: View): OpenCheck | undefined => {
   const found = played?.recording.finding ?? played?.outlook;
   return whose === 'mine' && failing?.where !== found?.where ? failing : undefined;
@@ -138,7 +144,10 @@ const Broken = ({ reason, where, step, isInEnding }: Problem) => (
   </section>
 );
 
-/** The first task in the order of the lab, as soon as it is known: nodes may need a later one first. */
+/**
+ * Shows the first unwritten task in the order of the lab, as soon as it is known. The nodes may reach a later task
+ * first.
+ */
 const Unwritten = ({ standing: { unwritten: task }, played }: View) => (
   <section class="news" data-tone="calm">
     <h2>{task ? `Task ${task.check}` : 'A part of your code'} is not written yet</h2>
@@ -156,7 +165,7 @@ export const News = (props: NewsProps) => {
   const problem = played?.problem;
   const failing = failingOf(view);
   const noticed = useRef<HTMLParagraphElement>(null);
-  // A step that is refused changes nothing else on the page.
+  // The notice is scrolled into view, because a refused step changes nothing else on the page.
   useEffect(() => {
     if (notice?.tone === 'bad') noticed.current!.scrollIntoView({ block: 'center' });
   }, [notice]);

@@ -1,4 +1,7 @@
-/** The controls of every lab on the world of `explore`: requests and crashes for each node. */
+/**
+ * The buttons and texts of the `play` page for the labs that run in the simulator of `explore` (00 and 16 to 18):
+ * requests and crashes for each node.
+ */
 import { momentsOf } from '#reference/picture/moments.ts';
 import type { Event, Recording } from '#reference/picture/recording.ts';
 import { capital } from '#reference/picture/sentences.ts';
@@ -8,7 +11,7 @@ import type { Turn } from '../turns.ts';
 import type { Beginning } from '../world.ts';
 import type { Controls, Move } from './controls.ts';
 
-/** Says that a request waits while a node is down, if time has passed so. That is how a protocol blocks. */
+/** Returns an explanation if a node is down and a request has waited for some time. That is how a protocol blocks. */
 const blockingIn = (recording: Recording): string | undefined => {
   const { events, endMs } = recording;
   const down = momentsOf(recording)

@@ -1,4 +1,4 @@
-/** The controls of lab 15: the timers of each server, and three clients. */
+/** The buttons and texts of the `play` page for lab 15 (Raft): the timers of each server, and three clients. */
 import { useState } from 'preact/hooks';
 import { Buttons, Choice, momentsOf, type ButtonAction } from '#reference/picture/page/view.tsx';
 import type { Recording } from '#reference/picture/recording.ts';

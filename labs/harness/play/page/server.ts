@@ -1,15 +1,15 @@
-/** The server of a play, as its page asks it. */
+/** The HTTP client with which the `play` page calls its server. */
 import { Ended, type Server } from '../session.ts';
 import type { OpenChecks } from '../world.ts';
 
 export interface Connection extends Server {
-  /** Calls `saved` after each save of a code file, until the command in the terminal ends: then `ended`. */
+  /** Calls `saved` after each save of a code file, and `ended` when the command in the terminal ends. */
   follow(saved: () => void, ended: () => void): Promise<void>;
 }
 
-/** A page without the token of the address. */
+/** The HTTP status for a page that lacks the token of the address. */
 const REFUSED = 401;
-/** What another request has replaced. */
+/** The HTTP status of a request that a newer one has replaced. */
 const REPLACED = 409;
 
 export const connect = (token: string): Connection => {
@@ -37,7 +37,7 @@ export const connect = (token: string): Connection => {
     async follow(saved, ended) {
       try {
         const response = await fetch('/saved', { headers });
-        // Without the token nothing is played either: that says why.
+        // Without the token, the request to play fails too, and that failure shows the reason.
         if (response.status === REFUSED) return;
         if (!response.ok || !response.body) return ended();
         const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();

@@ -1,4 +1,7 @@
-/** Starts the page of a play. The terminal and the workbench each give it a server, and a place for its turns. */
+/**
+ * Starts the `play` page. The terminal and the workbench each give it a server, and storage for its turns (the
+ * learner's lists of steps).
+ */
 import { render } from 'preact';
 import { createSession, type Server, type Session, type View } from '../session.ts';
 import type { Turns } from '../turns.ts';

@@ -1,4 +1,7 @@
-/** A field for typing steps as a schedule has them, because many kinds of steps have no button. */
+/**
+ * The text field of the `play` page for typing steps in the syntax of a schedule, because many kinds of steps have no
+ * button.
+ */
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import { useKeys } from '#reference/picture/page/view.tsx';
@@ -6,7 +9,7 @@ import type { Session } from '../session.ts';
 
 interface StepFieldProps {
   readonly session: Session;
-  /** The typed steps follow so many others. */
+  /** The number of steps before the typed ones. */
   readonly from: number;
   readonly examples: string;
 }

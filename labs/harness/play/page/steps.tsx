@@ -1,4 +1,7 @@
-/** The steps of the turn that is seen, and the other turns. */
+/**
+ * The list of steps on the `play` page, and the choice between turns. A turn is one list of steps that the learner has
+ * tried.
+ */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { Choice } from '#reference/picture/page/view.tsx';
@@ -10,19 +13,21 @@ import { firstDifference, turnOf } from '../turns.ts';
 interface StepsProps {
   readonly view: View;
   readonly session: Session;
-  /** What came of them. */
+  /** The run that the steps have produced. */
   readonly recording: Recording;
   /** Whether the steps answer a question. */
   readonly isAnswer: boolean;
-  /** They stand above the list. */
+  /** Elements that are shown above the list. */
   readonly children: ComponentChildren;
   /** How many steps have begun at the moment that is chosen. */
   readonly begun: number;
-  /** Chooses the moment after so many steps. */
+  /** Chooses the moment after this number of steps. */
   readonly goTo: (steps: number) => void;
 }
 
-/** Whoever has taken more steps knows the page, and needs the room. */
+/**
+ * The number of steps at which the hint disappears. By then the learner knows the page, and the list needs the room.
+ */
 const HINTED_MAX = 5;
 
 export const Steps = (props: StepsProps) => {

@@ -1,4 +1,7 @@
-/** The messages that wait, in the footer: the drawing has each where it was sent, which soon scrolls out of view. */
+/**
+ * The list of waiting messages in the footer of the `play` page. The drawing shows each message where it was sent, and
+ * that place soon scrolls out of view.
+ */
 import { Buttons, useKeys } from '#reference/picture/page/view.tsx';
 import { messageOf } from '../decisions.ts';
 import type { Letter } from '../letters.ts';
@@ -9,7 +12,10 @@ interface TrayProps extends Deciding {
   readonly decisions: readonly DecisionButton[];
 }
 
-/** Of a learner's own message, such as `query {id: 3}`, only the type has room. */
+/**
+ * Returns the label of a message. For a learner's own message, such as `query {id: 3}`, there is room only for the
+ * type.
+ */
 const labelOf = ({ said: { type, label } }: Letter): string | undefined =>
   label?.startsWith(`${type} {`) ? type : label;
 
