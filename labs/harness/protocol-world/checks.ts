@@ -1,17 +1,18 @@
 /**
- * Makes the checks of a lab on the world of `explore`, from scenes and laws. Each comes with shrinking, a token, a
- * replay and a picture.
+ * Makes the checks of the labs that run in the simulator of `explore` (00 and 16 to 18). A lab declares scenes (fixed
+ * schedules) and laws (properties of a run). Each check comes with shrinking, a replay token, a replay and a picture.
  *
  *   cluster.ts, laws.ts        what a lab declares
  *   schedule.ts, perform.ts    the steps of a scene, with operations.ts
  *   inputs.ts, search.ts       scenes and random runs as the inputs of a check
  *   smaller.ts                 shrinking
  *   run.ts, subject.ts         one run of the learner's code
- *   finding.ts                 what a failure says, with lines.ts, trace.ts, gossip-trace.ts and stores.ts
+ *   finding.ts                 the report of a failure, with lines.ts, trace.ts, gossip-trace.ts and stores.ts
  *   own.ts                     the learner's own schedules, and `play`
  *   witness.ts                 schedules as the answer to a question
  *
- * The laws are judged in the child, unlike those of other labs, because shrinking a random run needs them there.
+ * The laws are judged in the child process, unlike those of other labs, because shrinking a random run needs them
+ * there.
  */
 import {
   check,
@@ -42,7 +43,10 @@ import { lineOf, whyTooLongToPlay, type Schedule } from './schedule.ts';
 import { findingIn, scheduleOf } from './search.ts';
 import { subjectOf, type CodeOf } from './subject.ts';
 
-/** Most of the first hundred runs of a search are tiny. Scenes have done their work, so only a few are played. */
+/**
+ * The number of the first random run. Most of the first hundred runs of a search are tiny. The scenes already cover
+ * tiny runs, so only a few of them are played.
+ */
 const FIRST_RUN = 84;
 /** A longer schedule does not fit into a token, so its failure keeps the token of its random run. */
 const SPELLED_LETTERS_MAX = 120;
@@ -51,24 +55,32 @@ export interface Task extends Pick<
   CheckDefinition<never, never>,
   'id' | 'law' | 'points' | 'hints'
 > {
-  /** The simplest first. A program that lacks the idea of the lab should fail one that has no control. */
+  /**
+   * The scenes, the simplest first. A program that lacks the idea of the lab should fail a scene that has no control
+   * (see `Scene`).
+   */
   readonly scenes: readonly Scene[];
   /** Random runs with these faults follow the scenes. Half are in the task's first cluster, the others in each in turn. */
   readonly search?: { readonly faults: readonly ProtocolFault[]; readonly runs: number };
   /** Replaces the liveness laws of the clusters, if a later task asks for them. */
   readonly eventually?: readonly Law[];
-  /** The diagnosis that this task is about. A scene with a control that gets another one counts as if the control failed. */
+  /**
+   * The diagnosis that this task is about. If a scene with a control fails with another diagnosis, it counts as if its
+   * control had failed too.
+   */
   readonly about?: string;
   /** A harder goal without points, from the costs of the first scene. */
   readonly goal?: (costs: Costs) => Goal;
-  /** The price of the learner's decision, from the costs of these schedules. */
+  /** The lab's figure: the cost of the learner's design, computed from the costs of these schedules. */
   readonly figure?: {
     readonly schedules: readonly string[];
     readonly of: (costs: readonly Costs[]) => Figure;
   };
 }
 
-/** A quiet scene that passes, and a random run that is not shown, have no trace. */
+/**
+ * The observation of one input. A scene with `isQuiet` that passes, and a random run that is not shown, have no trace.
+ */
 export interface Observed extends Partial<Run> {
   /** The steps of a random run that is shown. */
   readonly schedule?: Schedule;
@@ -121,8 +133,8 @@ const clustersOf = (clusters: readonly Cluster[], scenes: readonly Scene[]): rea
 };
 
 /**
- * The check of one task. A slip costs once: a scene whose control fails too, or a random run, is left out if an `earlier`
- * check of the same file fails.
+ * Makes the check of one task. A small mistake should cost points only once. So if an `earlier` check of the same file
+ * fails, a random run is left out, and so is a scene whose control fails too.
  */
 export const checkOf = (
   declared: readonly Cluster[],

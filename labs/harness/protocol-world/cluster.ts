@@ -1,4 +1,7 @@
-/** What a lab says about its nodes: their roles, what users ask of them, the faults that they survive, and the laws. */
+/**
+ * The types with which a lab in the simulator of `explore` declares its nodes: their roles, the requests of users, the
+ * faults to tolerate, and the laws (properties of a run).
+ */
 import type { Finding } from '#checkpoint';
 import type { ProtocolFault, ProtocolRole, ProtocolRun } from '#contracts/protocol.ts';
 import type { Operation } from './operations.ts';
@@ -15,20 +18,22 @@ export interface Role extends Omit<ProtocolRole, 'code'> {
 export type Law = (run: ProtocolRun) => Finding | undefined;
 
 export interface Cluster {
-  /** How a schedule begins, in lower case: `3 replicas`. */
+  /** The name with which a line of a schedule begins, in lower case: `3 replicas`. */
   readonly name: string;
   /** The learner's file that exports the roles. */
   readonly file: string;
   readonly roles: { readonly [name: string]: Role };
-  /** Besides these, messages can always be late, and overtake each other. */
+  /** The faults that may happen. Besides these, messages can always be late, and overtake each other. */
   readonly faults: readonly ProtocolFault[];
   /** Safety laws, which hold wherever a run is cut off. The first one that is broken is reported. */
   readonly always: readonly Law[];
-  /** Safety laws that read the views, and are judged after each turn. */
+  /** Safety laws that read the nodes' views. They are judged each time a node has handled an event. */
   readonly invariants?: readonly Law[];
   /** Liveness laws, which are judged only after a `calm`. */
   readonly eventually?: readonly Law[];
-  /** The nodes send their state again and again, so a verdict shows only the messages that change something. */
+  /**
+   * Whether the nodes send their state again and again. A verdict then shows only the messages that change something.
+   */
   readonly gossips?: boolean;
   /** The nodes that get their `lastRequests`, in this order. By default, each node has one turn. */
   readonly lastTurns?: readonly string[];

@@ -1,4 +1,4 @@
-/** Says why a run has failed, and which roles can be at fault. */
+/** Explains why a run in the simulator of `explore` has failed, and which of the learner's roles can be at fault. */
 import type { Finding, Place } from '#checkpoint';
 import { COMES_TO_REST, Misuse } from '#reference/sim/protocol/broken.ts';
 import type { World } from '#reference/sim/protocol/world.ts';
@@ -17,7 +17,10 @@ const OF_HOST: { readonly [global: string]: string } = {
   'Math.random': 'host.random()',
 };
 
-/** The grader's own words for a forbidden global speak of effects and arguments, which these nodes do not have. */
+/**
+ * Describes the use of a forbidden global. The grader's own message mentions effects and arguments, which these nodes
+ * do not have.
+ */
 const forbiddenFinding = (
   { name, message = '' }: Partial<Error>,
   node: string,
@@ -38,8 +41,8 @@ const forbiddenFinding = (
 export class LawDefect extends Error {}
 
 /**
- * Messages are the learner's own, so nothing can stand in for one role to clear it. Every role that has taken part is
- * named, that of the node in question first.
+ * Names every role that has taken part, beginning with the role of `node`. No role can be ruled out by replacing it
+ * with the reference, because learners design their own messages.
  */
 const placeOf = ({ nodes }: World, cluster: Cluster, node: string | undefined): Place => {
   const active = nodes.events.filter(({ what: { on } }) => on === 'receive' || on === 'send');
@@ -68,7 +71,7 @@ const thrownFinding = (thrown: unknown, node: string): Finding => {
   };
 };
 
-/** Throws the error of a task that is not written, and `LawDefect`. */
+/** Returns the finding of a failed run. Throws the error of a task that is not written, and `LawDefect`. */
 export const findingOf = (world: World, cluster: Cluster): Finding | undefined => {
   if (!world.broken) return undefined;
   const { law, saw = '', cause } = world.broken;

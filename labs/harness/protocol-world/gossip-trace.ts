@@ -1,6 +1,7 @@
 /**
- * Chooses the lines of a verdict for nodes that gossip. Most of their messages change nothing, and a wrong answer can come
- * long after its cause. So the trace has the updates and the faults, and fills the rest with what has changed a disk.
+ * Chooses the trace lines that a verdict shows for nodes that gossip, as in lab 18 (CRDTs). Most of their messages
+ * change nothing, and a wrong answer can come long after its cause. So the trace has the updates and the faults, and
+ * fills the rest with the events that have changed a disk.
  */
 import { listed } from '#reference/picture/sentences.ts';
 import { tagOf } from '#reference/sim/protocol/json.ts';
@@ -18,7 +19,7 @@ type Ranked = readonly [line: Line, rank: number];
 
 const [FIRST_BAD, STORY, AT_NODE, ELSEWHERE] = [0, 1, 2, 3];
 
-/** A turn is one line, with its last store if that has changed the disk. */
+/** Describes a turn (a node's handling of one event) in one line, by its last store, if that has changed the disk. */
 const changeIn = (world: World, { node, cause, effects }: Turn): string | undefined => {
   const store = effects.findLast(({ on }) => on === 'store');
   const change = store && storeText(world, node, store);
@@ -59,7 +60,7 @@ const rankedOf = (world: World, lines: readonly Line[], node: string | undefined
   });
 };
 
-/** After a loss or a crash, a node without a timer may be why news never arrives. */
+/** Lists the nodes without a timer. After a loss or a crash, they may be the reason why an update never arrives. */
 const timerLines = ({ nodes }: World, lines: readonly Line[]): Ranked[] => {
   const idle = nodes.members.filter(({ timers }) => timers.size === 0).map(({ name }) => name);
   if (

@@ -1,4 +1,7 @@
-/** The inputs of a check: scenes and random runs. This file makes them, shrinks them, and keeps them in tokens. */
+/**
+ * The inputs of a check in the simulator of `explore`: scenes (fixed schedules) and random runs. This file makes them,
+ * shrinks them, and encodes them in replay tokens.
+ */
 import type { Kept } from '#checkpoint';
 import { Fault } from '#contracts/faults.ts';
 import { inPieces } from '../world/schedules-file.ts';
@@ -8,9 +11,9 @@ import type { RandomRun } from './search.ts';
 import { smallerSchedules } from './smaller.ts';
 
 /**
- * A schedule as a line. The fault that the check is about stands in brackets: `[stop s1]`, or `[stop s1|wait 1]` if other
- * steps take its place in the _control_, which is the same story without that fault. If the control fails too, the scene
- * shows the mistake of an earlier check. A scene without brackets always counts.
+ * A schedule as a line. The fault that the check is about is in brackets: `[stop s1]`, or `[stop s1|wait 1]` if other
+ * steps take its place in the _control_, which is the same schedule without that fault. If the control fails too, the
+ * scene shows the mistake of an earlier check. A scene without brackets always counts.
  */
 export type Scene = string;
 
@@ -18,17 +21,17 @@ const FAULT = /\[([^|\]]*)\|?([^\]]*)\]/g;
 
 export interface Scripted extends Schedule {
   readonly control?: Schedule;
-  /** The place of the scene that it comes from, and the choice at each step of shrinking. */
+  /** The index of the scene that this input comes from, and the choice at each step of shrinking. */
   readonly path?: readonly number[];
-  /** It gets a trace only if it fails, which saves half of the time. */
+  /** Whether the run gets a trace only if it fails, which saves half of the time. */
   readonly isQuiet?: boolean;
   readonly isByHand?: boolean;
-  /** Only its costs are wanted. The trace of a long workload would be too large to send. */
+  /** Whether only the costs of the run are wanted. The trace of a long workload would be too large to send. */
   readonly isMeasured?: boolean;
 }
 
 export interface Searched extends RandomRun {
-  /** It is shrunk, and played for showing. */
+  /** Whether the run is shrunk and played with a trace, so that it can be shown. */
   readonly isShown?: boolean;
 }
 
@@ -57,7 +60,10 @@ export const smallerInputs = ({ path, ...schedule }: Scripted): Scripted[] =>
     ...(path && { path: [...path, choice] }),
   }));
 
-/** Of two pieces that fit, the first is taken. The first 16 have one letter in a token, and the others two. */
+/**
+ * Returns the pieces of text from which a token spells a schedule. If two pieces match, the first is taken. The first
+ * 16 take one letter in a token, and the others two.
+ */
 const piecesOf = (clusters: readonly Cluster[]): readonly string[] => {
   const names = [...new Set(clusters.flatMap(namesIn))];
   const kinds = clusters.flatMap((cluster) => names.flatMap((name) => operationsOf(cluster, name)));
@@ -79,7 +85,7 @@ export const writtenInputs = (
   scenes: readonly Scene[],
   faults: RandomRun['faults'],
 ): Kept<Input> => {
-  // The first number is the place of a scene, or one of these two.
+  // The first number is the index of a scene, or one of these two.
   const [randomRun, line] = [scenes.length, scenes.length + 1];
   const pieces = inPieces(piecesOf(clusters));
   return {

@@ -1,11 +1,14 @@
-/** Laws that fit many labs. */
+/**
+ * Laws (properties of a run) that many labs in the simulator of `explore` can use: well-formed answers,
+ * linearizability, and an answer to every request.
+ */
 import type { ProtocolCall } from '#contracts/protocol.ts';
 import { checkLinearizability, type Model } from '#reference/sim/linearizability/check.ts';
 import { valueText } from '#reference/sim/protocol/json.ts';
 import type { Law } from './cluster.ts';
 import { answerText, operationText } from './operations.ts';
 
-/** The budget of one check of a history. One that it cannot decide breaks no law. */
+/** The step budget of one linearizability check. A history that cannot be decided within it passes. */
 const STEPS_MAX = 20_000;
 
 /**

@@ -1,4 +1,7 @@
-/** A run as the lines of a replay. */
+/**
+ * Turns a run in the simulator of `explore` into the lines of text that a replay prints. A turn is all that a node does
+ * for one event.
+ */
 import type { TraceLine } from '#checkpoint';
 import type { Cause, Effect, Message } from '#reference/sim/protocol/events.ts';
 import { tagOf, valueText } from '#reference/sim/protocol/json.ts';
@@ -8,9 +11,9 @@ import { answerText, operationText } from './operations.ts';
 
 export interface Line extends TraceLine {
   readonly on: Cause['on'] | Effect['on'];
-  /** Missing in a line that is no event. */
+  /** The turn that the line belongs to. It is missing in a line that describes no event. */
   readonly turn?: Turn;
-  /** Only in a line about a store. */
+  /** The effect, if the line is about a store. */
   readonly stored?: Effect;
 }
 
@@ -18,7 +21,10 @@ export interface Line extends TraceLine {
 export const messageIn = (cause: Cause | Effect | undefined): Message | undefined =>
   cause && 'message' in cause ? cause.message : undefined;
 
-/** What a node sends is added to the line before, and only by its type: its content stands where it arrives. */
+/**
+ * Returns the lines of a turn. A sent message is appended to the line before, and only by its type. Its content is
+ * shown where it arrives.
+ */
 const turnLines = ({ nodes: { history } }: World, turn: Turn): Line[] => {
   const { node, atMs, cause, effects } = turn;
   const lines: Line[] = [];
@@ -47,7 +53,10 @@ const turnLines = ({ nodes: { history } }: World, turn: Turn): Line[] => {
   return lines;
 };
 
-/** Whether a node that waits would ever act again by itself, or else a node that has involved it in a request. */
+/**
+ * Describes whether a waiting node has a timer, so that it would act again by itself. If it has none, the nodes that
+ * have involved it in a request are considered.
+ */
 const timerText = ({ nodes }: World, node: string): string => {
   const senders = nodes.named(node)!.delivered.map(({ from }) => from);
   const callers = nodes.history.map((call) => call.node).filter((name) => senders.includes(name));
@@ -60,7 +69,8 @@ const timerText = ({ nodes }: World, node: string): string => {
 };
 
 /**
- * The first bad event is the last thing that users saw in the last turn, or else what began that turn.
+ * Returns all lines of a run. The event that is marked as bad is the last thing that users saw in the last turn, or
+ * else the cause of that turn.
  *
  * @param node the node that the finding is about.
  */

@@ -1,4 +1,4 @@
-/** The requests of users, as objects for the learner's code and as words in a schedule. */
+/** Converts the requests of users between two forms: objects for the learner's code, and words in a schedule. */
 import type { ProtocolCall } from '#contracts/protocol.ts';
 import { valueText } from '#reference/sim/protocol/json.ts';
 

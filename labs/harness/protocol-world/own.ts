@@ -1,4 +1,7 @@
-/** The learner's own schedules, from `schedules.txt` or from a play. They have no points. */
+/**
+ * Makes the check that runs the learner's own schedules, from `schedules.txt` or from the `play` page. It gives no
+ * points.
+ */
 import type { OwnInputs } from '#checkpoint';
 import { counted } from '#reference/terminal/printable.ts';
 import { fileReader, SCHEDULES_FILE } from '../world/schedules-file.ts';
@@ -7,7 +10,7 @@ import type { Cluster } from './cluster.ts';
 import { scheduleIn } from './inputs.ts';
 import { readLine, type Schedule } from './schedule.ts';
 
-/** With these, `play` needs to know nothing else of a lab. */
+/** All that `play` needs to know about a lab. */
 export interface OwnSchedules extends OwnInputs {
   readonly clusters: readonly Cluster[];
   /** The steps with which a play begins. */

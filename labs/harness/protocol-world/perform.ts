@@ -1,4 +1,6 @@
-/** Takes one step of a schedule in the world of `explore`. A message waits in the network until a step moves it. */
+/**
+ * Performs one step of a schedule in the simulator of `explore`. A message waits in the network until a step moves it.
+ */
 import { endless } from '#reference/sim/protocol/broken.ts';
 import type { Message } from '#reference/sim/protocol/events.ts';
 import type { World } from '#reference/sim/protocol/world.ts';
@@ -7,7 +9,10 @@ import { readOperation } from './operations.ts';
 
 /** The time that a message takes during `release`. */
 const HOP_MS = 10;
-/** After the last answer, `release` goes on for so many hops, because some designs send for ever. */
+/**
+ * The number of hops for which `release` goes on after the last answer. It is limited, because some designs send for
+ * ever.
+ */
 const LAST_HOPS = 10;
 /** How long a round waits for a node that asks some of its peers only after a timeout. */
 const TIMEOUT_MS_MAX = 4_000;
@@ -18,7 +23,10 @@ export const between = (messages: readonly Message[], from: string, to: string):
 
 const isBusy = (world: World, node: string): boolean => world.nodes.named(node)!.open.length > 0;
 
-/** The nodes that this one has sent to since a request or a message last made it send. A timer only goes on with that. */
+/**
+ * Returns the nodes that this node has sent to, since a request or a message last made it send. Messages sent on a
+ * timer count as part of that same round.
+ */
 const askedBy = ({ nodes: { events } }: World, node: string): readonly string[] => {
   const sent = events.flatMap(({ what }) =>
     what.on === 'send' && what.message.from === node ? [what.message] : [],
@@ -44,12 +52,12 @@ const round = (world: World, node: string, peers: readonly string[]): void => {
   };
   const begunAt = nodes.events.length;
   deliver([node], peers);
-  // They may pass the request on to each other. What they have sent each other before stays in the network.
+  // The peers may pass the request on to each other. What they have sent each other before stays in the network.
   for (const _ of peers) deliver(peers, peers, begunAt);
   deliver(peers, [node]);
 };
 
-/** A sound network, until every request has its answer and nothing waits. */
+/** Runs the network without faults, until every request has its answer and no message waits. */
 const release = (world: World): void => {
   const { nodes } = world;
   const untilMs = nodes.nowMs + world.settleMs;
@@ -66,7 +74,10 @@ const release = (world: World): void => {
   }
 };
 
-/** Counts messages that wait from the oldest, and those that have arrived from the latest. */
+/**
+ * Applies a step to one message. The step's number counts waiting messages from the oldest, and delivered ones (for
+ * `copy`) from the latest.
+ */
 const moveOne = (world: World, verb: string, words: readonly string[]): string | undefined => {
   const [from = '', to = '', count = '1'] = words;
   const { nodes } = world;

@@ -1,4 +1,4 @@
-/** Plays a schedule, and returns all that checks, replays and pictures need of the run. */
+/** Runs a schedule in the simulator of `explore`, and returns all that checks, replays and pictures need of the run. */
 import type { Finding, TraceLine } from '#checkpoint';
 import type { Laws, ProtocolCall, ProtocolRun } from '#contracts/protocol.ts';
 import type { Recording } from '#reference/picture/recording.ts';
@@ -16,7 +16,10 @@ import { traceOf } from './trace.ts';
 
 const [PRINTS_MAX, PRINT_LENGTH_MAX] = [200, 400];
 
-/** With this step, the page of a play makes the messages of other labs wait. Here they always do. */
+/**
+ * The step with which the `play` page makes messages wait in other labs. Here it does nothing, because they always
+ * wait.
+ */
 export const HOLD = 'hold';
 
 /** What a design costs in one run. */
@@ -29,7 +32,7 @@ export interface Costs {
   readonly diskBytes: number;
   /** The requests that have an answer. */
   readonly answered: readonly ProtocolCall[];
-  /** For each of them, the time until its answer. */
+  /** The time until the answer, for each request in `answered`. */
   readonly answerMs: readonly number[];
 }
 
@@ -69,7 +72,10 @@ const hearerOf = ({ nodes }: World): ((values: readonly unknown[]) => string) =>
   };
 };
 
-/** As invariants, the safety laws end a run at its first bad event. They are judged only if a call or an output has changed. */
+/**
+ * Turns the safety laws into invariants, so that they end a run at its first bad event. They are judged only if a call
+ * or an output has changed.
+ */
 const afterNews = (laws: Laws<ProtocolRun>): Laws<ProtocolRun> =>
   Object.fromEntries(
     Object.entries(laws).map(([name, law]) => {

@@ -1,5 +1,6 @@
 /**
- * A schedule as a line, which a scene, the `input` of a failure and `schedules.txt` all use:
+ * Parses and formats a schedule for the simulator of `explore`. A lab's scenes, the `input` of a failure and
+ * `schedules.txt` all use this format of one line:
  *
  *   ask ann write 5, round ann s1 s2, stop s1, calm
  *   5 replicas (seed 7): ask ben read, release

@@ -1,6 +1,7 @@
 /**
- * The search after the scenes. The scheduler of `explore` chooses each step from what waits, so the steps of a random
- * run are known only after it has been played. A failing one is shrunk, and then written as a schedule like any other.
+ * Plays the random runs that follow the fixed scenes of a check. The scheduler of `explore` chooses each step from what
+ * is pending, so the steps of a random run are known only after it has been played. A failing run is shrunk, and then
+ * written as a schedule like any other.
  */
 import type { Finding } from '#checkpoint';
 import type { ProtocolFault } from '#contracts/protocol.ts';
@@ -18,9 +19,11 @@ import type { Schedule } from './schedule.ts';
 import { smallerSchedules } from './smaller.ts';
 import { subjectOf, type CodeOf } from './subject.ts';
 
-/** The faults of a run end after so many events, because short timers fill the network during every wait. */
+/**
+ * The number of events after which the faults of a run end, because short timers fill the network during every wait.
+ */
 const RUN_EVENTS_MAX = 2_000;
-/** Each phase of shrinking plays so many events at most, which takes a fraction of the time limit of one input. */
+/** The most events that each phase of shrinking plays. They take a fraction of the time limit of one input. */
 const SHRINK_EVENTS_MAX = 80_000;
 
 export interface RandomRun {

@@ -1,10 +1,13 @@
-/** Shorter schedules that may fail in the same way, the most promising first. */
+/**
+ * Shrinks a failing schedule for the simulator of `explore`: lists shorter schedules that may fail in the same way, the
+ * most promising first.
+ */
 import type { Schedule } from './schedule.ts';
 
 /** The two nodes of a step that delivers one message. */
 const linkOf = (step: string): readonly string[] => /^pass (\S+) (\S+)/.exec(step)?.slice(1) ?? [];
 
-/** The places of the single deliveries from and to the node of this `ask`, up to its next request or crash. */
+/** The indexes of the single deliveries from and to the node of this `ask`, up to its next request or crash. */
 const deliveriesAfter = (steps: readonly string[], askAt: number, node: string): number[] => {
   const end = steps.findIndex(
     (step, at) => at > askAt && /^(?:ask|stop|restart) (\S+)/.exec(step)?.[1] === node,
@@ -39,14 +42,20 @@ const folds = (steps: readonly string[]): (readonly string[])[] =>
     ];
   });
 
-/** Without such a `drop`, old messages would arrive in later rounds, and distract from the mistake. */
+/**
+ * Whether this step is a `drop` between two requests to its node. It is kept, because without it old messages would
+ * arrive in later rounds, and distract from the mistake.
+ */
 const tidies = (steps: readonly string[], at: number): boolean => {
   const [verb, node] = steps[at]!.split(' ');
   const asks = (step: string): boolean => step.startsWith(`ask ${node} `);
   return verb === 'drop' && steps.slice(0, at).some(asks) && steps.slice(at).some(asks);
 };
 
-/** The last step comes first among the cuts, because it may be a `calm` that is not needed. */
+/**
+ * Returns the candidates. Removing the last step is tried before other removals, because it may be a `calm` that is not
+ * needed.
+ */
 export const smallerSchedules = ({ cluster, steps, seed }: Schedule): Schedule[] => {
   const cuts = [2, 1].flatMap((length) =>
     steps

@@ -1,4 +1,7 @@
-/** A disk with several parts is too long to be read at each store, so a trace shows only what changes. */
+/**
+ * Shortens the trace lines in which a node stores its state. A state with several parts is too long to read at each
+ * store, so a trace shows only what changes.
+ */
 import type { Effect } from '#reference/sim/protocol/events.ts';
 import { isRecord, tagOf, valueText } from '#reference/sim/protocol/json.ts';
 import { effectText } from '#reference/sim/protocol/show/story.ts';

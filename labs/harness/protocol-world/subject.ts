@@ -1,4 +1,4 @@
-/** Joins a cluster and the learner's code into a protocol for the world of `explore`. */
+/** Joins a lab's cluster and the learner's code into a protocol that the simulator of `explore` can run. */
 import type { Finding } from '#checkpoint';
 import type {
   Draw,
@@ -37,10 +37,13 @@ const lawsOf = (kind: string, laws: readonly Law[] = []): Laws<ProtocolRun> =>
     ]),
   );
 
-/** A timer may be late. With shorter ones, a correct program would use up its time limit in the waits of a scene. */
+/**
+ * The shortest delay of a timer, which is allowed because a timer may be late. With shorter delays, a correct program
+ * would use up its time limit in the waits of a scene.
+ */
 const TIMER_MS_MIN = 50;
 
-/** The host still gets a delay that it must refuse as it is. */
+/** Raises short delays to `TIMER_MS_MIN`. An invalid delay is passed on unchanged, so that the host refuses it. */
 const withCoarseTimers = (host: ProtocolHost): ProtocolHost => ({
   ...host,
   setTimer: (name, delayMs) =>

@@ -1,4 +1,4 @@
-/** Chooses the few lines of a failing run that a verdict shows. */
+/** Chooses the few lines of a failing run in the simulator of `explore` that a verdict shows. */
 import type { World } from '#reference/sim/protocol/world.ts';
 import { messageIn, type Line } from './lines.ts';
 import { hasParts, withChangesOnly } from './stores.ts';
@@ -6,7 +6,10 @@ import { hasParts, withChangesOnly } from './stores.ts';
 export const LINES_MAX = 8;
 
 const FAULTS: readonly Line['on'][] = ['stop', 'crash', 'restart', 'calm'];
-/** Messages and timers are the means of a design. What they lead to has a line of its own. */
+/**
+ * The kinds of lines, such as messages and timers, that show only how a design works. What they lead to has a line of
+ * its own.
+ */
 const MEANS: readonly Line['on'][] = ['start', 'receive', 'send', 'timer', 'lose', 'skip', 'view'];
 
 /** Whether this node gets a message that stems from before its latest request, such as the reply to an earlier one. */
@@ -18,7 +21,10 @@ const isOldNews = ({ nodes }: World, { on, turn }: Line, node: string | undefine
   return (messageIn(nodes.events[message.turnAt]!.what) ?? message).sentAt < askedAt!;
 };
 
-/** The last requests only look at the result. A trace needs a wrong answer to one, or the first that has to wait. */
+/**
+ * Whether a line belongs to the last requests, which only read the result, and can be left out. A trace needs only a
+ * wrong answer to one of them, or the first that has to wait.
+ */
 const isLastLook = ({ nodes: { history } }: World, { on, turn, bad }: Line): boolean => {
   if (bad || (on !== 'request' && on !== 'answer')) return false;
   const call = history.find(({ last, invokedAt }) => last && invokedAt === turn!.at);
@@ -55,7 +61,10 @@ export const withJoinedLosses = (lines: readonly Line[]): readonly Line[] =>
     return count > 1 ? { ...line, text: `${count} messages are lost` } : line;
   });
 
-/** If something never happens, the trace has the faults, and what the waiting node has sent and received. */
+/**
+ * Returns the lines that explain the failure. If something never happens, these are the faults, and what the waiting
+ * node has sent and received.
+ */
 const tellingLines = (
   world: World,
   lines: readonly Line[],
@@ -112,7 +121,7 @@ export const traceOf = (
   const first = telling.filter(({ printed }) => !printed).at(-LINES_MAX);
   if (!first) return telling;
   const firstAt = telling.indexOf(first);
-  // The latest crash or restart is never too old.
+  // The latest crash or restart is shown, however old it is.
   const crashAt = telling.findLastIndex(({ on }) => FAULTS.includes(on) && on !== 'calm');
   return telling
     .slice(firstAt)

@@ -1,4 +1,7 @@
-/** What the `explain` checks on this world share: their answer is a short schedule that shows a planted fault. */
+/**
+ * Helpers for the `explain` checks in the simulator of `explore`. The answer to such a check is a witness: a short
+ * schedule that exposes a planted fault.
+ */
 import type { Finding, Kept } from '#checkpoint';
 import type { ProtocolNode } from '#contracts/protocol.ts';
 import type { Recording } from '#reference/picture/recording.ts';
@@ -44,7 +47,9 @@ export const witnessSteps = (
   };
 };
 
-/** Records a witness for a play. The question's opening is drawn too, but the learner cannot go back into it. */
+/**
+ * Records a witness for the `play` page. The question's opening is drawn too, but the learner cannot go back into it.
+ */
 export const recordWitness = (
   cluster: Cluster,
   codeOf: CodeOf,
