@@ -1,4 +1,7 @@
-/** A client of a world. It has one open command at a time, and notes its history: each invocation and each result. */
+/**
+ * A simulated client for lab 15 (Raft). It has one open command at a time, and records its history: each invocation and
+ * each result.
+ */
 import type { Command, Effect, Operation } from '#contracts/raft.ts';
 import type { Timeline } from '../world/timeline.ts';
 import { operationText } from './describe.ts';

@@ -1,4 +1,4 @@
-/** The steps of a schedule for Raft, as events of a recording. */
+/** Describes the steps of a schedule of lab 15 (Raft), in words and as events of a recording. */
 import type { Pair, StepEvent } from '#reference/picture/recording.ts';
 import { listed } from '#reference/picture/sentences.ts';
 import { commonStepText } from '../world/steps.ts';

@@ -1,4 +1,7 @@
-/** Schedules, messages and turns in words. A log is written as the terms of its entries, as in the paper's figures. */
+/**
+ * Describes the schedules, messages and events of lab 15 (Raft) in words. A log is written as the terms of its entries,
+ * as in the figures of the Raft paper.
+ */
 import type { TraceLine } from '#checkpoint';
 import type { Operation, Result } from '#contracts/raft.ts';
 import { printText } from '../world/timeline.ts';
@@ -14,7 +17,7 @@ import {
 import { SERVERS } from './step.ts';
 import { eventsIn, turnsOf, type Turn } from './turns.ts';
 
-/** `[1 1 2]`. Five or more entries of one term are counted: `[1x20 2]`. */
+/** Formats terms as `[1 1 2]`. Five or more entries of one term are counted: `[1x20 2]`. */
 const termsText = (terms: readonly number[]): string =>
   `[${terms.join(' ').replaceAll(/\b(\d+)(?: \1\b){4,}/g, (all, term: string) => `${term}x${all.split(' ').length}`)}]`;
 
@@ -27,13 +30,15 @@ export const scheduleText = ({ size, logs, steps, goal }: Schedule): string => {
   return `${begin ?? `${size} servers`}: ${all.join(', then ') || 'they start'}`;
 };
 
-/** `, leaderCommit 2` for each field that has a number. */
+/** Returns a text such as `, leaderCommit 2` for each field that has a number. */
 const fieldsText = (fields: Readonly<Record<string, unknown>>): string =>
   Object.entries(fields)
     .map(([name, value]) => (typeof value === 'number' ? `, ${name} ${value}` : ''))
     .join('');
 
-/** Each field that a rule reads. Index 0 with term 0 names no entry, and is left out. */
+/**
+ * Describes a message, with each field that a rule of Raft reads. Index 0 with term 0 names no entry, and is left out.
+ */
 export const messageText = (said: Said): string => {
   switch (said.type) {
     case 'RequestVote': {
@@ -106,7 +111,7 @@ const changesText = (turn: Turn): string => {
     .join(', ');
 };
 
-/** `s2 gets RequestVote(term 1) from s1: votes for s1` */
+/** Describes a turn, such as `s2 gets RequestVote(term 1) from s1: votes for s1`. */
 export const turnText = (turn: Turn): string =>
   [causeText(turn), changesText(turn)].filter(Boolean).join(': ');
 
@@ -120,7 +125,10 @@ export const eventText = (event: Event): string | undefined => {
   return `${event.node} sends ${event.to} ${messageText(event.said)}: ${event.fate}`;
 };
 
-/** All that happened. A message that arrives is shown at its receiver, and a timer only if something came of it. */
+/**
+ * Returns the whole run as lines. A message that arrives is shown at its receiver, and a timer only if it had an
+ * effect.
+ */
 export const linesOf = (run: RaftRun): readonly TraceLine[] => {
   const acts = turnsOf(run).filter(
     ({ cause, events }) => cause.on !== 'timer' || events.length > 0,

@@ -1,4 +1,7 @@
-/** Whether a value from the learner's code has the form that the contract gives it. Extra fields are allowed. */
+/**
+ * Checks that a value from the learner's code of lab 15 (Raft) has the form that the contract gives it. Extra fields
+ * are allowed.
+ */
 import { EFFECT_SLIPS, slipOfItem, type EffectSlip } from '../world/effect-slips.ts';
 import { valueText } from '../world/value-text.ts';
 
@@ -74,7 +77,7 @@ const command = orNull(object({ client: text, serial: count, operation: anyObjec
 const log = list(object({ term: count, command }));
 const PERSISTENT = { currentTerm: count, votedFor: orNull(text), log };
 
-/** The messages of figure 2. A learner may add others, as for a pre-vote. */
+/** The messages of figure 2 in the Raft paper. A learner may add others, as for a pre-vote. */
 export const MESSAGES = {
   RequestVote: object({ term: count, candidateId: text, lastLogIndex: count, lastLogTerm: count }),
   RequestVoteReply: object({ term: count, voteGranted: flag }),
@@ -94,7 +97,10 @@ export const statusForm: Form = object({
   commitIndex: count,
 });
 
-/** A list of effects. If a slip of TypeScript has spoiled the list or an item, the misfit names it. */
+/**
+ * The form of a list of effects. If a common TypeScript mistake has spoiled the list or an item, the `Misfit` names
+ * that mistake.
+ */
 const effectList = (effect: Form): Form => {
   const items = list((item) => {
     const [misfit, slip] = [effect(item), slipOfItem(item)];

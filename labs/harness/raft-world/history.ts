@@ -1,4 +1,7 @@
-/** The history of the clients: its model for the checker of linearizability, and its bars. */
+/**
+ * The history of the clients in lab 15 (Raft): the sequential model for the linearizability checker, and a drawing of
+ * the calls as time bars.
+ */
 import type { TraceLine } from '#checkpoint';
 import type { Operation, Result } from '#contracts/raft.ts';
 import { transition, type Balances } from '#reference/layers/raft/accounts.ts';
@@ -15,7 +18,10 @@ export const VILLAGE: Model<Balances, Operation, Result> = {
   },
 };
 
-/** Time is the place among the events, because much happens in one virtual millisecond. */
+/**
+ * Returns the calls of the clients. Time is the index among the events, because much happens in one virtual
+ * millisecond.
+ */
 export const historyOf = ({
   events,
 }: Pick<RaftRun, 'events'>): readonly Call<Operation, Result>[] =>
@@ -41,13 +47,16 @@ const callText = (call: Call<Operation, Result>): string =>
 const BARS_MAX = 6;
 const BAR_COLUMNS = 20;
 
-/** A verdict joins spaces and breaks long lines, so each bar comes first, on a line of dots. */
+/**
+ * Draws the calls as bars. A verdict collapses spaces and wraps long lines, so each bar comes first, and is padded with
+ * dots.
+ */
 const barsOf = (calls: readonly Call<Operation, Result>[]): readonly string[] =>
   timeBars(calls, () => '', BAR_COLUMNS).map(
     (bar, row) => `${bar.padEnd(BAR_COLUMNS).replaceAll(' ', '.')} ${callText(calls[row]!)}`,
   );
 
-/** The end of a history that has no order, as bars. The culprit comes last. */
+/** Draws the end of a history that is not linearizable, as bars. The culprit comes last. */
 export const witnessLines = (
   witness: readonly Call<Operation, Result>[],
   culprit: Call<Operation, Result>,

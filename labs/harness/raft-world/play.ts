@@ -1,4 +1,7 @@
-/** Plays a schedule. If it has a goal, the network then heals, and time passes until the cluster has reached it. */
+/**
+ * Runs a schedule on the simulated servers of lab 15 (Raft). If the schedule has a goal, the network then heals, and
+ * time passes until the cluster has reached that goal.
+ */
 import {
   commandOf,
   NO_OP,
@@ -14,13 +17,13 @@ import { createWorld, type World } from './world.ts';
 
 /** The time for each part of a goal. */
 const DEADLINE_MS = 20_000;
-/** A leader has lasted when every election timer has had time to run out twice. */
+/** How long a leader must stay in office to count as lasting: every election timer has time to run out twice. */
 export const LASTING_MS = 2_500;
 const POLL_MS = SETTINGS.heartbeatMs;
 const RETRY_MS = 500;
-/** Retries for which the leader stays the same and commits nothing. */
+/** The most retries while the leader stays the same and commits nothing. */
 const RETRIES_MAX = 3;
-/** Under a leader, so long a time of mere repetitions ends a run. */
+/** A run with a leader ends if its messages have only been repetitions for this long. */
 const STUCK_MS = 1_500;
 
 type Missed = RaftRun['missed'];
@@ -37,7 +40,7 @@ const until = (world: World, missing: () => Missed, intervalMs = POLL_MS): Misse
   }
 };
 
-/** The leader in whose term all running servers are. */
+/** Returns the leader, if all running servers are in its term. */
 const leaderOf = (world: World): Server | undefined => {
   const servers = world.running();
   const isOneTerm = new Set(servers.map((server) => server.state().term)).size === 1;
@@ -70,7 +73,9 @@ const lagging = (world: World, leader: Server, goal: Goal): Missed => {
   return idle && { goal, node: idle.name };
 };
 
-/** First all catch up without a new command. Then the leader gets one, and it must reach them too. */
+/**
+ * Waits until all servers have caught up without a new command. Then the leader gets one, which must reach them too.
+ */
 const awaitLogs = (world: World, goal: Goal): Missed => {
   let proposed = { term: 0, after: 0 };
   return until(world, () => {
@@ -117,7 +122,7 @@ const reach = (world: World, goal: Goal): Missed => {
   return goal === 'answers' ? awaitAnswers(world) : awaitLogs(world, goal);
 };
 
-/** What the programs throw is passed on. */
+/** Plays a schedule, and returns the run. An error that the servers' code throws is passed on. */
 export const play = (schedule: Schedule, programOf: (server: string) => Program): RaftRun => {
   const world = createWorld(schedule, programOf);
   try {

@@ -1,4 +1,7 @@
-/** A run of Raft as a recording, for a picture of it. Each event keeps its place, which findings and messages name. */
+/**
+ * Converts a run of lab 15 (Raft) into a recording, from which its picture is drawn. Each event keeps its index,
+ * because findings and messages refer to it.
+ */
 import type { Happening, Reaction, Recording } from '#reference/picture/recording.ts';
 import { endOf } from '../world/steps.ts';
 import { stepEventOf } from './describe-step.ts';
@@ -13,7 +16,7 @@ import {
 import { FIRST_STATE, type Event, type RaftRun, type Said } from './run.ts';
 import { turnsOf } from './turns.ts';
 
-/** What stands on the arrow of a message. */
+/** The label on the arrow of a message. */
 const labelOf = (said: Said): string => {
   switch (said.type) {
     case 'RequestVote':
@@ -85,7 +88,7 @@ export const recordingOf = (run: RaftRun): Omit<Recording, 'title' | 'finding'> 
       case 'miss':
       case 'print':
         return event;
-      // The reaction has told of these.
+      // The reaction of their turn already describes these events.
       case 'store':
       case 'state':
       case 'apply':

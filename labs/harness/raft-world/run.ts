@@ -1,4 +1,7 @@
-/** What is played in a world of Raft, and what is observed of it. Both are JSON, and cross a process boundary. */
+/**
+ * The types of the simulation of lab 15 (Raft): the schedule that is played, and the run that is observed. Both are
+ * JSON, because they cross a process boundary.
+ */
 import type {
   AppendEntries,
   Command,
@@ -31,7 +34,7 @@ export interface Schedule {
   readonly logs?: readonly (readonly number[])[];
   readonly steps: readonly string[];
   readonly goal?: Goal | undefined;
-  /** Of the servers' timeouts. */
+  /** The seed of the servers' random timeouts. */
   readonly seed: string;
 }
 
@@ -44,7 +47,7 @@ export const nameOf = (command: Pick<Command, 'client' | 'serial'> | null): stri
 export const entryOf = ({ term, command }: LogEntry): Entry => `${term}:${nameOf(command)}`;
 export const commandOf = (entry: Entry): string => entry.slice(entry.indexOf(':') + 1);
 
-/** 0 where the log has no entry. */
+/** Returns the term of the entry at `index`, counted from 1, or 0 if the log has no such entry. */
 export const termAt = (log: readonly Entry[], index: number): number =>
   Number.parseInt(log[index - 1] ?? '0');
 
@@ -77,10 +80,10 @@ export const FIRST_STATE: State = {
 export type Said =
   | Exclude<Message, AppendEntries>
   | (Omit<AppendEntries, 'entries'> & { readonly entries: readonly Entry[] })
-  /** Between a client and a server, or of a type that the learner has added. No law reads it. */
+  /** A message between a client and a server, or of a type that the learner has added. No checked property reads it. */
   | { readonly type: 'other'; readonly text: string; readonly label?: string };
 
-/** What makes a server act. `of` is the place of the message's `say` among the events. */
+/** An event that makes a server act. `of` is the index of the `say` event in which the message was sent. */
 export type Cause = { readonly node: string } & (
   | { readonly on: 'start'; readonly stored: Stored }
   /** `isEarly`: a step has made this server's clock run ahead. */
@@ -98,7 +101,7 @@ type Act = { readonly node: string } & (
   | { readonly on: 'execute'; readonly command: string | null }
   /** No timer of this server is set. */
   | { readonly on: 'idle' }
-  /** It returned something that a host cannot use. The run ends here. */
+  /** The server's code returned something that a host cannot use. The run ends here. */
   | {
       readonly on: 'unusable';
       readonly call: string;
@@ -119,10 +122,10 @@ export type Event = Timed<Happening>;
 export interface RaftRun {
   readonly servers: readonly string[];
   readonly events: readonly Event[];
-  /** The servers never stopped sending: the run was ended in the middle. */
+  /** Whether the servers never stopped sending, so that the run was ended in the middle. */
   readonly endless: boolean;
   /** The part of the goal that was not reached in time, and a server or client that shows it. */
   readonly missed?: { readonly goal: Goal | 'appended'; readonly node?: string };
-  /** What is wrong with it comes of a variable that the servers share. */
+  /** Whether the failure of this run is caused by a variable that the servers share. */
   readonly shares?: boolean;
 }

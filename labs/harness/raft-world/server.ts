@@ -1,4 +1,7 @@
-/** A server of a world: one Raft and perhaps its service, and the host that performs their effects. */
+/**
+ * A simulated server for lab 15: one Raft instance, its service if it has one, and the host that performs their
+ * effects.
+ */
 import type {
   Command,
   CreateRaft,
@@ -53,14 +56,14 @@ export interface Server extends Process {
   disk(): string;
   /** The names of the commands that it has applied since it started. */
   readonly applied: ReadonlySet<string>;
-  /** A new process, with what is stored. */
+  /** Starts a new process from the stored state. */
   start(): void;
   receive(cause: Cause, from: string, message: Message): void;
   request(cause: Cause, command: Command): void;
   propose(command: Command): void;
-  /** Its clock alone runs ahead, until it begins an election. A leader ignores this. */
+  /** Advances this server's clock alone, until it begins an election. A leader ignores this. */
   timeOut(): void;
-  /** If it leads, its clock alone runs ahead until its next heartbeat. */
+  /** Advances this server's clock alone until its next heartbeat, if it is the leader. */
   beat(): void;
 }
 
@@ -99,7 +102,7 @@ export const createServer = (options: ServerOptions): Server => {
   const applied = new Set<string>();
   /** The clients that have a connection to this process. */
   const connected = new Set<string>();
-  /** The peers to which it has sent since its clock began to run ahead. */
+  /** The peers to which this server has sent since its clock began to run ahead. */
   const reached = new Set<string>();
   let disk = JSON.stringify(options.stored);
   let state = FIRST_STATE;
@@ -126,7 +129,10 @@ export const createServer = (options: ServerOptions): Server => {
     perform('apply', effects);
   };
 
-  /** Nothing arrives and nothing crashes meanwhile, so a `store` counts wherever it stands in the list. */
+  /**
+   * Performs a list of effects. No message arrives and no crash happens meanwhile, so the position of a `store` in the
+   * list does not matter.
+   */
   const perform = (call: string, effects: readonly Effect[]): void => {
     for (const effect of usable(call, effectList, effects)) {
       switch (effect.effect) {
@@ -191,7 +197,10 @@ export const createServer = (options: ServerOptions): Server => {
     );
   };
 
-  /** Timers run out in their order, so it does not matter how the code names and uses them. */
+  /**
+   * Advances this server's clock until `isDone`, by at most `durationMs`. Timers run out in their order, so it does not
+   * matter how the code names and uses them.
+   */
   const runAhead = (durationMs: number, isDone: () => boolean): void => {
     reached.clear();
     let leftMs = durationMs;

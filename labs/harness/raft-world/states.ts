@@ -1,4 +1,7 @@
-/** The states of a run as a learner reads them, in questions and in their own tests. */
+/**
+ * The servers' states at the end of a run of lab 15 (Raft), in the form that learners see in questions and in their own
+ * tests.
+ */
 import { termAt, type RaftRun, type State } from './run.ts';
 import { turnsOf } from './turns.ts';
 

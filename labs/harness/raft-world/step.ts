@@ -1,10 +1,10 @@
-/** The steps of a schedule for Raft. The lookup page of lab 15 says what each one does. */
+/** Parses the steps of a schedule of lab 15 (Raft). The lab's lookup page says what each step does. */
 import type { Operation } from '#contracts/raft.ts';
 
 export const SERVERS = ['s1', 's2', 's3', 's4', 's5'] as const;
 export const CLIENTS = ['ann', 'ben', 'cleo'] as const;
 
-/** A step in parts. Where a step may name a server and names none, `servers` has all of them. */
+/** A parsed step. If a step may name a server and names none, `servers` has all of them. */
 export type ReadStep =
   | { readonly verb: 'heal' | 'hold' | 'release' | 'slow' }
   | {
@@ -17,14 +17,14 @@ export type ReadStep =
         'pass' | 'newest' | 'lose' | 'twice' | 'late' | 'copy' | 'empty' | 'cut' | 'mend';
       readonly from: string;
       readonly to: string;
-      /** Which of the undecided messages in that direction, from 1. */
+      /** The position of the message among the undecided ones in that direction, from 1. */
       readonly place: number;
     }
   | { readonly verb: 'wait'; readonly durationMs: number }
   | {
       readonly verb: 'request';
       readonly client: string;
-      /** None for a retry. */
+      /** The operation to request. A retry has none. */
       readonly operation?: Operation;
       readonly servers: readonly string[];
     };
@@ -45,7 +45,7 @@ const GRAMMAR = new RegExp(
   ].join('|')})$`,
 );
 
-/** undefined: the text is no step in a cluster of these servers. */
+/** Parses a step. Returns undefined if the text is not a step for a cluster of these servers. */
 export const readStep = (text: unknown, cluster: readonly string[]): ReadStep | undefined => {
   if (typeof text !== 'string' || !GRAMMAR.test(text)) return undefined;
   const named: readonly string[] = text.match(/s\d/g) ?? [];

@@ -1,4 +1,7 @@
-/** A run as turns. A turn is one call of a server's code, with all that came of it. Laws and traces read these. */
+/**
+ * Groups the events of a run of lab 15 (Raft) into turns. A turn is one call of a server's code, with all its effects.
+ * The checked properties and the traces read turns.
+ */
 import {
   FIRST_STATE,
   type Cause,
@@ -12,7 +15,7 @@ import {
 export interface Turn {
   readonly node: string;
   readonly atMs: number;
-  /** The place of its cause among the events. */
+  /** The index of its cause among the events. */
   readonly place: number;
   readonly cause: Cause;
   /** `origin` is the turn in which a server sent the message. */
@@ -20,7 +23,7 @@ export interface Turn {
     { readonly from: string; readonly said: Said; readonly origin: Turn | undefined } | undefined;
   readonly before: State;
   readonly after: State;
-  /** What is on its disk afterwards. */
+  /** The content of the server's disk afterwards. */
   readonly stored: Stored;
   /** The states of all servers afterwards. */
   readonly cluster: Readonly<Record<string, State>>;

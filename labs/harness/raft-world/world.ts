@@ -1,8 +1,9 @@
 /**
- * A world of Raft: servers and clients on the timeline, network and loop of `../world/`, played by steps.
+ * The simulated cluster of lab 15 (Raft): servers and clients on the timeline, network and event loop of `../world/`,
+ * driven by the steps of a schedule.
  *
  * A message arrives at once and in order unless a step says otherwise, so a schedule gives the same run every time.
- * Everything that happens is noted; nothing is judged here.
+ * Everything that happens is recorded; nothing is judged here.
  */
 import type { AppendEntries, Command, Message, PersistentState } from '#contracts/raft.ts';
 import { createRandom } from '#reference/sim/random.ts';
@@ -18,8 +19,8 @@ import { CLIENTS, readStep, SERVERS, type ReadStep } from './step.ts';
 const LATENCY_MS = 10;
 
 /**
- * Further copies of one request at one moment are lost. A leader that sends after every reply is correct, but messages
- * take no time here, so it would never let the clock go on.
+ * The most copies of one request at one moment; further copies are lost. A leader that sends after every reply is
+ * correct, but messages take no time here, so it would never let the clock advance.
  */
 const REPEATS_MAX = 2;
 
@@ -37,14 +38,14 @@ export interface World {
   start(): void;
   /** @throws Error if the text is no step. */
   play(step: string): void;
-  /** As the step `wait`, which the timeline does not note. */
+  /** Lets time pass like the step `wait`, but records no step in the timeline. */
   wait(durationMs: number): void;
-  /** For how long every message has been a repetition, and nothing was applied. */
+  /** Returns for how long every message has been a repetition, and nothing was applied. */
   repeatingMs(): number;
   run(): RaftRun;
 }
 
-/** A command of no client. */
+/** Makes a placeholder command that comes from no real client. */
 const filler = (client: string, serial: number): Command => ({
   client,
   serial,
@@ -67,7 +68,10 @@ export const createWorld = (
   const cluster: readonly string[] = SERVERS.slice(0, size);
   const timeline = createTimeline<Happening>();
   const network = createNetwork<string, Said>(timeline);
-  /** By direction, `s1 s2`: each different message that was ever sent, and the place of its first `say`. */
+  /**
+   * Each distinct message that was ever sent, with the index of its first `say` event. The key is the direction, such
+   * as `s1 s2`.
+   */
   const sent = new Map<string, Map<string, number>>();
   const repeats = new Map<string, number>();
   const stopped = new Set<string>();
@@ -162,7 +166,7 @@ export const createWorld = (
     }
   };
 
-  /** The newest request of a leader arrives as a heartbeat from the beginning of the log. */
+  /** Delivers the sender's newest `AppendEntries` again, changed into a heartbeat for the beginning of the log. */
   const deliverEmpty = (from: string, to: string): void => {
     const last = [...sentBy(from, to).keys()]
       .map((message) => JSON.parse(message) as Message)
@@ -172,7 +176,7 @@ export const createWorld = (
     deliver(network.inject(from, to, JSON.stringify(empty), saidOf(empty)));
   };
 
-  /** What a step does before the messages that follow from it arrive. */
+  /** Performs a step. The messages that it causes arrive afterwards. */
   const take = (step: ReadStep): void => {
     switch (step.verb) {
       case 'timeout':
