@@ -1,4 +1,4 @@
-/** Decides what a verdict says about one check. */
+/** Decides what a verdict, the feedback that a learner gets after a grading, says about one check. */
 import type { Lab } from '#labs/catalog.ts';
 import { PARENTHESES } from '../checks/parentheses.ts';
 import { counted } from '../context/layout.ts';
@@ -18,7 +18,7 @@ export interface Fact {
 
 /** Names the rules of a large check that hold, those that do not, and those that are not tested yet. */
 export interface RuleProgress {
-  /** It reads like `2 of 5 rules hold`. */
+  /** A text such as `2 of 5 rules hold`. */
   readonly summary: string;
   readonly holding: readonly string[];
   readonly broken: readonly string[];
@@ -27,12 +27,12 @@ export interface RuleProgress {
 
 /** Adds to the result of a check what a learner is told about it. */
 export interface ExplainedCheck extends CheckResult {
-  /** It gives the verdict in words, such as `not written yet`. */
+  /** The verdict in words, such as `not written yet`. */
   readonly label: string;
   readonly headline: string;
   readonly facts: readonly Fact[];
   readonly progress?: RuleProgress;
-  /** It says what to do at the place `where`. */
+  /** What the learner should do at the source line `where`. */
   readonly toDo?: string;
   /** This step of the lab's page explains the check. */
   readonly step?: Step;

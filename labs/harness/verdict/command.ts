@@ -1,4 +1,4 @@
-/** Turns a next step into the command that a learner types in a terminal. */
+/** Turns the next step that a verdict suggests into the command that a learner types in a terminal. */
 import type { NextStep } from './next.ts';
 
 /**

@@ -1,4 +1,7 @@
-/** Chooses the hints for one failure: by its diagnosis, or by the way in which the code gave no result. */
+/**
+ * Chooses the hints for a failed check: by its diagnosis, or by the reason why the code gave no result, such as an
+ * exception or a timeout.
+ */
 import type { Checkpoint } from '#checkpoint';
 import type { Outcome } from '../context/state.ts';
 import { NEEDS_NEWER_NODE } from '../grading/result.ts';
@@ -9,7 +12,7 @@ interface FailureHints {
   readonly hints: readonly string[];
 }
 
-/** The same in every lab. The first pattern that matches the grader's reason counts. */
+/** The hints for failures that are the same in every lab. The first pattern that matches the grader's reason counts. */
 const BY_REASON: readonly (FailureHints & { readonly pattern: RegExp })[] = [
   {
     key: 'newer-node',
@@ -73,7 +76,7 @@ export const hintsForFailure = (
   id: string,
   { diagnosis, reason, where }: Pick<Outcome, 'diagnosis' | 'reason' | 'where'>,
 ): FailureHints | undefined => {
-  // A reason beside a diagnosis overrules it: the check saw only one of the inputs that it takes.
+  // A reason takes precedence over a diagnosis, because the check saw only one of the inputs that cause the failure.
   if (reason !== undefined) return BY_REASON.find(({ pattern }) => pattern.test(reason));
   if (diagnosis === undefined) return undefined;
   if (diagnosis === ANSWER_TYPE.key) return ANSWER_TYPE;

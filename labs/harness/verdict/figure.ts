@@ -1,4 +1,7 @@
-/** Puts the figure of a passed lab into sentences, beside the learner's best figure. */
+/**
+ * Describes the figure of a passed lab, and compares it with the learner's personal best. The figure is the number that
+ * a lab invites the learner to improve.
+ */
 import type { Figure } from '#checkpoint';
 import type { Best } from '../context/state.ts';
 import type { Result } from '../grading/result.ts';
@@ -6,7 +9,7 @@ import type { Result } from '../grading/result.ts';
 export interface ExplainedFigure extends Pick<Figure, 'price'> {
   readonly text: string;
   readonly best?: string;
-  /** The best figure had this price. It is left out if both figures are equal. */
+  /** The price (the other side of the trade-off) of the best figure. It is left out if both figures are equal. */
   readonly bestPrice?: string;
 }
 

@@ -1,4 +1,7 @@
-/** Decides what a learner can do next. A terminal shows a step as a command, and a page can show it as a button. */
+/**
+ * Decides what a learner can do next after a grading. A terminal shows such a step as a command, and a page can show it
+ * as a button.
+ */
 import { hasBrokenAnswers, type CheckResult } from '../grading/result.ts';
 
 /** These steps help with one check. `terminal` grades it in a terminal, and `grade` grades the whole lab again. */
@@ -15,7 +18,7 @@ export type NextStep =
 
 /** Says how the code was graded. By default, the learner's own files were graded once. */
 export interface GradingMode {
-  /** The code is not the learner's own, so there are no hints for it. */
+  /** Whether the code is somebody else's. There are no hints for such code. */
   readonly isForeign?: boolean;
   /** The code is graded again at the next save. */
   readonly watching?: boolean;
@@ -28,7 +31,7 @@ export const helpFor = (check: CheckResult): readonly HelpStep[] => {
   const { id, verdict, verb, token, pointsMax, tried, where } = check;
   if (check.needsTerminal) return [{ kind: 'terminal', check: id }];
   if (verdict === 'pass' || verdict === 'environment' || verdict === 'defect') return [];
-  // A file does not load, or nothing is written: a hint about one check is for later.
+  // If a file does not load, or nothing is written, it is too early for a hint about one check.
   if ((tried === 0 && !where) || hasBrokenAnswers(check)) return [{ kind: 'grade' }];
   const steps: HelpStep[] = [];
   if (verb !== 'implement') steps.push({ kind: 'question', check: id });

@@ -1,4 +1,4 @@
-/** The `reason` of an envelope, for graded code. */
+/** Summarises a grading in one line, for the field `reason` in the JSON output of a command. */
 import { exitCodeOf, type CheckResult, type LoadProblem } from '../grading/result.ts';
 import { causeOf } from './check.ts';
 

@@ -1,14 +1,14 @@
-/** Where a lab's page explains a check. */
+/** Finds the step of a lab's page that explains a check, so that a verdict can link to it. */
 import type { Lab } from '#labs/catalog.ts';
 
 export interface Step {
-  /** Counted from 1. */
+  /** The number of the step, counted from 1. */
   readonly number: number;
-  /** Of its heading: `#step-2-replication`. */
+  /** The anchor of the step's heading, such as `#step-2-replication`. */
   readonly anchor: string;
 }
 
-/** undefined: the page has no step for this check. */
+/** Returns undefined if the page has no step for this check. */
 export const stepOfCheck = ({ steps = [] }: Pick<Lab, 'steps'>, id: string): Step | undefined => {
   const number = steps.findIndex(({ checks }) => checks.includes(id)) + 1;
   if (number === 0) return undefined;

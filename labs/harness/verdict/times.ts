@@ -1,7 +1,7 @@
-/** Writes the times of a trace, all with the same number of digits. */
+/** Formats the times in the trace of a failed run, all with the same number of decimals. */
 import type { TraceLine } from '#checkpoint';
 
-/** As exact as the times are: `0.2`, or `0.20` beside `1.25`. */
+/** Returns the number of decimals that the times need: `0.2`, or `0.20` beside `1.25`. */
 const digitsOf = (times: readonly number[]): number =>
   [100, 10].findIndex((unit) => times.every((atMs) => atMs % unit === 0)) + 1 || 3;
 

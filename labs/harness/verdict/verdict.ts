@@ -17,7 +17,7 @@ export interface Situation extends GradingMode {
 }
 
 export interface ExplainedProblem extends LoadProblem {
-  /** It gives the reason without the place. */
+  /** The reason without its file and line. */
   readonly headline: string;
   readonly toDo?: string;
 }
@@ -47,7 +47,7 @@ interface Open {
 
 interface ExplainedResult extends Result {
   readonly checks: readonly ExplainedCheck[];
-  /** They name the checks that pass with a stand-in, or with inputs left out. */
+  /** Notes that name the checks which pass with a stand-in (a function of the reference), or with inputs left out. */
   readonly notes: readonly string[];
 }
 
