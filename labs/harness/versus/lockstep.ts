@@ -1,4 +1,7 @@
-/** Two programs, input by input: the first point at which they show something else, for the smallest input. */
+/**
+ * The core of the `versus` command: runs the learner's code and the reference on the same inputs. It finds the first
+ * point at which their observed states differ, and shrinks that input.
+ */
 import { type Check, type Comparison, type Parts, type Point, type Sight } from '#checkpoint';
 import { judgeReply, type Judgement } from '../grading/judge.ts';
 import type { LoadedCode } from '../grading/target.ts';
@@ -12,7 +15,7 @@ export interface Difference {
   readonly yours: Point | undefined;
 }
 
-/** The code threw, or did not come back; what was seen of it, nobody knows. */
+/** The learner's code threw or did not return, so there is no observation to compare. */
 export interface LockstepFailure {
   readonly kind: 'fails';
   readonly input: unknown;
@@ -27,7 +30,7 @@ export interface Equal {
   readonly costs: ReadonlyMap<string, { readonly reference: number; readonly yours: number }>;
 }
 
-/** Smaller inputs that are tried; a person waits. */
+/** The number of smaller inputs after which shrinking stops, because a person is waiting. */
 const ATTEMPTS_MAX = 300;
 
 const textOf = (point: Point | undefined): string => JSON.stringify(point?.shows ?? null);
@@ -46,7 +49,7 @@ export interface Match {
   readonly reference: Parts;
 }
 
-/** A comparison in the shape of a check, for those who judge replies. It judges nothing. */
+/** Wraps a comparison as a check, because `judgeReply` needs one. This check judges nothing. */
 const asCheck = (comparison: Comparison): Check => ({
   ...comparison,
   id: VERSUS,
@@ -64,7 +67,7 @@ interface Compared {
   readonly yours?: Sight;
 }
 
-/** What came of each input, until something is found. */
+/** Yields the comparison for each input, up to the first difference or failure. */
 async function* compareAll(
   { code, runner }: LoadedCode,
   match: Match,
@@ -88,13 +91,13 @@ async function* compareAll(
   }
 }
 
-/** What is found first, if anything is. */
+/** Returns the first difference or failure, if there is one. */
 const firstOf = async (loaded: LoadedCode, match: Match, inputs: readonly unknown[]) => {
   for await (const { found } of compareAll(loaded, match, inputs)) if (found) return found;
   return undefined;
 };
 
-/** The same for an input as small as possible. */
+/** Shrinks the input of a difference, and returns the difference for the smallest input found. */
 const shrink = async (loaded: LoadedCode, match: Match, found: Difference): Promise<Difference> => {
   let smallest = found;
   for (let attempts = 0; attempts < ATTEMPTS_MAX;) {
@@ -107,7 +110,7 @@ const shrink = async (loaded: LoadedCode, match: Match, found: Difference): Prom
   return smallest;
 };
 
-/** Compares on all of them, and gives the first thing found in its smallest form. */
+/** Compares both programs on all inputs. Returns the first difference (shrunk) or failure, or else the totals. */
 export const lockstep = async (
   loaded: LoadedCode,
   match: Match,

@@ -1,9 +1,10 @@
 /**
- * Schedules for two nodes' layers in lockstep, and when the contract says in them who holds what.
+ * Generates the schedules on which the `versus` command compares the learner's gossip of lab 07 with the reference.
+ * There are three kinds. In each, the contract determines at some moments which node has which entries.
  *
- *   calm    nothing is lost, and after every step a while passes
- *   hole    some pushes do not arrive, the last one does: what is missing is asked for
- *   storm   everything goes wrong; in the end all links are healed, and much time passes
+ *   calm    nothing is lost, and some time passes after every step
+ *   hole    some pushes do not arrive, but the last one does, so the receiver requests what is missing
+ *   storm   all kinds of faults happen; in the end all links are healed, and much time passes
  */
 import type { Random } from '#reference/sim/random.ts';
 import { drawSteps, healed, pairsOf, type StepKind, type Schedule } from '../gossip-world/draw.ts';
@@ -22,7 +23,7 @@ const STORM: readonly StepKind[] = [
   ...(['cut', 'mend', 'part', 'meet', 'wait', 'wait'] as const),
 ];
 
-/** Small enough that an answer to a late joiner takes several messages. */
+/** A budget so small that an answer to a late joiner takes several messages. */
 const SHORT_ANSWERS = { pullBytesMax: 1_500 };
 
 const drawCalm = (random: Random): ScheduleTrial => {
@@ -39,7 +40,7 @@ const drawCalm = (random: Random): ScheduleTrial => {
   };
 };
 
-/** Less than it takes to the first digest. */
+/** The ending of a `hole` schedule. Its wait is shorter than the time until the first digest. */
 const AFTER_HOLE: readonly Step[] = ['write ann', 'wait 7'];
 
 const drawHole = (random: Random): ScheduleTrial => {
@@ -47,7 +48,7 @@ const drawHole = (random: Random): ScheduleTrial => {
     random.pick(['lose ann ben', 'lose ann ben', 'late ann ben', 'twice ann ben'] as const),
     'write ann',
   ]);
-  // One question may be lost as well; whoever loses all of them may give up.
+  // One request may be lost as well, but no more, because a node that loses all of its requests may give up.
   const question: readonly Step[] = random.next() < 0.3 ? ['lose ben ann'] : [];
   return {
     kind: 'hole',
@@ -96,7 +97,7 @@ const plain = (): ScheduleTrial[] => {
       kind: 'hole',
       ending: AFTER_HOLE,
     },
-    // A question about what was missed may be lost: it depends on who speaks first.
+    // The lost message may be the request for the missed entry. That depends on which node sends first.
     ...['1', '2', '3', '4'].map((seed): ScheduleTrial => ({
       ...between(TWO, ['cut ann ben', 'write ann', 'mend ann ben', 'lose ben ann', 'wait 15']),
       kind: 'storm',
@@ -108,7 +109,7 @@ const plain = (): ScheduleTrial[] => {
 
 const COUNTS = { calm: 60, hole: 30, storm: 60 };
 
-/** The plain ones, then some of each kind. */
+/** Returns the plain schedules, and then random ones of each kind. */
 export const drawTrials = (random: Random): readonly ScheduleTrial[] => {
   const many = (count: number, draw: (random: Random) => ScheduleTrial): ScheduleTrial[] =>
     Array.from({ length: count }, () => draw(random));

@@ -1,7 +1,6 @@
 /**
- * `npm run lab 07 versus`: a learner's code and the reference on the same inputs, in lockstep, and the first
- * thing that they show differently. What is compared, the lab's checkpoint says: only what its contract
- * settles.
+ * `npm run lab 07 versus`: runs a learner's code and the reference on the same inputs, and prints the first difference.
+ * The lab's checkpoint defines what is compared: only behaviour that the contract determines.
  */
 import { Fault } from '#contracts/faults.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
@@ -15,7 +14,7 @@ import { hasGraft } from '../graft/layer-labs.ts';
 import { commandOf, fail, placed, print, unfinishedWords, type Naming } from '../naming.ts';
 import { lockstep, type Difference, type Equal, type LockstepFailure } from './lockstep.ts';
 
-/** The last things that happened to yours, one line each. */
+/** The last events in the run of the learner's code, one line each. */
 const eventsText = ({ yours }: Difference): string[] =>
   (yours?.before ?? []).map(({ atMs, inMs = false, text }, index) => {
     const lead = fieldLine(index === 0 ? 'yours' : '', '');
@@ -79,7 +78,8 @@ const equal = (
 };
 
 /**
- * Runs the command on a folder laid out like the lab's; gives its exit code. `next` follows where they do not differ.
+ * Runs the command on a folder laid out like the lab's, and returns its exit code. `next` is the command to suggest if
+ * there is no difference.
  */
 export const versus = async (
   naming: Naming,

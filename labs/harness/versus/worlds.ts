@@ -1,6 +1,6 @@
 /**
- * A comparison for labs that play in worlds: schedules in which every node runs the layers under test, seen
- * at the points at which the contract leaves no freedom.
+ * The comparison that the `versus` command uses for lab 07 (gossip). Every simulated node runs the layers under test.
+ * The nodes' states are compared only at the moments at which the contract determines them.
  */
 import { comparison, type Comparison, type Place, type Point, type Sight } from '#checkpoint';
 import type { Adapter } from '#checkpoint';
@@ -12,12 +12,15 @@ import { clockText, linesOf } from '../gossip-world/describe-event.ts';
 import { createWorld, type LayersOf } from '../gossip-world/world.ts';
 import { type ScheduleTrial, drawTrials } from './schedules.ts';
 
-/** Shown of what led to a point. */
+/** The most events that are shown before a point of comparison. */
 const EVENTS_MAX = 8;
-/** Enough events for so many lines: most have one. */
+/** The number of events that are read to fill `EVENTS_MAX` lines. Most events have one line. */
 const LOOK_BACK = 100;
 
-/** `{ann 2}; 1 waiting`; entries by name where the clock does not say it all. */
+/**
+ * Describes what a node has, such as `{ann 2}; 1 waiting`. Entries are listed by name if the version vector does not
+ * match them.
+ */
 const holdingText = (delivered: readonly Entry[], clock: Counters, waiting: number): string => {
   const claimed = Object.entries(clock).flatMap(([author, count]) =>
     Array.from({ length: Math.min(count, delivered.length + 1) }, (_, at) => `${author}#${at + 1}`),
@@ -42,20 +45,23 @@ const pointOf = ({ names, end, events, endless }: WorldRun, at: string): Point =
   return { at, shows: Object.fromEntries(shows) as Point['shows'], before };
 };
 
-/** Until what is told at once has arrived. */
+/** The time within which messages that are sent at once have arrived. */
 const SOON_SECONDS = 3;
-/** Before the next step: whoever tells too often need not be heard. */
+/** The pause before the next step, because a node may ignore a peer that sends too often. */
 const PAUSE_SECONDS = 7;
-/** Until everybody has compared notes with everybody linked, over two hops as well. */
+/** The time within which all connected nodes have compared their digests, also over two hops. */
 const LATE_SECONDS = 400;
 
-/** The links of a calm trial, and how long after a step the contract says who holds what. */
+/**
+ * Tracks the links of a `calm` trial, and computes how long after a step the contract determines which node has which
+ * entries.
+ */
 const createLinks = ({ names, apart = [] }: ScheduleTrial) => {
   const nameOf = (left: Name, right: Name): string => [left, right].sort().join(' ');
   const linked = new Set(pairsOf(names).map((pair) => nameOf(...pair)));
   for (const pair of apart) linked.delete(nameOf(...pair));
   const isLinked = (left: Name, right: Name): boolean => linked.has(nameOf(left, right));
-  /** Somebody hears only through somebody else. */
+  /** Whether some node is connected to another only through a third one. */
   const hasDetour = (): boolean =>
     names.some((middle) =>
       pairsOf(names.filter((name) => name !== middle)).some(
@@ -64,7 +70,7 @@ const createLinks = ({ names, apart = [] }: ScheduleTrial) => {
       ),
     );
   return {
-    /** What a push brings is passed on at once; what a pull brings need not be. */
+    /** Returns how long to wait after a step. A pushed entry is passed on at once, but a pulled one need not be. */
     secondsAfter(step: Step): number {
       const read = readStep(step, names);
       if (read?.verb === 'part') linked.delete(nameOf(read.left, read.right));
@@ -106,7 +112,9 @@ const scheduleText = ({ kind, steps, ending, apart = [] }: ScheduleTrial): strin
   return all.join(', ') || 'nothing, and then every link is healed';
 };
 
-/** Compares the layers that the adapter makes of the parts. The place is where all of them comes together. */
+/**
+ * Compares the layers that the adapter makes from a lab's functions. `place` is the function that combines all of them.
+ */
 export const inWorlds = (adapter: Adapter, place: Place): Comparison =>
   comparison({
     noun: 'schedule',
