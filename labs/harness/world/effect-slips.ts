@@ -1,4 +1,7 @@
-/** Slips of TypeScript that spoil a list of effects: what the code returned, and the likely cause. */
+/**
+ * Recognises common TypeScript mistakes that spoil a learner's list of effects. For each, it describes what the code
+ * returned, and the likely cause.
+ */
 
 export interface EffectSlip {
   /** The words that follow "returned". */

@@ -1,7 +1,10 @@
-/** How a world learns what a node prints. A learner's own tests load this file, so it imports nothing of the grader. */
+/**
+ * Passes the console output of a learner's code to the simulated world that is running it, so that the output appears
+ * in the trace. A learner's own tests load this file, so it imports nothing of the grader.
+ */
 import { inspected } from './inspecting.ts';
 
-/** A value as text, without running any code of it, and without signs that steer a terminal. */
+/** Formats a value without running any of its code, and without control characters for the terminal. */
 const show = (value: unknown, columns: number): string => {
   const compact = columns === Number.POSITIVE_INFINITY ? true : 3;
   const options = { breakLength: columns, compact };
@@ -13,11 +16,11 @@ const show = (value: unknown, columns: number): string => {
 export const textOf = (values: readonly unknown[], columns = 100): string =>
   values.map((value) => show(value, columns)).join(' ');
 
-/** Takes what one call of the console prints, and gives the line that people read of it. */
+/** Takes the arguments of one console call, and returns the line that is shown for it. */
 type Hear = (values: readonly unknown[]) => string;
 let hear: Hear | undefined;
 
-/** Does something, and hands over what is printed meanwhile. */
+/** Calls `act`, and passes all that it prints to `hears`. */
 export const whileHearing = <Value>(hears: Hear, act: () => Value): Value => {
   const before = hear;
   hear = hears;
@@ -28,7 +31,10 @@ export const whileHearing = <Value>(hears: Hear, act: () => Value): Value => {
   }
 };
 
-/** Hands a print to the world that is calling a node, and returns its line. undefined if there is no such world. */
+/**
+ * Passes a console call to the world that is calling a node, and returns its line, or undefined if there is no such
+ * world.
+ */
 export const heard = (values: readonly unknown[]): string | undefined => hear?.(values);
 
 let quietCalls = 0;

@@ -1,4 +1,4 @@
-/** A value as Node.js prints it, without calling a custom `inspect` or a getter that a learner has written. */
+/** Formats a value as Node.js prints it, without calling a custom `inspect` or a getter that a learner has written. */
 import * as util from 'node:util';
 
 // The playground loads this file in a browser, where `types` is missing and nothing is printed.
@@ -19,7 +19,7 @@ const isOpaque = (value: object): boolean =>
   types.isSetIterator(value) ||
   types.isNativeError(value);
 
-/** By default, `inspect` looks at so many levels, and at so many items of a list. */
+/** The number of levels, and of items in a list, that `inspect` looks at by default. */
 const LEVELS = 4;
 const ITEMS = 100;
 
@@ -27,7 +27,7 @@ const ITEMS = 100;
 const isUnchanged = (value: object): boolean => {
   if (!types.isTypedArray(value))
     return Reflect.ownKeys(value).every((key) => typeof key === 'symbol' && key !== inspect.custom);
-  // A list of the keys would have one for each byte.
+  // The keys are not listed, because there would be one for each byte.
   return (
     !['length', 'constructor', 'hexSlice', inspect.custom].some((key) =>
       Object.hasOwn(value, key),
@@ -82,7 +82,7 @@ const calledOn = (object: object): PropertyKey[] => [
   ...(types.isMap(object) || types.isSet(object) ? [Symbol.iterator] : []),
 ];
 
-/** Lets the inherited property stand in for one that runs a learner's code. Returns the way back. */
+/** Replaces a property that runs a learner's code with the inherited one. Returns the functions that undo this. */
 const mask = (owner: object, key: PropertyKey): (() => void)[] => {
   const own = types.isProxy(owner) ? undefined : Object.getOwnPropertyDescriptor(owner, key);
   const code: unknown = own?.get ?? own?.value;

@@ -1,14 +1,14 @@
 /**
- * The loop of a world: messages under way arrive first, in the order in which they were sent. Then the clock
- * goes on to what is due next: a message that comes late, or a timer.
+ * The event loop of a simulated network. Messages in transit arrive first, in the order in which they were sent. Then
+ * the clock advances to the next event that is due: a delayed message, or a timer.
  */
 import type { InFlight, Network } from './network.ts';
 
-/** What the loop needs of a member. */
+/** The part of a simulated node that the loop needs. */
 export interface Process {
   /** When each timer runs out, by its name. */
   readonly timers: ReadonlyMap<string, number>;
-  /** This timer runs out. */
+  /** Fires this timer. */
   elapse(timer: string): void;
 }
 
@@ -25,21 +25,21 @@ export const nextTimer = ({ timers }: Process): Timer | undefined => {
 };
 
 export interface Loop {
-  /** Delivers messages until none is under way; false if that has no end. */
+  /** Delivers messages until none is in transit. Returns false if the nodes never stop sending. */
   settle(): boolean;
-  /** Lets so much time pass; less if the members never stop sending. */
+  /** Lets this much time pass, or less if the nodes never stop sending. */
   wait(milliseconds: number): void;
-  /** The members never stop sending: nothing more can be played. */
+  /** Whether the nodes never stop sending. Nothing more can be played then. */
   readonly endless: boolean;
 }
 
 export interface LoopOptions<Message> {
   readonly timeline: { nowMs: number };
   readonly network: Pick<Network<Message, unknown>, 'next' | 'nextLate' | 'takeLate'>;
-  /** Members that run: the timers of a stopped one do not. */
+  /** Returns the nodes that are running. The timers of a stopped node do not fire. */
   readonly running: () => readonly Process[];
   readonly deliver: (inFlight: InFlight<Message>) => void;
-  /** With more messages and timers than this, the members never stop sending. */
+  /** More than `acts` messages and timers within `withinMs` mean that the nodes never stop sending. */
   readonly limit: { readonly acts: number; readonly withinMs: number };
 }
 
@@ -74,7 +74,10 @@ export const createLoop = <Message>({
     return !endless;
   };
 
-  /** Of what is due at the same time, a message comes before timers, and timers in the order of members. */
+  /**
+   * Returns the next event that is due. At equal times, a message comes before timers, and timers come in the order of
+   * the nodes.
+   */
   const nextDue = (): Due | undefined => {
     const inFlight = network.nextLate();
     let next: Due | undefined = inFlight && {

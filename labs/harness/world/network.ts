@@ -1,12 +1,13 @@
 /**
- * The network of a world: which nodes are linked, and what becomes of a message between two of them.
+ * The simulated network of the checks of labs 07 (gossip) and 15 (Raft). It tracks which nodes are linked, and what
+ * happens to each message between two of them.
  *
  *   linked    both can send to each other
- *   cut       a link on which every message is lost, and nobody notices
- *   fate      what a schedule has decided about a message in one direction: lost, twice, late
+ *   cut       a link on which every message is lost, and neither node notices
+ *   fate      what a schedule has decided about a message in one direction: lost, duplicated or delayed
  *   holding   messages wait until a step decides about them
  *
- * Every message is noted when it is sent, together with its fate.
+ * Every message is recorded when it is sent, together with its fate.
  */
 import type { Fate } from '#reference/picture/recording.ts';
 import type { Timeline } from './timeline.ts';
@@ -25,7 +26,10 @@ export const FATES = {
   late: 'comes late',
 } as const;
 
-/** What a network notes. A `miss` is the loss of a message that waited. */
+/**
+ * The events that the network records. A `say` is the sending of a message, and a `miss` is the loss of one that
+ * waited.
+ */
 export type Traffic<Said> =
   | {
       readonly on: 'say';
@@ -37,12 +41,12 @@ export type Traffic<Said> =
     }
   | { readonly on: 'miss'; readonly node: string; readonly of: number };
 
-/** A message under way. */
+/** A message in transit. */
 export interface InFlight<Message> {
   readonly from: string;
   readonly to: string;
   readonly message: Message;
-  /** The place of the `say` among the events. */
+  /** The index of the `say` event in which the message was sent. */
   readonly of: number;
 }
 
@@ -57,16 +61,17 @@ export interface Network<Message, Said> {
   isLinked(left: string, right: string): boolean;
   /** From now on every message between the two is lost, and so are those that wait. */
   cut(left: string, right: string): void;
-  /** The cut ends, and messages that were still to be lost, doubled or late are not. */
+  /** Ends a cut, and cancels the pending decisions to lose, duplicate or delay messages between the two. */
   mend(left: string, right: string): void;
   /**
-   * Decides about a message in this direction: the first, second, ... of those that nothing has decided
-   * about, messages that wait before those that will be sent. One that arrives need not be waited for.
+   * Decides the fate of the message at position `place`, from 1, among the undecided messages in this direction.
+   * Waiting messages are counted first, and then those that will be sent. For a message that is not sent yet, `arrives`
+   * has no effect.
    */
   decide(from: string, to: string, fate: Exclude<Fate, 'waits'>, place: number): void;
   /** The messages that wait, oldest first. */
   waiting(): readonly InFlight<Message>[];
-  /** Those of the waiting messages arrive that are meant. */
+  /** Lets the waiting messages for which `isMeant` is true arrive. */
   pass(isMeant: (inFlight: InFlight<Message>) => boolean): void;
   /** From now on messages wait. */
   hold(): void;
@@ -89,13 +94,13 @@ export const createNetwork = <Message, Said>(
 ): Network<Message, Said> => {
   const linked = new Set<string>();
   const cuts = new Set<string>();
-  /** By direction, `ann ben`: about the next messages. Nothing is decided where a place is empty. */
+  /** The fates of the next messages, by direction, such as `ann ben`. An empty slot means that nothing is decided. */
   const fates = new Map<string, (Fate | undefined)[]>();
-  /** What arrives at once. */
+  /** The messages that arrive at once. */
   const queue: InFlight<Message>[] = [];
-  /** Everything is late by the same time, so the first to be sent is the first to arrive. */
+  /** The delayed messages. All have the same delay, so the first to be sent is the first to arrive. */
   const late: Late<Message>[] = [];
-  /** What waits, in the order in which it was sent. */
+  /** The waiting messages, in the order in which they were sent. */
   let waiting: InFlight<Message>[] = [];
   let isHolding = false;
 
@@ -125,7 +130,7 @@ export const createNetwork = <Message, Said>(
     if (fate === 'waits') waiting.push(inFlight);
   };
 
-  /** These have waited; now this becomes of them. */
+  /** Gives this fate to the waiting messages for which `isMeant` is true. */
   const settle = (isMeant: (inFlight: InFlight<Message>) => boolean, fate: Fate): void => {
     const meant = waiting.filter(isMeant);
     waiting = waiting.filter((inFlight) => !isMeant(inFlight));
@@ -164,7 +169,7 @@ export const createNetwork = <Message, Said>(
         settle((inFlight) => inFlight === decided, fate);
         return;
       }
-      // Nobody can tell which message will be sent, so none is passed before it waits.
+      // Only a waiting message can be passed, because it is not known which message will be sent later.
       if (fate === 'arrives') return;
       const way = `${from} ${to}`;
       const next = [...(fates.get(way) ?? [])];

@@ -1,4 +1,7 @@
-/** `schedules.txt`: the learner's own schedules, one a line. Each world reads its own kind of line. */
+/**
+ * Reads and extends `schedules.txt`, the file with the learner's own test schedules, one on each line. Each simulated
+ * world supplies the parser for its kind of line.
+ */
 import type { OwnInputs } from '#checkpoint';
 import { Fault } from '#contracts/faults.ts';
 
@@ -6,20 +9,23 @@ export const SCHEDULES_FILE = 'schedules.txt';
 
 const SCHEDULES_MAX = 50;
 
-/** A line without its comment. One that is copied from a failure can begin with its name there. */
+/**
+ * Returns a line without its comment. A line that was copied from a failure may begin with the label `input`, which is
+ * removed too.
+ */
 export const contentOf = (line: string): string =>
   line.replace(/#.*/, '').replace(/^\s*input\s/i, '');
 
 const isBlank = (row: string): boolean => /^\s*(?:#|$)/.test(row);
 
-/** What stands between the commas. */
+/** Returns the parts between the commas. */
 export const wordsIn = (text: string): string[] =>
   text
     .split(',')
     .map((each) => each.trim().replaceAll(/\s+/g, ' '))
     .filter((each) => each !== '');
 
-/** undefined: the steps, and all their waits together, are within these limits. */
+/** Returns why a schedule is too long, or undefined if its steps and the sum of its waits are within these limits. */
 export const whyTooLong = (
   steps: readonly string[],
   stepsMax: number,
@@ -73,9 +79,10 @@ export const fileReader =
   };
 
 /**
- * Returns the text of the file with this line below the others, unless it stands there already.
+ * Returns the text of the file with this line below the others, unless the file has it already.
  *
- * @throws Fault `usage` if the file could be read without the line, and cannot with it. Then no schedule would be played.
+ * @throws Fault `usage` if the file could be read without the line, and cannot with it. Then no schedule would be
+ * played.
  */
 export const withLine = (text: string, line: string, { file, read }: OwnInputs): string => {
   if (text.split('\n').includes(line)) return text;

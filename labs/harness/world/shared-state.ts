@@ -1,12 +1,13 @@
 /**
- * A variable at the top of a file is one for all nodes of a world, as it never is in a network. Such a fault
- * shows itself far from its cause. So a schedule that breaks a law is played again with a copy of the code
- * for each node: what does not happen then comes of such a variable.
+ * Detects state that a learner's nodes share by mistake. All simulated nodes run in one process, so a variable at the
+ * top of a file exists once for all of them, unlike in a real network. Such a mistake shows far from its cause. So a
+ * schedule that violates a property is run again with a copy of the code for each node. If the violation then
+ * disappears, a shared variable has caused it.
  */
 import { TOP, type Finding } from '#checkpoint';
 import { quietly } from './hearing.ts';
 
-/** The run; if it breaks a law that it keeps with a copy of the code for each node, it says so. */
+/** Returns the run, marked with `shares` if its violation disappears with a copy of the code for each node. */
 export const noteSharing = <Run extends { readonly shares?: boolean }>(
   run: Run,
   playCopies: () => Run,
@@ -18,7 +19,7 @@ export const noteSharing = <Run extends { readonly shares?: boolean }>(
   return judge(sharing)?.diagnosis === finding.diagnosis ? run : { ...run, shares: true };
 };
 
-/** The finding of a run that comes of a shared variable. */
+/** Rewrites the finding of a run whose failure is caused by a shared variable. */
 export const whySharing = (finding: Finding, file: string): Finding => ({
   ...finding,
   diagnosis: 'shares-between-nodes',

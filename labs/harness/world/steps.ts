@@ -1,4 +1,7 @@
-/** The steps that all worlds have: time passes, and something happens to a message or a connection. */
+/**
+ * Describes the schedule steps that the simulations of gossip and Raft share: time passes, or something happens to a
+ * message or a connection.
+ */
 import type { Timed } from './timeline.ts';
 
 const ordinal = (count: number): string => {
@@ -40,7 +43,7 @@ export const commonStepText = (step: string): string => {
   }
 };
 
-/** When a run ended: nothing need have happened in its last wait. */
+/** Returns the time at which a run ended. That can be after its last event, if its last step is a wait. */
 export const endOf = ({
   events,
 }: {

@@ -1,11 +1,12 @@
 /**
- * The timeline of a world: virtual time, and what happened at which moment.
+ * The timeline of a simulated world: virtual time, and the list of events with their times.
  *
- * A world runs several nodes in one process. This folder has what the worlds of gossip and of Raft have in common.
+ * A world runs several nodes in one process. This folder has what the worlds of gossip (lab 07) and of Raft (lab 15)
+ * have in common.
  */
 import type { Fate } from '#reference/picture/recording.ts';
 
-/** Kept of what the nodes of one run print. */
+/** The most characters that are kept of what the nodes print in one run. */
 const CHARACTERS_MAX = 100_000;
 
 /** The code of a node printed something. */
@@ -21,11 +22,11 @@ export interface Timeline<Happening> {
   /** Virtual time since the beginning; only the loop of the world sets it. */
   nowMs: number;
   readonly events: readonly Timed<Happening | Print>[];
-  /** Notes what happens now. Returns its place among the events. */
+  /** Records an event at the current time, and returns its index. */
   note(happening: Happening | Print): number;
-  /** Notes what has become of a message that waited; `of` is the place of its `say`. */
+  /** Records the fate of a message that waited. `of` is the index of its `say` event. */
   decide(of: number, fate: Fate): void;
-  /** Notes what the code of a node prints, until it is too much. Returns the line that people read of it. */
+  /** Records what the code of a node prints, up to `CHARACTERS_MAX`. Returns the line that is shown for it. */
   print(node: string, text: string): string;
 }
 

@@ -1,4 +1,7 @@
-/** Puts a value of the learner's code into words. Unlike JSON, these keep `NaN`, `undefined` and `-0` as they are. */
+/**
+ * Formats a value from the learner's code for feedback. Unlike JSON, these formats keep `NaN`, `undefined` and `-0` as
+ * they are.
+ */
 
 /** Returns the name of an object's kind, with its article: `a Set`. */
 const kindText = (value: object): string => {
