@@ -1,15 +1,17 @@
 /**
- * Vitest runs this before each test file of a learner. It announces what runs, so that another thread can end an
- * endless loop: vitest's own timeout needs the thread that the loop holds.
+ * The setup file that Vitest runs before each of a learner's own test files. It announces which test is running, so
+ * that another thread can end an endless loop. Vitest's own timeout cannot, because it needs the thread that the loop
+ * blocks.
  *
- * Vitest reads the source, so this file lies outside of `commands/`, which the package has only compiled.
+ * Vitest reads this file as source. It therefore lies outside of `commands/`, which the npm package has only in
+ * compiled form.
  */
 import { afterEach, beforeEach, expect } from 'vitest';
 
 export interface Running {
   /** The whole path of the test file. */
   readonly file: string;
-  /** Missing while the file loads, and between its tests. */
+  /** The running test. It is missing while the file loads, and between its tests. */
   readonly test?: { readonly name: string; readonly timeoutMs: number };
 }
 
