@@ -1,4 +1,7 @@
-/** The checkpoint of lab 00, the warm-up: a lost message, a crash of the teller, and an old rumor that comes back. */
+/**
+ * The checks of lab 00, the warm-up, in which three nodes spread a rumor. They test a lost message, a crash of the node
+ * that started the rumor, and an old rumor that comes back.
+ */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { protocolChecks, type Task } from '#labs/harness/protocol-world/checks.ts';
 import { ownSchedules } from '#labs/harness/protocol-world/own.ts';

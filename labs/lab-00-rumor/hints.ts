@@ -1,4 +1,7 @@
-/** Three hints for each check: the way of thinking, the idea, the steps. Then hints for known mistakes. */
+/**
+ * The hints of lab 00, the warm-up. Each check has three: the way of thinking, the idea and the steps. Hints for known
+ * mistakes follow.
+ */
 import type { Hints, HintsByDiagnosis } from '#checkpoint';
 
 export const hints: Hints = {

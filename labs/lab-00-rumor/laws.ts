@@ -1,4 +1,4 @@
-/** The three nodes of the warm-up, and what must be true of the rumors that they show. */
+/** The three nodes of lab 00, the warm-up, and the properties (laws) that must hold for the rumors that they show. */
 import type { Place } from '#checkpoint';
 import type { ProtocolRun } from '#contracts/protocol.ts';
 import type { Cluster, Law } from '#labs/harness/protocol-world/cluster.ts';
@@ -28,7 +28,10 @@ const tellerKeepsLatest: Law = (run) => {
   };
 };
 
-/** A rumor that has died with its teller binds nobody. */
+/**
+ * Requires that all running nodes show the latest rumor that any of them knows. A rumor that only a crashed node knew
+ * need not spread.
+ */
 const allKnowLatest: Law = (run) => {
   const { teller, texts } = toldIn(run);
   const views = Object.entries(run.views);
