@@ -1,4 +1,7 @@
-/** The reference behind the learner's interface. Its three functions compare the names of keys, so any name will do. */
+/**
+ * Exports the reference's trust functions with the interface of lab 04 (trust gate). The three functions only compare
+ * the DIDs of peers as strings, so any string can stand for a peer.
+ */
 import type { CreateLimiter, Peer, Rule, TrustClass } from '#given/lab-04-trust-gate';
 import { createLimiter as createRates } from '#reference/layers/trust/rates.ts';
 import * as trust from '#reference/layers/trust/trust.ts';

@@ -1,4 +1,7 @@
-/** The story of the graft: Zoe, a stranger, floods the node with the learner's gate, and ben's payment gets through. */
+/**
+ * The scenario that `graft` plays for lab 04 (trust gate), with the learner's code in a real node. Zoe, a stranger,
+ * floods that node, and ben's payment must still get through.
+ */
 import chalk from 'chalk';
 import type { Place } from '#checkpoint';
 import type { RecordId } from '#contracts/identifiers.ts';
@@ -15,13 +18,13 @@ const CLASS_OF: Place = { file: 'trust.ts', symbol: 'classOf' };
 const CREATE_LIMITER: Place = { file: 'trust.ts', symbol: 'createLimiter' };
 
 const WAVE_MESSAGES = 500;
-/** Long enough to fill every bucket. */
+/** This pause is long enough to fill every bucket. */
 const LONG_PAUSE_MS = 5_000;
-/** Refills one token and a half, so rounding decides nothing. */
+/** This pause refills one and a half tokens, so the result does not depend on rounding. */
 const SHORT_PAUSE_MS = 150;
 const UNKNOWN_ID = '0'.repeat(64) as RecordId;
 
-/** Waits until the limiter has decided on so many messages of a peer, and says how. */
+/** Waits until the limiter has decided on `messages` messages of a peer, then prints and returns the counts. */
 const decided = async ({ yours, say }: Cast, name: string, did: string, messages: number): Promise<Count> => {
   const isComplete = ({ [did]: count }: Report): boolean =>
     count !== undefined && count.admitted + count.dropped >= messages;

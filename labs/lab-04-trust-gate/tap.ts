@@ -1,13 +1,14 @@
 /**
- * The tap of the graft: it counts the answers of the learner's limiter, and controls its clock.
+ * The tap of lab 04 (trust gate): the part of the `graft` scenario that runs inside the learner's node. It counts the
+ * answers of the learner's rate limiter, and controls the limiter's clock.
  *
- * The command `step MS` moves the clock on, holds it there, and starts a new count. `run` lets it run again. With a
- * running clock, a slow computer would stretch a flood until it keeps to the rate.
+ * The command `step MS` advances the clock, stops it there, and starts a new count. `run` lets the clock run again.
+ * With a running clock, a slow computer could stretch a flood so much that it stays within the rate limit.
  */
 import type { Tap } from '../harness/graft/tap.ts';
 import type { CreateLimiter, TrustClass } from './given.ts';
 
-/** The messages of one peer. */
+/** The counts of one peer's messages. */
 export interface Count {
   readonly trust: TrustClass;
   admitted: number;
@@ -18,7 +19,7 @@ export type Report = { [peer: string]: Count };
 
 export const createTap = (): Tap<Report> => {
   let counts: Report = {};
-  /** The latest time that the limiter has got. */
+  /** The latest time that was passed to the limiter. */
   let clockMs = 0;
   let aheadMs = 0;
   let isHeld = false;

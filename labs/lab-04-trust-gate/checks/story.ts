@@ -1,4 +1,7 @@
-/** Plays messages of some peers to the limiter under test, and tells a story in words. */
+/**
+ * Runs, describes and shrinks the inputs of the rate limiter checks of lab 04 (trust gate). Such an input is a story: a
+ * timed list of messages from some peers.
+ */
 import type { Parts, TraceLine } from '#checkpoint';
 import type { CreateLimiter, Limiter, Peer, TrustClass } from '#given/lab-04-trust-gate';
 import { named } from '#labs/harness/checks/calling.ts';
@@ -10,7 +13,7 @@ export interface Message {
   readonly trust: TrustClass;
 }
 
-/** At this time the wall clock is set, by so much. */
+/** A jump of the wall clock: at `atMs`, the clock is moved by `byMs`. */
 export interface Jump {
   readonly atMs: number;
   readonly byMs: number;
@@ -18,17 +21,20 @@ export interface Jump {
 
 export interface Story {
   readonly peersMax: number;
-  /** In the order of their times. */
+  /** The messages are sorted by time. */
   readonly messages: readonly Message[];
   /** What the wall clock shows at 0 ms of the story. */
   readonly startMs?: number;
   readonly jumps?: readonly Jump[];
-  /** Before each message, other limiters of the same program are flooded. Their clock is ahead by so much. */
+  /** If set, other limiters of the same program are flooded before each message. Their clock is ahead by `aheadMs`. */
   readonly beside?: { readonly aheadMs: number };
   readonly slack?: Slack | undefined;
 }
 
-/** For the judge: a bucket may hold so many tokens fewer or more than its burst, and an answer may be no boolean. */
+/**
+ * A tolerance for the judge: a bucket may hold this many tokens fewer or more than its burst. In a story with slack, an
+ * answer that is not a boolean is not reported either.
+ */
 export interface Slack {
   readonly fewer: number;
   readonly more: number;
@@ -36,7 +42,7 @@ export interface Slack {
 
 export const NO_SLACK: Slack = { fewer: 0, more: 0 };
 
-/** `true` and `false` as they came back, anything else as text. */
+/** The limiter's answers. `true` and `false` are kept as they are, and any other value is turned into text. */
 export type Answers = readonly (boolean | string)[];
 
 /** The function under test. */
@@ -54,7 +60,8 @@ const BESIDE_KEYS = 8;
 
 /**
  * Creates two more limiters, and returns a function that floods them. Both have room for their peers, because no check
- * before 04.7 fills a memory. The small one is created last, so that it would set a shared `peersMax`.
+ * before 04.7 fills a limiter's memory. The small one is created last, so that its `peersMax` wins if the limiters
+ * wrongly share that value.
  */
 const createFlood = (create: CreateLimiter): ((now: number, message: Message) => void) => {
   const [large, small]: readonly [Limiter, Limiter] = [create(PEERS_MAX), create(2)];
@@ -69,7 +76,7 @@ const createFlood = (create: CreateLimiter): ((now: number, message: Message) =>
 
 const KEY_TOLD_MAX = 40;
 
-/** A key as a message shows it: an awkward one in quotes, and a long one without its middle. */
+/** Formats a peer's key for feedback. An unusual key is put in quotes, and a long one is shown without its middle. */
 export const nameOf = (peer: Peer): string => {
   if (peer.length > KEY_TOLD_MAX)
     return `${peer.slice(0, 3)}...${peer.slice(-3)} (${peer.length} characters)`;
@@ -78,11 +85,11 @@ export const nameOf = (peer: Peer): string => {
   return `'${peer.replaceAll(/[^ -~]/g, escape)}'`;
 };
 
-/** A string as code. */
+/** Formats a string as a literal in code. */
 export const quoted = (text: string): string =>
   nameOf(text) === text ? `'${text}'` : nameOf(text);
 
-/** The name of a call, for the lines that it prints. */
+/** Returns the name of a call, which labels the console output of that call. */
 export const callText = ({ messages }: Story, index: number): string =>
   `message ${index + 1}, of ${nameOf(messages[index]!.peer)}`;
 
@@ -101,10 +108,10 @@ export const play = (create: CreateLimiter, story: Story): Answers => {
 
 const TIMES_MAX = 6;
 
-/** The memory of a story that is not about memory. */
+/** The `peersMax` of a story that does not test the memory limit. */
 export const PEERS_MAX = 64;
 
-/** A story in a sentence: who sends when. Numbered keys such as `zoe-1` and `zoe-2` are told together. */
+/** Describes a story in one sentence: who sends when. Numbered keys such as `zoe-1` and `zoe-2` are grouped. */
 export const storyText = ({ peersMax, messages, startMs, jumps = [], beside }: Story): string => {
   const groupOf = ({ peer }: Message): string => peer.replace(/-\d+$/, '-N');
   const texts = [...new Set(messages.map(groupOf))].map((group) => {
@@ -159,7 +166,10 @@ export const timeLine = (story: Story, answers: Answers): TraceLine[] => {
 
 const LINES_MAX = 8;
 
-/** The end of a time line. Its last line is the bad one, and equal lines before it are one. */
+/**
+ * Returns the last lines of a time line, with equal neighbours merged into one. If `mark` is given, the last line is
+ * marked as the bad event, and is not merged.
+ */
 export const endOf = (lines: readonly TraceLine[], mark?: string): TraceLine[] => {
   const last = lines.at(-1);
   const others = mark === undefined ? lines : lines.slice(0, -1);
@@ -176,13 +186,14 @@ export const endOf = (lines: readonly TraceLine[], mark?: string): TraceLine[] =
   return [...told, ...bad].slice(-LINES_MAX);
 };
 
-/** Long stories lose pieces; short ones lose single messages. */
+/** A story with more messages than this is shrunk only in larger pieces. A shorter one also loses single messages. */
 const SHORT = 16;
 const PIECES = 8;
 
 /**
- * Without a half of the messages, a quarter and so on; then without a jump of the clock, a peer, a moment, or the
- * start time. A story with a second limiter stays as it is, because only that one is known to go well alone.
+ * Returns smaller stories for shrinking: without a half of the messages, a quarter and so on, and then without a jump
+ * of the clock, a peer, a moment, or the start time. A story with other limiters is not shrunk, because only the
+ * original story is known to pass without those limiters.
  */
 export const smaller = (story: Story, short = SHORT): readonly Story[] => {
   const { messages, jumps = [], beside } = story;

@@ -1,6 +1,9 @@
 /**
- * Stories in which all correct limiters do the same. No peer has exactly one token left at any time. In the
- * middle, each peer gets another class, sends one message, and is idle for a while.
+ * The `versus` comparison of lab 04 (trust gate). It runs the learner's rate limiter and the reference on stories
+ * (timed lists of messages) in which all correct limiters give the same answers.
+ *
+ * No peer has exactly one token left at any time. In the middle of a story, each peer gets a new random class, sends
+ * one message, and is idle for a while.
  */
 import { comparison, type Comparison, type Point } from '#checkpoint';
 import { TRUST_CLASSES, type Peer } from '#given/lab-04-trust-gate';
@@ -49,7 +52,7 @@ const drawStory = (random: Random): Story => {
   return { peersMax: 64, messages };
 };
 
-/** Whether all correct limiters give the same answers. A story can lose that when it loses a message. */
+/** Whether all correct limiters give the same answers. This may become false when shrinking removes a message. */
 const isDecided = ({ messages }: Story): boolean => {
   const peers = new Map<Peer, Message & { readonly account: Account; readonly sinceMs: number }>();
   return messages.every((message) => {
