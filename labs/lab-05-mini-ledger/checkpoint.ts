@@ -1,4 +1,7 @@
-/** The checkpoint of lab 05, mini-ledger: balances as a sum of entries, verdicts by causal history, two questions. */
+/**
+ * Lists the checks of lab 05 (mini-ledger): balances as a sum of entries, verdicts by causal history, and two
+ * questions.
+ */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { balanceCheck, theftCheck } from './checks/lines.ts';
 import { pastChecks } from './checks/past.ts';

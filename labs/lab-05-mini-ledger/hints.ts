@@ -1,4 +1,7 @@
-/** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
+/**
+ * The hints of lab 05 (mini-ledger). Each check has three: how to think about the task, the idea, and the steps, but
+ * never the code.
+ */
 import type { Hints, HintsByDiagnosis } from '#checkpoint';
 
 export const hints: Hints = {
@@ -54,7 +57,7 @@ export const hints: Hints = {
   ],
 };
 
-/** For a failure whose cause the check has recognised. */
+/** The hints for a failure whose cause the check has recognised. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
   'sides-differ': [
     'Sum debits minus credits over all lines. Every result but 0n is unbalanced, above zero as well as below.',

@@ -1,6 +1,8 @@
 /**
- * The story of the graft: dora signs entries that a correct node would never sign, and one of hers arrives before its
- * parent. She and cleo have keys and no nodes. The nodes connect only at the end, so the story decides the order.
+ * The scenario that `graft` plays for lab 05 (mini-ledger), with the learner's ledger in a real node.
+ *
+ * dora signs entries that a correct node would never sign, and one of hers arrives before its parent. She and cleo have
+ * keys and no nodes. The nodes connect only at the end, so the scenario decides the order of arrival.
  */
 import chalk from 'chalk';
 import type { Place } from '#checkpoint';
@@ -18,7 +20,7 @@ const BALANCES: Place = { file: 'ledger.ts', symbol: 'balances' };
 interface Scene {
   readonly record: SignedRecord;
   readonly deed: string;
-  /** What `add` must decide, in the words of the story. */
+  /** The decisions that `add` must return, as the scenario prints them. */
   readonly expected: string;
   readonly because: string;
   /** The function to look at if a verdict is wrong. */
@@ -76,7 +78,7 @@ const scenesOf = async (cast: Cast): Promise<readonly Scene[]> => {
   ];
 };
 
-/** Throws unless yours shows the balances of ann, who has the same entries. */
+/** Throws unless the learner's node shows the same balances as ann's, which has the same entries. */
 const compareBalances = async ({ yours, ann, absent }: Cast): Promise<void> => {
   const [own, right] = [await balancesOf(yours), await balancesOf(ann)];
   const name = absent.find((each) => own[each.name] !== right[each.name])?.name;

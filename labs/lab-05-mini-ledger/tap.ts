@@ -1,9 +1,10 @@
 /**
- * The tap of the graft: it records what the learner's `add` decides, and lets an early entry reach it.
+ * The tap of lab 05 (mini-ledger): the part of the `graft` scenario that runs inside the learner's node. It records
+ * what the learner's `add` decides, and lets an entry reach `add` before its parents.
  *
- * In a node, gossip holds an entry back until its parents are there, so the ledger never sees one early. Here `add` gets
- * such an entry as soon as the node has verified it. When gossip delivers it later, the node uses the verdict that `add`
- * has given meanwhile.
+ * In a node, gossip holds an entry back until its parents are there, so the ledger never sees one early. Here `add`
+ * gets such an entry as soon as the node has verified it. When gossip delivers it later, the node uses the verdict that
+ * `add` has given meanwhile.
  */
 import { linksOf, type SignedRecord } from '#contracts/records.ts';
 import type { Tap } from '../harness/graft/tap.ts';
@@ -30,7 +31,8 @@ export const createTap = (): Tap<Report> => {
             const decisions = own.add(entry);
             returned[entry.id] = Array.isArray(decisions) ? decisions.map(({ id, verdict }) => ({ id, verdict })) : [];
           }
-          // Without any verdict the node would end, before the story can report the missing one.
+          // The node always gets a verdict. Without one it would stop before the scenario can report that one is
+          // missing.
           const decision = Object.values(returned)
             .flat()
             .find(({ id }) => id === entry.id);

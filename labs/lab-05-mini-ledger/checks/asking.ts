@@ -1,4 +1,7 @@
-/** Gives a history to the `past` under test, and asks it for balances while the entries come and afterwards. */
+/**
+ * Runs the learner's `Past` (the store of causal histories) for checks 05.4 and 05.5 of lab 05 (mini-ledger). It passes
+ * the entries of a history to `keep`, and calls `balance` between these calls and after them.
+ */
 import type { Parts } from '#checkpoint';
 import type { Entry, Past } from '#given/lab-05-mini-ledger';
 import { named } from '#labs/harness/checks/calling.ts';
@@ -10,42 +13,44 @@ import { entriesOf, hashed, pays, shownEntriesOf, type Move } from './history.ts
 /** An input of 05.4 and 05.5. */
 export interface Asked {
   readonly moves: readonly Move[];
-  /** In place of the entries, if there are many. */
+  /** A description that feedback shows in place of a long list of entries. */
   readonly text?: string;
-  /** Another past of the same program keeps other entries, before and in between. They have short ids. */
+  /**
+   * Whether another `Past` of the same program stores other entries, before and during the run. They have short ids.
+   */
   readonly isBeside?: boolean;
-  /** The one account that is asked about. Each call then gets copies, and `undefined` and `0` pass for `0n`. */
+  /** The only account whose balance is asked for. Each call then gets copies, and `undefined` and `0` count as `0n`. */
   readonly only?: string;
-  /** Ids are hashes, as in a node. */
+  /** Whether ids are hashes, as in a node. */
   readonly isHashed?: boolean;
-  /** Only the parents of the last entry are asked about. */
+  /** Whether `balance` is called only with the parents of the last entry. */
   readonly isAskedLast?: boolean;
 }
 
-/** One call of `balance`, with the parents of the entry at `place`, when so many entries are `kept`. */
+/** One call of `balance`, with the parents of the entry at index `place`, after `keep` has received `kept` entries. */
 export interface Question {
   readonly place: number;
   readonly account: string;
   readonly kept: number;
 }
 
-/** The first wrong balance, and what the same question gets under other conditions. */
+/** The first wrong balance, and the results of the same call under other conditions. */
 export interface Wrong {
   readonly question: Question;
   readonly saw: string;
   readonly expected: string;
-  /** It was right when fewer entries were kept. */
+  /** Whether the same call was right when fewer entries were stored. */
   readonly wasRight: boolean;
-  /** It is right with short ids, and without a second past. */
+  /** Whether the call is right with short ids and without a second `Past`. */
   readonly isRightPlainly: boolean;
-  /** It is right if no other question comes before it. */
+  /** Whether the call is right if no other call of `balance` comes before it. */
   readonly isRightAlone: boolean;
-  /** This one question before it is enough to make it wrong. */
+  /** One earlier call of `balance` that is enough to make this call wrong. */
   readonly earlier?: { readonly question: Question; readonly answer: string };
 }
 
 export interface Observed {
-  /** The function that had removed parents before the wrong balance, if one had. */
+  /** The function that removed parents from a list before the wrong balance, if any did. */
   readonly emptiedBy?: string | undefined;
   readonly wrong?: Wrong;
 }
@@ -53,7 +58,7 @@ export interface Observed {
 export const createPastOf = (parts: Parts): (() => Past) =>
   parts['past']!['createPast'] as () => Past;
 
-/** `balance(['ann#1'], 'dora')`. */
+/** Formats a call: `balance(['ann#1'], 'dora')`. */
 export const callText = (moves: readonly Move[], { place, account }: Question): string => {
   const parents = shownEntriesOf(moves)[place]!.links.map((id) => `'${id}'`);
   const listed = parents.length > 5 ? [parents[0], '...', parents.at(-1)] : parents;
@@ -61,7 +66,7 @@ export const callText = (moves: readonly Move[], { place, account }: Question): 
 };
 
 const questionsOf = ({ moves, isAskedLast, only }: Asked): readonly Question[] => {
-  // The balance of dora says most, because she gets all hours. cleo is in no line of some histories.
+  // The balance of dora reveals the most, because she gets all hours. In some histories, no line names cleo.
   const accounts = only ? [only] : [...new Set(['dora', 'ann', 'ben', 'cleo', moves[0]!.author])];
   const about = (place: number, kept: number) =>
     accounts.map((account) => ({ place, account, kept }));
@@ -83,7 +88,7 @@ const OTHERS = ['ann', 'ben', 'cleo'].flatMap((name) =>
 const isRight = ({ only }: Asked, answer: unknown, expected: string | undefined): boolean =>
   amountText(only ? answer || 0n : answer) === expected;
 
-/** Asks a new past. It stops at the first answer that is not `right`. */
+/** Makes the calls on a new `Past`, and stops at the first answer that differs from `right`. */
 const ask = (
   createPast: () => Past,
   asked: Asked,
@@ -122,10 +127,13 @@ const ask = (
   return { answers, emptiedBy };
 };
 
-/** So many questions before a wrong answer are tried as its cause. */
+/** The number of calls before a wrong answer that are tried as its cause. */
 const EARLIER_MAX = 50;
 
-/** Asks all questions. If an answer is wrong, it finds out what else that depends on. `load` gives a fresh program. */
+/**
+ * Makes all calls of `balance`. If an answer is wrong, further runs find out under which conditions it is wrong. `load`
+ * returns a fresh copy of the code under test.
+ */
 export const observePast = (asked: Asked, load: () => Parts): Observed => {
   const questions = questionsOf(asked);
   if (questions.length === 0) return {};

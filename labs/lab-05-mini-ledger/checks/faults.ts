@@ -1,9 +1,12 @@
-/** A ledger with a fault, for the questions: it judges an entry by everything that it holds when the entry comes. */
+/**
+ * A faulty ledger for the questions of lab 05 (mini-ledger). It judges an entry by all entries that it has accepted so
+ * far, instead of by the entry's causal history.
+ */
 import type { CreateLedger, Past } from '#given/lab-05-mini-ledger';
 import { balancesOf, create } from '../reference/ledger.ts';
 
 export const judgesOnArrival: CreateLedger = (limitOf, past) => {
-  // The real ledger decides when an entry is ready. Its limits are none, so it refuses only wrong lines.
+  // The real ledger decides when an entry is ready. Its credit limit is huge, so it refuses only invalid lines.
   const ledger = create(() => 2n ** 200n, past);
   const entries = new Map<string, Parameters<typeof limitOf>[0]>();
   const accepted: Parameters<Past['keep']>[0][] = [];

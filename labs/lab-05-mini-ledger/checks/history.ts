@@ -1,4 +1,7 @@
-/** Histories: who paid whom, and what each author had seen. A check draws them, and shows them in words. */
+/**
+ * Generates, shrinks and describes histories, the inputs of most checks of lab 05 (mini-ledger). A history lists who
+ * paid whom, and which entries each author had seen. A `place` is an index in that list.
+ */
 import { createHash } from 'node:crypto';
 import type { TraceLine } from '#checkpoint';
 import type { Entry, Line, Objection, Verdict } from '#given/lab-05-mini-ledger';
@@ -12,24 +15,24 @@ export const NAMES = ['ann', 'ben', 'cleo', 'dora'] as const;
 /** `labs/marks.md` promises that no history is longer. */
 export const ENTRIES_MAX = 400;
 
-/** An entry to come. The last entry of its author is always one of its parents. */
+/** The description of one entry of a history. The author's previous entry is always one of its parents. */
 export interface Move {
   readonly author: string;
   readonly to: string;
   readonly hours: number;
-  /** Its other parents, by their places in the history. */
+  /** The indexes of the entry's other parents in the history. */
   readonly sees: readonly number[];
-  /** Hours that its author may owe after it; LIMIT, if not said. */
+  /** The hours that the author may owe after this entry. The default is `LIMIT`. */
   readonly limit?: number;
-  /** Its lines are wrong in this way. */
+  /** The way in which the entry's lines are invalid. */
   readonly fault?: Objection;
-  /** Other lines than one debit and one credit. */
+  /** The form of the lines, if they are not just one debit and one credit. */
   readonly shape?: keyof typeof SHAPES;
-  /** The author's own entry is the last of the parents, and not the first. */
+  /** Whether the author's previous entry is the last of the parents instead of the first. */
   readonly isOwnLast?: boolean;
-  /** Refused, whatever it says: for checks of the past alone. */
+  /** Whether the entry counts as refused, whatever its content. The checks that test only `Past` use this. */
   readonly isRefused?: boolean;
-  /** When it comes to a node; a copy comes later. In the order of the history, if not said. */
+  /** The times at which the entry and its copies arrive at a node. The default is the entry's index in the history. */
   readonly comes?: readonly number[];
 }
 
@@ -44,7 +47,7 @@ export const pays = (
   more: Pick<Move, 'limit' | 'fault' | 'isRefused' | 'shape' | 'isOwnLast'> = {},
 ): Move => ({ author, to, hours, sees, ...more });
 
-/** What the lines of an entry are made of. `helper` is a third account. */
+/** The values from which the lines of an entry are built. `helper` is a third account. */
 interface Deal {
   readonly payer: string;
   readonly worker: string;
@@ -110,7 +113,10 @@ const linesOf = ({ author, to, hours, fault, shape }: Move): readonly Line[] => 
   );
 };
 
-/** An id as a node has it: a hash, which shows neither the author nor the order. All have the same ends. */
+/**
+ * Returns an id like those in a node: a hash, which shows neither the author nor the order. All these ids begin and end
+ * with the same characters.
+ */
 export const hashed = (id: string): string =>
   createHash('sha256').update(id).digest('hex').slice(0, 16).padStart(40, 'a').padEnd(64, 'a');
 
@@ -134,17 +140,17 @@ export const entriesOf = (
   });
 };
 
-/** The entries of a history, for messages. The code under test never gets these objects. */
+/** The entries of a history, for use in feedback. The code under test never gets these objects. */
 export const shownEntriesOf = remembering((moves: readonly Move[]) => entriesOf(moves));
 
-/** Places in the order in which entries come. */
+/** Returns the indexes of the entries in their order of arrival. */
 export const arrivalsOf = (moves: readonly Move[]): readonly number[] =>
   moves
     .flatMap(({ comes }, place) => (comes ?? [place]).map((at) => ({ at, place })))
     .sort((left, right) => left.at - right.at)
     .map(({ place }) => place);
 
-/** The verdict of each entry, by the reference. */
+/** The verdict that the reference gives each entry. */
 export const verdictsOf = remembering((moves: readonly Move[]): readonly Verdict[] => {
   const entries = entriesOf(moves);
   const places = new Map(entries.map(({ id }, place) => [id, place]));
@@ -152,7 +158,7 @@ export const verdictsOf = remembering((moves: readonly Move[]): readonly Verdict
   return entries.map((entry) => ledger.add(entry)[0]!.verdict);
 });
 
-/** The ancestors of an entry, by their places in the history. */
+/** Returns the indexes of an entry's ancestors in the history. */
 export const pastOf = (entries: readonly Entry[], place: number): ReadonlySet<number> => {
   const places = new Map(entries.map(({ id }, index) => [id, index]));
   const past = new Set(entries[place]!.links.map((id) => places.get(id)!));
@@ -160,7 +166,7 @@ export const pastOf = (entries: readonly Entry[], place: number): ReadonlySet<nu
   return past;
 };
 
-/** A random history of these people. An author has seen the last entry of each other one with this chance. */
+/** Generates a random history. `chance` is the probability that an author has seen another author's last entry. */
 export const drawMoves = (
   random: Random,
   count: number,
@@ -192,7 +198,7 @@ const without = (moves: readonly Move[], gone: number): readonly Move[] => {
   });
 };
 
-/** A longer history is only cut off: to try it without each entry would take too long. */
+/** A longer history is shrunk only by cutting off its end, because trying it without each entry would take too long. */
 const SHORT_MAX = 40;
 
 /** The same history without its last half, eighth or thirty-second. */
@@ -215,7 +221,7 @@ export const smallerMoves = (moves: readonly Move[]): readonly (readonly Move[])
   return [...shorter, ...once, ...looser];
 };
 
-/** `debit ben 5`. */
+/** Formats a line: `debit ben 5`. */
 export const lineText = (line: Line): string =>
   line.debit === undefined
     ? `credit ${line.account} ${line.credit}`
@@ -229,13 +235,13 @@ export const deedText = (move: Move): string => {
   return `${author} pays ${to} ${BigInt(hours)}`;
 };
 
-/** `, parents ann#1 cleo#1`, or nothing if there are none. */
+/** Returns text such as `, parents ann#1 cleo#1`, or an empty string if there are no parents. */
 export const parentsText = (parents: readonly (string | number)[]): string =>
   parents.length === 0
     ? ''
     : `, ${parents.length === 1 ? 'parent' : 'parents'} ${(parents.length > 5 ? [parents[0], '...', parents.at(-1)] : parents).join(' ')}`;
 
-/** `ann#2: ann pays ben 5, parents ann#1 cleo#1`. */
+/** Formats an entry: `ann#2: ann pays ben 5, parents ann#1 cleo#1`. */
 export const entryText = (moves: readonly Move[], place: number): string => {
   const { id, links } = shownEntriesOf(moves)[place]!;
   const move = moves[place]!;
@@ -253,12 +259,12 @@ export const historyText = (moves: readonly Move[]): string => {
 
 export const LINES_MAX = 8;
 
-/** The last lines of a trace, the one that is marked included. */
+/** Returns the last lines of a trace, up to and including the line that is marked as bad, if there is one. */
 export const clipped = (lines: readonly TraceLine[]): readonly TraceLine[] => {
   const end = lines.findIndex(({ bad }) => bad) + 1 || lines.length;
   return lines.slice(Math.max(0, end - LINES_MAX), end);
 };
 
-/** `1 hour`, `5 hours`. */
+/** Formats an amount: `1 hour`, `5 hours`. */
 export const hoursText = (hours: bigint | number): string =>
   `${hours} ${BigInt(hours) === 1n ? 'hour' : 'hours'}`;

@@ -1,4 +1,7 @@
-/** 05.2 and 05.3: what is wrong with the lines of an entry. */
+/**
+ * Checks 05.2 and 05.3 of lab 05 (mini-ledger): `objection` must refuse an entry whose debits and credits differ, or in
+ * which somebody other than the author loses hours.
+ */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { LINES_MAX } from '#contracts/records.ts';
 import { passesQuietly } from '#labs/harness/checks/quietly.ts';
@@ -43,7 +46,7 @@ const followsWrongSums = (parts: Parts, signed: Signed, answer: string): boolean
   return [...sums].some(([name, sum]) => sum < 0n && name !== signed.author) === (answer !== NONE);
 };
 
-/** What both checks have in common. */
+/** The fields that both checks share. */
 const OBJECTING: Pick<Check<Signed, Observed>, 'place' | 'uses' | 'observe' | 'causes'> = {
   place: { file: 'ledger.ts', symbol: 'objection' },
   uses: [sumsIn('ledger', 'objection')],
@@ -51,7 +54,7 @@ const OBJECTING: Pick<Check<Signed, Observed>, 'place' | 'uses' | 'observe' | 'c
     const answer = answerTo(parts, signed);
     if (passesQuietly(() => followsWrongSums(parts, signed, answer)))
       return { answer, cause: '05.1' };
-    // Signed by its victim, an entry with two faults has only the one that 05.2 is about.
+    // If the account that loses hours signs it, an entry with two faults has only the one that 05.2 tests.
     const author = changeOf(signed) !== 0n && victimOf(signed);
     const missesSides =
       author && passesQuietly(() => answerTo(parts, { ...signed, author }) === NONE);
@@ -99,7 +102,7 @@ const drawPayment = (random: Random, isEqual: boolean): Signed => {
   const others = NAMES.filter((name) => name !== author);
   const credits = [3 + random.integer(8), 1 + random.integer(8)].slice(random.integer(2));
   const total = credits.reduce((sum, amount) => sum + amount, 0);
-  // At least 2, because each of the others gets something.
+  // The debits are at least 2, because each of the two debit lines needs an amount.
   const given = isEqual ? Math.max(2, total) : total + (total < 3 ? 1 : random.pick([-1, 1]));
   const first = 1 + random.integer(given - 1);
   const lines = [
@@ -117,7 +120,7 @@ const EQUAL: readonly Signed[] = [
   by('ann', 'debit ben 2', 'debit cleo 3', 'credit ann 5'),
 ];
 
-/** One side only, and repeated and many lines. */
+/** Entries with only one side, with repeated lines, and with many lines. */
 const AWKWARD_SIDES: readonly Signed[] = [
   by('ann', 'credit ann 2', 'credit ann 3'),
   by('ann', 'debit ann 5', 'debit ben 5'),
@@ -202,7 +205,7 @@ const judgeTheft = (signed: Signed, { answer }: Observed): Finding | undefined =
 const THEFTS: readonly Signed[] = [
   by('ann', 'debit ben 5', 'credit ann 5'),
   by('ann', 'debit ann 5', 'credit ben 5'),
-  // Somebody else takes it.
+  // The hours go to a third account, and not to the author.
   by('ann', 'debit cleo 5', 'credit ben 5'),
   // ben passes on 3 of his 5 hours.
   by('ann', 'debit ben 5', 'credit ben 3', 'credit ann 2'),
@@ -213,10 +216,10 @@ const THEFTS: readonly Signed[] = [
   by('ann', 'debit ann 5', 'credit ann 5'),
 ];
 
-/** ben loses 4 hours, and ann gets 5. */
+/** An entry with both faults: ben loses 4 hours, and ann gets 5. */
 const BOTH: Signed = by('ann', 'debit ann 5', 'credit ben 4');
 
-/** The account that loses has several lines, or is one of many. */
+/** Entries in which the account that loses has several lines, or is one of many accounts. */
 const AWKWARD_THEFTS: readonly Signed[] = [
   by('ann', 'credit ben 3', 'debit ben 5', 'credit ann 2'),
   by('ann', 'debit ben 5', 'credit ben 3', 'credit ben 3', 'debit cleo 1'),

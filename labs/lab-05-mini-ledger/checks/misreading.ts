@@ -1,6 +1,9 @@
 /**
- * A slip in `balancesOf` or `objection` fails one of 05.1 to 05.3, and later checks run again with the reference's. That
- * does not reach a helper which several functions share, so there a check leaves out the lines that these two misread.
+ * Makes a slip (a small mistake) in `balancesOf` or `objection` cost points only once in lab 05 (mini-ledger).
+ *
+ * Such a slip fails one of the checks 05.1 to 05.3, and later checks run again with the reference's function. That does
+ * not replace a helper which several of the learner's functions share. In that case, a check leaves out the histories
+ * with lines that these two functions misread.
  */
 import type { Cause, FailedInput, Parts, Replaceable } from '#checkpoint';
 import type { Entry } from '#given/lab-05-mini-ledger';
@@ -39,7 +42,10 @@ export const OBJECTION: Replaceable = {
   },
 };
 
-/** A function that does not name `balancesOf` may share a helper with it, so the check's `causes` apply instead. */
+/**
+ * Like `SUMS`, but only if the source of `caller` calls `balancesOf` by name. Otherwise the two may share a helper, and
+ * the check's `causes` apply instead.
+ */
 export const sumsIn = (file: string, caller: string): Replaceable => ({
   ...SUMS,
   hasTheIdea: (parts) =>
@@ -47,7 +53,7 @@ export const sumsIn = (file: string, caller: string): Replaceable => ({
     SUMS.hasTheIdea(parts),
 });
 
-/** For each entry of a history: the checks whose function is wrong about it. A plain payment has none. */
+/** Lists for each entry of a history the checks whose function misreads it. The list of a plain payment is empty. */
 export interface Misreadings {
   readonly misread?: readonly (readonly string[])[];
 }
@@ -66,7 +72,10 @@ export const misreadingsIn = (
   }),
 });
 
-/** The history must pass with plain payments in place of the misread entries. A throw must come from the same line. */
+/**
+ * Returns the checks whose mistake may explain a failure. To confirm such a cause, the history must pass with plain
+ * payments in place of the misread entries. If the code threw, it must throw at the same line in the other check.
+ */
 export const causesInLines = <Input extends { readonly moves: readonly Move[] }>(
   failed: FailedInput<Input, Misreadings>,
 ): readonly Cause<Input>[] => {

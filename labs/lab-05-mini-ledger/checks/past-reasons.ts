@@ -1,4 +1,4 @@
-/** Why the balance that a past gives is wrong, in words. */
+/** Writes the feedback of checks 05.4 and 05.5 of lab 05 (mini-ledger): why a result of `past.balance` is wrong. */
 import { TOP, type Finding } from '#checkpoint';
 import type { Located } from '#labs/harness/checks/located.ts';
 import { takesLinks } from './arguments.ts';
@@ -60,7 +60,7 @@ const byDigits = (moves: readonly Move[], { question, saw }: Wrong): Words | und
   return undefined;
 };
 
-/** The lines that the right balance is the sum of. */
+/** Explains a wrong balance by listing the lines whose sum is the right balance. */
 const byLines = (
   moves: readonly Move[],
   { question: { place, account }, saw, expected }: Wrong,

@@ -1,4 +1,7 @@
-/** 05.4 and 05.5: balances in a causal history, asked before and after other entries have come. */
+/**
+ * Checks 05.4 and 05.5 of lab 05 (mini-ledger): `past.balance` must return the balance in an entry's causal history,
+ * both before and after later entries are stored.
+ */
 import { check, type Check, type CheckDefinition } from '#checkpoint';
 import { PARENTS_MAX } from '#contracts/records.ts';
 import { withoutLocation } from '#labs/harness/checks/located.ts';
@@ -19,7 +22,7 @@ import { askedText, judgePast } from './past-reasons.ts';
 /** More digits make a large amount, which is the subject of 05.8. */
 const DIGITS_MAX = 10;
 
-/** All pay dora, and her balance shows which entries are in it: 1, 10, 100, 1000 hours. */
+/** Makes the entries pay dora 1, 10, 100, 1000 ... hours, so that the digits of her balance show which were counted. */
 const digits = (moves: readonly Move[]): readonly Move[] =>
   moves.map((move, place) => ({ ...move, to: 'dora', hours: 10 ** place }));
 
@@ -47,7 +50,7 @@ const LADDER: Asked = {
   ),
 };
 
-/** As long as the page allows: a chain of ann, and then one entry by each of 70 others. */
+/** The longest history that `labs/marks.md` allows: a chain of ann, and then one entry by each of 70 others. */
 const LONG: Asked = {
   text: `${ENTRIES_MAX} entries by 71 authors, each with the one before as its parent`,
   moves: Array.from({ length: ENTRIES_MAX }, (_, place) =>
@@ -83,7 +86,7 @@ const WIDE: Asked = {
   isAskedLast: true,
 };
 
-/** The author has a balance of 0 again. */
+/** A history in which the author's balance returns to 0. */
 const BACK_TO_ZERO = [
   pays('ann', 'ben', 5),
   pays('ben', 'ann', 5, [0]),
@@ -105,7 +108,7 @@ const drawBraid = (count: number, share: number): readonly Move[] => {
 
 const REFUSED = { isRefused: true };
 
-/** What both checks have in common. */
+/** The fields that both checks share. */
 const ASKING: Pick<
   CheckDefinition<Asked, Observed & Misreadings>,
   'place' | 'uses' | 'observe' | 'causes' | 'judge' | 'inputText' | 'smaller'

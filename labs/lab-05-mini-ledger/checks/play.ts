@@ -1,4 +1,7 @@
-/** Plays a history on the ledger under test, and writes down what it says after each arrival. */
+/**
+ * Runs a history on the ledger under test, and records its results after each arrival of an entry. The checks of lab 05
+ * (mini-ledger) judge these records.
+ */
 import type { Finding, Parts } from '#checkpoint';
 import type { CreateLedger, Decision, Entry, Past } from '#given/lab-05-mini-ledger';
 import { named } from '#labs/harness/checks/calling.ts';
@@ -14,28 +17,28 @@ import {
   type Move,
 } from './history.ts';
 
-/** What happened when an entry came. */
+/** The observations for one arrival of an entry. */
 export interface Step {
-  /** Its place in the history. */
+  /** The entry's index in the history. */
   readonly place: number;
-  /** What `verdictOf` said before `add`, if it was asked. */
+  /** The result of `verdictOf` before `add`, if it was called. */
   readonly asked?: string;
-  /** What it says of the same entry when all have come. */
+  /** The result of `verdictOf` for the same entry after all entries have arrived. */
   readonly again?: string;
-  /** What `add` returned: ids and verdicts. */
+  /** The ids and verdicts that `add` returned. */
   readonly decided: Rows;
-  /** What the same list contains when all entries have come. */
+  /** The content of the same list after all entries have arrived. */
   readonly decidedAtEnd?: Rows;
-  /** What it returned in place of a list of decisions, in words. */
+  /** The result of `add` as text, if it was not a list of decisions. */
   readonly returned?: string;
-  /** The function that has removed parents from an entry until then, if one has. */
+  /** The function that has removed parents from an entry so far, if any has. */
   readonly emptiedBy?: string;
   readonly balances?: Rows;
-  /** What `past.keep` got in this step: ids, and whether they count. */
+  /** The ids that `past.keep` received in this step, and whether each counts. */
   readonly kept: Rows;
 }
 
-/** What is said of code that works with ids such as `ann#2`, and with no others. */
+/** The feedback for code that works with ids such as `ann#2`, but not with hashes. */
 export const READS_IDS: Pick<Finding, 'diagnosis' | 'headline' | 'because'> = {
   diagnosis: 'reads-ids',
   headline: 'The code works with ids such as ann#2, and not with hashes as ids',
@@ -43,34 +46,34 @@ export const READS_IDS: Pick<Finding, 'diagnosis' | 'headline' | 'because'> = {
     'in this run each id was a hash, as in a node, and all began and ended with the same digits; an id shows neither author nor order, only whether two entries are the same',
 };
 
-/** The id of an entry that its author asks about, and never signs. */
+/** The id of a draft: an entry that its author passes to `verdictOf`, and never signs. */
 export const DRAFT = 'a draft';
 
-/** So many of the latest entries are compared with their originals after each call. */
+/** The number of recent entries that are compared with their originals after each call. */
 const WATCHED_MAX = 8;
 
-/** What is asked beside `add`. */
+/** The options of a run, above all which functions are called besides `add`. */
 interface Asking {
-  /** `verdictOf` is asked once more for each entry when all have come. */
+  /** Whether `verdictOf` is called once more for each entry after all have arrived. */
   readonly isAskedAgain?: boolean;
-  /** `add` is not called. */
+  /** Whether the calls of `add` are left out. */
   readonly isDraft?: boolean;
-  /** Ids are hashes, as in a node. */
+  /** Whether ids are hashes, as in a node. */
   readonly isHashed?: boolean;
-  /** `verdictOf` is asked about the first entry before each `add`. */
+  /** Whether `verdictOf` is called with the first entry before each `add`. */
   readonly isAskedEarly?: boolean;
-  /** `verdictOf` is asked about a draft after each `add`. */
+  /** Whether `verdictOf` is called with a draft after each `add`. */
   readonly hasDrafts?: boolean;
-  /** It happens before each arrival. */
+  /** A function to call before each arrival. */
   readonly meanwhile?: () => void;
   readonly verdicts?: boolean;
-  /** `balances` is asked after each `add`, or only before the first one and after the last one. */
+  /** With `true`, `balances` is called after each `add`. With `'ends'`, only before the first and after the last. */
   readonly balances?: true | 'ends';
 }
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
-/** What `add` returned, or words for it if it is no list of decisions. */
+/** Returns the result of `add` as a list of decisions, or as text if it is not such a list. */
 const decisionsOf = (returned: unknown): readonly Decision[] | string => {
   if (!isObject(returned) || !(Symbol.iterator in returned)) return literalOf(returned, 50);
   const list = [...(returned as Iterable<unknown>)];
@@ -78,7 +81,10 @@ const decisionsOf = (returned: unknown): readonly Decision[] | string => {
   return isRight ? (list as Decision[]) : literalOf(list, 50);
 };
 
-/** A past that reports what it keeps, and leaves out what it cannot know. */
+/**
+ * Wraps a `Past` so that it reports each entry that it stores. It ignores a repeated entry, an entry with a missing
+ * parent, and unknown ids in a call of `balance`.
+ */
 const noting = (past: Past, report: (id: string, counts: boolean) => void): Past => {
   const kept = new Set<string>();
   return {
@@ -107,7 +113,7 @@ export const play = (
   const originals = entriesOf(moves, asking.isHashed ? hashed : undefined);
   const places = new Map(originals.map(({ id }, place) => [id, place]));
   const shown = shownEntriesOf(moves);
-  /** The id by which a check knows an entry. */
+  /** Returns the short id, such as `ann#2`, that the checks use for an entry. */
   const nameOf = (id: unknown): string => shown[places.get(id as string) ?? -1]?.id ?? wordOf(id);
   const limit = ({ id }: Entry): bigint => {
     const move = moves[places.get(id) ?? -1];

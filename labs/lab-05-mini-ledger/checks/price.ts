@@ -1,8 +1,10 @@
 /**
- * What a representation of causal histories costs for one entry at the end of a long history. Nothing is timed. It counts
- * the reads of a field or a list item of an entry. Code that walks through copies of the entries makes no such reads,
- * so the memory that it allocates is counted too. The bytes vary with what the engine has optimised so far, so a price
- * only says on which side of a limit they are.
+ * Measures the cost of the learner's `Past` (the store of causal histories) for one entry at the end of a long history.
+ * Check 05.8 of lab 05 (mini-ledger) uses this price for its goal and its figure.
+ *
+ * Nothing is timed. The measurement counts the reads of a field or a list item of an entry. Code that walks through
+ * copies of the entries makes no such reads, so the memory that it allocates is counted too. The bytes vary with what
+ * the engine has optimised so far, so a price only says on which side of a limit they are.
  */
 import type { Figure, Goal } from '#checkpoint';
 import type { Past } from '#given/lab-05-mini-ledger';
@@ -13,17 +15,17 @@ import { drawMoves, ENTRIES_MAX, entriesOf } from './history.ts';
 /** The price of one call of `balance` and one of `keep`. */
 export interface Price {
   readonly reads: number;
-  /** They allocate at most `KILOBYTES_MAX`. A browser cannot measure that, and leaves it out. */
+  /** Whether the calls allocate at most `KILOBYTES_MAX`. A browser cannot measure that, and leaves this field out. */
   readonly isSmall?: boolean;
 }
 
 const AUTHORS = ['ann', 'ben', 'cleo', 'dora'];
-/** So many entries at the end are measured. */
+/** The number of entries at the end of the history that are measured. */
 const MEASURED = 21;
 const READS_MAX = 100;
 const KILOBYTES_MAX = 20;
 
-/** It is the same for everybody. A test measures it. */
+/** The reference's price, which is the same for every learner. A test verifies it. */
 export const REFERENCE_PRICE: Price = { reads: 16, isSmall: true };
 
 export const PRICED_TEXT = `${ENTRIES_MAX} entries by ${AUTHORS.length} authors`;
@@ -44,7 +46,7 @@ const counting = <Value>(value: Value, count: () => void): Value => {
   return copy as Value;
 };
 
-/** A garbage collection in a call hides what the call has allocated, and does not move the median. */
+/** A garbage collection during a call hides what the call has allocated. Such an outlier does not move the median. */
 const medianOf = (values: readonly number[]): number =>
   values.toSorted((left, right) => left - right)[Math.floor(values.length / 2)]!;
 
@@ -72,7 +74,7 @@ export const priceOf = (createPast: () => Past): Price => {
   };
 };
 
-/** `12 reads and at most 20 kB`. */
+/** Formats a price: `12 reads and at most 20 kB`. */
 export const priceText = ({ reads, isSmall }: Price): string =>
   isSmall === undefined
     ? `${reads} reads (measuring its memory needs the terminal)`

@@ -1,4 +1,7 @@
-/** 05.9 and 05.10: verdicts by hand, and two nodes that disagree because they judge by what they hold. */
+/**
+ * The questions of lab 05 (mini-ledger). In 05.9 the learner computes verdicts by hand. In 05.10 they make two faulty
+ * nodes disagree, which judge an entry by all that they have stored instead of by its causal history.
+ */
 import type { Check, Finding, TraceLine } from '#checkpoint';
 import type { CreateLedger, Payment } from '#given/lab-05-mini-ledger';
 import {
@@ -31,7 +34,7 @@ const PEOPLE = ['ann', 'ben', 'cleo'] as const;
 
 const ENTRIES = 6;
 
-/** A history in which it matters what the authors knew. */
+/** Generates a history in which judging by causal history and judging on arrival give different verdicts. */
 const drawAsked = (own: Random): readonly Move[] => {
   for (;;) {
     const moves = drawMoves(own, ENTRIES, () => ({ hours: 2 + own.integer(8) }), PEOPLE, 0.5);
@@ -174,7 +177,7 @@ export const read = (_: Asked, answer: unknown): { readonly witness: Witness } |
   return { witness: { moves, first, second } as Witness };
 };
 
-/** The same entries, which come in this order of their numbers. */
+/** Returns the same entries, set to arrive in `order`. That list has their numbers, counted from 1. */
 export const inOrder = (moves: readonly Move[], order: readonly number[]): readonly Move[] =>
   moves.map((move, place) => ({ ...move, comes: [order.indexOf(place + 1)] }));
 
@@ -240,7 +243,7 @@ const witnessCheck: Check = witnessing<Asked, Witness>({
   proves: 'the same entries in two orders, on a correct ledger and on one that judges on arrival',
 });
 
-/** The same check, with the reason of an answer that shows nothing in words of this lab. */
+/** `witnessCheck` with this lab's own feedback for an answer that does not make the nodes disagree. */
 const explainCheck: Check = {
   ...witnessCheck,
   judge(input, answer) {

@@ -1,4 +1,7 @@
-/** 05.8: nodes get the same entries in other orders, some of them twice. */
+/**
+ * Check 05.8 of lab 05 (mini-ledger): ledgers that receive the same entries in different orders, some of them twice,
+ * must reach the same verdicts and balances.
+ */
 import { check, TOP, type Check, type Finding, type Parts } from '#checkpoint';
 import type { Past } from '#given/lab-05-mini-ledger';
 import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
@@ -43,21 +46,21 @@ export interface Observed extends Misreadings {
 
 export interface Node {
   readonly moves: readonly Move[];
-  /** Another ledger of the same program gets other entries, before and in between. */
+  /** Whether another ledger of the same program gets other entries, before and during the run. */
   readonly isBeside?: boolean;
-  /** Ids are hashes, as in a node. */
+  /** Whether ids are hashes, as in a node. */
   readonly isHashed?: boolean;
-  /** An author asks for verdicts, and then does not sign. */
+  /** Whether `verdictOf` is called with drafts: entries that are never signed or added. */
   readonly hasDrafts?: boolean;
-  /** `verdictOf` is asked about the first entry before each `add`. */
+  /** Whether `verdictOf` is called with the first entry before each `add`. */
   readonly isAskedEarly?: boolean;
-  /** `balances` is called only before the first `add` and after the last one. */
+  /** Whether `balances` is called only before the first `add` and after the last one. */
   readonly isAskedSeldom?: boolean;
-  /** The past is measured, in place of all this. */
+  /** Whether this input only measures the cost of the learner's `Past`, and runs no ledger. */
   readonly isPriced?: boolean;
 }
 
-/** The place of an entry that was added to the balances without a reason, if one explains all that is wrong. */
+/** Returns the index of an entry whose lines, counted once too often, explain all wrong balances, or -1. */
 const suspectOf = (
   moves: readonly Move[],
   right: ReadonlyMap<string, bigint>,
@@ -74,7 +77,7 @@ const suspectOf = (
 
 type Why = Pick<Located, 'entry' | 'diagnosis' | 'headline' | 'because' | 'place'>;
 
-/** Why this entry must not be in the balances. */
+/** Explains why the entry at index `suspect` must not be in the balances. */
 const whyNot = (
   moves: readonly Move[],
   suspect: number,
@@ -185,13 +188,16 @@ const keptDraft = ({ steps }: Observed): Finding | undefined => {
   };
 };
 
-/** What the second ledger gets: the same ids with other lines and limits. ann#1 is missing, so ann#2 waits. */
+/** The history of the second ledger: the same ids with other lines and limits. ann#1 is missing, so ann#2 waits. */
 const OTHER = [
   { ...pays('ann', 'dora', 9), comes: [] },
   ...['ann', 'ben', 'cleo'].map((name) => pays(name, 'dora', 90, [], { limit: 100 })),
 ];
 
-/** Whether a kept draft does harm depends on the learner's past. Its balance without parents is left to 05.4. */
+/**
+ * Returns the learner's `Past`, because it decides whether a stored draft does harm. A balance without parents is
+ * always 0 here, because 05.4 tests that case.
+ */
 const ownPast = (parts: Parts): Past => {
   const past = createPastOf(parts)();
   return {
@@ -219,7 +225,7 @@ const observeNode = (node: Node, load: () => Parts): Observed => {
     : seen;
 };
 
-/** Copies at every stage, and unusual lines that a peer can send. */
+/** Runs with copies that arrive at every stage, and with unusual lines that a peer can send. */
 const AWKWARD: readonly Node[] = [
   {
     moves: diamondAt([
@@ -271,7 +277,7 @@ export const sameCheck: Check = check<Node, Observed>({
     const histories = Array.from({ length: 5 }, () => draw(random, 30));
     return [
       { moves: [{ ...pays('ann', 'ben', 5), comes: [1, 2] }] },
-      // The copy comes while the first one waits.
+      // The copy arrives while the original waits for its parent.
       {
         moves: [
           { ...pays('ann', 'ben', 1), comes: [3] },
@@ -284,7 +290,7 @@ export const sameCheck: Check = check<Node, Observed>({
       { moves: CHAIN, isBeside: true },
       { moves: CHAIN, hasDrafts: true },
       { moves: backwards(TRIANGLE), isHashed: true },
-      // Three nodes for each history.
+      // Each history runs on three nodes.
       ...histories.flatMap((moves) =>
         [1, 2, 3].map(() => ({ moves: shuffled(random, moves, 0.2) })),
       ),
@@ -295,7 +301,7 @@ export const sameCheck: Check = check<Node, Observed>({
   },
   observe: (parts, node: Node, _, load) => observeNode(node, load ?? (() => parts)),
   judge: judgeNode,
-  // The samples of this check judge every function, so none can be replaced.
+  // The samples of this check (see `samples.ts`) test every function, so none can be replaced by the reference's.
   causes: causesInLines,
   // In the node, no entry waits for one that is not yet signed.
   probes: [

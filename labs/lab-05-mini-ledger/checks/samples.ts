@@ -1,6 +1,7 @@
 /**
- * Samples: small calls of each function with one unusual account or amount. The functions use each other, so a mistake
- * with such a value shows in several of them. One check or probe tries the value on all, and reports the first.
+ * Samples for lab 05 (mini-ledger): small calls of each function with one unusual account or amount. The functions use
+ * each other, so a mistake with such a value shows in several of them. One check or probe therefore tries the value on
+ * all functions, and reports the first that fails.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Check, Finding, Parts, Place, Probe } from '#checkpoint';
@@ -36,9 +37,9 @@ const rowsFor = (n: bigint): readonly Row[] => {
 };
 
 export interface Sample {
-  /** Its place among the rows. */
+  /** The index of the call in the list of `rowsFor`. */
   readonly row: number;
-  /** What the account of ben is called. */
+  /** The name that replaces `ben` as an account. */
   readonly account?: string;
   readonly amount?: string;
 }
@@ -67,7 +68,7 @@ export const entriesIn = (sample: Sample): readonly Entry[] => {
   }));
 };
 
-/** What the function of a sample returns, in words. */
+/** Calls the function of a sample, and returns the result as text. */
 const resultOf = (parts: Parts, sample: Sample, entries = entriesIn(sample)): string => {
   const { balancesOf, objection, create } = parts['ledger'] as unknown as typeof ledger;
   const [name] = rowOf(sample);
@@ -102,7 +103,7 @@ const resultOf = (parts: Parts, sample: Sample, entries = entriesIn(sample)): st
 const REFERENCE: Parts = { ledger: { ...ledger }, past: { createPast } };
 
 export interface Observed {
-  /** It is missing if the function also fails with ordinary values, which its own check reports. */
+  /** The result. It is missing if the function also fails with ordinary values, which its own check reports. */
   readonly saw?: string;
   readonly isChanged?: boolean;
 }
@@ -121,7 +122,7 @@ const placeOf = (sample: Sample): Place => {
   return { file: symbol === 'balance' ? 'past.ts' : 'ledger.ts', symbol };
 };
 
-/** A balance of a past is the work of two functions. */
+/** Returns the name to blame in feedback. For `balance` it is the file, because `keep` may be at fault too. */
 const subjectOf = (sample: Sample): string => rowOf(sample)[0].replace(/^balance$/, 'past.ts');
 
 const sampleText = (sample: Sample): string => {
@@ -172,7 +173,7 @@ export const REAL_SAMPLES: readonly Sample[] = [
   { account: 'did:key:z6MkhaXgBZDvotDkL5257faiztiGiC2QtKLGpbnnEGta2doK' },
 ].flatMap(samplesWith);
 
-/** In the node, an account is a DID. */
+/** A probe with unusual account names. They cost no points, because an account in the node is a DID. */
 export const ODD_ACCOUNT: Probe<Sample, Observed> = {
   name: 'odd-account',
   inputs: () =>
@@ -183,7 +184,7 @@ export const ODD_ACCOUNT: Probe<Sample, Observed> = {
   judge: (sample, seen) => (seen.saw === undefined ? undefined : judge(sample, seen)),
 };
 
-/** A change that leads to a wrong result fails a check. Any other one is only bad practice. */
+/** A probe for code that changes its arguments. That is only bad practice, unless a wrong result fails a check. */
 export const CHANGED_ARGUMENT: Probe<Sample, Observed> = {
   name: 'changed-argument',
   inputs: () => samplesWith({}),

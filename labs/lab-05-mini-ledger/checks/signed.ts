@@ -1,4 +1,7 @@
-/** Entries by their lines alone, as a check writes and shows them. */
+/**
+ * A short notation for entries in the checks of lab 05 (mini-ledger): an author and lines as text, without id or
+ * parents. The helpers build, sum and describe such entries.
+ */
 import type { Entry, Line } from '#given/lab-05-mini-ledger';
 import type { Random } from '#reference/sim/random.ts';
 import { NAMES } from './history.ts';
@@ -7,7 +10,7 @@ type Side = 'debit' | 'credit';
 
 export interface Signed {
   readonly author: string;
-  /** Such as `debit ben 5`. */
+  /** Each line is text such as `debit ben 5`. */
   readonly lines: readonly string[];
 }
 
@@ -34,7 +37,7 @@ export const entryOf = ({ author, lines }: Signed, number = 1): Entry => ({
 export const signedText = ({ author, lines }: Signed): string =>
   `${author} signs: ${(lines.length > 12 ? [lines[0], `... (${lines.length} lines)`, lines.at(-1)] : lines).join(', ') || 'no lines'}`;
 
-/** All amounts on one side; of one account, if it is named. */
+/** Sums the amounts on one side. If `of` is given, only the lines of that account count. */
 export const sideOf = ({ lines }: Signed, wanted: Side, of?: string): bigint =>
   lines
     .map(read)
@@ -48,7 +51,7 @@ export const changeOf = (signed: Signed, account?: string): bigint =>
 export const accountsOf = ({ lines }: Signed): readonly string[] =>
   lines.map((line) => read(line).account);
 
-/** Two payments between anybody in one entry, signed by anybody. */
+/** Generates an entry with two payments between random accounts, and a random author. */
 export const drawSigned = (random: Random): Signed => {
   const lines = Array.from({ length: 2 }, (): readonly string[] => {
     const [from, to] = random.shuffle(NAMES) as [string, string];

@@ -1,4 +1,4 @@
-/** 05.1: the balances that some entries come to. */
+/** Check 05.1 of lab 05 (mini-ledger): `balancesOf` must sum the debits and credits of a list of entries. */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { LINES_MAX } from '#contracts/records.ts';
 import type { Entry } from '#given/lab-05-mini-ledger';
@@ -24,9 +24,9 @@ const MORE = paid('cleo', 'ben', 1);
 interface Observed {
   readonly first: Rows;
   readonly second: Rows;
-  /** What the first result contains after the second call. */
+  /** The content of the first result after the second call. */
   readonly firstLater: Rows;
-  /** The result for the array of the first call, when it holds the entries of the second. */
+  /** The result of a third call, which gets the first call's array, refilled with the entries of the second call. */
   readonly reused: Rows;
 }
 

@@ -1,4 +1,7 @@
-/** Why a verdict is wrong, in words: by the numbers behind the right one, or by what the past was told. */
+/**
+ * Writes the feedback for a wrong verdict in lab 05 (mini-ledger). It explains the verdict by the numbers behind the
+ * right one, or by a wrong or missing call of `past.keep`.
+ */
 import type { Finding, TraceLine } from '#checkpoint';
 import type { Verdict } from '#given/lab-05-mini-ledger';
 import type { Located, Location } from '#labs/harness/checks/located.ts';
@@ -26,7 +29,7 @@ const atAdd = (moves: readonly Move[], { place }: Step): Pick<Finding, 'call' | 
   place: { file: 'ledger.ts', symbol: 'add' },
 });
 
-/** The first call of `add` that has returned no list of decisions, `among` all steps or some of them. */
+/** Reports the first call of `add` that did not return a list of decisions. Only the steps in `among` are searched. */
 export const noList = (
   moves: readonly Move[],
   steps: readonly Step[],
@@ -71,7 +74,7 @@ export const reusedList = (
   );
 };
 
-/** What is said if `verdictOf` does more than answer. */
+/** The feedback for a `verdictOf` that changes the ledger. */
 export const ASKING_CHANGES: Words & Pick<Finding, 'place'> = {
   diagnosis: 'asking-changes-the-ledger',
   headline: 'A call of verdictOf changes the ledger',
@@ -80,7 +83,7 @@ export const ASKING_CHANGES: Words & Pick<Finding, 'place'> = {
   place: { file: 'ledger.ts', symbol: 'verdictOf' },
 };
 
-/** Hours of the author before an entry, by the accepted entries of its causal history. */
+/** Returns the author's balance before an entry, from the accepted entries of its causal history. */
 export const knownTo = (
   moves: readonly Move[],
   verdicts: readonly Verdict[],
@@ -92,7 +95,7 @@ export const knownTo = (
   return balances.get(entries[place]!.author) ?? 0n;
 };
 
-/** What is wrong with a verdict, by the numbers behind the right one. */
+/** Explains a wrong verdict by the numbers behind the right one. */
 export const wordsOfVerdict = (
   moves: readonly Move[],
   place: number,
@@ -135,7 +138,10 @@ export const wordsOfVerdict = (
       };
 };
 
-/** Parents that were removed in these steps, or an ancestor that `past.keep` did not get with the right `counts`. */
+/**
+ * Looks in these steps for the cause of a wrong verdict: parents that were removed from a list, or an ancestor that
+ * `past.keep` did not get with the right `counts`.
+ */
 export const misfiled = (
   moves: readonly Move[],
   place: number,

@@ -1,4 +1,7 @@
-/** 05.6: an entry that comes after its parents gets the verdict that its causal history gives it. */
+/**
+ * Check 05.6 of lab 05 (mini-ledger): an entry that arrives after its parents must get the verdict that follows from
+ * its causal history.
+ */
 import { check, type Check } from '#checkpoint';
 import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
@@ -27,16 +30,16 @@ import {
 
 export interface History {
   readonly moves: readonly Move[];
-  /** The author of the one entry only asks for its verdict: for this, `add` need not be there. */
+  /** Whether the single entry is only passed to `verdictOf`. Such an input can pass before `add` is written. */
   readonly isDraft?: boolean;
-  /** Each verdict is asked for once more at the end. */
+  /** Whether `verdictOf` is called once more for each entry at the end. */
   readonly isAskedAgain?: boolean;
 }
 
 export interface Observed extends Misreadings {
-  /** `verdictOf` is asked before each `add`. */
+  /** The steps of a run in which `verdictOf` is called before each `add`. */
   readonly steps: readonly Step[];
-  /** If `add` and `verdictOf` differ: the same history, and `verdictOf` is never asked. */
+  /** A second run of the history without calls of `verdictOf`. It is made only if `add` and `verdictOf` disagree. */
   readonly unasked?: readonly Step[];
 }
 
@@ -133,7 +136,7 @@ const FIRST: readonly Move[] = [
 /** Histories that each show one mistake. */
 const PLAIN: readonly (readonly Move[])[] = [
   [pays('ann', 'ben', 4), pays('ann', 'ben', 7)],
-  // ann owes 5, and does not know it.
+  // ann owes only 5, but ben's payment is not in the causal history of her second entry.
   [pays('ann', 'cleo', 10), pays('ben', 'ann', 5), pays('ann', 'cleo', 5)],
   [pays('ann', 'cleo', 10), pays('ben', 'ann', 5), pays('ann', 'cleo', 5, [1])],
   [pays('ann', 'ben', 11), pays('ann', 'ben', 10)],
@@ -146,7 +149,7 @@ const PLAIN: readonly (readonly Move[])[] = [
 
 const EARNED = [pays('ben', 'ann', 10), pays('cleo', 'ann', 10)];
 
-/** Borders, and unusual lines that a peer can send. */
+/** Boundary cases, and unusual lines that a peer can send. */
 const AWKWARD: readonly (readonly Move[])[] = [
   // ann has 20 hours, so she can pay 30.
   ...[1, 30, 31].map((hours) => [...EARNED, pays('ann', 'ben', hours, [0, 1])]),
@@ -166,7 +169,7 @@ const AWKWARD: readonly (readonly Move[])[] = [
     ]),
   ),
   [pays('ann', 'ben', 1, [], { limit: 0, shape: 'idle' })],
-  // The same lines and the same parents, by two authors with other limits.
+  // Two authors make the same payment with the same parents, but have different limits or balances.
   [pays('ann', 'ben', 5), pays('cleo', 'ben', 5, [], { limit: 4 })],
   [pays('ben', 'ann', 5), pays('ann', 'dora', 15, [0]), pays('cleo', 'dora', 15, [0])],
 ];

@@ -1,4 +1,7 @@
-/** What two correct ledgers do alike: the verdicts and balances after each entry. */
+/**
+ * The `versus` comparison of lab 05 (mini-ledger). It compares the verdicts and balances of the learner's ledger and
+ * the reference after each entry, because all correct ledgers agree on these.
+ */
 import { comparison, type Comparison, type Point } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { createPastOf } from './asking.ts';
@@ -8,7 +11,10 @@ import { arrivals, decidableAfter, orderText, shuffled } from './waiting.ts';
 
 const byText = (left: string, right: string): number => (left < right ? -1 : 1);
 
-/** Each entry has a limit of its own. It never falls, so no author owes more than that before it signs. */
+/**
+ * Generates a history with a limit for each entry. An author's limit never falls, so no author is already over the
+ * limit before signing.
+ */
 const draw = (random: Random, count: number): readonly Move[] => {
   const limits = new Map<string, number>();
   return drawMoves(random, count, (author) => {
@@ -23,7 +29,7 @@ const draw = (random: Random, count: number): readonly Move[] => {
   });
 };
 
-/** The sum of ben is 2^53 + 1, which no number holds. */
+/** ben's balance is 2^53 + 1, which a JavaScript number cannot represent. */
 const LARGE_SUM = [pays('ann', 'ben', 2 ** 53, [], { limit: 2 ** 53 }), pays('cleo', 'ben', 1)];
 
 export const versus: Comparison = comparison<readonly Move[]>({
@@ -36,7 +42,7 @@ export const versus: Comparison = comparison<readonly Move[]>({
   observe(parts, moves) {
     const steps = play(createOf(parts), createPastOf(parts)(), moves, { balances: true });
     const entries = entriesOf(moves);
-    /** Entries whose verdict comes with each arrival. */
+    /** The ids that can have a verdict after each arrival. */
     const after = decidableAfter(moves).map((ids) => [...ids]);
     const decidable = after.map((ids, index) =>
       ids.filter((id) => !after[index - 1]?.includes(id)),

@@ -1,4 +1,7 @@
-/** 05.7: entries come in any order. */
+/**
+ * Check 05.7 of lab 05 (mini-ledger): entries arrive in any order, and each must wait until all its parents have a
+ * verdict.
+ */
 import { check, type Check, type TraceLine } from '#checkpoint';
 import { PARENTS_MAX } from '#contracts/records.ts';
 import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
@@ -64,7 +67,7 @@ export const decidableAfter = remembering(
       come.add(place);
       if (!isReady(place)) return decidable;
       decidable = new Set();
-      // Each entry stands after its parents.
+      // One pass is enough, because each entry is listed after its parents.
       for (const [each, { id }] of entries.entries()) if (isReady(each)) decidable.add(id);
       return decidable;
     });
@@ -78,7 +81,7 @@ export const orderText = (moves: readonly Move[]): string => {
   return `${historyText(moves)}; add gets ${shown.join(' ')}`;
 };
 
-/** `came` released an entry, and this verdict is right only by the limit of `came`. */
+/** Reports a wrong verdict that would be right with the limit of `came`, the entry whose arrival ended the waiting. */
 const limitOfAnother = (moves: readonly Move[], place: number, came: number, verdict: string) => {
   const [move, other] = [moves[place]!, moves[came]!];
   const isIt =
@@ -190,7 +193,7 @@ export const judgeArrivals = (
   steps: readonly Step[],
 ): Located | undefined => noList(moves, steps, orderText(moves)) ?? judgeDecisions(moves, steps);
 
-/** Each entry comes at a random time; a copy of some comes at another one. */
+/** Gives each entry a random time of arrival. With the probability `copies`, a copy arrives at another time. */
 export const shuffled = (random: Random, moves: readonly Move[], copies: number): readonly Move[] =>
   moves.map((move) => ({
     ...move,
@@ -218,11 +221,11 @@ export const TRIANGLE = [
 /** An input of 05.7. */
 export interface Arrivals {
   readonly moves: readonly Move[];
-  /** In place of the entries, if there are many. */
+  /** A description that feedback shows in place of a long list of entries. */
   readonly text?: string;
 }
 
-/** Each of them may release the first one, and only the last of them does. */
+/** A history in which an entry with `count` parents arrives first. Only the last parent may end its waiting. */
 const crowdOf = (count: number): Arrivals => ({
   text: `cleo#1 has ${count} entries of ann and ben as parents, and comes before them`,
   moves: [
@@ -234,7 +237,7 @@ const crowdOf = (count: number): Arrivals => ({
   ],
 });
 
-/** All wait for the same parent. */
+/** A history in which all other entries wait for the same parent. */
 const FAN: Arrivals = {
   text: 'ann#1 is the only parent of 70 entries, and comes after them',
   moves: backwards([
@@ -250,7 +253,7 @@ export const REFUSALS: readonly (readonly Move[])[] = [
   pays('ann', 'ben', 1, [], { fault: 'unbalanced' }),
 ].flatMap((refused) => [0, 1].map((place) => CHAIN.with(place, refused)));
 
-/** The last one waits for two others, and comes first. */
+/** A history whose last entry arrives first, and waits for the two others. */
 const PAIR: readonly Move[] = [
   { ...pays('ann', 'ben', 1), comes: [1] },
   { ...pays('ben', 'ann', 1), comes: [2] },
@@ -276,7 +279,7 @@ const ordersOf = (items: readonly number[]): readonly (readonly number[])[] =>
 export const diamondAt = (times: readonly (readonly number[])[]): readonly Move[] =>
   DIAMOND.map((move, place) => ({ ...move, comes: times[place]! }));
 
-/** One chain of as many entries as the page allows. Each author pays 8 hours. */
+/** One chain of as many entries as `labs/marks.md` allows. Each author pays 8 hours. */
 export const LONG: readonly Move[] = Array.from({ length: ENTRIES_MAX }, (_, place) =>
   pays(`member${Math.floor(place / 8)}`, 'ben', 1, place === 0 ? [] : [place - 1]),
 );
@@ -297,9 +300,9 @@ export const waitingCheck: Check = check({
       backwards(CHAIN),
       backwards(TRIANGLE),
       PAIR,
-      // Its lines are wrong, and it waits all the same.
+      // The second entry has invalid lines, and must still wait.
       backwards([pays('ann', 'ben', 1), pays('ann', 'ben', 2, [], { fault: 'unauthorised' })]),
-      // ben#1 releases ann#1, and has a lower limit. A ledger that knows only the usual limit passes here.
+      // ann#1 waits for ben#1, which has a lower limit. A ledger that always uses the default limit passes here.
       backwards([
         pays('ben', 'dora', 1, [], { limit: 5 }),
         pays('ann', 'cleo', 8, [0]),

@@ -1,4 +1,4 @@
-/** What is special about a run, and cannot be seen in its entries. */
+/** Describes the conditions of a run that its entries do not show, for the pictures of lab 05 (mini-ledger). */
 import type { Node } from '../checks/same.ts';
 
 /** Sentences for the end of a caption, each with a space before it. */

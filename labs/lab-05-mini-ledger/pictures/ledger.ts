@@ -1,4 +1,7 @@
-/** A run of a ledger up to its first mistake: the entries with their verdicts, and the order of arrival. */
+/**
+ * Draws a run of a ledger up to its first mistake, for lab 05 (mini-ledger): a graph of the entries with their
+ * verdicts, and a timeline of their arrivals.
+ */
 import type { Finding } from '#checkpoint';
 import { entryGraph, expectedBy, nearest, truncated } from '#labs/harness/checks/entry-graph.ts';
 import type { Located } from '#labs/harness/checks/located.ts';
@@ -32,7 +35,7 @@ const verdictChip = (verdict: string): Chip => ({
   tone: verdict === 'accepted' ? 'good' : 'off',
 });
 
-/** What `add` has returned about an entry in these steps; null if the entry has not come. */
+/** Returns the label for an entry's last verdict from `add` in these steps, or null if the entry has not arrived. */
 const stateOf = (moves: readonly Move[], steps: readonly Step[], id: string): Chip | null => {
   const decision = steps.flatMap(({ decided }) => decided).findLast(([each]) => each === id);
   if (decision) return verdictChip(decision[1]);
@@ -40,7 +43,7 @@ const stateOf = (moves: readonly Move[], steps: readonly Step[], id: string): Ch
   return hasCome ? { text: 'no verdict', tone: 'pending' } : null;
 };
 
-/** Entries before one that is judged wrongly against its limit, and outside its causal history. */
+/** If an entry was judged wrongly against its limit, returns the earlier entries outside its causal history. */
 const concurrentWith = (
   moves: readonly Move[],
   located: Located | undefined,
@@ -52,7 +55,7 @@ const concurrentWith = (
   return entries.filter((_, each) => each < place && !past.has(each)).map(({ id }) => id);
 };
 
-/** The mark of an entry that is in the balances without a reason, by diagnosis. */
+/** The mark of an entry that is wrongly counted in the balances, by diagnosis. */
 const MARKS: { readonly [diagnosis: string]: string } = {
   'waiting-moves-hours': 'in the balances without a verdict',
   'refused-moves-hours': 'in the balances, but it was refused',

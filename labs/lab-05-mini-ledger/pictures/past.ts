@@ -1,4 +1,7 @@
-/** 05.4 and 05.5: one call of `balance`, below the entries that `keep` has got until then. */
+/**
+ * Draws the picture for checks 05.4 and 05.5 of lab 05 (mini-ledger): one call of `balance`, below the entries that
+ * `keep` has received until then.
+ */
 import { entryGraph, expectedBy, truncated } from '#labs/harness/checks/entry-graph.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Picture } from '#labs/pictures.ts';
@@ -9,7 +12,7 @@ import { judgePast } from '../checks/past-reasons.ts';
 import { balancesOf } from '../reference/ledger.ts';
 import { conditionsText } from './conditions.ts';
 
-/** Of a longer entry, only the lines of the asked account are drawn. */
+/** If an entry has more lines than this, only the lines of the account in question are drawn. */
 const LINES_MAX = 6;
 
 /** The mark of an entry, by diagnosis. */

@@ -1,4 +1,4 @@
-/** The pictures of lab 05: causal histories, verdicts, and orders of arrival. */
+/** The pictures of lab 05 (mini-ledger): causal histories, verdicts, and orders of arrival. */
 import type { Finding } from '#checkpoint';
 import { entryGraph, expectedBy, truncated } from '#labs/harness/checks/entry-graph.ts';
 import type { Located } from '#labs/harness/checks/located.ts';
@@ -23,7 +23,10 @@ import { arrivalTimeline, verdictGraph } from './ledger.ts';
 import { pastPicture } from './past.ts';
 import { createPast } from '../reference/past.ts';
 
-/** The example of the lab's page. A history in which ann has not seen her income would answer 05.10. */
+/**
+ * The example of the lab's page. ann has seen her income here, because otherwise the picture would give away the answer
+ * to 05.10.
+ */
 const EXAMPLE = [
   pays('ann', 'cleo', 10),
   pays('ben', 'ann', 5),

@@ -1,4 +1,7 @@
-/** A network without members: the lab says who may owe how much. */
+/**
+ * The founding document for the reference ledger in lab 05 (mini-ledger). It has no members and no grants, because the
+ * lab sets the credit limits.
+ */
 import type { Genesis } from '#contracts/genesis.ts';
 
 export const NO_GRANTS: Genesis = {

@@ -1,4 +1,4 @@
-/** The ledger of the reference behind the interface of lab 05. */
+/** Wraps the reference node's ledger in the interface of lab 05 (mini-ledger). */
 import type { RecordId } from '#contracts/identifiers.ts';
 import { netsOf } from '#contracts/records.ts';
 import type {
@@ -18,7 +18,7 @@ import { createRecordOf, linesOf, TOPIC } from './records.ts';
 
 type Waiting = Entry & { readonly id: RecordId };
 
-/** The reference refuses an entry with one line as empty; here it is one whose sides differ. */
+/** The reference refuses an entry with one line as `empty`. In the lab, such an entry is `unbalanced`. */
 const labVerdictOf = (status: string): Verdict =>
   status === 'empty' ? 'unbalanced' : (status as Verdict);
 
@@ -60,10 +60,10 @@ const createWith = (limitOf: (entry: Entry) => bigint): Ledger => {
   };
 };
 
-/** It has a past of its own, and needs none. */
+/** Creates a ledger. It ignores the `past` argument, because the reference stores causal histories itself. */
 export const create: CreateLedger = (limitOf) => createWith(limitOf);
 
-/** An entry without links, by an author without a limit, is refused for its lines or not at all. */
+/** Judges the entry without parents and with a huge credit limit, so that only its lines can cause a refusal. */
 export const objection = (entry: Entry): Objection | undefined => {
   const verdict = createWith(() => 2n ** 200n).verdictOf({ ...entry, links: [] });
   return verdict === 'unbalanced' || verdict === 'unauthorised' ? verdict : undefined;

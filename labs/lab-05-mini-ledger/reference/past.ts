@@ -1,4 +1,7 @@
-/** The past of the reference behind the interface of lab 05: one frontier for each chain, and running totals. */
+/**
+ * Implements `Past` of lab 05 (mini-ledger) with the reference node's ledger state. That state represents a causal
+ * history as a version vector, with one frontier for each chain, and keeps running totals.
+ */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Past } from '#given/lab-05-mini-ledger';
 import { creditAfter, contextOf } from '#reference/layers/ledger/validation-context.ts';

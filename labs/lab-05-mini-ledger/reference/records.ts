@@ -1,11 +1,14 @@
-/** Entries of the lab as records of the node, which the reference takes. Signatures are no subject of this lab. */
+/**
+ * Converts the entries of lab 05 (mini-ledger) to the records that the reference ledger takes. The records have no
+ * signatures, which this lab does not cover.
+ */
 import type { Did, NetworkId, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { EntryLine, SignedRecord } from '#contracts/records.ts';
 import type { Entry, Line } from '#given/lab-05-mini-ledger';
 
 export const TOPIC: Topic = 'ledger:hours';
 
-/** Lines as a record has them: amounts are text. */
+/** Converts lines to their form in a record, where amounts are strings. */
 export const linesOf = (lines: readonly Line[]): readonly EntryLine[] =>
   lines.map(({ account, debit, credit }) => ({
     account: account as Did,
@@ -13,10 +16,13 @@ export const linesOf = (lines: readonly Line[]): readonly EntryLine[] =>
     ...(credit !== undefined && { credit: String(credit) }),
   }));
 
-/** Makes the record of an entry. It knows the authors and numbers of all that the entry links to. */
+/** Makes the record of an entry. It remembers the authors and sequence numbers of the records that it has made. */
 export type RecordOf = (entry: Entry) => SignedRecord;
 
-/** Records have numbers, and entries of the lab have none. So each entry comes here after those that it links to. */
+/**
+ * Creates a converter. It computes the sequence number, which the lab's entries lack, from an entry's parents. The
+ * caller must therefore convert each entry after its parents.
+ */
 export const createRecordOf = (): RecordOf => {
   const records = new Map<string, SignedRecord>();
   return (entry) => {
