@@ -1,4 +1,7 @@
-/** The checkpoint of lab 06, signed record: DIDs that are keys, records that are signed, and a Hello. */
+/**
+ * Lists the checks of lab 06 (signed record): DIDs that encode public keys, signed records, the signed Hello of the
+ * handshake, and two questions.
+ */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { weakKeyCheck } from './checks/weak-keys.ts';
 import { didChecks } from './checks/dids.ts';

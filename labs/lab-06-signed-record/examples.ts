@@ -1,4 +1,7 @@
-/** Keys, records and the real tools for a learner's own tests. `loadExamples` in given.ts loads this file. */
+/**
+ * Example keys and records, and the real tools, for a learner's own tests of lab 06 (signed record). `loadExamples` in
+ * given.ts loads this file.
+ */
 import type { Signer } from '#contracts/records.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import type { Member } from './given.ts';

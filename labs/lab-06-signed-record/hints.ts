@@ -1,4 +1,7 @@
-/** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
+/**
+ * The hints of lab 06 (signed record). Each check has three: how to think about the task, the idea, and the steps, but
+ * never the code.
+ */
 import type { Hints, HintsByDiagnosis } from '#checkpoint';
 
 export const hints: Hints = {
@@ -49,7 +52,7 @@ export const hints: Hints = {
   ],
 };
 
-/** For a failure whose cause the check has recognised. */
+/** The hints for a failure whose cause the check has recognised. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
   'no-kind-of-key': ['toBase58 must get 34 bytes in one list: 0xed, 0x01, and then the key.'],
   'no-base58': ['Use the given toBase58, once, for the two prefix bytes and the key together.'],

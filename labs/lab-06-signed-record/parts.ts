@@ -1,4 +1,7 @@
-/** The functions that a learner writes in this lab, as checks and the adapter call them. Anything may come back. */
+/**
+ * Gives the checks and the adapter access to the functions that a learner writes in lab 06 (signed record). The results
+ * have the type `unknown`, because the learner's code may return anything.
+ */
 import type { Parts } from '#checkpoint';
 import type { SignedRecord } from '#contracts/records.ts';
 import { literalOf } from '#labs/harness/world/value-text.ts';
@@ -12,7 +15,7 @@ export interface Functions {
   readonly helloText: (signer: Facts, peer: Facts, binding: string) => unknown;
 }
 
-/** Each is looked up when it is called: a check needs only the functions that it is about. */
+/** Each function is looked up only when it is called, so that a check needs only the functions that it tests. */
 export const functionsOf = (parts: Parts): Functions => {
   const { did, record, hello } = parts as unknown as { [file: string]: Functions };
   return {
@@ -24,6 +27,6 @@ export const functionsOf = (parts: Parts): Functions => {
   };
 };
 
-/** What came back, in words. */
+/** Describes a returned value. */
 export const wordsOf = (value: unknown): string =>
   value instanceof Uint8Array ? `${value.length} bytes` : literalOf(value, 200);

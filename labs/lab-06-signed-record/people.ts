@@ -1,4 +1,4 @@
-/** People with keys, and a record of ann's. */
+/** Generates the test data of lab 06 (signed record): people with key pairs, and records that they sign. */
 import type { NetworkId, RecordId } from '#contracts/identifiers.ts';
 import type { Draft, SignedRecord, Signer } from '#contracts/records.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
@@ -28,7 +28,7 @@ export const drawHex = (random: Random): string => Buffer.from(random.bytes(32))
 
 const MEMOS = ['roof repair', 'bread', 'bicycle', 'piano lessons', 'firewood'];
 
-/** What ann writes when she owes ben some hours. Amounts are in hundredths. */
+/** Generates an unsigned entry in which ann owes ben some hours. Amounts are in hundredths. */
 export const drawDraft = (
   random: Random,
   { ann, ben }: People,
@@ -56,14 +56,14 @@ export const drawDraft = (
 
 const content = createContent();
 
-/** The id of a record as its content is. */
+/** Computes the id of a record from its content. */
 export const idOf = (draft: object): RecordId => {
   const id = content.id({ ...draft });
   if (!id.ok) throw new Error(id.reason);
   return id.value as RecordId;
 };
 
-/** The record that `signer` makes of a draft. */
+/** Adds the id and the signature of `signer` to a draft. */
 export const sealed = (draft: Draft, signer: Signer): SignedRecord =>
   createRecords({ content, network: draft.network }).sign(draft, signer);
 

@@ -1,8 +1,9 @@
 /**
- * The story of the graft: cleo forges a record of dora, and then poses as ann with signatures that ann has really made.
+ * The scenario that `graft` plays for lab 06 (signed record), with the learner's code in real nodes. cleo forges a
+ * record of dora, and then poses as ann with signatures that ann has really made.
  *
  * All three nodes run the learner's layer, because a Hello convinces only nodes that build the same message. They use
- * WebTransport, where only the Hello proves who has dialled. QUIC would stop cleo before the learner's code is asked.
+ * WebTransport, where only the Hello proves who has dialled. QUIC would stop cleo before the learner's code is called.
  */
 import chalk from 'chalk';
 import type { Place } from '#checkpoint';
@@ -53,7 +54,7 @@ interface Recording {
 }
 
 const posing = async ({ yours, ann, say }: Cast, cleo: Visitor): Promise<void> => {
-  /** cleo greets ann in the name of yours. ann signs before she finds out that this is a lie. */
+  /** cleo sends ann a Hello with the DID of the learner's node. ann signs before she finds out that this is a lie. */
   const recordAnn = async (nonce: string): Promise<Recording> => {
     const { link, send, receive } = await cleo.dial(ann);
     const hello = await receive('hello');
@@ -62,7 +63,9 @@ const posing = async ({ yours, ann, say }: Cast, cleo: Visitor): Promise<void> =
     link.close();
     return { hello, signature };
   };
-  /** cleo greets yours in the name of ann, with what `answer` gives for the nonce of yours. */
+  /**
+   * cleo poses as ann to the learner's node, with the Hello and signature that `answer` gives for that node's nonce.
+   */
   const isBelieved = async (
     deed: string,
     answer: (nonce: string) => Recording | Promise<Recording>,

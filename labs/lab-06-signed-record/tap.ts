@@ -1,7 +1,10 @@
-/** The tap of the graft: whether the signature of each Hello has convinced yours. */
+/**
+ * The tap of lab 06 (signed record): the part of the `graft` scenario that runs inside the learner's node. It records
+ * whether that node accepted the signature of each Hello.
+ */
 import type { Tap } from '../harness/graft/tap.ts';
 
-/** By the channel binding of the connection. */
+/** Whether the Hello was accepted, by the channel binding of the connection. */
 export type Report = { [binding: string]: boolean };
 
 export const createTap = (): Tap<Report> => {

@@ -1,9 +1,11 @@
 /**
- * The tools that the learner's functions get.
+ * The tools that the learner's functions get in lab 06 (signed record): `idOf` hashes a value, and `fits` verifies a
+ * signature.
  *
- * `fits` agrees with the reference about every key but those of small order. The reference refuses these. Here the
- * equation of Ed25519 decides, and it holds for every message: 8 * k * A is 0, whatever k is. So a learner can find out
- * what is wrong with such a key, and sees it on every version of Node.
+ * `fits` agrees with the reference about every key but those of small order, which the reference refuses. For those,
+ * the verification equation of Ed25519 decides here. Because 8 * k * A is 0 whatever k is, a signature that satisfies
+ * the equation does so for every message. A learner can thus find out what is wrong with such a key, on every version
+ * of Node.
  */
 import { Point, verify } from '@noble/ed25519';
 import type { NetworkId } from '#contracts/identifiers.ts';
@@ -20,14 +22,17 @@ const isOfSmallOrder = (key: Uint8Array): boolean => {
   try {
     return Point.fromBytes(key, true).isSmallOrder();
   } catch {
-    return false; // No point of the curve.
+    return false; // The bytes are not a point of the curve.
   }
 };
 
-/** Bytes as a string with a character for each: signatures are made over bytes, and learners read strings. */
+/** Turns bytes into a string with one character for each, because signatures cover bytes but learners read strings. */
 export const textOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin1');
 
-/** The bytes behind such a string. Latin-1 would cut a character above U+00FF, so a string with one is UTF-16. */
+/**
+ * The inverse of `textOf`. A string with a character above U+00FF is encoded as UTF-16, because Latin-1 would truncate
+ * that character.
+ */
 export const bytesOf = (text: string): Uint8Array =>
   /[\u0100-\uFFFF]/.test(text) ? Buffer.from(`\uFEFF${text}`, 'utf16le') : Buffer.from(text, 'latin1');
 

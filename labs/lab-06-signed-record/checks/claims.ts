@@ -1,4 +1,4 @@
-/** The records that `open` is tried on: genuine, changed and forged ones. */
+/** Generates the genuine, changed and forged records on which lab 06 (signed record) tests the learner's `open`. */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Draft, SignedRecord } from '#contracts/records.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -11,7 +11,7 @@ const HONEST = {
   because: 'the id belongs to the content, and ann has signed it',
 } as const;
 
-/** A record in a story. */
+/** Returns the words for a record in the description of an input. */
 const nounOf = (isFirst: boolean): string =>
   isFirst ? 'a record with previous: null' : 'a record';
 
@@ -42,7 +42,7 @@ export const drawUnusual = (random: Random): readonly Claim[] => {
   return [...claims, { record: reversed as unknown as SignedRecord, story, ...HONEST }];
 };
 
-/** The same records, and each again with a signature that was made for another one. */
+/** The records of `drawUnusual`, and each again with a signature that was made for another record. */
 export const drawUnusualForgeries = (random: Random): readonly Claim[] => {
   const claims = drawUnusual(random);
   const forgeries = claims.map(({ record, story }, index): Claim => ({
@@ -55,7 +55,7 @@ export const drawUnusualForgeries = (random: Random): readonly Claim[] => {
   return [...claims, ...forgeries];
 };
 
-/** Changes that code which tidies a record before it hashes it does not notice. */
+/** Records with small changes, which code misses if it normalises a record before hashing it. */
 export const drawSubtle = (random: Random): readonly Claim[] => {
   const people = drawPeople(random);
   const draft = drawDraft(random, people);
@@ -88,7 +88,7 @@ export const drawSubtle = (random: Random): readonly Claim[] => {
   }));
 };
 
-/** A genuine record, and the same with one change each. If it `isFirst`, its author has written no other. */
+/** A genuine record, and copies with one change each. With `isFirst`, it is its author's first record. */
 export const drawChanged = (random: Random, isFirst: boolean): readonly Claim[] => {
   const people = drawPeople(random);
   const draft = drawDraft(random, people, isFirst);

@@ -1,4 +1,7 @@
-/** 06.1 and 06.2: a DID is a key, and each key has one. */
+/**
+ * Checks 06.1 and 06.2 of lab 06 (signed record): `didOf` must encode a public key as a DID, and `keyOf` must decode
+ * that one DID of each key and refuse every other string.
+ */
 import { check, type Check, type Finding } from '#checkpoint';
 import {
   BYTE_FORMS,
@@ -41,7 +44,7 @@ const VECTORS = [
 
 type Words = Pick<Finding, 'diagnosis' | 'headline' | 'because'>;
 
-/** What is wrong with a string that should be a DID. */
+/** Explains what is wrong with a string that should be a DID. */
 const wordsFor = (text: string): Words => {
   if (!text.startsWith(START)) {
     return {
@@ -79,7 +82,7 @@ interface Key {
 }
 
 interface Encoded {
-  /** The string, or words for what came in its place. */
+  /** The returned DID, or a description of the result if it was not a string. */
   readonly did: string;
   /** The key after the call. */
   readonly after: string;
@@ -149,13 +152,13 @@ const didCheck: Check = check({
 
 interface Text {
   readonly text: string;
-  /** Why it is no DID of this network; undefined if it is one. */
+  /** Why the text is not a valid DID in this network. It is undefined for a valid one. */
   readonly fault?: string;
-  /** So many calls with other DIDs follow. */
+  /** The number of calls with other DIDs that follow. */
   readonly laterCalls?: number;
 }
 
-/** Of other kinds of keys, from the test vectors of did:key and from its specification. */
+/** DIDs of other kinds of keys, from the test vectors of did:key and from its specification. */
 const OTHERS: readonly Text[] = [
   {
     text: 'did:key:z6LSeu9HkTHSfLLeUs2nnzUSNedgDUevfNQgQjQC23ZCit6F',
@@ -273,7 +276,7 @@ const neighboursOf = (did: string): readonly Text[] =>
     (text) => ({ text }),
   );
 
-/** The DID of a further key for each number. */
+/** Returns the DID of a different key for each number. */
 const laterDid = (number: number): string =>
   reference.didOf(fromHex(number.toString(16).padStart(64, '7')));
 

@@ -1,4 +1,8 @@
-/** Each function of this lab may call those before it. A slip costs points only where it is made. */
+/**
+ * Declares the functions of lab 06 (signed record) that later checks may replace with the reference's. Each function
+ * may call those before it, and a slip (a small mistake) should cost points only in the check of the function that has
+ * it.
+ */
 import type { Replaceable } from '#checkpoint';
 import { createRandom } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';

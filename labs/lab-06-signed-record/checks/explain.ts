@@ -1,4 +1,7 @@
-/** 06.9: what cleo must say so that a Hello that omits a fact convinces ben. What is answered is played. */
+/**
+ * Question 06.9 of lab 06 (signed record): which Hellos must cleo send to pose as ann, if the signed message omits the
+ * channel binding or the peer's nonce? The check simulates the attack with the learner's answer.
+ */
 import type { Check } from '#checkpoint';
 import { comparing, fields, printed, type Part } from '#labs/harness/checks/answering.ts';
 import { literalOf } from '#labs/harness/world/value-text.ts';
@@ -31,13 +34,13 @@ const readSaid = (value: unknown): Said => {
   return { did, nonce };
 };
 
-/** The messages of the two faulty programs. */
+/** The signed message of the first faulty program, which omits the channel binding. */
 const withoutLink = (signer: Said, peer: Said): string =>
   literalOf([signer.did, peer.did, signer.nonce, peer.nonce], 300);
 const withoutPeerNonce = (signer: Said, peer: Said): string =>
   literalOf([signer.did, peer.did, signer.nonce, 'binding'], 300);
 
-/** How the Hellos of cleo are received: ben verifies the message that he builds, and ann has signed hers. */
+/** Judges an attack. It succeeds if cleo claims to be ann, and ben verifies the same message that ann has signed. */
 const judge = (
   fault: keyof Asked,
   answer: unknown,

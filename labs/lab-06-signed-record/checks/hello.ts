@@ -1,4 +1,7 @@
-/** 06.7: what the signature of a Hello covers. */
+/**
+ * Check 06.7 of lab 06 (signed record): the message that `helloText` builds for signing in a handshake must stop replay
+ * and man-in-the-middle attacks.
+ */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
@@ -17,11 +20,11 @@ import { briefly, quoted } from './watched.ts';
 
 const content = createContent();
 
-/** What helloText makes of a meeting: the message that is signed, or what came instead. */
+/** The result of `helloText` for one handshake: the message to sign, or the reason why there is none. */
 interface Made {
   readonly text?: string;
   readonly other?: string;
-  /** It asked for the time or for chance, which no lab has. */
+  /** Set to the start of the error message if the code used the clock, randomness or another forbidden global. */
   readonly asked?: string;
 }
 
@@ -30,7 +33,10 @@ const madeOf = (value: unknown): Made => {
   return text.ok ? { text: text.value } : { other: text.reason };
 };
 
-/** What is refused in every lab has another reason here. Only a required attack fails by a throw. */
+/**
+ * Calls `make`, and catches the use of a forbidden global, because this check has its own explanation for that. Any
+ * other exception fails the check only in a required attack.
+ */
 const attempt = (isRequired: boolean, make: () => unknown): Made => {
   try {
     return madeOf(make());
@@ -44,12 +50,12 @@ const attempt = (isRequired: boolean, make: () => unknown): Made => {
 
 interface Seen {
   readonly signed: Made;
-  /** The same meeting, once more in the same program. */
+  /** The message for the same handshake, built once more by the same copy of the code. */
   readonly again: Made;
-  /** In the program of ben: his own meeting, and then the one that ann has signed. */
+  /** The message that ben's copy of the code builds for his own handshake. It then builds `elsewhere` for ann's. */
   readonly checked: Made;
   readonly elsewhere: Made;
-  /** A call has changed one of its Hellos. */
+  /** Whether a call has changed one of the Hellos that it was given. */
   readonly isChanged: boolean;
 }
 
@@ -59,7 +65,9 @@ const readable = (text: string, { names }: Attack): string =>
     .reduce((left, [value, name]) => left.replaceAll(value, name), text)
     .replaceAll('"', '');
 
-/** A meeting in a line. Network and protocol are alike in all attacks that are shown. */
+/**
+ * Describes a handshake in one line, without network and protocol, which are the same in all attacks that are shown.
+ */
 const lineOf = (who: string, { signer, peer, binding }: Meeting, { names }: Attack): TraceLine => {
   const factsOf = ({ did, nonce }: Facts): string => `${names[did]} ${names[nonce]}`;
   return {
@@ -81,7 +89,7 @@ const outcomeOf = (seen: Seen): string => {
     : 'the messages differ: ben refuses the signature';
 };
 
-/** The arguments in which the two meetings of an attack differ. */
+/** Names the arguments in which the two handshakes of an attack differ. */
 const differencesIn = ({ signed, checked, difference }: Attack): string => {
   const differences = [
     signed.peer.did !== checked.peer.did && 'peer.did',
@@ -94,7 +102,9 @@ const differencesIn = ({ signed, checked, difference }: Attack): string => {
     : `${differences.join(' and ')} (the two bindings ${difference})`;
 };
 
-/** The attacks that need a second fault, each once, and those of them that the message does not stop. */
+/**
+ * Lists the optional attacks, which need a second fault, each once. `open` has those that the message does not stop.
+ */
 const secondFaultsOf = (seen: readonly Seen[], attacks: readonly Attack[]) => {
   const storiesOf = (some: readonly Attack[]) => [
     ...new Set(some.filter(({ isRequired }) => !isRequired).map(({ story }) => story)),

@@ -1,8 +1,9 @@
 /**
- * Meetings in which ann signs a Hello, and others in which cleo shows this signature to ben.
+ * Generates the attacks for check 06.7 of lab 06 (signed record). An attack is two handshakes (`Meeting`): ann signs a
+ * Hello in one, and cleo presents that signature to ben in the other.
  *
- * ben is convinced if the message that he builds for his meeting is the message that ann has signed. Nothing else is
- * needed to judge an attack: neither keys nor signatures.
+ * ben is convinced if the message that he builds for his handshake is the message that ann has signed. Judging an
+ * attack therefore needs neither keys nor signatures.
  */
 import { encodeDid } from '#reference/layers/records/did.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -17,15 +18,17 @@ export interface Meeting {
 
 export interface Attack {
   readonly story: string;
-  /** ann signs here. */
+  /** The handshake in which ann signs. */
   readonly signed: Meeting;
-  /** ben checks here. */
+  /** The handshake in which ben verifies her signature. */
   readonly checked: Meeting;
-  /** A message must stop these attacks. The others work only if something else is broken too. */
+  /**
+   * Whether the learner's message must stop this attack. The other attacks work only if something else is broken too.
+   */
   readonly isRequired: boolean;
-  /** How the two nonces of the peer differ, and the two bindings. */
+  /** How the peer's two nonces, or the two bindings, differ. */
   readonly difference: string;
-  /** Values, and how people read them. */
+  /** The short names that feedback shows in place of long values. */
   readonly names: { readonly [value: string]: string };
 }
 
@@ -48,23 +51,25 @@ const pairOf = (first: string, second: string, words: string): Pair => ({
   words,
 });
 
-/** Pairs that a shortened, sorted or summed value confuses. Each has the form of a nonce. */
+/**
+ * Pairs that look equal to code that simplifies, sorts or sums their characters. Each value has the form of a nonce.
+ */
 const CLOSE_PAIRS: readonly Pair[] = [
   pairOf('abc', 'aBc', 'differ only in the case of a letter'),
   pairOf('abc', 'acb', 'have the same characters in another order'),
   pairOf('a-c', 'a_c', 'differ only in - and _'),
 ];
 
-/** Pairs that a message with only the lower or the higher of two nonces confuses. */
+/** Pairs that give the same message if it contains only the lower or only the higher of the two sides' nonces. */
 const SORTED_PAIRS: readonly Pair[] = [
   pairOf('--1', '--2', "both sort before ann's nonce"),
   pairOf('zz1', 'zz2', "both sort after ann's nonce"),
 ];
 
 /**
- * All attacks, with facts of their own.
+ * Generates all attacks, with new random DIDs, nonces and bindings.
  *
- * @param place Where two nonces of ben differ, and two bindings: from 0 to 1.
+ * @param place The position at which ben's two nonces differ, and the two bindings, from 0 (start) to 1 (end).
  */
 export const drawAttacks = (random: Random, place: number): readonly Attack[] => {
   const [ann, ben, cleo] = [drawDid(random), drawDid(random), drawDid(random)];
@@ -90,7 +95,7 @@ export const drawAttacks = (random: Random, place: number): readonly Attack[] =>
     [otherLink]: 'binding-2',
   };
 
-  /** A meeting of ann with somebody. */
+  /** Builds a handshake of ann with a peer. */
   const meeting = (
     did: string,
     peerNonce: string,

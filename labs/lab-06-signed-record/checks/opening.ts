@@ -1,4 +1,7 @@
-/** How `open` is tried on a record, and what is said of its verdict. */
+/**
+ * Calls the learner's `open` on a record, and writes the feedback for a wrong verdict. Checks 06.5 and 06.6 of lab 06
+ * (signed record) share this code.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import type { CheckDefinition, Finding, Parts } from '#checkpoint';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -14,19 +17,22 @@ import { type Call, cut, linesOf, watch } from './watched.ts';
 /** A record as a peer sends it. */
 export interface Claim {
   readonly record: SignedRecord;
-  /** What has happened to it. */
+  /** A description of what has happened to the record. */
   readonly story: string;
   readonly expected: Verdict;
   readonly because: string;
-  /** The words after `a record` in a headline, if those for the expected verdict are not true of it. */
+  /**
+   * The words after `a record` in a headline, if the default words for the expected verdict are not true of this
+   * record.
+   */
   readonly described?: string;
-  /** Of a forgery: the record that it was made of. */
+  /** The record from which a forgery was made. */
   readonly genuine?: SignedRecord;
-  /** 06.6 leaves it out if `open` is wrong about its id, which 06.5 reports. */
+  /** Whether 06.6 leaves this record out if `open` is wrong about its id, which 06.5 reports. */
   readonly isUnusual?: boolean;
 }
 
-/** What is said of a verdict, by the one that was expected. */
+/** The feedback for a wrong verdict, by the verdict that was expected. */
 const WORDS: {
   readonly [expected in Verdict]: { readonly diagnosis: string; readonly record: string };
 } = {
@@ -39,9 +45,9 @@ const WORDS: {
 };
 
 export interface Opened extends Repeated {
-  /** The record is another one after the call. */
+  /** Whether the call changed the record that it was given. */
   readonly isChanged: boolean;
-  /** Of the first call. */
+  /** The calls of the tools during the first call of `open`. */
   readonly calls: readonly Call[];
 }
 
@@ -62,7 +68,7 @@ const becauseOf = (claim: Claim, calls: readonly Call[]): string => {
   return `the author has signed the message ${signed}, and tools.fits was asked about ${asked}`;
 };
 
-/** What `idOf` got, if that is not what the id covers. */
+/** Explains the mistake if `tools.idOf` got anything other than the content that the id covers. */
 const wrongFields = ({ record }: Claim, calls: readonly Call[]): string | undefined => {
   const call = calls.find((each) => each.tool === 'idOf');
   if (!call) return undefined;
@@ -81,7 +87,9 @@ const wrongFields = ({ record }: Claim, calls: readonly Call[]): string | undefi
   return `the id covers all fields of the record except id and signature, and tools.idOf ${got}`;
 };
 
-/** Opens a copy of the record. If it `isRepeated`, it comes again, also after the genuine one. */
+/**
+ * Opens a copy of the record. With `isRepeated` it is opened again, and a forgery once more after the genuine record.
+ */
 export const observeOpen = (
   parts: Parts,
   { record, genuine }: Claim,
@@ -101,7 +109,7 @@ export const observeOpen = (
   return { ...verdicts, ...first! };
 };
 
-/** What is said if the first verdict is not the expected one. */
+/** Returns the finding for a first verdict that is not the expected one. */
 export const wrongVerdict = (claim: Claim, { first: verdict, calls }: Opened): Finding => {
   const { story, expected } = claim;
   const { diagnosis, record } = WORDS[expected];
@@ -120,7 +128,7 @@ export const wrongVerdict = (claim: Claim, { first: verdict, calls }: Opened): F
   };
 };
 
-/** What both checks of `open` have in common. */
+/** The fields that both checks of `open` share. */
 export const OPENING: Pick<
   CheckDefinition<Claim, Opened>,
   'place' | 'uses' | 'inputText' | 'describe'

@@ -1,4 +1,7 @@
-/** 06.5 and 06.6: an id is computed, and only the author signs. */
+/**
+ * Checks 06.5 and 06.6 of lab 06 (signed record): `open` must recompute a record's id, and accept only the signature of
+ * the record's author.
+ */
 import { check, type Check } from '#checkpoint';
 import { asJson } from '#contracts/records.ts';
 import { createReadShape } from '#reference/layers/records/shape.ts';
@@ -15,7 +18,7 @@ import { judgeRepeated } from './repeating.ts';
 
 const readShape = createReadShape(() => true);
 
-/** The node refuses every other record before it calls `open`. */
+/** Whether a record has a valid shape. The node refuses any other record before it calls `open`. */
 const isWellFormed = ({ record }: Claim): boolean => readShape(asJson(record)).ok;
 
 const malformedOf = (
@@ -23,7 +26,7 @@ const malformedOf = (
 ): readonly Claim[] =>
   draw(createRandom('malformed'), false).filter((claim) => !isWellFormed(claim));
 
-/** The field that the node objects to. */
+/** Names the field for which the node refuses a malformed record. */
 const fieldOf = ({ record }: Claim): string => {
   const shape = readShape(asJson(record));
   const field = shape.ok ? undefined : /^\w+/.exec(shape.reason)?.[0];

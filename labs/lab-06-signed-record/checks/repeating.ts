@@ -1,14 +1,17 @@
-/** No verdict may depend on earlier calls, so each input is judged again, also after the genuine one it imitates. */
+/**
+ * Tests that no verdict in lab 06 (signed record) depends on earlier calls. Each input is judged twice, and a forgery
+ * once more after the genuine input that it imitates.
+ */
 import { TOP, type Finding } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 
-/** What one program returns for these calls, in this order. */
+/** The results of up to four calls on one copy of the code, in this order. */
 export interface Repeated {
   readonly first: string;
   readonly second?: string;
-  /** For the genuine input, if the first one imitates one. */
+  /** The result for the genuine input, if the first input is a forgery. */
   readonly genuine?: string;
-  /** For the first input, after the genuine one. */
+  /** The result for the first input, after the genuine one. */
   readonly last?: string;
 }
 
@@ -33,11 +36,11 @@ interface Terms {
   readonly diagnosis: string;
   /** The first input, in words. */
   readonly story: string;
-  /** What the genuine input must get. */
+  /** The result that the genuine input must get. */
   readonly accepted: string;
 }
 
-/** What is said if the first call was right, and a later one is not. */
+/** Returns a finding if a later call is wrong. The caller must have checked that the first call was right. */
 export const judgeRepeated = (
   { first, second = first, genuine, last = first }: Repeated,
   { symbol, diagnosis, story, accepted }: Terms,

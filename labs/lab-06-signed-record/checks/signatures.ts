@@ -1,4 +1,7 @@
-/** 06.3: a signature is valid for one message of one author. */
+/**
+ * Check 06.3 of lab 06 (signed record): `isSignedBy` must accept a signature only for the signed message and its
+ * author.
+ */
 import { check, type Check, type Finding } from '#checkpoint';
 import { AWKWARD_STRINGS } from '#labs/harness/checks/awkward.ts';
 import type { Signer } from '#contracts/records.ts';
@@ -20,18 +23,18 @@ interface Signed {
 interface Case extends Signed {
   /** Who is named as the author, and what has happened. */
   readonly story: string;
-  /** Of a forgery: why it must be refused, and what it was made of. */
+  /** The reason why a forgery must be refused, and the genuine input from which it was made. */
   readonly forged?: { readonly because: string; readonly genuine: Signed };
 }
 
 interface Observed extends Repeated {
-  /** Of the first call. */
+  /** The calls of the tools during the first call of `isSignedBy`. */
   readonly calls: readonly Call[];
 }
 
 const fromHex = (hex: string): Uint8Array => new Uint8Array(Buffer.from(hex, 'hex'));
 
-/** RFC 8032, 7.1, test 3. */
+/** Test vector 3 from section 7.1 of RFC 8032. */
 const RFC_8032: Case = {
   author: didOf(fromHex('fc51cd8e6218a1a38da47ed00230f0580816ed13ba3303ac5deb911548908025')),
   text: '\u00AF\u0082',
@@ -91,7 +94,7 @@ const LONG = `${'Ann owes Ben'.padEnd(400, '.')}5`;
 
 const fixed = (text = 'ann owes 5') => signedBy(drawPeople(createRandom('06.3')).ann, text);
 
-/** The node builds each message itself: of an id, or as canonical JSON. */
+/** Messages that cannot occur in the node, which builds each message itself, from an id or as canonical JSON. */
 const oddMessages = (): readonly Case[] => {
   const { forge } = fixed();
   return [

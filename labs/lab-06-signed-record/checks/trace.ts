@@ -1,4 +1,7 @@
-/** 06.8: what `open` says of records that ben has had in his hands. */
+/**
+ * Question 06.8 of lab 06 (signed record): the learner predicts the verdicts of `open` for records of ann that ben
+ * passes on and may have changed.
+ */
 import type { Check } from '#checkpoint';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
@@ -14,7 +17,7 @@ const [HOURS, AUTHOR, ID, SIGNS] = [
   'signs the id',
 ] as const satisfies readonly Deed[];
 
-/** One of each group is asked about. In each group the same mistake leads to the same wrong verdict. */
+/** The question has one record from each group. Within a group, the same mistake leads to the same wrong verdict. */
 const GROUPS: readonly (readonly (readonly Deed[])[])[] = [
   [[]],
   [[HOURS], [AUTHOR]],
@@ -49,7 +52,7 @@ const verdictOf = (deeds: readonly Deed[]): Verdict => {
   return open(tools, record);
 };
 
-/** What to look at, without the verdict. */
+/** Feedback that says what to look at, without giving away the verdict. */
 const WHY = {
   id: 'the id is checked first: is it the hash of the content as it is at the end?',
   author: 'look at who is named as the author at the end, and who has signed this id',

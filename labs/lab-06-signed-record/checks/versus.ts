@@ -1,4 +1,7 @@
-/** What two correct records layers do alike: DIDs, keys, and the verdicts about signatures and records. */
+/**
+ * The `versus` comparison of lab 06 (signed record). It compares the results on which all correct implementations
+ * agree: DIDs, keys, and the verdicts about signatures and records.
+ */
 import { comparison, type Comparison } from '#checkpoint';
 import type { SignedRecord } from '#contracts/records.ts';
 import { functionsOf, wordsOf } from '../parts.ts';

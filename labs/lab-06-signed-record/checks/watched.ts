@@ -1,4 +1,7 @@
-/** The tools, with a list of what they were asked: a finding can name the wrong question, and a replay shows all. */
+/**
+ * Wraps the `Tools` of lab 06 (signed record), for hashing and verifying, so that their calls are recorded. A finding
+ * can then name a wrong call, and a replay shows all calls.
+ */
 import type { Finding, TraceLine } from '#checkpoint';
 import type { Tools } from '../given.ts';
 import { keyOf } from '../reference/did.ts';
@@ -8,7 +11,7 @@ export type Call =
   | { readonly tool: 'idOf'; readonly fields: readonly string[]; readonly result: string }
   | {
       readonly tool: 'fits';
-      /** In hex. */
+      /** The public key in hex. */
       readonly key: string;
       readonly text: string;
       readonly signature: string;
@@ -20,7 +23,7 @@ const hexOf = (bytes: Iterable<number>): string => Buffer.from([...bytes]).toStr
 const KNOWN_MAX = 1_000;
 const known = new Map<string, boolean>();
 
-/** `tools.fits` takes milliseconds, and the checks ask the same question several times. */
+/** A cached `tools.fits`, because a call takes milliseconds and the checks repeat the same calls. */
 const fitsOnce: Tools['fits'] = (key, text, signature) => {
   if (!(key instanceof Uint8Array)) return tools.fits(key, text, signature);
   if (known.size > KNOWN_MAX) known.clear();
@@ -49,7 +52,7 @@ export const watch = (): { readonly tools: Tools; readonly calls: readonly Call[
   };
 };
 
-/** A string in which ids are cut in the middle: two ids can differ in the last character only. */
+/** Shortens the ids in a text by cutting out their middle, because two ids can differ in the last character only. */
 export const cut = (text: string): string =>
   text.replaceAll(/([0-9a-f]{4})[0-9a-f]{24,}([0-9a-f]{4})/gi, '$1...$2');
 
@@ -62,7 +65,7 @@ export const quoted = (text: string): string =>
         (character) => `<U+${character.charCodeAt(0).toString(16).toUpperCase()}>`,
       );
 
-/** The same in at most 23 characters, for the line of a remark. */
+/** Like `quoted`, but in at most 23 characters, to fit the one line of a probe's remark. */
 export const briefly = (text: string): string =>
   quoted(text).replace(/^(.{12}).{4,}(.{8})$/, '$1...$2');
 
@@ -71,7 +74,7 @@ interface Signed {
   readonly signature: string;
 }
 
-/** The calls in lines, as the one that asked would write them. */
+/** Formats the calls as trace lines that look like the caller's code. */
 export const linesOf = (calls: readonly Call[], { author, signature }: Signed): TraceLine[] =>
   calls.map((call) => {
     if (call.tool === 'idOf') {
@@ -87,7 +90,7 @@ export const linesOf = (calls: readonly Call[], { author, signature }: Signed): 
 export const headlineFor = (result: string, wrong: string): string =>
   result === 'true' || result === 'false' ? wrong : 'isSignedBy must return true or false';
 
-/** What is said if `isSignedBy` refuses a genuine signature. A cause is named if the calls of `fits` show it. */
+/** Explains that `isSignedBy` refused a genuine signature, and names a cause if the calls of `fits` show one. */
 export const refusal = (
   given: Signed & { readonly text: string },
   result: string,

@@ -1,4 +1,7 @@
-/** 06.4: a signature that is valid for every message, and genuine ones beside it. */
+/**
+ * Check 06.4 of lab 06 (signed record): `isSignedBy` must refuse a signature that is valid for every message, as one
+ * for a small-order key can be. It must still accept genuine signatures.
+ */
 import { Point } from '@noble/ed25519';
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { BEYOND } from '#labs/harness/checks/awkward.ts';
@@ -18,11 +21,13 @@ interface Trial {
   readonly author: string;
   readonly signature: string;
   readonly texts: readonly string[];
-  /** The secret of an honest author. If `isSignedBy` asks `fits` about a record with a similar id, she signs that too. */
+  /**
+   * The secret key of an honest author. If `isSignedBy` calls `fits` with a similar record id, she signs that one too.
+   */
   readonly seed?: string;
-  /** The author also shows a signature for each other message that `isSignedBy` asks `fits` about. */
+  /** Whether the author also presents a signature for the other messages that `isSignedBy` passes to `fits`. */
   readonly isProbed?: boolean;
-  /** A call before these, and the same in words. */
+  /** A call that is made before the others, and its description. */
   readonly earlier?: {
     readonly author: string;
     readonly signature: string;
@@ -40,10 +45,13 @@ interface Answer {
 
 const callOf = (text: string): string => `isSignedBy(${quoted(text)})`;
 
-/** So many of the messages that `isSignedBy` tries are signed in turn. */
+/** The maximum number of other messages, tried by `isSignedBy`, for which the author presents a signature. */
 const TRIED_MAX = 4;
 
-/** Whether both are the messages of records whose ids are equal in one half. A test with such a message fails on real ids. */
+/**
+ * Whether both texts are the messages of records whose ids are equal in one half. An `isSignedBy` that tries such a
+ * text as its second message fails on real ids.
+ */
 const isSimilar = (text: string, other: string): boolean =>
   /^icn\/v1\/record:[0-9a-f]{64}$/.test(other) &&
   (other.startsWith(text.slice(0, -32)) || other.endsWith(text.slice(-32))) &&
@@ -79,7 +87,7 @@ const observe = (
 /** Messages that stay the same if one reverses, doubles, shortens or pads them, or changes their case. */
 const UNCHANGING = ['', '0', '00', '0'.repeat(BEYOND.bits16)];
 
-/** Secrets of honest keys that begin with 00 or 01, or end with 00 or 7f, as small-order keys do. */
+/** Secret keys whose honest public keys begin with 00 or 01, or end with 00 or 7f, as small-order keys do. */
 const LOOKING_WEAK = ['24', '36', 'd6', '68'].map((end) => end.padStart(64, '0'));
 
 /** The points whose order divides 8, in every encoding (RFC 8032, 5.1.3, and ZIP 215). */
@@ -109,7 +117,7 @@ const trialText = ({ author, texts, earlier, seed }: Trial): string => {
 const smallKeyText = (key: Uint8Array): string =>
   `dora's key is ${Buffer.from(key).toString('hex')}${key[31]! < 0x80 ? '' : '; its sign bit, the top bit of the last byte, is set'}`;
 
-/** The key of the chapter, whose signature is as plain as the key. */
+/** The small-order key of the chapter. Its signature is as simple as the key: 01, followed by zeros. */
 const FIRST = '01'.padEnd(64, '0');
 
 const honestOf = (seed: string, text = 'ann owes ben 5 hours'): Trial => {
@@ -117,7 +125,7 @@ const honestOf = (seed: string, text = 'ann owes ben 5 hours'): Trial => {
   return { author: ann.did, signature: signed(ann, text), texts: [text], seed };
 };
 
-/** The node asks only about the messages of records and Hellos, so an author cannot choose these. */
+/** Trials with messages that an author cannot choose in the node, which verifies only those of records and Hellos. */
 const chosenMessages = (): readonly Trial[] => {
   const seed = '07'.repeat(32);
   const dora = {
@@ -140,7 +148,7 @@ export const weakKeyCheck: Check = check({
   uses: [DID_OF, KEY_OF],
   inputs({ random }): readonly Trial[] {
     const forgeries = SMALL_ORDER.map((key): Trial => {
-      // n * B in front, and n behind: the equation holds wherever the key adds nothing.
+      // The signature is R = n * B, then S = n. The equation S * B = R + k * A holds whenever the key A adds nothing.
       const factor = `${Buffer.from(random.bytes(31)).toString('hex')}00`;
       const number = BigInt(`0x${Buffer.from(factor, 'hex').reverse().toString('hex')}`);
       const forged = Point.BASE.multiply(number).toHex() + factor;

@@ -1,4 +1,4 @@
-/** The DIDs of the reference behind the learner's interface. */
+/** Exports the reference's DID encoding and decoding with the interface of lab 06 (signed record). */
 import { decodeDid, encodeDid } from '#reference/layers/records/did.ts';
 
 export const didOf: (key: Uint8Array) => string = encodeDid;

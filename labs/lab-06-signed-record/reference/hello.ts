@@ -1,4 +1,4 @@
-/** The Hello of the reference behind the learner's interface. */
+/** Exports the message that the reference signs in a handshake, with the interface of lab 06 (signed record). */
 import type { Did, Json } from '#contracts/identifiers.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import { helloMessage } from '#reference/layers/records/hello.ts';

@@ -1,4 +1,7 @@
-/** The signed records of the reference behind the learner's interface. It brings its own tools. */
+/**
+ * Exports the reference's verification of signatures and records with the interface of lab 06 (signed record). The
+ * functions ignore their `Tools` argument, because the reference hashes and verifies by itself.
+ */
 import type { Did, NetworkId } from '#contracts/identifiers.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
@@ -20,7 +23,7 @@ export const open = (_: Tools, record: SignedRecord): Verdict => {
   const opened = create({ content, network }).open(asJson(record));
   if (opened.ok) return 'accepted';
   if (opened.status !== 'malformed') return opened.status as Verdict;
-  // The node refuses an id or a signature of another form before it computes anything.
+  // The node refuses a malformed id or signature before it computes anything, so the lab's verdict is computed here.
   const name = content.id(asJson(record));
   return name.ok && name.value === id ? 'signature_invalid' : 'id_mismatch';
 };
