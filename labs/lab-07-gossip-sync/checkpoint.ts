@@ -1,4 +1,7 @@
-/** The checkpoint of lab 07, gossip sync: version vectors, a log, push, wait, pull, and three questions. */
+/**
+ * Lists the checks of lab 07 (gossip sync): version vectors, the log, pushing entries, waiting for parents, pulling
+ * missing entries, and three questions.
+ */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { create as createGossip } from '#reference/layers/gossip/gossip.ts';
 import { create as createLog } from '#reference/layers/gossip/topic-log.ts';

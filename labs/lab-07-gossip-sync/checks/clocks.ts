@@ -1,4 +1,7 @@
-/** 07.1 to 07.3: version vectors. */
+/**
+ * Checks 07.1 to 07.3 of lab 07 (gossip sync), which test `merge`, `compare` and `ofRecord` on version vectors. The
+ * code calls a version vector a clock, and a parent a link.
+ */
 import { check, type Check, type Finding, type Place, type Probe } from '#checkpoint';
 import type { VectorClock } from '#contracts/clock.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -12,10 +15,10 @@ import { A_VECTOR, describeNonVector } from './vectors.ts';
 
 const AUTHORS = ['ann', 'ben', 'cleo'] as const;
 
-/** A clock as it crosses a process boundary: the order of its counters is part of it. */
+/** A version vector as JSON, so that it can be sent between processes. It keeps the order of the counters. */
 type Counters = readonly (readonly [string, number])[];
 
-/** Small counters, and some around 10: as text, 9 comes after 10. */
+/** Small counters, and some around 10, because 9 sorts after 10 if they are compared as text. */
 const COUNTS = [1, 2, 3, 4, 5, 9, 10, 11];
 
 /** Counters for some of the authors, in any order. */
@@ -31,7 +34,7 @@ const text = (counters: unknown): string =>
     ? clockText(Object.fromEntries(counters as [string, number][]))
     : JSON.stringify(counters);
 
-/** What a function returned, if it is a clock at all. */
+/** Returns the counters of a result, or a description if the result is not a version vector. */
 const seen = (value: unknown): Counters | string =>
   describeNonVector(value) ?? [...(value as Map<string, number>)];
 
@@ -48,7 +51,7 @@ interface Two {
   readonly right: Counters;
 }
 
-/** `ann 2, ben 5` as counters. */
+/** Parses text such as `ann 2, ben 5`. */
 const counters = (words: string): Counters =>
   words === ''
     ? []
@@ -57,7 +60,7 @@ const counters = (words: string): Counters =>
         return [author, Number(number)] as const;
       });
 
-/** Pairs in which one idea of clocks after another goes wrong, the plainest first. */
+/** Pairs that expose one misconception about version vectors after another, the simplest first. */
 const PLAIN = [
   ['ann 1', 'ann 2'],
   ['ann 2', 'ann 1'],
@@ -103,7 +106,7 @@ const bothWays = ([one, other]: readonly [string, string]): readonly Two[] => [
   twoOf([other, one]),
 ];
 
-/** In a node, the vectors come from the log: a counter counts stored entries, and an author is a DID. */
+/** Vectors that cannot occur in a node, where a counter counts the entries in the log and an author is a DID. */
 const UNREAL: readonly (readonly [string, string])[] = [
   ['ann 2', `ann ${BEYOND.bits32}`],
   [`ann ${LARGEST - 1}`, `ann ${LARGEST}`],
@@ -160,7 +163,7 @@ const judgeKept = (
 
 const inputOf = ({ left, right }: Two): string => `left ${text(left)}   right ${text(right)}`;
 
-/** Clocks before and after a call, in words. */
+/** Reports a call that changed its arguments. `before` and `after` are the vectors as text. */
 const judgeUnchanged = (symbol: string, before: string, after: string): Finding | undefined =>
   before === after
     ? undefined
@@ -246,7 +249,7 @@ const BECAUSE: { readonly [order: string]: string } = {
   concurrent: 'each side has a counter that is larger: each has an entry that the other lacks',
 };
 
-/** What a function gave, and the clocks that it was given, after the call. */
+/** The result of `compare`, and its arguments after the call. */
 interface Compared {
   /** The result as a literal: `"before"`, with its quotes. */
   readonly order: string;
@@ -281,7 +284,7 @@ const record = (author: string, sequence: number, ...links: readonly string[]): 
   links: links.map(counters),
 });
 
-/** Nobody else can have seen the record, so every link knows less of its author. */
+/** Generates an entry. No parent can have seen it, so each parent's counter for the author is below its number. */
 const drawRecord = (random: Random): OneRecord => {
   const author = random.pick(AUTHORS);
   const sequence = random.pick(COUNTS);
@@ -303,7 +306,7 @@ interface Dated {
   readonly clock: Counters | string;
   /** The same result after another call. */
   readonly later: Counters | string;
-  /** The links after the call. */
+  /** The parents' vectors after the call. */
   readonly after: readonly Counters[];
 }
 
@@ -405,7 +408,7 @@ export const clockChecks: readonly Check[] = [
     },
     judge: judgeRecord,
     inputText: recordText,
-    // The first parent stays: it is the entry before this one.
+    // The first parent is kept, because it is the author's previous entry.
     smaller: (input) =>
       input.links
         .slice(1)

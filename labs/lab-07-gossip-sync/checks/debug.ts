@@ -1,11 +1,14 @@
-/** 07.14: which of three nodes has a fault, in which part of gossip, and which one. */
+/**
+ * Question 07.14 of lab 07 (gossip sync): the learner reads a run of three nodes, and names the faulty node, the part
+ * of gossip that is wrong, and the fault.
+ */
 import type { Check } from '#checkpoint';
 import { debugging } from '#labs/harness/gossip-world/debugging.ts';
 import type { Step } from '#labs/harness/gossip-world/step.ts';
 import { THREE_NODES } from '#labs/harness/gossip-world/three-nodes.ts';
 import { FAULTS } from './faults.ts';
 
-/** After each lost push a round of digests; then another node misses one of two pushes. */
+/** Each node in turn loses a push and waits for a round of digests. Then another node misses one of its two pushes. */
 const STEPS: readonly Step[] = [
   ...THREE_NODES.flatMap((writer, index): Step[] => {
     const [next, third] = [THREE_NODES[(index + 1) % 3]!, THREE_NODES[(index + 2) % 3]!];

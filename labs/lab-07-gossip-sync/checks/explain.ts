@@ -1,4 +1,7 @@
-/** 07.13: for each of two faults a schedule that harms nodes with this fault, and no others. */
+/**
+ * Question 07.13 of lab 07 (gossip sync): for each of two faults, the learner writes a schedule that harms nodes with
+ * this fault, but neither correct nodes nor those with the other fault.
+ */
 import type { Check } from '#checkpoint';
 import { explaining } from '#labs/harness/gossip-world/explaining.ts';
 import { FAULTS } from './faults.ts';

@@ -1,6 +1,6 @@
 /**
- * Faulty nodes: the reference's gossip with one fault each, put on from outside. They are what `explain`
- * asks a witness against, and what is planted in a cluster for `debug`.
+ * The faulty nodes for the questions of lab 07 (gossip sync). Each wraps the reference's gossip and adds one fault. In
+ * `explain` the learner writes a schedule that exposes a fault, and in `debug` finds one that is planted in a cluster.
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { CreateGossip, Gossip } from '#contracts/gossip.ts';
@@ -10,7 +10,7 @@ import { create as createReference } from '#reference/layers/gossip/gossip.ts';
 import type { PlantedFaults } from '#labs/harness/gossip-world/three-nodes.ts';
 import { changing, hearing, saying } from '#reference/sim/canary/gossip.ts';
 
-/** Counts the largest number that it has seen of an author as everything up to there. */
+/** A gossip that ignores gaps: it acts as if it had all of an author's entries up to the largest number it has seen. */
 const countsOverHoles: CreateGossip = (options) => {
   const largest = new Map<Did, number>();
   const { reconciliation } = options;
@@ -48,7 +48,7 @@ const linksMissing = (claim: Json, { knowledge }: Gossip): boolean => {
   return [previous, ...parents].some((id) => id !== null && !knowledge.has(id));
 };
 
-/** Every fault by its name: what `debug` answers with. The sentence says what the node does. */
+/** All faults, by the names that an answer to `debug` uses. `does` describes the behaviour of the faulty node. */
 export const FAULTS = {
   'counts-over-holes': {
     part: 'clock',

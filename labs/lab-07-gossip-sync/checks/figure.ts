@@ -1,4 +1,7 @@
-/** The number to beat: the messages of one fixed run, and the delay that is their other side. */
+/**
+ * Measures the figure of lab 07 (gossip sync), which a learner can try to improve: the number of messages in one fixed
+ * run. The delay of entries is shown beside it, as the other side of the trade-off.
+ */
 import type { Check } from '#checkpoint';
 import { remembering } from '#labs/harness/checks/remembering.ts';
 import { costsOf } from '#labs/harness/gossip-world/costs.ts';

@@ -1,4 +1,7 @@
-/** 07.5 to 07.10: gossip in worlds of two and three nodes. */
+/**
+ * Checks 07.5 to 07.10 of lab 07 (gossip sync), which run the learner's gossip in a simulated network of up to four
+ * nodes. The file also defines 07.15, which plays the learner's own schedules.
+ */
 import type { Check, Finding } from '#checkpoint';
 import { ownSchedules } from '#labs/harness/gossip-world/own.ts';
 import { playingWith } from '#labs/harness/gossip-world/playing.ts';

@@ -1,13 +1,14 @@
 /**
- * Histories of a log: entries of three authors, right and wrong ones, and the order in which they are
- * offered; and what should be held after each offer.
+ * Generates the inputs of check 07.4 of lab 07 (gossip sync), and computes what the log should store after each step.
+ * An input is a history: valid and invalid entries of three authors, and the order in which they are offered to the
+ * log.
  */
 import type { Random } from '#reference/sim/random.ts';
 
 const AUTHORS = ['ann', 'ben', 'cleo'] as const;
 type Author = (typeof AUTHORS)[number];
 
-/** An entry as a plan: links are places in the list of plans. */
+/** The description of an entry. `previous` and `parents` are indexes in the list of plans. */
 export interface Plan {
   readonly label: string;
   readonly author: Author;
@@ -16,7 +17,7 @@ export interface Plan {
   readonly parents: readonly number[];
 }
 
-/** Entries, each naming earlier ones alone, and the order in which they are offered, some twice. */
+/** Entries whose parents are all earlier in the list, and the order in which they are offered, some of them twice. */
 export interface History {
   readonly plans: readonly Plan[];
   readonly offers: readonly number[];
@@ -25,11 +26,14 @@ export interface History {
 export const linksOf = ({ previous, parents }: Plan): readonly number[] =>
   previous === null ? parents : [previous, ...parents];
 
-/** The places of an author's entries. */
+/** Returns the indexes of an author's entries. */
 const chainOf = (plans: readonly Plan[], author: Author): readonly number[] =>
   plans.flatMap((plan, index) => (plan.author === author ? [index] : []));
 
-/** Entries as they should be: two authors with two or more, now and then a third, each naming what others wrote. */
+/**
+ * Generates valid entries, with parents by other authors. Two authors write two or more, and sometimes a third writes
+ * too.
+ */
 const drawPlans = (random: Random): readonly Plan[] => {
   const [one, other] = random.shuffle(AUTHORS) as [Author, Author];
   const more = Array.from({ length: random.integer(4) }, () => random.pick(AUTHORS));
@@ -51,15 +55,16 @@ const drawPlans = (random: Random): readonly Plan[] => {
 };
 
 /**
- * One more entry by an author with a chain of two or more. `rival` is at least as long a chain by somebody
- * else. All that it names can be held, so nothing but the rules of a chain decides about it.
+ * Makes one more entry for an author whose `chain` has two or more entries. `rival` is another author's chain that is
+ * at least as long. The log can store all parents of the new entry, so only the rules of a chain decide whether it is
+ * valid.
  */
 type OddOne = (
   chain: readonly number[],
   rival: readonly number[],
 ) => Pick<Plan, 'sequence' | 'previous'> & Partial<Plan>;
 
-/** Entries that are not the next of a chain, by the reason. */
+/** Entries that do not continue their chain correctly, by the reason. */
 const WRONG: { readonly [why: string]: OddOne } = {
   'skips a number': (chain) => ({ sequence: chain.length + 2, previous: chain.at(-1)! }),
   'repeats a number': (chain) => ({ sequence: chain.length, previous: chain.at(-1)! }),
@@ -81,20 +86,22 @@ const WRONG: { readonly [why: string]: OddOne } = {
   }),
 };
 
-/** A fork: two entries with one number. Both follow, so both are held; the clock counts the number once. */
+/** Forks: two entries with one number. Both are valid and stored, and the version vector counts the number once. */
 const FORKS: readonly OddOne[] = [
   () => ({ sequence: 1, previous: null }),
   (chain) => ({ sequence: chain.length, previous: chain.at(-2)! }),
 ];
 
-/** Every entry in any order, some of them twice; then all in order, so that in the end nothing is missing. */
+/**
+ * Offers every entry in random order, some of them twice, and then all in order, so that in the end none is missing.
+ */
 const drawOffers = (random: Random, plans: readonly Plan[]): History => {
   const places = plans.map((_, index) => index);
   const again = places.filter(() => random.next() < 0.2);
   return { plans, offers: [...random.shuffle([...places, ...again]), ...places] };
 };
 
-/** Entries as they should be, and the odd one as the last. */
+/** Generates valid entries, followed by the one that `odd` makes. */
 const drawOdd = (random: Random, odd: OddOne, why?: string): readonly Plan[] => {
   const plans = drawPlans(random);
   const long = AUTHORS.filter((author) => chainOf(plans, author).length > 1);
@@ -128,10 +135,10 @@ const planOf = (label: string, previous: number | null, parents: readonly number
   return { label, author: author as Author, sequence: Number(sequence), previous, parents };
 };
 
-/** The first entries of ann, ben and cleo, at the places 0, 1 and 2. */
+/** The first entries of ann, ben and cleo, at the indexes 0, 1 and 2. */
 const FIRSTS = AUTHORS.map((author) => planOf(`${author}#1`, null));
 
-/** What is hard for a log and also occurs in the checks of gossip: two digits, forks, and entries that do not fit. */
+/** Hard cases for a log that also occur in the checks of gossip: two-digit numbers, forks, and invalid entries. */
 const HARD: History = inOrder([
   ...chainOfAnn(11),
   planOf('ann#2b', 0),
@@ -141,7 +148,7 @@ const HARD: History = inOrder([
   planOf('wrong ben#2 (follows another author)', 0),
 ]);
 
-/** Borders that a drawn history reaches only under some seeds. */
+/** Boundary cases that a random history reaches only under some seeds. */
 const FIXED: readonly History[] = [
   // One parent is missing: the first, the middle, the last. Then it comes.
   ...[0, 1, 2].map((absent) => ({
@@ -175,14 +182,14 @@ const FIXED: readonly History[] = [
     plans: [...FIRSTS, planOf('ann#1b', null), planOf('ben#2', 1, [0, 3])],
     offers: [4, 1, first, 4, 3 - first, 4],
   })),
-  // A fork has three branches, and the last one does not fit.
+  // A fork has three branches, and then comes an entry whose number is wrong for its branch.
   inOrder([
     ...ANN,
     planOf('ann#2b', 0),
     planOf('ann#2c', 0),
     planOf('wrong ann#4 (follows ann#2b)', 3),
   ]),
-  // Ids are sorted, so the parent by the own author comes first in some of these, and last in others.
+  // Ids are sorted, so the parent by the entry's own author comes first in some of these, and last in others.
   inOrder([
     ...FIRSTS,
     ...['b', 'c', 'd', 'e'].map((name) => planOf(`ben#1${name}`, null)),
@@ -199,7 +206,7 @@ const fits = (plans: readonly Plan[], { author, sequence, previous, parents }: P
   return sequence === (before?.sequence ?? 0) + 1;
 };
 
-/** What should be held after one more offer. */
+/** Returns the entries that the log should store after one more offer. */
 export const heldAfter = (
   plans: readonly Plan[],
   held: ReadonlySet<number>,
@@ -219,7 +226,9 @@ export const clockOf = (plans: readonly Plan[], held: ReadonlySet<number>) => {
   return clock;
 };
 
-/** What a log is tried with: the plainest first, and every kind of odd entry under every seed. */
+/**
+ * Generates the inputs of the check, the simplest first. Every kind of fork and invalid entry occurs under every seed.
+ */
 export const drawHistories = (random: Random): readonly History[] => [
   inOrder(ANN),
   { plans: ANN, offers: [1, 0, 1] },

@@ -1,4 +1,7 @@
-/** 07.11: a Byzantine peer, whose lies must not keep correct nodes from converging. */
+/**
+ * Check 07.11 of lab 07 (gossip sync): the messages of a Byzantine peer, mallory, must not keep correct nodes from
+ * converging.
+ */
 import { check, type Check, type Finding } from '#checkpoint';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { TopicMessage } from '#contracts/messages.ts';
@@ -22,7 +25,10 @@ const ALTERED = 'an entry, and an altered copy of its parent whenever ben asks f
 
 const against = (rule: RuleKey, tell: (world: World) => void) => ({ rule, tell });
 
-/** mallory visits ben, who knows ann; each lie is told to ben. What she notes, she sends to whoever asks for it. */
+/**
+ * mallory's attacks. She connects to ben, who is connected to ann, and sends each lie to ben. If ben requests an entry
+ * that she has made with `world.note`, she sends it.
+ */
 const LIES = {
   'an entry of ann with altered content under its old id': against('valid', (world) => {
     const genuine = world.note('ann', { sequence: 1, previous: null, memo: 'ten' }, true);
@@ -124,8 +130,8 @@ const LIES = {
 };
 
 /**
- * What waits for an entry that can never enter. mallory is the only peer of ben here, and stays: she sends that entry
- * as often as ben asks for it.
+ * Attacks with an entry that waits for an ancestor which can never enter the log. mallory is ben's only peer here, and
+ * stays connected. She sends that ancestor as often as ben asks for it.
  */
 const HOPELESS = {
   'an entry whose parent is by an author who may not publish here': against('orphans', (world) => {
@@ -158,7 +164,7 @@ const HOPELESS = {
 const STORIES = { ...LIES, ...HOPELESS };
 type Lie = keyof typeof STORIES;
 
-/** Who runs the code under test. */
+/** Returns the nodes that run the code under test. */
 const namesFor = (lie: Lie): readonly Name[] => (lie in HOPELESS ? ['ben'] : ['ann', 'ben']);
 
 /** mallory answers every request by id with the entries that she has, and every pull with none. */
@@ -205,7 +211,9 @@ interface Told {
   readonly lie: Lie;
 }
 
-/** The key of a lie seeds its world, so it cannot be reworded: tokens would replay another run. */
+/**
+ * Clearer texts for some lies. A lie's key seeds its run, so with another key a replay token would give another run.
+ */
 const REWORDED: { readonly [lie in Lie]?: string } = {
   'a genuine entry beside the record null': 'null and a genuine entry in one message',
   'records that are no entries: null, 7, "ann#1", [], {}':
@@ -232,7 +240,8 @@ export const liarChecks: readonly Check[] = [
       law: 'A lie is at most a reason to ask: nothing forged enters, refusals are noted',
       points: 8,
       place: inGossip('addReady'),
-      // The solution of the first release went on asking for what it had refused.
+      // A folder from the kit's first release skips `HOPELESS`, because that release's solution kept asking for entries
+      // that it had refused.
       inputs: ({ isEarlier = false }) =>
         (Object.keys(isEarlier ? LIES : STORIES) as Lie[]).map((lie) => ({ lie })),
       observe(parts, { lie }: Told, others): WorldRun {
@@ -254,14 +263,14 @@ export const liarChecks: readonly Check[] = [
           },
         });
         if (lie in HOPELESS) {
-          // Long enough for code that asks a few times before it gives up.
+          // This is long enough for code that asks a few times before it gives up.
           if (world.play('wait 600')) world.play('wait 100');
           return world.run();
         }
         for (const step of ['write ann', 'write ben', 'part ann ben', 'meet ann ben', 'wait 200']) {
           if (!world.play(step)) return world.run();
         }
-        // Whom a node asks again is its decision: it may ask mallory alone, as long as she is there.
+        // mallory leaves, because a node chooses whom it asks again, and may ask only her as long as she is connected.
         world.leave('mallory', 'ben');
         world.play('wait 100');
         return world.run();
@@ -272,7 +281,7 @@ export const liarChecks: readonly Check[] = [
         isTriedBy: ({ lie }: Told) => STORIES[lie].rule === key,
         judge(told: Told, run: WorldRun) {
           const finding = judge(told, run);
-          // This is looked for last, so the run has kept the other rules.
+          // The judge looks for this diagnosis last, so a run that gets it has kept the other rules.
           return key !== 'orphans' && finding?.diagnosis === 'waits-for-ever' ? undefined : finding;
         },
       })),

@@ -1,4 +1,7 @@
-/** 07.4: the log of a topic, and `add`, the only way for an entry to enter. */
+/**
+ * Check 07.4 of lab 07 (gossip sync), which tests the learner's log of a topic. An entry enters the log only through
+ * `add`, and only after its parents.
+ */
 import {
   check,
   type Check,
@@ -29,7 +32,9 @@ import {
 import { CLOCKS } from './slips.ts';
 import { A_VECTOR, describeNonVector } from './vectors.ts';
 
-/** What no answer of a log may be, whatever is held. */
+/**
+ * The feedback for behaviour that is wrong whatever the log stores: a changed argument, or a result of the wrong type.
+ */
 const SLIPS = {
   'changes-the-entry': {
     headline: 'changed the entry that it was given',
@@ -185,7 +190,7 @@ const judgeOffer = (
 const inputOf = ({ plans, offers }: History): string =>
   `offered in this order: ${namesText(offers.map((each) => plans[each]!.label))}`;
 
-/** Where code throws, what matters is the fields of the entry that it was given. */
+/** Describes an input with the fields of each entry, because these matter when the code throws. */
 const fieldsText = ({ plans, offers }: History): string => {
   const labelOf = (index: number): string => plans[index]!.label;
   const texts = offers.map((each) => {
@@ -196,7 +201,7 @@ const fieldsText = ({ plans, offers }: History): string => {
   return `offered in this order: ${texts.join(', ')}`;
 };
 
-/** The name of the calls for one offer, in front of what they print. */
+/** Returns the name of the calls for one offer, which labels their console output. */
 const callText = ({ plans, offers }: History, place: number): string =>
   `offer ${place + 1}, ${nameOf(plans[offers[place]!]!.label)}`;
 
@@ -259,7 +264,7 @@ const withRecords = (plans: readonly Plan[]): SignedRecord[] => {
   return records;
 };
 
-/** Offers one entry after the other; after a slip nothing more is asked. */
+/** Offers the entries one by one, and stops at the first of the mistakes in `SLIPS`. */
 const observeLog = (parts: Parts, history: History): readonly (Answer | Slip)[] => {
   const { plans, offers } = history;
   const { create } = parts['log'] as { create: CreateTopicLog };
@@ -308,7 +313,7 @@ const observeLog = (parts: Parts, history: History): readonly (Answer | Slip)[] 
   return answers;
 };
 
-/** A log has the idea if it takes the entries of a chain, and has each one from then on. */
+/** Later checks may replace a faulty log with the reference's, if it at least accepts and stores a simple chain. */
 export const LOG: Replaceable = {
   file: 'log.ts',
   symbols: ['create'],

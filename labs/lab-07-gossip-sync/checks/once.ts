@@ -1,6 +1,6 @@
 /**
- * A slip costs the points of one check. All checks of gossip run the same functions, so each of them has to overlook
- * what another one reports.
+ * Makes a slip (a small mistake) cost the points of only one check in lab 07 (gossip sync). All checks of gossip run
+ * the same functions, so each of them has to ignore what another one reports.
  */
 import type { Check, Parts } from '#checkpoint';
 import type { CreateGossip } from '#contracts/gossip.ts';
@@ -10,7 +10,9 @@ import { adapter } from '../adapter.ts';
 import { LOG } from './log.ts';
 import { CLOCKS } from './slips.ts';
 
-/** Invariants that one check or one probe judges, by diagnosis or `placeKey`. All others hold in every check. */
+/**
+ * The one check or probe that judges an invariant, by diagnosis or `placeKey`. Other invariants apply in every check.
+ */
 const OWNERS: { readonly [fault: string]: string } = {
   'delivered-unstored': '07.5',
   'told-the-bringer': '07.5',
@@ -37,7 +39,10 @@ const withCopyPerNode = (load: () => Parts): Parts => {
   return { gossip: { create } };
 };
 
-/** The same check of gossip, which is not charged for shared variables, or for a slip in the log or the vectors. */
+/**
+ * Wraps a check of gossip so that a slip in the log or the vectors costs no points there. Variables shared between
+ * nodes cost points only in the check `SHARING`.
+ */
 export const chargingOnce = (check: Check): Check => ({
   ...check,
   uses: [...CLOCKS, LOG],

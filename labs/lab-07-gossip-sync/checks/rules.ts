@@ -1,4 +1,7 @@
-/** The seven rules of 07.11, as step 4 of the lab page names them. Each lie and each scene of that check tries one. */
+/**
+ * The seven rules of check 07.11 (a Byzantine peer) of lab 07 (gossip sync), as step 4 of the lab page names them, and
+ * the diagnoses that show a rule to be broken. Each input of that check tests one rule.
+ */
 import type { Finding } from '#checkpoint';
 
 export const RULES = {

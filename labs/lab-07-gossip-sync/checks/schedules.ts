@@ -1,4 +1,7 @@
-/** What is played in 07.5 to 07.10: of each kind plain schedules first, then some drawn from the seed. */
+/**
+ * The schedules of checks 07.5 to 07.10 of lab 07 (gossip sync): lists of writes, network faults and pauses. For each
+ * check, simple fixed schedules come first, and then some that are generated from the seed.
+ */
 import type { Random } from '#reference/sim/random.ts';
 import {
   drawSteps,
@@ -12,17 +15,19 @@ import { NAMES, type Name, type Step } from '#labs/harness/gossip-world/step.ts'
 
 const TWO: readonly Name[] = ['ann', 'ben'];
 const THREE: readonly Name[] = ['ann', 'ben', 'cleo'];
-/** ann and cleo never meet: what reaches the other end was passed on by ben. */
+/** ann and cleo are not connected, so an entry reaches the other end only if ben passes it on. */
 const IN_A_ROW = [['ann', 'cleo']] as const;
 const AROUND_ANN = [['ben', 'cleo']] as const;
 
-/** No digest is due before the end: what it would repair in time must come without it. */
+/** With these settings no regular digest is due before a run ends, so a digest cannot hide a mistake elsewhere. */
 export const NO_DIGEST = { digestIntervalMs: 600_000, digestIntervalMsMax: 600_000 };
-/** Comparing notes is a later task: whoever has begun with it loses nothing here. */
+/**
+ * Options that keep digests out of a run. Digests are a later task, so unfinished code for them costs no points here.
+ */
 const PUSH_ALONE = { settings: NO_DIGEST, lostGreetings: true };
 /** A late joiner has to ask several times. */
 const SHORT_ANSWERS = { settings: { ...NO_DIGEST, pullBytesMax: 1_500 } };
-/** One answer has it all, and comes in pieces. */
+/** One answer has all entries, and arrives in pieces. */
 const IN_PIECES = { settings: NO_DIGEST, pieceMax: 2 };
 
 const many = (count: number, draw: (index: number) => Schedule): Schedule[] =>
@@ -38,7 +43,7 @@ export const pushes = (random: Random): Schedule[] => {
     ...PUSH_ALONE,
     seed: seedOf(random),
   });
-  // ben has one listener besides whoever brings him something, so it does not matter how many are told.
+  // ben has only one listener besides the sender of an entry, so the fan-out of his push does not matter.
   const inRow = (steps: readonly Step[]) => ({ ...between(THREE, steps), apart: IN_A_ROW });
   const alongRow = [
     'write ann',
@@ -61,12 +66,13 @@ export const pushes = (random: Random): Schedule[] => {
   ];
 };
 
-/** After an entry, so that it is announced in a message of its own, also by a node that collects news first. */
+/** A pause after a write, so that the entry is announced in its own message, even by a node that batches its pushes. */
 const A_MOMENT: Step = 'wait 0.1';
 
 /**
- * ann is gone while ben waits for her entry. cleo lacks it as well, and gets no request: what ben does with her answer
- * is a later task. Then ann is back, and their first digests are lost for the same reason.
+ * ann is disconnected while ben waits for her entry. cleo lacks it as well, and ben's requests to her are lost, because
+ * handling her answer is a later task. Then ann is back, and their first digests are lost, because digests are a later
+ * task too.
  */
 const ASKED_IN_VAIN: Pick<Schedule, 'apart' | 'ending'> = {
   apart: IN_A_ROW,
@@ -100,9 +106,9 @@ export const holes = (random: Random): Schedule[] => {
     among(TWO, ['late ann ben', 'write ann']),
     among(TWO, ['lose ann ben', 'lose ann ben', 'write ann', 'write ann']),
     among(TWO, ['lose ann ben', 'write ann', 'lose ben ann']),
-    // Two entries enter at once, and cleo hears of both from ben.
+    // Two entries enter at once, and ben passes both on to cleo.
     { ...among(THREE, ['lose ann ben', 'write ann']), apart: IN_A_ROW },
-    // What waits outlives the departure of somebody who has nothing to do with it.
+    // A waiting entry must stay when an unrelated peer leaves.
     {
       ...among(THREE, ['lose ann ben', 'write ann', 'lose ben ann']),
       apart: IN_A_ROW,
@@ -129,7 +135,7 @@ export const holes = (random: Random): Schedule[] => {
       ...among(THREE, ['lose ann ben', 'lose ann ben', 'write ann', 'write cleo', A_MOMENT]),
       apart: AROUND_ANN,
     },
-    // A second gap, after the first one was closed.
+    // A second gap opens after the first one was closed.
     among(TWO, [...GAP_AND_LOST_REQUEST, 'write ann', 'wait 30', ...GAP_AND_LOST_REQUEST]),
     // The peer that was asked first leaves, and another one has the entry.
     {
@@ -139,7 +145,9 @@ export const holes = (random: Random): Schedule[] => {
   ];
 };
 
-/** Every entry is pushed in a message of its own, and the last push arrives: earlier ones use up the faults. */
+/**
+ * Whether each entry is pushed in its own message, and the last push arrives because earlier ones use up the faults.
+ */
 export const lastPushArrives = (schedule: Schedule): boolean => {
   const { steps } = wholePlay(schedule);
   const isHasty = (step: Step, index: number): boolean =>
@@ -164,14 +172,14 @@ export const cuts = (random: Random): Schedule[] => {
   return [
     during(['write ann']),
     during(['write ben', 'write ann']),
-    // The push is lost, and then ben's digest and his question, whichever comes first.
+    // The push is lost, and so are ben's next two messages: his digest and his pull, in either order.
     {
       names: TWO,
       steps: ['lose ann ben', 'write ann', 'lose ben ann', 'lose ben ann'],
       ending: ['wait 120', 'wait 120'],
       seed: seedOf(random),
     },
-    // Nobody is there for two minutes; afterwards a push is lost.
+    // The nodes are not connected for two minutes. Then they meet, and a push is lost.
     {
       names: TWO,
       apart: [['ann', 'ben']],
@@ -205,7 +213,7 @@ export const partitions = (random: Random): Schedule[] => {
     };
   };
   return [
-    // Those who stay still hear of what is new.
+    // The peers that stay connected still receive new entries.
     { ...apart(THREE, 'cleo', []), steps: ['part ann cleo', 'write ann'], ending: ['wait 30'] },
     apart(TWO, 'ben', ['write ann']),
     apart(TWO, 'ben', ['write ben']),
@@ -218,7 +226,7 @@ export const partitions = (random: Random): Schedule[] => {
         drawSteps(random, names, ['write', 'write', 'wait'], 7),
       );
     }),
-    // A second partition of the same two. The digests after the first one were lost.
+    // The same two nodes are partitioned a second time. The digests after the first partition were lost.
     apart(TWO, 'ben', [
       'write ann',
       'wait 2',
@@ -231,7 +239,7 @@ export const partitions = (random: Random): Schedule[] => {
   ];
 };
 
-/** Everything at once: a third of the steps write. */
+/** The mix of steps for random schedules with all kinds of network faults. A third of the steps are writes. */
 const FAULTS: readonly StepKind[] = [
   ...Array.from({ length: 6 }, () => 'write' as const),
   ...([
@@ -250,7 +258,7 @@ const FAULTS: readonly StepKind[] = [
   ] as const),
 ];
 
-/** Somebody waits for an entry, and the one it asks in the end lacks that entry as well. */
+/** Steps in which a node waits for an entry, and the peer that it finally asks lacks that entry as well. */
 const askedInVain = (random: Random): Step[] => {
   const [writer, other, waiter] = random.shuffle(THREE) as [Name, Name, Name];
   return [
@@ -265,7 +273,7 @@ const askedInVain = (random: Random): Step[] => {
   ];
 };
 
-/** Two wait for an entry that its author alone has, and the author is gone. */
+/** Steps in which two nodes wait for an entry that only its author has, and the author is disconnected. */
 const goneForGood = (random: Random): Step[] => {
   const [writer, ...others] = random.shuffle(THREE) as [Name, Name, Name];
   return [
@@ -291,7 +299,7 @@ export const storms = (random: Random): Schedule[] => {
   ];
 };
 
-/** Steps before somebody joins. */
+/** The number of steps before cleo joins, for each schedule. */
 const LENGTHS = [4, 8, 12, 16, 10, 14];
 
 export const lateJoiners = (random: Random): Schedule[] =>

@@ -1,4 +1,7 @@
-/** The scenes of 07.8: nodes that are apart have their own state, and a node that returns shows what it stores. */
+/**
+ * The scenes (runs with scripted peers) of check 07.8 of lab 07 (gossip sync). Nodes that are not connected must share
+ * no state, and a restarted node must pass on the entries that it has restored.
+ */
 import { pushesOnlyToCleo } from './pushes.ts';
 import { stores, storesWhatCame, type Scene } from './scene.ts';
 

@@ -1,4 +1,7 @@
-/** The scenes of 07.11: how refusals are counted, and that they cost genuine entries nothing. */
+/**
+ * The scenes (runs with scripted peers) of check 07.11 of lab 07 (gossip sync), against a Byzantine peer. They test how
+ * refusals are counted, and that no genuine entry is lost because another one is refused.
+ */
 import { asJson } from '#contracts/records.ts';
 import { inventedId, signerOf, TOPIC } from '#labs/harness/gossip-world/entries.ts';
 import { NO_DIGEST } from '../schedules.ts';

@@ -1,4 +1,7 @@
-/** The scenes of 07.6 and 07.9: entries that wait, and requests by id. */
+/**
+ * The scenes (runs with scripted peers) of checks 07.6 and 07.9 of lab 07 (gossip sync). They test entries that wait
+ * for their parents, and requests by id.
+ */
 import { listText } from '#labs/harness/gossip-world/describe-event.ts';
 import { inventedId, TOPIC } from '#labs/harness/gossip-world/entries.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
@@ -17,7 +20,7 @@ const ALL_FIVE = stores(['cleo#1', 'cleo#2', 'dora#1', 'cleo#3', 'ann#1']);
 
 const STORED = 12;
 
-/** Later than `sinceMs`, ben asks for an entry that he lacks. A digest serves as well, because a pull follows. */
+/** Expects ben to have the entry, or to request it after `sinceMs`. A digest also counts, because a pull follows. */
 const asksAgain =
   (entry: string, sinceMs: number): Expectation =>
   (run) =>

@@ -1,4 +1,7 @@
-/** The scenes of 07.10: who gets an answer, how long it is, and differences that take several answers. */
+/**
+ * The scenes (runs with scripted peers) of check 07.10 of lab 07 (gossip sync). They test which peers get an answer,
+ * how long an answer is, and catching up over several answers.
+ */
 import { asJson } from '#contracts/records.ts';
 import { hasCome } from '#labs/harness/gossip-world/arrival.ts';
 import { listText } from '#labs/harness/gossip-world/describe-event.ts';

@@ -1,9 +1,12 @@
-/** A scene of 07.7: every listener gets a regular digest, sooner or later. */
+/**
+ * A scene (a run with scripted peers) of check 07.7 of lab 07 (gossip sync): every listener must eventually get a
+ * regular digest. A listener is a peer that has joined the node's topic.
+ */
 import { sentByBen, type Scene } from './scene.ts';
 
-/** The stride of a round robin often has a divisor in common with this number. */
+/** The stride of a round robin often has a divisor in common with this number, and then skips some listeners. */
 const LISTENERS = 24;
-/** A node that chooses at random has left out a listener after so many digests with a probability below 1e-7. */
+/** After this many digests, a node that chooses at random has missed a listener with a probability below 1e-7. */
 const DIGESTS_MAX = 480;
 
 /** ben has more listeners than one round of digests reaches. */

@@ -1,4 +1,7 @@
-/** The peers that a check plays itself: the entries that they sign, and the messages that they send to ben. */
+/**
+ * The scripted peers for the scenes of lab 07 (gossip sync). With them, a check signs entries and sends messages to a
+ * node under test, which is ben by default.
+ */
 import type { Json } from '#contracts/identifiers.ts';
 import type { PullRequest, TopicMessage } from '#contracts/messages.ts';
 import { asJson, type SignedRecord } from '#contracts/records.ts';
@@ -15,7 +18,7 @@ export interface Peer {
   send(message: TopicMessage): void;
   announce(...records: readonly (SignedRecord | Json)[]): void;
   request(records: readonly SignedRecord[]): void;
-  /** Sends a digest that shows so many entries of this peer. Returns the pull that the node sends at once, if any. */
+  /** Sends a digest that shows `count` entries of this peer. Returns the pull that the node sends at once, if any. */
   digest(count: number): PullRequest | undefined;
   /** Pulls a range of the entries of this peer. */
   pull(from: number, to: number, maxBytes: number): void;
@@ -36,7 +39,7 @@ export interface Peers {
   chain(author: Author, length: number): readonly SignedRecord[];
 }
 
-/** The longest chain of a scene: beyond a limit of 64. */
+/** The length of the longest chain in a scene. It exposes code that has a limit of 64. */
 export const LONG = 66;
 
 /** The entries `author#1` to `author#length`, as a trace calls them. */

@@ -1,4 +1,7 @@
-/** The scenes of 07.7: when digests are sent, and which answers to a pull count. */
+/**
+ * The scenes (runs with scripted peers) of check 07.7 of lab 07 (gossip sync). They test when a node sends digests, and
+ * which answers to a pull it accepts.
+ */
 import { endOf } from '#labs/harness/gossip-world/recording.ts';
 import { noListenerLeftOut } from './listeners.ts';
 import {
@@ -47,7 +50,9 @@ const ignoresTheAnswer =
       ? undefined
       : (stores(entries)(run) ?? counts('response_unsolicited')(run));
 
-/** ben gets mallory#1b beside these entries. Its id is enough, because 07.6 judges what he does with an id. */
+/**
+ * Expects ben to get mallory#1b besides these entries. Its id is enough, because 07.6 tests what he does with an id.
+ */
 const findsFork =
   (...entries: readonly string[]): Expectation =>
   (run) =>

@@ -1,4 +1,7 @@
-/** The scenes of 07.5: files, and who gets a push. */
+/**
+ * The scenes (runs with scripted peers) of check 07.5 of lab 07 (gossip sync). They test entries that are imported from
+ * a file, and which peers get a push.
+ */
 import type { Goal } from '#checkpoint';
 import { listText } from '#labs/harness/gossip-world/describe-event.ts';
 import type { WorldRun } from '#labs/harness/gossip-world/run.ts';

@@ -1,5 +1,6 @@
 /**
- * Scenes: inputs in which the check itself plays the peers of ben, so that it can send what no schedule brings about.
+ * Defines scenes, and adds them to the checks of lab 07 (gossip sync). A scene is an input in which the check itself
+ * plays the peers of ben, the node under test, so that it can send messages that no schedule produces.
  *
  * A scene is judged by the invariants of every run, and then by one expectation of its own.
  */
@@ -28,26 +29,31 @@ import { isRuleBroken, RULES, type RuleKey } from '../rules.ts';
 import { NO_DIGEST } from '../schedules.ts';
 import { createPeers, type Peers } from './peers.ts';
 
-/** How a run falls short of an expectation. It may show another function than its scene names. */
+/** How a run fails an expectation. Its `symbol` may blame another function than the one that the scene names. */
 export type Shortfall = Pick<Finding, 'diagnosis' | 'headline' | 'saw' | 'expected' | 'about'> &
   Partial<Pick<Scene, 'symbol'>>;
 export type Expectation = (run: WorldRun) => Shortfall | undefined;
 
 export interface Scene {
-  /** What happens, for the learner. */
+  /** A description of the scene, for the learner. */
   readonly input: string;
   /** By default ben is the only node, and no regular digest is due. */
   readonly world?: Partial<Omit<Play, 'steps'>>;
-  /** The first release stated no such property, so a folder of that time is not asked for it. */
+  /**
+   * Whether the kit's first release did not state this property. A learner's folder from that release skips the scene.
+   */
   readonly isLater?: boolean;
   play(peers: Peers): void;
   readonly expects: Expectation;
   readonly because: string;
-  /** The function of `gossip.ts` that has this job. */
+  /** The function of `gossip.ts` that is responsible for the tested behaviour. */
   readonly symbol: string;
   /** The rule that the scene tries, if its check has rules. */
   readonly rule?: RuleKey;
-  /** The scene is about good practice and costs no points: the name of its probe, and the line of its remark. */
+  /**
+   * If set, the scene tests good practice and costs no points. It holds the name of the probe and the text of its
+   * remark.
+   */
   readonly remark?: readonly [probe: string, text: string];
 }
 
@@ -141,7 +147,7 @@ const playScene = (scene: Scene, layersOf: LayersOf): WorldRun => {
   return world.run();
 };
 
-/** States and empty digests say nothing that the finding does not. */
+/** Whether an event is worth showing. States and empty digests add nothing to the finding. */
 const isTelling = (event: Event): boolean =>
   event.on !== 'state' &&
   event.on !== 'print' &&
