@@ -1,11 +1,14 @@
-/** Where the learner looks first, by what was found: the function in which such a fault usually is. */
+/**
+ * Maps the diagnoses of lab 07 (gossip sync) to the function of the learner in which such a mistake usually is. The
+ * feedback points the learner to that function.
+ */
 import type { Place } from '#checkpoint';
 import type { Places } from '#labs/harness/gossip-world/diagnosis.ts';
 
 /** The functions that have another name in released stubs. */
 const FORMER: { readonly [symbol: string]: string } = { addReady: 'settle', sendDigest: 'tell' };
 
-/** The place of a function in `gossip.ts`, whichever stub the learner began with. */
+/** The location of a function in `gossip.ts`, with its other name in case the learner began with an earlier stub. */
 export const inGossip = (symbol: string): Place => {
   const formerSymbol = FORMER[symbol];
   return { file: 'gossip.ts', symbol, ...(formerSymbol !== undefined && { formerSymbol }) };

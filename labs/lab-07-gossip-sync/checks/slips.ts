@@ -1,4 +1,7 @@
-/** The functions of `clock.ts`. If one has a slip, the reference's takes its place in the later checks. */
+/**
+ * Declares the functions of the learner's `clock.ts` in lab 07 (gossip sync) as replaceable. If one of them has a slip
+ * (a small mistake), the later checks use the reference's function in its place.
+ */
 import type { Parts, Replaceable } from '#checkpoint';
 import type { VectorClock, VectorClocks } from '#contracts/clock.ts';
 import type { Did } from '#contracts/identifiers.ts';

@@ -1,4 +1,7 @@
-/** 07.12: what everybody holds at the end, and which of two entries came first. */
+/**
+ * Check 07.12 of lab 07 (gossip sync) is a question about a run with a partition. The learner gives the version vector
+ * of each node at the end, and the causal order of two entries.
+ */
 import type { Check } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { comparing, fields, printed, type Part } from '#labs/harness/checks/answering.ts';
@@ -13,7 +16,9 @@ interface TraceQuestion {
   readonly right: string;
 }
 
-/** One node leaves for a while; entries before, meanwhile and after. */
+/**
+ * Draws a schedule in which one node is cut off for a while. Entries are written before, during and after that time.
+ */
 const drawTrace = (random: Random): TraceQuestion => {
   const [alone, other, third] = random.shuffle(THREE_NODES) as [Name, Name, Name];
   const steps: Step[] = [
@@ -35,7 +40,7 @@ const drawTrace = (random: Random): TraceQuestion => {
   return { steps, left, right };
 };
 
-/** Whether `early` is in the past of `late`. */
+/** Whether `early` is in the causal history of `late`. */
 const isBefore = ({ written }: WorldRun, early: string, late: string): boolean => {
   const links = written[late]?.links ?? [];
   return (
@@ -48,7 +53,7 @@ const orderIn = (past: WorldRun, left: string, right: string): string => {
   return isBefore(past, right, left) ? 'after' : 'concurrent';
 };
 
-/** A clock as it was answered, if it is one; a counter of 0 says the same as none. */
+/** Formats a version vector from the learner's answer, without counters of 0. Any other value is printed as it is. */
 const shown = (clock: unknown): string => {
   const counts = Object.entries(fields(clock));
   const isClock =

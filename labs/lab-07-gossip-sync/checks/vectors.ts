@@ -1,4 +1,7 @@
-/** Tells a version vector from what a learner's function has returned in its place. */
+/**
+ * Tests whether a function of the learner in lab 07 (gossip sync) has returned a version vector, and describes the
+ * value if it has not.
+ */
 import { nameOf } from '#labs/harness/gossip-world/entries.ts';
 import { literalOf, valueText } from '#labs/harness/world/value-text.ts';
 
