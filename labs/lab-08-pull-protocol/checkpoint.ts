@@ -1,4 +1,7 @@
-/** The checkpoint of lab 08, pull protocol: ranges by version vector, Bloom filters, answers, and what all this costs. */
+/**
+ * The checkpoint (all checks) of lab 08, the pull protocol. It covers ranges from version vectors, Bloom filters, the
+ * answers to pull requests, and the cost in rounds and bytes.
+ */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { budgetCheck } from './checks/budget.ts';
 import { clockCheck } from './checks/clocks.ts';

@@ -1,4 +1,7 @@
-/** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
+/**
+ * The hints of lab 08 (pull protocol). Each check has three: how to think about the task, the idea, and the steps, but
+ * never the code.
+ */
 import type { Hints, HintsByDiagnosis } from '#checkpoint';
 
 export const hints: Hints = {
@@ -54,7 +57,7 @@ export const hints: Hints = {
   ],
 };
 
-/** For a failure whose cause the check has recognised. */
+/** Hints for failures whose cause the check has recognised. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
   'asks-for-what-it-has': [
     'Begin a range one after your own counter. For an author that you do not know, that counter is 0.',

@@ -1,4 +1,4 @@
-/** A filter as a message carries it. */
+/** Converts a Bloom filter of lab 08 (pull protocol) into the form that it has in a message. */
 import type { Filter as InMessage } from '#contracts/messages.ts';
 import type { Filter } from './given.ts';
 

@@ -1,4 +1,7 @@
-/** The functions that a learner writes in this lab, as the kit calls them. If one returns something else, it says so. */
+/**
+ * Typed wrappers through which the kit calls the learner's functions of lab 08 (pull protocol). A wrapper throws a
+ * TypeError if its function returns a value of the wrong type.
+ */
 import type { Parts } from '#checkpoint';
 import { calling, type Returns } from '../harness/checks/calling.ts';
 import type { Clock, Entry, Filter, Run, Shape } from './given.ts';
@@ -10,7 +13,7 @@ const listOf =
   (value) =>
     Array.isArray(value) && value.every(isItem);
 
-/** -0 is refused here, because in the grader it would be shown as 0. No entry has either number. */
+/** -0 is refused here, because the grader would show it as 0. Neither is the number of an entry. */
 const isWhole: Returns = (value) => Number.isInteger(value) && !Object.is(value, -0);
 const isRun: Returns = (value) =>
   isFields(value) &&
@@ -26,7 +29,10 @@ const isFilter: Returns = (value) =>
   value['data'] instanceof Uint8Array;
 const isEntry: Returns = (value) => isFields(value) && typeof value['id'] === 'string';
 
-/** Each is looked up when it is called: a check needs only the functions that it is about. */
+/**
+ * Wraps the learner's functions. Each is looked up when it is called, so a check needs only the functions that it
+ * tests.
+ */
 export const functionsOf = (parts: Parts) => {
   const runs = 'a list of { author, from, to }, with whole numbers from 1';
   const filter = '{ salt, bits, hashes, data }, with a Uint8Array as data';

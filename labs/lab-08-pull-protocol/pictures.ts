@@ -1,4 +1,7 @@
-/** The pictures of lab 08: which entries of a log are sent, in which order, and how many fit into the budget. */
+/**
+ * Draws the pictures that show the checks of lab 08 (pull protocol): which entries of a log are sent, in which order,
+ * and how many fit into the budget.
+ */
 import { entryGraph, expectedBy, ordinal, truncated } from '#labs/harness/checks/entry-graph.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Picture, Pictures } from '#labs/pictures.ts';
@@ -9,7 +12,7 @@ import { EARLIER, type Request } from './checks/requests.ts';
 import { wrongAnswer, type Seen } from './checks/sending.ts';
 import type { Watched } from './checks/side-effects.ts';
 
-/** Where an id is in an answer: `sent 2nd`. */
+/** Describes the position of an id in an answer, as in `sent 2nd`. */
 const sentText = (sent: readonly string[], id: string): string => {
   const places = sent.flatMap((each, index) => (each === id ? [ordinal(index)] : []));
   if (places.length === 0) return 'not sent';
@@ -19,7 +22,7 @@ const sentText = (sent: readonly string[], id: string): string => {
 const earlierText = (difference: string | undefined): string =>
   difference ? ` The call before had ${difference}.` : '';
 
-/** Marks that are shorter than what the finding expects, by diagnosis. */
+/** Short labels for a wrong entry, by diagnosis. They replace the longer `expected` text of the finding. */
 const MARKS: { readonly [diagnosis: string]: string } = {
   'sends-what-the-peer-has': 'expected: not sent',
   'leaves-an-entry-out': 'expected: sent',

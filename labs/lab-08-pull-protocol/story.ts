@@ -1,8 +1,10 @@
 /**
- * The story of the graft: two ways to lack many entries.
+ * The scenario of `npm run lab 08 graft`, which runs the learner's pull protocol in a real node, called `yours`. That
+ * node lacks many entries in two different ways.
  *
- * First yours is away for a long time. Its version vector shows what it lacks. Then ann signs with one key on two computers, as many
- * entries on each. Yours has the ones, and ben has the others. No version vector shows that.
+ * First it is offline for a long time, and the version vectors show what it lacks. Then ann signs with one key on two
+ * computers, the same number of entries on each. The learner's node has one branch, and ben has the other. Version
+ * vectors cannot show that difference.
  */
 import chalk from 'chalk';
 import type { Place } from '#checkpoint';
@@ -28,7 +30,7 @@ const BRANCH = 60;
 /** A pull takes some 100 ms, and a digest that starts it comes after 10 s at the latest. */
 const AGREE_MS = 30_000;
 
-/** `from` pays `to` an hour, so many times. */
+/** `from` pays `to` one hour, `times` times. */
 const payOften = async (from: Actor, to: Actor, times: number): Promise<void> => {
   for (let paid = 0; paid < times; paid++) {
     await from.ask('ledger.pay', { to: to.name, amount: '1' });
@@ -45,7 +47,7 @@ const heldBy = async (actor: Actor): Promise<Held> => {
   return ledger as unknown as Held;
 };
 
-/** Waits until all have the same entries; gives their number. */
+/** Waits until all nodes have the same entries, and returns the number of entries. */
 const sameOn = async (actors: readonly Actor[]): Promise<number> => {
   const names = actors.map(({ name }) => nodeName(name)).join(', ');
   return within(`${names} to have the same entries`, AGREE_MS, async () => {
@@ -60,7 +62,7 @@ const pullsOf = async (actor: Actor): Promise<number> => {
   return counters['icn_gossip_pull_requests_sent_total'] ?? 0;
 };
 
-/** Filters that have arrived at a node. */
+/** The number of Bloom filters that a node has received. */
 const filtersAt = async ({ home }: Actor): Promise<number> => {
   const text = await readMetrics((await readControl(home.controlPath))!);
   return Number(/^icn_gossip_bloom_fp_rate_count\S* (\d+)/m.exec(text)?.[1] ?? 0);
@@ -69,7 +71,7 @@ const filtersAt = async ({ home }: Actor): Promise<number> => {
 /** A wrong `lacking` can return hundreds of ranges. */
 const RANGES_SHOWN = 3;
 
-/** `ann 2..151, ben 2..151`. */
+/** Formats ranges as in `ann 2..151, ben 2..151`. */
 const rangesText = ({ actors }: Cast, runs: readonly Run[]): string => {
   const nameOf = (author: string): string => actors.find(({ did }) => did === author)?.name ?? author;
   const texts = runs.map(({ author, from, to }) => `${nameOf(author)} ${from}..${to}`).sort();
@@ -77,7 +79,10 @@ const rangesText = ({ actors }: Cast, runs: readonly Run[]): string => {
   return `${texts.slice(0, RANGES_SHOWN).join(', ')}${more}` || 'nothing';
 };
 
-/** Says what `lacking` has asked for. With a gossip of lab 07, the node may not have called it. */
+/**
+ * Prints the ranges that `lacking` has asked for, or throws if they are wrong. If the node runs the learner's gossip of
+ * lab 07, it may not have called `lacking`.
+ */
 const tellRanges = async (cast: Cast): Promise<void> => {
   const { ranges } = await askTap<Report>(cast.yours);
   if (!ranges) return;
@@ -88,7 +93,10 @@ const tellRanges = async (cast: Cast): Promise<void> => {
   cast.say(`${pad('yours')} compares version vectors, and asks for ${asked}`);
 };
 
-/** Says what `fill` has made, if the node has called it. */
+/**
+ * Prints the size of the filter that `fill` has made, if the node has called it. Throws if the filter has a false
+ * negative.
+ */
 const tellFilter = async ({ yours, say }: Cast): Promise<void> => {
   const { filter } = await askTap<Report>(yours);
   if (!filter) return;
@@ -120,8 +128,8 @@ const away = async (cast: Cast): Promise<void> => {
 };
 
 /**
- * What ann signs on two computers that do not know of each other: each list goes on after her last entry. Nodes refuse
- * to sign such entries, so the story does it.
+ * Signs two branches as ann would on two computers that do not know of each other. Each branch continues after her last
+ * entry. Nodes refuse to sign such entries, so the scenario signs them itself.
  */
 const signOnTwo = async ({ ann }: Cast): Promise<readonly string[][]> => {
   const { signer } = await readIdentity(ann.home);
@@ -145,7 +153,7 @@ const forked = async (cast: Cast): Promise<void> => {
   say(chalk.bold(`ann has her key on two computers, and each signs ${BRANCH} entries`));
   const [first, second] = await signOnTwo(cast);
   await yours.ask('network.fault', { cut: ['ann', 'ben'] });
-  // Only yours and ben meet at first, so each filter that ben gets was made by the learner's code.
+  // At first only the learner's node and ben connect, so each filter that ben gets was made by the learner's code.
   await ann.ask('network.fault', { cut: ['yours', 'ben'] });
   await yours.ask('ledger.import', { lines: first! });
   await ben.ask('ledger.import', { lines: second! });
@@ -160,7 +168,7 @@ const forked = async (cast: Cast): Promise<void> => {
     await tellFilter(cast);
   }
   const filters = (await filtersAt(ben)) - before;
-  // A gossip of lab 07 asks for what version vectors show, and for single entries by id.
+  // The learner's gossip of lab 07 asks only for ranges from version vectors, and for single entries by id.
   const isOtherGossip = labs.includes('07');
   if (filters === 0 && !isOtherGossip) throw new Error('the story of lab 08 ended without a filter');
   const how = filters === 0 ? 'no Bloom filter, because your gossip asks by id' : counted(filters, 'Bloom filter');

@@ -1,6 +1,7 @@
 /**
- * The tap of the graft: what the learner's code asks peers for. The node would hide a wrong request, because it fetches
- * each missing parent by its id.
+ * The tap of `npm run lab 08 graft` (pull protocol): it runs inside the learner's real node, and records what the
+ * learner's code asks peers for. From outside, a wrong request would go unnoticed, because the node fetches each
+ * missing parent by its id.
  */
 import type { Tap } from '../harness/graft/tap.ts';
 import { places, type Clock, type Filter, type Run } from './given.ts';

@@ -1,4 +1,7 @@
-/** 08.7: how much of a long answer fits into one message. */
+/**
+ * Check 08.7 of lab 08 (pull protocol): `portion` must cut a long answer to the entries that fit into the byte budget
+ * of one message.
+ */
 import { check, type Check, type Finding } from '#checkpoint';
 import type { Entry } from '#given/lab-08-pull-protocol';
 import { BEYOND } from '#labs/harness/checks/awkward.ts';
@@ -18,9 +21,9 @@ export const EARLIER = {
 export interface Chain extends Sharing {
   readonly sizes: readonly number[];
   readonly bytesMax: number;
-  /** No entry has a parent. */
+  /** Whether the entries have no parents. */
   readonly isLoose?: boolean;
-  /** What was different in a call before this one. */
+  /** If set, an earlier call is made first. The value says how that call differs. */
   readonly earlier?: keyof typeof EARLIER;
 }
 
@@ -42,7 +45,7 @@ export const drawSizes = (random: Random): Chain => ({
   bytesMax: 10 * (1 + random.integer(25)),
 });
 
-/** Entries from the front that fit; the first one always does. */
+/** The number of entries from the front of the list that fit into the budget. The first entry is always included. */
 export const rightCount = ({ sizes, bytesMax }: Chain): number => {
   let bytes = 0;
   const over = sizes.findIndex((size, place) => {
@@ -118,7 +121,9 @@ const AFTER_A_CALL = (['budget', 'list', 'sizes'] as const).map((earlier): Chain
   earlier,
 }));
 
-/** The first half of the chain, and the chain without one of its first entries. */
+/**
+ * Smaller inputs for shrinking: the first half of the chain and, if the chain is short, the chain without one entry.
+ */
 const smaller = (chain: Chain): readonly Chain[] => {
   const { sizes, earlier } = chain;
   if (earlier) return [];

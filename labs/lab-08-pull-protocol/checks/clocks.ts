@@ -1,4 +1,7 @@
-/** 08.1: the ranges that the version vector of a peer shows to be missing. */
+/**
+ * Check 08.1 of lab 08 (pull protocol): `lacking` must compute the ranges of missing entries from the version vectors
+ * of the node and of a peer.
+ */
 import { check, type Check, type Finding } from '#checkpoint';
 import type { Clock, Run } from '#given/lab-08-pull-protocol';
 import { BEYOND, CONFUSABLE } from '#labs/harness/checks/awkward.ts';
@@ -7,11 +10,11 @@ import type { Random } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';
 import { remembers, sharedMemory, sideEffectOf, watch, type Sharing } from './side-effects.ts';
 
-/** Your version vector, and that of a peer. */
+/** The version vector of the learner's node (`held`), and that of a peer (`claimed`). */
 export interface Pair extends Sharing {
   readonly held: Clock;
   readonly claimed: Clock;
-  /** In a call before this one, this vector had lower counters. */
+  /** If set, an earlier call is made first, in which the named vector has lower counters. */
   readonly earlier?: 'held' | 'claimed';
 }
 
@@ -43,7 +46,7 @@ export const pairText = ({ held, claimed, earlier, isShared }: Pair): string =>
 export const runsText = (runs: readonly Run[]): string =>
   listText(runs.map(({ author, from, to }) => `${author} ${from}..${to}`));
 
-/** The one range of each author that is missing. */
+/** The expected result: one range for each author of whom entries are missing. */
 const right = ({ held, claimed }: Pair): readonly Run[] =>
   Object.entries(claimed)
     .filter(([author, to]) => to > (held[author] ?? 0))
@@ -111,7 +114,7 @@ const mistakeIn = ({ held, claimed }: Pair, runs: readonly Run[]): Mistake | und
   );
 };
 
-/** A request has room for so many ranges. */
+/** The largest number of ranges in one request. */
 const AUTHORS_MAX = 256;
 
 const crowd = (counter: number): Clock =>
@@ -130,7 +133,7 @@ const AWKWARD: readonly Pair[] = [
   { held: { 'did:key:z6MkA': 2 }, claimed: { 'did:key:z6MkA': 3, 'did:key:z6MkB': 1 } },
   { held: { ann: 1 }, claimed: { ann: BEYOND.bits16 + 1 } },
   { held: { ann: BEYOND.bits16 }, claimed: { ann: BEYOND.bits16 + 2 } },
-  // A peer can claim a counter beyond 31 bits. No node holds one.
+  // A peer can send a counter beyond 31 bits, although no node has that many entries.
   { held: { ann: BEYOND.bits31 - 3 }, claimed: { ann: BEYOND.bits31 } },
   { held: crowd(1), claimed: crowd(2) },
   { held: {}, claimed: { ann: 100_000 } },
@@ -144,7 +147,7 @@ const AFTER_A_CALL: readonly Pair[] = [
   { held: { ann: 4 }, claimed: { ann: 7 }, earlier: 'claimed' },
 ];
 
-/** The pair with one half of its authors, and with the other one; then without each of a few. */
+/** Smaller inputs for shrinking: each half of the authors and, if there are few, the pair without one author. */
 const smaller = ({ held, claimed, earlier }: Pair): readonly Pair[] => {
   if (earlier) return [];
   const authors = Object.keys({ ...held, ...claimed });

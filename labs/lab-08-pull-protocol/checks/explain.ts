@@ -1,4 +1,7 @@
-/** 08.10: a small log that a node with one salt never completes. */
+/**
+ * Check 08.10 of lab 08 (pull protocol) is a question. The learner chooses a small log and a missing entry that the
+ * node never receives if all its Bloom filters have the same salt.
+ */
 import type { Check, Finding, TraceLine } from '#checkpoint';
 import type { Name, Places, Tables } from '#given/lab-08-pull-protocol';
 import { fields, printed, witnessing } from '#labs/harness/checks/answering.ts';
@@ -14,7 +17,7 @@ interface Witness {
   readonly lacks: Name;
 }
 
-/** Positions from the lowest up, each once. */
+/** Sorts bit positions in ascending order, and removes duplicates. */
 const inOrder = (places: readonly number[]): number[] =>
   [...new Set(places)].sort((left, right) => left - right);
 
@@ -23,7 +26,7 @@ const isHidden = (places: Places, { has, lacks }: Witness): boolean => {
   return places[lacks].every((place) => set.has(place));
 };
 
-/** All logs of two entries that one salt never completes. */
+/** All correct answers with a log of two entries: the missing entry is a false positive with the first salt only. */
 const witnessesIn = ({ first, second }: Tables): readonly Witness[] =>
   NAMES.flatMap((lacks) =>
     NAMES.flatMap((one, index) =>
@@ -39,7 +42,10 @@ const drawPlaces = (own: Random): Places => {
   return Object.fromEntries(NAMES.map((name) => [name, draw()])) as unknown as Places;
 };
 
-/** Some logs of two entries are right, and not many. No two entries have the same positions. */
+/**
+ * Draws bit positions for which 1 to 3 correct answers have a log of two entries. With the first salt, no two entries
+ * have the same positions.
+ */
 const drawTables = (own: Random): Tables => {
   for (;;) {
     const tables = { first: drawPlaces(own), second: drawPlaces(own) };
@@ -68,7 +74,9 @@ const read = (_: Tables, answer: unknown): { readonly witness: Witness } | Findi
   };
 };
 
-/** The rounds until the missing entry comes. */
+/**
+ * Simulates up to `ROUNDS` rounds, until the missing entry arrives. With a `fault`, every round uses the first salt.
+ */
 const play = ({ first, second }: Tables, witness: Witness, fault?: string) => {
   const events: TraceLine[] = [];
   for (let round = 1; round <= ROUNDS; round++) {

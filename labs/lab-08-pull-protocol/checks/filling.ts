@@ -1,4 +1,7 @@
-/** 08.3: the bits that `fill` sets, and what `has` reads from them. */
+/**
+ * Check 08.3 of lab 08 (pull protocol): `fill` must set the right bits of a Bloom filter, and `has` must read them
+ * correctly.
+ */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { places, saltOf, type Filter } from '#given/lab-08-pull-protocol';
 import { named } from '#labs/harness/checks/calling.ts';
@@ -36,10 +39,10 @@ const EARLIER = {
 } as const;
 
 interface Ids extends Sharing {
-  /** The ids are drawn with it too. */
+  /** The salt of the filter, which is also the seed for drawing the ids. */
   readonly salt: string;
   readonly count: number;
-  /** What was different in a call before this one. */
+  /** If set, an earlier call is made first. The value says how that call differs. */
   readonly earlier?: keyof typeof EARLIER;
   /** All ids begin with the same 16 digits, and end with the same 32. */
   readonly areAlike?: boolean;
@@ -50,11 +53,13 @@ interface Ids extends Sharing {
 const fillText = ({ count, earlier, areAlike }: Ids): string =>
   `a filter of ${idsText(count)}${areAlike ? ' that differ only in the middle' : ''}${earlier ? `; the call before had ${EARLIER[earlier]}` : ''}`;
 
-/** As many as 08.8 ever gives to `fill`, so that a wrong bit shows here first. */
+/**
+ * The most ids that 08.8 ever passes to `fill`. They are tried here too, so that a wrong bit shows in this check first.
+ */
 const FILLED_MAX = 9_000;
-/** Ids that are not in the filter. */
+/** The number of extra ids that are drawn, but not added to the filter. */
 const OTHERS = 200;
-/** A filter for `has` has the size for all ids, and at most so many of them. */
+/** The most ids in a filter for `has`. The size of that filter is still chosen for the full count. */
 const LOOKED_UP_MAX = 1_100;
 const OTHER_SALT = saltOf('another call');
 
@@ -65,10 +70,10 @@ const isSet = ({ data }: Filter, position: number): boolean =>
 
 const bitsText = (byte = 0): string => byte.toString(2).padStart(8, '0');
 
-/** What is wrong with the data of a filter of these ids. */
+/** Compares the filter's data with the correct data for these ids, and returns a finding if they differ. */
 const wrongData = (filter: Filter, ids: readonly string[]): Finding | undefined => {
   const { bits, data } = filter;
-  // Bits that fill no whole byte are a mistake of the shape.
+  // If `bits` is no multiple of 8, that is a mistake of the shape, so the length may be rounded either way.
   if (Math.abs(data.length - bits / 8) >= 1) {
     return {
       diagnosis: 'other-length',
@@ -142,7 +147,7 @@ const observeFill = (
   if (sideEffect) return { ...sideEffectOf('fill', sideEffect, input), call: 'fill' };
   const saw = shapeText(result);
   const isOwnShape = saw !== shapeText(named('shape', () => shape(count)));
-  // With a list that it has not seen, `fill` chooses another shape.
+  // If `fill` chooses another shape for a new copy of the list, it has kept a shape from the earlier call.
   const isKept = asked.isShared && saw !== shapeText(fill([...ids], OTHER_SALT));
   const unfit =
     isOwnShape && (asked.isRated || isKept ? wrongShape(result, count) : refusalOf(result));

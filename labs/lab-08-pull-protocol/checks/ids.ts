@@ -1,4 +1,7 @@
-/** Ids as entries have them, filters of any shape, and numbers in words. */
+/**
+ * Helpers for the checks of lab 08 (pull protocol): random entry ids and salts, correct Bloom filters of any shape
+ * (number of bits and hashes), false-positive rates, and the formatting of numbers.
+ */
 import { places, type Filter, type Shape } from '#given/lab-08-pull-protocol';
 import { FILTER_HASHES_MAX } from '#contracts/messages.ts';
 import { literalOf } from '#labs/harness/world/value-text.ts';
@@ -16,7 +19,10 @@ export const drawIds = (random: Random, count: number): string[] => {
   );
 };
 
-/** Different ids from a single draw, which is much faster for thousands. An odd factor maps no two numbers to one. */
+/**
+ * Makes distinct ids from a single random number, which is much faster for thousands of ids. They are distinct because
+ * multiplying by an odd factor modulo 2^32 is one-to-one.
+ */
 export const countedIds = (random: Random, count: number): string[] => {
   const first = random.integer(2 ** 32);
   return Array.from({ length: count }, (_, index) =>
@@ -31,7 +37,7 @@ export const countedIds = (random: Random, count: number): string[] => {
 export const drawSalt = (random: Random): string =>
   Buffer.from(random.bytes(8)).toString('base64url');
 
-/** The one right filter of these ids with this shape and salt. */
+/** Builds the only correct filter of these ids with this shape and salt. */
 export const filterOf = (ids: readonly string[], { bits, hashes }: Shape, salt: string): Filter => {
   const filter = { salt, bits, hashes, data: new Uint8Array(bits / 8) };
   for (const id of ids) {
@@ -40,7 +46,7 @@ export const filterOf = (ids: readonly string[], { bits, hashes }: Shape, salt: 
   return filter;
 };
 
-/** The share of other ids that a filter seems to have (Bloom 1970). */
+/** The expected false-positive rate of a filter with `count` ids (Bloom 1970). */
 export const falsePositiveRate = ({ bits, hashes }: Shape, count: number): number =>
   (1 - Math.exp((-hashes * count) / bits)) ** hashes;
 
@@ -52,23 +58,23 @@ export const bestHashes = (bits: number, count: number): number =>
       : best,
   );
 
-/** `12 000`. */
+/** Formats a number as in `12 000`. */
 export const thousands = (count: number): string =>
   literalOf(count).replaceAll(/(?<!\..*)\B(?=(?:\d{3})+\b)/g, ' ');
 
-/** `1 000 ids`. */
+/** Formats a count as in `1 000 ids`. */
 export const idsText = (count: number): string =>
   `${thousands(count)} ${count === 1 ? 'id' : 'ids'}`;
 
-/** `1 024 bits, 7 hashes`. */
+/** Formats a shape as in `1 024 bits, 7 hashes`. */
 export const shapeText = ({ bits, hashes }: Shape): string =>
   `${thousands(bits)} bits, ${literalOf(hashes)} ${hashes === 1 ? 'hash' : 'hashes'}`;
 
-/** `position 9 (value 2 in byte 1)`. */
+/** Formats a bit position as in `position 9 (value 2 in byte 1)`. */
 export const positionText = (position: number): string =>
   `position ${position} (value ${1 << (position & 7)} in byte ${position >> 3})`;
 
-/** `12.3 kB`. */
+/** Formats a size as in `12.3 kB`. */
 export const sizeText = (bytes: number): string => `${(bytes / 1_000).toFixed(1)} kB`;
 
 /** The beginning of an id, as people compare it. */

@@ -1,4 +1,7 @@
-/** A log, and a peer that has a part of it and asks with a filter. */
+/**
+ * Builds inputs for `unseen` in lab 08 (pull protocol): a log, and the Bloom filter of a peer that has a part of that
+ * log. Also computes which entries the answer must contain.
+ */
 import { createHash } from 'node:crypto';
 import { saltOf, type Entry, type Filter, type Shape } from '#given/lab-08-pull-protocol';
 import type { Random } from '#reference/sim/random.ts';
@@ -7,16 +10,16 @@ import { drawIds, drawSalt, filterOf } from './ids.ts';
 
 /** An entry of the log. */
 export interface Item {
-  /** `ann#3`. */
+  /** A readable name, such as `ann#3`. */
   readonly name: string;
   readonly id: string;
-  /** Ids. */
+  /** The ids of the entry's parents. */
   readonly links: readonly string[];
   readonly isHeld: boolean;
 }
 
 export interface Asked {
-  /** Parents come first. */
+  /** The log, with parents before their children. */
   readonly items: readonly Item[];
   /** Further ids in the filter. An entry that the peer lacks is a false positive if its id is among them. */
   readonly others: readonly string[];
@@ -24,11 +27,11 @@ export interface Asked {
   readonly salt: string;
 }
 
-/** A longer log is only halved, because each try takes time. */
+/** The longest log that is shrunk entry by entry. A longer log is only halved, because each try takes time. */
 const SINGLY_MAX = 25;
 
 const AUTHORS = ['ann', 'ben', 'cleo'];
-/** Sizes of entries, in bytes. They say nothing about the order. */
+/** Sizes of entries, in bytes. They are not sorted, so the order of the entries cannot be derived from them. */
 const SIZES = [600, 900, 200, 300];
 
 /** A chain of one author, of which the peer has the beginning. */
@@ -40,7 +43,9 @@ export const drawChain = (random: Random, length: number, held: number): readonl
   });
 };
 
-/** Three authors who depend on each other's entries. The peer has the parents of all its entries. */
+/**
+ * Draws a log of three authors who depend on each other's entries. The peer has the parents of all entries that it has.
+ */
 export const drawLog = (random: Random, length: number): readonly Item[] => {
   const chains = new Map<string, Item[]>(AUTHORS.map((author) => [author, []]));
   return drawIds(random, length).map((id) => {
@@ -65,7 +70,10 @@ export const drawJoint = (random: Random, lacked: number): readonly Item[] => {
   return [...causes, { name: 'ann#2', id: drawIds(random, 1)[0]!, links, isHeld: false }];
 };
 
-/** Two authors in turn. Each entry depends on the last one of both, so very many paths lead down from the end. */
+/**
+ * Draws a log in which two authors write in turn. Each entry depends on the last entry of both, so very many paths lead
+ * from the end to the beginning.
+ */
 export const drawLadder = (random: Random, length: number): readonly Item[] => {
   const ids = drawIds(random, length);
   return ids.map((id, place) => {
@@ -74,14 +82,17 @@ export const drawLadder = (random: Random, length: number): readonly Item[] => {
   });
 };
 
-/** An entry by hand. A `hidden` one is missing, and a false positive. */
+/** An entry of a handwritten log. A `hidden` entry is missing at the peer, but is a false positive of its filter. */
 export type Row = readonly [
   name: string,
   state: 'held' | 'missing' | 'hidden',
   ...parents: string[],
 ];
 
-/** A log by hand, with ids that no log with another `title` has. Its large filter has no false positive by chance. */
+/**
+ * Builds an input from a handwritten log. The ids are derived from `title`, so logs with different titles share none.
+ * The filter is large, to avoid accidental false positives.
+ */
 export const askedOf = (title: string, rows: readonly Row[]): Asked => {
   const idIn = (name: string): string =>
     createHash('sha256').update(`${title} ${name}`).digest('hex');
@@ -95,7 +106,10 @@ export const askedOf = (title: string, rows: readonly Row[]): Asked => {
   };
 };
 
-/** The log without a half of its entries, or without one. The filter stays as it is. */
+/**
+ * Smaller inputs for shrinking: the log without one half of its entries, or without one entry. The filter stays the
+ * same.
+ */
 export const smallerLogs = (asked: Asked): readonly Asked[] => {
   const { items, others } = asked;
   const half = items.length >> 1;
@@ -141,7 +155,10 @@ export const missingIn = (asked: Asked): ReadonlySet<string> => {
   return missing;
 };
 
-/** The missing parents of a false positive are false positives too, so the filter denies none of them. */
+/**
+ * Whether some false positive has missing parents that are all false positives too. Looking up its parents in the
+ * filter then does not show that it is missing.
+ */
 export const hasDeepHole = (asked: Asked): boolean => {
   const [missing, hidden] = [missingIn(asked), hiddenIn(asked)];
   return asked.items.some(({ id, links }) => {
@@ -150,7 +167,7 @@ export const hasDeepHole = (asked: Asked): boolean => {
   });
 };
 
-/** Draws salts until the filter is as it should be. */
+/** Draws salts until the input satisfies `isRight`. */
 export const askedWith = (
   random: Random,
   items: readonly Item[],

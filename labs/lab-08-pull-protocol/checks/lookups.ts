@@ -1,4 +1,7 @@
-/** A part of 08.3: `has` by itself, with filters that peers made. Each filter is built around one id. */
+/**
+ * The part of check 08.3 in lab 08 (pull protocol) that tests `has` alone, on Bloom filters as a peer would send them.
+ * Each filter is built for the one id that is looked up.
+ */
 import type { Finding, Parts, Replaceable } from '#checkpoint';
 import { idOf, places, saltOf, type Shape } from '#given/lab-08-pull-protocol';
 import { BYTE_FORMS, handOver, type ByteForm } from '#labs/harness/checks/awkward.ts';
@@ -11,7 +14,10 @@ import { remembers, sideEffectOf, watch, type Sharing, type Watched } from './si
 interface Lookup extends Shape {
   readonly id: string;
   readonly salt: string;
-  /** The bits that are 1. A number stands for all but one: the id's position with this index. */
+  /**
+   * The bits that are 1: the id's own bits, or all bits. A number means all bits except the id's position with that
+   * index.
+   */
   readonly ones: 'own' | 'all' | number;
   readonly form: ByteForm;
 }
@@ -40,7 +46,10 @@ const CASES: readonly Case[] = [
   ...[128, 256, 512, 2_048, 4_096, 32_768].map((bits) => [{ bits, hashes: 16 }] as const),
 ];
 
-/** The node copies the data of a filter into a Uint8Array of its own. */
+/**
+ * Cases in which `data` is a view or a Buffer. They are only a probe, because the node copies the data of a filter into
+ * a new Uint8Array.
+ */
 export const VIEWS: readonly Case[] = [
   [{ form: 'view' }],
   [{ form: 'buffer' }],
@@ -51,7 +60,10 @@ export const SIMILAR_IDS: readonly Case[] = [
   [{ id: SHARED_DIGITS.padEnd(64, '1') }, { id: SHARED_DIGITS.padEnd(64, '2') }],
 ];
 
-/** Each has an id and a salt of its own, so that only `earlier` can leave something in a cache. */
+/**
+ * Makes the inputs for these cases. Each has its own id and salt, so that only its `earlier` call can leave something
+ * in a cache.
+ */
 export const lookups = (cases = CASES): readonly Lookups[] =>
   cases.map(([lookup, earlier], index) => {
     const own = { id: idOf(`lookup ${index}`), salt: saltOf(`lookup ${index}`) };
@@ -99,7 +111,10 @@ export const lookupsText = ({ lookup, earlier }: Lookups): string =>
     ...Object.keys(earlier ?? {}).map((field) => `in the call before, ${DIFFERENCES[field]}`),
   ].join('; ');
 
-/** `has` was wrong about an id with these positions, of which `zero` is 0, or none. */
+/**
+ * The finding for a wrong answer of `has` about an id with these bit positions. `zero` is a position whose bit is 0, or
+ * undefined if all are 1.
+ */
 export const wrongLookup = (positions: readonly number[], zero: number | undefined): Finding => ({
   ...(zero === undefined
     ? {
@@ -131,7 +146,7 @@ export const judgeLookups = (
     : { ...finding, ...(earlier && remembers('has')) };
 };
 
-/** `has` has the idea if its answer depends on the id, in a filter in which half of the bits are 1. */
+/** `has` counts as basically right if its answer depends on the id, in a filter in which half of the bits are 1. */
 export const HAS: Replaceable = {
   file: 'filter.ts',
   symbols: ['has'],

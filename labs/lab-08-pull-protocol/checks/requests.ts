@@ -1,4 +1,7 @@
-/** The inputs of 08.5 and 08.6: logs, drawn and by hand, and the filter of a peer. */
+/**
+ * The inputs of checks 08.5 and 08.6 in lab 08 (pull protocol): random and handwritten logs, each with the Bloom filter
+ * of a peer.
+ */
 import { BEYOND, combinations } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
 import {
@@ -26,30 +29,30 @@ export const EARLIER = {
 } as const;
 
 export interface Request extends Asked, Sharing {
-  /** What was different in a call before this one. */
+  /** If set, an earlier call is made first. The value says how that call differs. */
   readonly earlier?: keyof typeof EARLIER;
 }
 
-/** It has next to no false positives. */
+/** A filter shape with almost no false positives. */
 const LARGE = { bits: 1_024, hashes: 8 };
-/** It has some false positives in each log. */
+/** A filter shape with some false positives in each log. */
 const SMALL = { bits: 64, hashes: 2 };
 
 const isPlain = (asked: Asked): boolean => hiddenIn(asked).size === 0;
 
-/** An entry that surely is missing, because its parent is, is a false positive. */
+/** Whether some false positive must be missing at the peer, because one of its parents is missing. */
 const hasHole = (asked: Asked): boolean => {
   const missing = missingIn(asked);
   return [...hiddenIn(asked)].some((id) => missing.has(id));
 };
 
-/** Only the last entry is a false positive. */
+/** Whether the last entry is the only false positive. */
 const hidesLast = (asked: Asked): boolean => {
   const hidden = hiddenIn(asked);
   return hidden.size === 1 && hidden.has(asked.items.at(-1)!.id);
 };
 
-/** A log of which the peer lacks a good part, also an entry and its parent. */
+/** Draws a log of which the peer lacks between one and three quarters, including an entry and its parent. */
 const drawWanted = (random: Random, length: number): readonly Item[] => {
   for (;;) {
     const items = drawLog(random, length);
@@ -60,7 +63,7 @@ const drawWanted = (random: Random, length: number): readonly Item[] => {
   }
 };
 
-/** First entries of so many authors. */
+/** The first entries of `length` different authors. */
 const firsts = (length: number, state: Row[1]): readonly Row[] =>
   Array.from({ length }, (_, index) => [`author${index}#1`, state]);
 
@@ -157,7 +160,7 @@ const requestsByHand = (): readonly Request[] =>
 
 const LONG_LOG = 5_000;
 
-/** For the probe in which the caller keeps its log. */
+/** The inputs of the probe in which the caller passes the same log object to several calls. */
 export const sharedRequests = (): readonly Request[] => [
   ...requestsByHand(),
   ...afterCalls('two children', LOGS_WITH_FALSE_POSITIVES['two children']!),

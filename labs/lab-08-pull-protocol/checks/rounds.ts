@@ -1,4 +1,7 @@
-/** 08.8: a node gets everything that it lacks. The learner decides how large a filter is, and sees what that costs. */
+/**
+ * Check 08.8 of lab 08 (pull protocol): a node must get all entries that it lacks in few rounds and with few bytes. The
+ * learner chooses the size of the Bloom filters, and the check shows what that choice costs.
+ */
 import { check, type Check, type Finding, type Parts, type TraceLine } from '#checkpoint';
 import { FILTER_BITS_MAX, FILTER_HASHES_MAX } from '#contracts/messages.ts';
 import type { Entry, Filter, Shape } from '#given/lab-08-pull-protocol';
@@ -20,15 +23,18 @@ import {
 } from './ids.ts';
 import { BITS_MIN, refusalOf } from './shapes.ts';
 
-/** Authors have equivocated, so your node has one branch, and the peer has the other. */
+/**
+ * A scenario in which authors have equivocated. The learner's node has one branch of each fork, and the peer has the
+ * other.
+ */
 interface Scene {
   readonly chains: number;
-  /** Entries of each chain that both have. */
+  /** The number of entries of each chain that both nodes have. */
   readonly shared: number;
   readonly forked: number;
-  /** Entries of each branch. */
+  /** The number of entries in each branch. */
   readonly branch: number;
-  /** It is played so often: one run says little. */
+  /** How often the scenario is run, because a single run depends too much on chance. */
   readonly runs: number;
 }
 
@@ -38,7 +44,7 @@ interface Round {
   readonly missing: number;
 }
 
-/** What it took, on average; and the longest run. */
+/** The average number of rounds and bytes of a scenario's runs, and the longest run. */
 interface Seen {
   readonly rounds: number;
   readonly bytes: number;
@@ -46,25 +52,31 @@ interface Seen {
 }
 
 const ROUNDS_MAX = 10;
-/** A run that is not at its end by then is given up. */
+/** A run that has not finished after this many rounds is stopped. */
 const ROUNDS_PLAYED_MAX = 20;
-/** The same for everybody, so that all see the same prices. They are close to the means of 60 runs. */
+/**
+ * The seed is fixed, so that all learners see the same costs. With this seed, the costs are close to the means of 60
+ * runs.
+ */
 const SEED = 'k';
 const SCENES: readonly Scene[] = [
   { chains: 20, shared: 10, forked: 20, branch: 5, runs: 10 },
-  // So many branches that each filter has some false positives.
+  // There are so many branches that each filter has some false positives.
   { chains: 1_000, shared: 7, forked: 1_000, branch: 1, runs: 1 },
   { chains: 40, shared: 50, forked: 40, branch: 25, runs: 10 },
 ];
-/** The scene whose price a pass shows. */
+/** The scenario whose cost is shown when the check passes. */
 const PRICED = SCENES.at(-1)!;
-/** An id in a list of what is missing. */
+/** The size of one id in a plain list of the missing ids. */
 const ID_BYTES = 32;
 const ENTRY_BYTES = 600;
 
 const missingIn = ({ forked, branch }: Scene): number => forked * branch;
 const heldIn = (scene: Scene): number => scene.chains * scene.shared + missingIn(scene);
-/** A filter is cheaper than a list only if a good part is missing. */
+/**
+ * The byte limit of a scenario: the size of a list of the missing ids. If few entries are missing, there is no limit,
+ * because a filter is cheaper than such a list only if a large part is missing.
+ */
 const bytesMaxOf = (scene: Scene): number =>
   4 * missingIn(scene) > heldIn(scene) ? ID_BYTES * missingIn(scene) : Number.POSITIVE_INFINITY;
 
@@ -77,7 +89,7 @@ const chainOf = (ids: readonly string[], after?: string): readonly Entry[] =>
     return { id, links: before === undefined ? [] : [before], bytes: ENTRY_BYTES };
   });
 
-/** What your node has, and the log of the peer. */
+/** Draws the ids that the learner's node has, and the log of the peer. */
 const drawLogs = (random: Random, { chains, shared, forked, branch }: Scene) => {
   const held: string[] = [];
   const log: Entry[] = [];
@@ -95,7 +107,7 @@ type Logs = ReturnType<typeof drawLogs>;
 
 type Fill = Functions['fill'];
 
-/** The peer is a node of the reference, and each answer fits into its budget. */
+/** Simulates one run. The peer answers as the reference does, and each answer is assumed to fit into its budget. */
 const playOnce = (fill: Fill, random: Random, { held, log, lacked }: Logs): Round[] => {
   const stored = new Set(held);
   const rounds: Round[] = [];
@@ -129,12 +141,15 @@ const play = (fill: Fill, scene: Scene): Seen => {
   return { rounds: rounds / runs, bytes: Math.round(bytes / runs), longest };
 };
 
-/** What the learner has decided. The rounds are played with it in the grader, so they take none of the learner's time. */
+/**
+ * The shapes and the salt that the learner's code has chosen. The grader simulates the rounds with them, so the rounds
+ * do not count towards the learner's time limit.
+ */
 interface Decided {
   readonly scene: Scene;
-  /** By the number of missing entries that have come. */
+  /** The shape of the filter, indexed by the number of missing entries that have arrived so far. */
   readonly shapes: readonly Shape[];
-  /** If all filters have the same one. */
+  /** The salt, if the learner's `fill` uses the same one for every filter. */
   readonly salt?: string;
 }
 
@@ -155,7 +170,7 @@ const observe = (parts: Parts, scene: Scene): Decided => {
 const within = (min: number, value: number, max: number): number =>
   Math.min(max, Math.max(min, Math.ceil(value) || min));
 
-/** The next shape that peers accept. One that they refuse is charged by 08.2. */
+/** Rounds a shape to one that peers accept. A shape that they refuse costs points in 08.2. */
 const accepted = ({ bits, hashes }: Shape): Shape => ({
   bits: within(BITS_MIN, 2 ** Math.ceil(Math.log2(bits)), FILTER_BITS_MAX),
   hashes: within(1, hashes, FILTER_HASHES_MAX),
@@ -185,7 +200,7 @@ const traceOf = (rounds: readonly Round[]): readonly TraceLine[] => {
   return lines.length <= TRACE_MAX ? lines : [...lines.slice(0, TRACE_MAX - 1), lines.at(-1)!];
 };
 
-/** Other answers, in bits for each id. A pass shows what they cost. */
+/** Other filter sizes, in bits for each id. Their costs are shown when the check passes. */
 const OTHERS = [2, 4, 16];
 
 const fillWith =
@@ -202,7 +217,7 @@ const rowOf = (name: string, rounds: string, kB: string): string =>
 const lineOf = (name: string, { rounds, bytes }: Pick<Seen, 'rounds' | 'bytes'>): string =>
   rowOf(name, rounds.toFixed(1), (bytes / 1_000).toFixed(1));
 
-/** Plays the answers that a pass shows next to the learner's. */
+/** Simulates the reference and the other filter sizes, whose costs are shown next to the learner's. */
 export const playOthers = (): readonly string[] => [
   lineOf('reference', play(filter.fill, PRICED)),
   ...OTHERS.map((bits) => lineOf(`${bits} bits/id`, play(fillWith(bits), PRICED))),
@@ -210,7 +225,10 @@ export const playOthers = (): readonly string[] => [
 
 const REFERENCE = { rounds: 1.2, bytes: 6_600 };
 
-/** The result of `playOthers`, which is the same for everybody and takes longer than all checks. A test compares them. */
+/**
+ * The stored result of `playOthers`, which is the same for everybody and takes longer to compute than all checks. A
+ * test compares this list with the real result.
+ */
 export const PRICES_OF_OTHERS: readonly string[] = [
   lineOf('reference', REFERENCE),
   '2 bits/id       4.3   6.2',

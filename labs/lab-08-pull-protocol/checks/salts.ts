@@ -1,4 +1,7 @@
-/** 08.4: a false positive of one filter is none in a filter with another salt. */
+/**
+ * Check 08.4 of lab 08 (pull protocol): `fill` must use the salt that it gets, so that a false positive of one Bloom
+ * filter does not repeat in every later filter.
+ */
 import { check, type Check, type Finding } from '#checkpoint';
 import type { Filter } from '#given/lab-08-pull-protocol';
 import { named } from '#labs/harness/checks/calling.ts';
@@ -13,14 +16,14 @@ interface Ids {
   readonly count: number;
 }
 
-/** So many ids that even the largest filter has false positives. */
+/** A number of ids for which even the largest filter has false positives. */
 const MANY = 8_000;
 const CANDIDATES = 1_000;
 const TOO_MANY = 700;
-/** So many false positives of the first filter are looked up in the next ones. */
+/** The most false positives of the first filter that are looked up in the later filters. */
 const FOLLOWED_MAX = 10;
 const SALTS = 30;
-/** It has every kind of character that a salt can have. */
+/** A salt with every kind of character that a salt can have. */
 const FIRST_SALT = '-Az09_bY-_w';
 
 interface Seen {
@@ -60,7 +63,7 @@ export const saltCheck: Check = check({
     const first = fillWith(FIRST_SALT);
     if (count === 0) return { salts, followed: 0, hidden: [0] };
     const all = countedIds(random, count === MANY ? CANDIDATES : 0).filter((id) => has(first, id));
-    // Such a filter is too small, and no salt can help: that is the subject of 08.8.
+    // A filter with so many false positives is too small, and no salt can help. Check 08.8 tests for that.
     const followed = all.length > TOO_MANY ? [] : all.slice(0, FOLLOWED_MAX);
     let left = followed;
     const hidden = [left.length];
@@ -102,7 +105,8 @@ export const saltCheck: Check = check({
       because: `with the same salt, the id ${short(always)} keeps its positions, so you would never get this entry`,
     };
   },
-  // 08.3 asks for an empty filter too. If that call throws, it fails there, unless its cause is in `shape`.
+  // 08.3 asks for an empty filter too. If that call throws, it costs points in 08.3, or in 08.2 if `shape` is the
+  // cause.
   causes: ({ input, finding }) =>
     input.count === 0 && !finding ? [{ check: '08.3' }, { check: '08.2' }] : [],
   inputText,

@@ -1,4 +1,7 @@
-/** 08.5 and 08.6: the entries that an answer must have, and their order. */
+/**
+ * Checks 08.5 and 08.6 of lab 08 (pull protocol): `unseen` must answer a peer's Bloom filter with the entries that the
+ * peer lacks, parents first. 08.6 adds false positives.
+ */
 import { check, type Check, type Finding, type Parts, type TraceLine } from '#checkpoint';
 import { entryOf, saltOf, type Entry } from '#given/lab-08-pull-protocol';
 import { named } from '#labs/harness/checks/calling.ts';
@@ -30,14 +33,17 @@ import { remembers, sharedMemory, sideEffectOf, watch, type Watched } from './si
 type Sent = readonly [id: string, isIntact: boolean];
 
 interface Answer extends Watched<readonly Sent[]> {
-  /** The same mistake shows without any false positive. */
+  /** Whether the same mistake also occurs without any false positive. */
   readonly isWrongAnyway?: boolean;
 }
 
-/** `endless`: the call was stopped, because it read `links` too often. */
+/** The answer, or `endless` if the call was stopped because it read `links` too often. */
 export type Seen = Answer | 'endless';
 
-/** Many times what a slow way through a log of `COUNTED_MAX` entries takes. Longer logs have no such limit. */
+/**
+ * The limit for reads of `links`. It is many times what a slow algorithm needs for a log of `COUNTED_MAX` entries.
+ * Longer logs have no such limit.
+ */
 const LOOKS_MAX = 300_000;
 const COUNTED_MAX = 60;
 const [ANOTHER, ANOTHER_SALT] = [entryOf('zoe#1', [], 1), saltOf('another call')];
@@ -98,11 +104,11 @@ const askedText = ({ items, earlier }: Request): string => {
 };
 
 type Mistake = Pick<Finding, 'diagnosis' | 'headline' | 'saw' | 'expected' | 'because'> & {
-  /** The entry that it is about. */
+  /** The entry that the mistake is about. */
   readonly item: Item;
 };
 
-/** An entry that is sent before one that it needs, if there is one. */
+/** Finds an entry that is sent before one of its parents. */
 const tooEarly = ({ items }: Asked, sent: readonly string[]): Mistake | undefined => {
   const itemOf = new Map(items.map((item) => [item.id, item]));
   const placeOf = new Map(sent.map((id, place) => [id, place]));
@@ -141,7 +147,7 @@ const sentTwice = ({ items }: Asked, sent: readonly string[]): Mistake | undefin
   return undefined;
 };
 
-/** An entry that is sent and should not be, or the other way round. */
+/** Finds an entry that is sent although the peer has it, or that should be sent and is not. */
 const wrongEntry = (asked: Asked, sent: readonly string[]): Mistake | undefined => {
   const { items } = asked;
   const missing = missingIn(asked);
@@ -207,7 +213,7 @@ const linesOf = (
   });
 };
 
-/** Lines around an entry: its parents, itself, and its children. */
+/** The most lines in a trace about one entry, which shows its parents, the entry itself, and its children. */
 const LINES_MAX = 7;
 
 const traceOf = (asked: Asked, sent: readonly string[], about: Item): readonly TraceLine[] => {
@@ -277,7 +283,10 @@ const withoutFalsePositives = (asked: Request): Request => {
   return { ...asked, items, others: [], shape: { bits: 65_536, hashes: 8 } };
 };
 
-/** A wrong form, or a long answer that is cut, may need no false positive. Each call gets a new copy of the code. */
+/**
+ * Observes an input of 08.6. After a failure, it tries the same request without false positives, because a mistake in
+ * `OF_THE_FORM` or a truncated long answer may also occur there. Each call gets a new copy of the learner's code.
+ */
 const observeHoles = (parts: Parts, asked: Request, _?: unknown, load = () => parts): Seen => {
   const seen = answerTo(load(), asked);
   const finding = judge(asked, seen);

@@ -1,4 +1,7 @@
-/** 08.2: sizes that peers accept, and the number of hashes that fits each size. */
+/**
+ * Check 08.2 of lab 08 (pull protocol): `shape` must choose a Bloom filter size that peers accept, and a good number of
+ * hashes for that size.
+ */
 import { check, type Check, type Finding, type Replaceable } from '#checkpoint';
 import type { Shape } from '#given/lab-08-pull-protocol';
 import { FILTER_BITS_MAX, FILTER_HASHES_MAX } from '#contracts/messages.ts';
@@ -10,16 +13,22 @@ import { bestHashes, falsePositiveRate, HASHES, idsText, shapeText, thousands } 
 import { sideEffectOf, watch, type Sharing, type SideEffect } from './side-effects.ts';
 
 export const BITS_MIN = 64;
-/** A rate may be so many times the lowest one. That allows the best number of hashes, rounded up or down. */
+/**
+ * The factor by which a false-positive rate may exceed the lowest possible one. It allows the best number of hashes,
+ * rounded up or down.
+ */
 const TOLERANCE = 1.18;
 /** Every rate up to this one passes. */
 const RATE_NEGLIGIBLE = 5e-4;
 const COUNT_MAX = 1_000_000;
 
-/** Stands for the counts of `sweep`. */
+/** A special `count` that stands for all counts of `sweep`. */
 const SWEEP = -1;
 
-/** All small counts, large ones in steps of 1 %, and those around each power of two. So no verdict needs luck. */
+/**
+ * All small counts, large ones in steps of 1 %, and those around each power of two. With these, no verdict depends on
+ * the seed.
+ */
 const sweep = (): readonly number[] => {
   const counts: number[] = [];
   for (let count = 0; count < COUNT_MAX; count += 1 + Math.floor(count / 100)) counts.push(count);
@@ -64,7 +73,7 @@ export const refusalOf = (shape: Shape): Omit<Finding, 'saw'> | undefined => {
   return undefined;
 };
 
-/** What is wrong with this shape for so many ids. */
+/** What is wrong with this shape for `count` ids, if anything. */
 export const wrongShape = (shape: Shape, count: number): Omit<Finding, 'saw'> | undefined => {
   const refusal = refusalOf(shape);
   if (refusal) return refusal;
@@ -84,7 +93,7 @@ export const wrongShape = (shape: Shape, count: number): Omit<Finding, 'saw'> | 
   };
 };
 
-/** `shape` has the idea if more ids get more bits. */
+/** `shape` counts as basically right if more ids get more bits. */
 export const SHAPE: Replaceable = {
   file: 'filter.ts',
   symbols: ['shape'],

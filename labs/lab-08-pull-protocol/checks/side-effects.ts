@@ -1,4 +1,8 @@
-/** What a call leaves behind. A wrong result after an earlier call fails; a changed argument or result gives a remark. */
+/**
+ * Detects side effects of the learner's functions in lab 08 (pull protocol). A result that is wrong because of an
+ * earlier call fails the check. A changed argument or a changed earlier result only gives a remark, which costs no
+ * points.
+ */
 import type { Finding } from '#checkpoint';
 import { quietly } from '#labs/harness/checks/quietly.ts';
 
@@ -6,11 +10,14 @@ export type SideEffect = 'changes-an-argument' | 'result-changes-later';
 
 /** A part of an input. */
 export interface Sharing {
-  /** Only in probes: the caller goes on using the arguments and the result. Otherwise each call gets copies. */
+  /**
+   * Whether the caller goes on using the arguments and the result. Only probes set this. Otherwise each call gets
+   * copies.
+   */
   readonly isShared?: boolean;
 }
 
-/** The probe in which the caller of the function `name` shares its memory with it. */
+/** Makes the probe in which the function `name` gets the caller's own objects instead of copies. */
 export const sharedMemory = <Input extends { readonly earlier?: unknown }>(
   name: string,
   inputs: () => readonly Input[],
@@ -43,7 +50,10 @@ const snapshotOf = (value: unknown): string =>
     each instanceof Uint8Array ? Buffer.from(each).toString('hex') : each,
   );
 
-/** Makes a call, and if memory is shared, looks at its arguments afterwards, and at its result after another call. */
+/**
+ * Makes a call. With `isShared`, it also tests whether the call changes its arguments, and whether another call changes
+ * its result.
+ */
 export const watch = <Result, Plain>(
   { isShared }: Sharing,
   { given, call, copy, callAgain }: Call<Result, Plain>,
@@ -56,7 +66,7 @@ export const watch = <Result, Plain>(
   try {
     if (callAgain) quietly(callAgain);
   } catch {
-    // The arguments of that call are not the input that a finding would show.
+    // The error is ignored, because a finding would show the input of the first call, and not the one that threw.
   }
   const isKept = snapshotOf(copy(returned)) === snapshotOf(result);
   return isKept ? { result } : { result, sideEffect: 'result-changes-later' };
@@ -81,7 +91,7 @@ export const sideEffectOf = (name: string, effect: SideEffect, input: string): F
         because: 'a caller may keep a result, so two results should not share their memory',
       };
 
-/** For a wrong result after an earlier call, where inputs of the same kind were right by themselves. */
+/** The explanation for a wrong result after an earlier call, when similar inputs have passed without such a call. */
 export const remembers = (name: string): Pick<Finding, 'diagnosis' | 'headline' | 'because'> => ({
   diagnosis: 'remembers-a-call',
   headline: `The result of ${name} depends on the call before`,

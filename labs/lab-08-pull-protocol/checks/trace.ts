@@ -1,4 +1,7 @@
-/** 08.9: what a node asks for after a digest. */
+/**
+ * Check 08.9 of lab 08 (pull protocol) is a question. For five digests of peers, the learner says what the node does:
+ * it asks for a range, sends a Bloom filter, or asks for nothing.
+ */
 import type { Check } from '#checkpoint';
 import type { Digest } from '#given/lab-08-pull-protocol';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
@@ -12,7 +15,10 @@ type Asked = { readonly [letter: string]: Digest };
 
 const FINGERPRINTS = ['7c1f', '91ab', '4e70', 'b2c9'];
 
-/** How far the counters of the peer are from yours: of ann, of ben. */
+/**
+ * The five kinds of digest. `ann` and `ben` list the possible differences between the peer's counter and the node's
+ * own.
+ */
 const KINDS: readonly {
   readonly ann: readonly number[];
   readonly ben: readonly number[];
@@ -42,7 +48,7 @@ const rightFor = ({ held, claimed, fingerprints: [mine, theirs] }: Digest): stri
   return isBehind || mine === theirs ? 'nothing' : 'filter';
 };
 
-/** What to look at, without the answer. */
+/** An explanation that points the learner to the rule, without giving the answer. */
 const whyOf = (right: string): string => {
   if (right === 'nothing') {
     return 'a node asks if a counter of the peer is higher, or if only the fingerprints differ';

@@ -1,4 +1,8 @@
-/** What two correct pull protocols do alike: ranges, the ids in a given filter, and answers. The size of a filter may differ. */
+/**
+ * The `versus` command for lab 08 (pull protocol), which compares the learner's code with the reference. It compares
+ * the results on which all correct programs agree: ranges, lookups in a given filter, and answers. The size of a filter
+ * may differ.
+ */
 import { comparison, type Comparison } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';
@@ -26,7 +30,7 @@ const draw = (random: Random): Meeting => ({
   chain: drawSizes(random),
 });
 
-/** A filter with two false positives in a row. */
+/** Draws an input whose filter has two false positives in a row. */
 const drawDeep = (random: Random): Meeting => ({
   ...draw(random),
   asked: askedWith(random, drawChain(random, 7, 2), { bits: 64, hashes: 1 }, hasDeepHole),

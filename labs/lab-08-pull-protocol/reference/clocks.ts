@@ -1,4 +1,7 @@
-/** The comparison of clocks of the reference behind the learner's interface. */
+/**
+ * Wraps the reference's comparison of version vectors in the interface of the learner's `clocks.ts` in lab 08 (pull
+ * protocol).
+ */
 import type { Did } from '#contracts/identifiers.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';
 import type { Summary } from '#contracts/reconciliation.ts';

@@ -1,4 +1,4 @@
-/** The filter of the reference behind the learner's interface. */
+/** Wraps the reference's Bloom filter in the interface of the learner's `filter.ts` in lab 08 (pull protocol). */
 import type { RecordId } from '#contracts/identifiers.ts';
 import { fill as referenceFill, lookIn, shapeOf } from '#reference/layers/reconciliation/filter.ts';
 import type { Filter, Shape } from '../given.ts';

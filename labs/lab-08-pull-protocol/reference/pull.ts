@@ -1,4 +1,7 @@
-/** The answers of the reference behind the learner's interface. */
+/**
+ * Wraps the reference's code for answering a pull in the interface of the learner's `pull.ts` in lab 08 (pull
+ * protocol).
+ */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { lookIn } from '#reference/layers/reconciliation/filter.ts';
@@ -17,7 +20,7 @@ export const unseen = (log: readonly Entry[], filter: Filter): readonly Entry[] 
   return Array.from(found, ({ id }) => entries.get(id)!);
 };
 
-/** A text that takes so many bytes in a message, in place of a record. */
+/** A stand-in for a record: a string that has `bytes` bytes as JSON. */
 const ofSize = (bytes: number) => 'x'.repeat(bytes - 2) as unknown as SignedRecord;
 
 export const portion = (entries: readonly Entry[], bytesMax: number): readonly Entry[] => {
