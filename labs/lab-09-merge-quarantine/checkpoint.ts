@@ -1,4 +1,7 @@
-/** The checkpoint of lab 09, merge-quarantine: forks, reports about batches, an inbox for the operator, two questions. */
+/**
+ * The checkpoint (all checks) of lab 09, merge and quarantine. It covers forks, merge reports, the operator's inbox,
+ * and two questions.
+ */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { explainCheck } from './checks/explain.ts';
 import { forkCheck } from './checks/forks.ts';

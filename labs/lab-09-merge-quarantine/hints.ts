@@ -1,4 +1,7 @@
-/** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
+/**
+ * The hints of lab 09 (merge and quarantine). Each check has three: how to think about the task, the idea, and the
+ * steps, but never the code.
+ */
 import type { Hints, HintsByDiagnosis } from '#checkpoint';
 
 export const hints: Hints = {
@@ -56,7 +59,7 @@ export const hints: Hints = {
 
 const SPLIT: readonly string[] = ["Ask two questions of each entry of the batch, in this order. Is its id in `held`? Then it is a duplicate and nothing else. If not, does it count after the batch? Then it is accepted, and otherwise quarantined."];
 
-/** For a failure whose cause the check has recognised. */
+/** Hints for failures whose cause the check has recognised. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
   'fork-overlooked': [
     'Conflicting entries can lie anywhere in the list, and there can be more than two. Every result of `families` with more than one entry is a fork, also if previous is null.',

@@ -1,5 +1,5 @@
 /**
- * A ledger of the node in which a rule of this lab decides about forks.
+ * Makes a ledger of the node in which a fork choice rule of lab 09 (merge and quarantine) decides which entries count.
  *
  * The ledger asks about one author at a time. The rule gets all entries of the topic that have a verdict, so that each
  * entry comes with everything that it references.
@@ -16,7 +16,7 @@ export const ledgerBy =
     const rule: StandingRule = (ids) => {
       const asked = new Set(ids);
       const { topic, author } = records.get(ids[0]!)!;
-      // The ledger leaves out entries of this author that a council has decided.
+      // The ledger leaves out entries of this author that the stewards have decided.
       const isIn = (id: RecordId): boolean => {
         const record = records.get(id);
         if (!record || record.topic !== topic) return false;

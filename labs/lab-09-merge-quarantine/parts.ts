@@ -1,4 +1,7 @@
-/** The functions that a learner writes in this lab, as the checks call them. Anything may come back. */
+/**
+ * Wrappers through which the checks call the learner's functions of lab 09 (merge and quarantine). The wrappers do not
+ * check the results, which may be of any type.
+ */
 import type { Parts } from '#checkpoint';
 import { literalOf } from '../harness/world/value-text.ts';
 import type { CreateInbox, Entry, Rule } from './given.ts';
@@ -10,7 +13,10 @@ interface Functions {
   readonly createInbox: CreateInbox;
 }
 
-/** Each is looked up when it is called: a check needs only the functions that it is about. */
+/**
+ * Wraps the learner's functions. Each is looked up when it is called, so a check needs only the functions that it
+ * tests.
+ */
 export const functionsOf = (parts: Parts): Functions => {
   const { forks, merge, inbox } = parts as unknown as { [file: string]: Functions };
   return {
@@ -21,7 +27,10 @@ export const functionsOf = (parts: Parts): Functions => {
   };
 };
 
-/** A list or a set of ids, as a list; undefined for anything else. An item that is no string becomes a literal. */
+/**
+ * Converts a list or a set of ids to a list, and returns undefined for a value that is no iterable object. An item that
+ * is no string is written as a literal.
+ */
 export const idsIn = (value: unknown): readonly string[] | undefined =>
   typeof value === 'object' && value !== null && Symbol.iterator in value
     ? [...(value as Iterable<unknown>)].map((id) => (typeof id === 'string' ? id : literalOf(id)))

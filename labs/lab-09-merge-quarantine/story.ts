@@ -1,5 +1,6 @@
 /**
- * The story of the graft: somebody signs twice with the key of ann, and shows each side of a cut one of the two entries.
+ * The scenario of `npm run lab 09 graft`, which runs the learner's fork choice rule and inbox in real nodes. Two
+ * conflicting entries are signed with ann's key, and each side of a partition gets one of them.
  *
  * All three nodes run the learner's layers, because nodes with different rules would show different balances.
  */
@@ -19,7 +20,7 @@ import { finding, LayerFault, type Cast, type Story } from '../harness/graft/sto
 const STANDING: Place = { file: 'forks.ts', symbol: 'standing' };
 
 const AGREE_MS = 6_000;
-/** Each of the two entries pays so many. */
+/** The hours that each of the two entries pays. */
 const HOURS = 2;
 
 interface Rival {
@@ -27,7 +28,7 @@ interface Rival {
   readonly record: SignedRecord;
 }
 
-/** Two entries after the last one of ann: one pays the one, and one the other. */
+/** Signs a conflicting entry for each payee. All of them follow ann's last entry. */
 const signTwice = async ({ ann }: Cast, payees: readonly Actor[]): Promise<readonly Rival[]> => {
   const { signer } = await readIdentity(ann.home);
   const lines = await ann.ask('ledger.export', {});
@@ -35,7 +36,8 @@ const signTwice = async ({ ann }: Cast, payees: readonly Actor[]): Promise<reado
   const last = records.findLast(({ kind, author }) => kind === 'icn/entry/1' && author === ann.did)!;
   const { id, signature: _, ...draft } = last;
   const [line] = (draft.body as EntryBody).accounts;
-  // She has paid 10 hours with her first entry, in the smallest unit of the currency.
+  // Her first entry has paid 10 hours. Its amount is in minor units of the currency, so the new amount is derived from
+  // it.
   const amount = String((BigInt((line!.debit ?? line!.credit)!) * BigInt(HOURS)) / 10n);
   const { sign } = createRecords({ content: createContent(), network: draft.network });
   return payees.map((payee) => {
@@ -58,7 +60,7 @@ const balancesWithFork = async ({ actors }: Cast): Promise<Sums> => {
       if (forks.some(({ length }) => length === 0)) return undefined;
       seen = await Promise.all(actors.map(balancesOf));
       if (seen.some((each) => JSON.stringify(each) !== JSON.stringify(seen[0]))) return undefined;
-      // In the same columns as before.
+      // The accounts are returned in the order of the earlier output.
       return Object.fromEntries([...names, 'sum'].map((name) => [name, seen[0]![name]!]));
     });
   } catch (error) {
@@ -71,7 +73,10 @@ const balancesWithFork = async ({ actors }: Cast): Promise<Sums> => {
   }
 };
 
-/** The rivals that count, as the balances show it. All that was signed before them must still count. */
+/**
+ * The conflicting entries that count, judging by the balances. Throws if the balances show that an entry from before
+ * the fork has stopped counting.
+ */
 const countingIn = (rivals: readonly Rival[], before: Sums, sums: Sums): readonly Rival[] => {
   const gainOf = (name: string): number => Number(sums[name]) - Number(before[name]);
   const counting = rivals.filter(({ payee }) => gainOf(payee.name) === HOURS);
@@ -80,7 +85,7 @@ const countingIn = (rivals: readonly Rival[], before: Sums, sums: Sums): readonl
   throw new Fault('usage', 'by your rule for forks, an entry from before the fork does not count any more');
 };
 
-/** What is in the inbox, the newest first. */
+/** Describes the items in a node's inbox, the newest first. */
 const inboxOf = async (actor: Actor, rivals: readonly Rival[]): Promise<string> => {
   const { items } = await actor.ask('ledger.quarantine.list');
   const words = items.map(({ id }) => {
@@ -90,7 +95,7 @@ const inboxOf = async (actor: Actor, rivals: readonly Rival[]): Promise<string> 
   return [counted(items.length, 'item'), words.join(', ')].filter((each) => each).join(': ');
 };
 
-/** In words, by the number of rivals that count. */
+/** The text for the outcome, indexed by the number of conflicting entries that count. */
 const COUNTING: readonly ((payee: string) => string)[] = [
   () => 'neither payment counts',
   (payee) => `only the payment to ${nodeName(payee)} counts`,

@@ -1,4 +1,7 @@
-/** A part of 09.2: what a call returns, and what it leaves behind for the next one. */
+/**
+ * The part of check 09.2 in lab 09 (merge and quarantine) that tests the return type of `standing`, and that a result
+ * does not depend on an earlier call. Its probes also test `forksIn`.
+ */
 import type { Finding, Parts, Probe } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { literalOf } from '#labs/harness/world/value-text.ts';
@@ -100,7 +103,7 @@ const bothWays = (
 const [A, B] = FORK;
 const AFTER_A = [A, signs('ann#2', A.id), signs('ann#3', 'ann#2')];
 
-/** Entries come, or they go because a council has settled them. */
+/** Pairs of calls between which entries arrive, or disappear because the stewards have settled them. */
 export const TWO_CALLS = bothWays(
   [[A], FORK],
   [[B], [B, A]],
@@ -110,7 +113,7 @@ export const TWO_CALLS = bothWays(
   [AFTER_A, [...AFTER_A, B]],
 );
 
-/** The same ids mean other entries, which hashes cannot. */
+/** Pairs of calls in which the same id stands for different entries. That cannot happen with hashes. */
 const REUSED_IDS = bothWays(
   [FORK, [A, signs(B.id, A.id)]],
   [FORK, [A, { ...B, author: 'ben' }]],
@@ -121,13 +124,19 @@ const REUSED_IDS = bothWays(
   ],
 );
 
-/** `forksIn` comes first: `standing` mostly calls it, and then has its mistakes too. */
+/**
+ * Makes each call with both functions. `forksIn` comes first, because `standing` usually calls it and inherits its
+ * mistakes.
+ */
 const ofBoth = (calls: readonly Omit<Calls, 'symbol'>[]): readonly Calls[] =>
   (['forksIn', 'standing'] as const).flatMap((symbol) =>
     calls.map((each) => ({ ...each, symbol })),
   );
 
-/** The node makes a new list for each call, never an empty one, and reads the result at once. */
+/**
+ * These cases are only probes, because the node makes a new list for each call, never passes an empty one, and reads
+ * the result at once.
+ */
 export const callProbes: readonly Probe<Calls, Called>[] = [
   {
     name: 'changed-list',

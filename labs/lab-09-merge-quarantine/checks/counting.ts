@@ -1,4 +1,7 @@
-/** What the checks of `forks.ts` ask, and what it answers: also for ids that are hashes, as in a real node. */
+/**
+ * Shared code for the checks of `forks.ts` in lab 09 (merge and quarantine). It makes histories of entries, and asks
+ * the learner's `standing` which entries count. The ids are readable names, or hashes as in a real node.
+ */
 import type { Located } from '#labs/harness/checks/located.ts';
 import { createHash } from 'node:crypto';
 import type { Finding, Parts } from '#checkpoint';
@@ -20,7 +23,10 @@ export interface History {
   readonly entries: readonly Entry[];
   /** The learner's code gets a hash in place of each id. Findings still use the names. */
   readonly isHashed?: boolean;
-  /** It gets these ids for the first two entries. They differ, and `how` says which comparison confuses them. */
+  /**
+   * The ids that the learner's code gets for the first two entries. They differ, and `how` says which comparison
+   * confuses them.
+   */
   readonly twins?: { readonly ids: readonly [string, string]; readonly how: string };
 }
 
@@ -39,7 +45,7 @@ const SMALL = [
   signs('ann#3', 'ann#2a'),
 ];
 
-/** Drawn histories that are tried again with hashes as ids. */
+/** The number of random histories that are tried again with hashes as ids. */
 const HASHED = 3;
 
 export const drawHistories = (random: Random): readonly History[] => {
@@ -50,7 +56,10 @@ export const drawHistories = (random: Random): readonly History[] => {
   ];
 };
 
-/** First the small histories by hand, one of which mostly shows the same mistake. Then parts of this one. */
+/**
+ * Smaller inputs for shrinking. The small handwritten histories come first, because one of them usually shows the same
+ * mistake. Parts of this history follow.
+ */
 export const smallerOf = (history: History): readonly History[] =>
   [
     ...SMALL_HISTORIES.filter(({ length }) => length < history.entries.length),
@@ -61,7 +70,7 @@ const hashOf = (id: string): string => createHash('sha256').update(id).digest('h
 
 const same = (id: string): string => id;
 
-/** A copy of the entries as the learner's code gets them, and the way back from an id to its name. */
+/** Returns a copy of the entries as the learner's code gets them, and a function that maps an id back to its name. */
 export const disguised = ({ entries, isHashed, twins }: History) => {
   if (!isHashed && !twins)
     return { list: entries.map((entry) => renamed(entry, same)), nameOf: same };
@@ -75,10 +84,10 @@ export const disguised = ({ entries, isHashed, twins }: History) => {
   };
 };
 
-/** The names of the entries that count, in order. */
+/** The sorted names of the entries that count. */
 export type Counting = readonly string[];
 
-/** `call` is the name under which the call prints. */
+/** Calls the learner's `standing`. `call` labels the console output of that call. */
 export const countingIn = (parts: Parts, history: History, call = 'standing'): Counting => {
   const { list, nameOf } = disguised(history);
   const result = named(call, () => functionsOf(parts).standing(list));
@@ -97,11 +106,14 @@ export const changesTheList = (name: string): Finding => ({
   because: 'the list belongs to the caller, who may go on using it',
 });
 
-/** An id in ASCII. */
+/** Escapes each character of an id that is not printable ASCII. */
 export const escaped = (id: string): string =>
   id.replaceAll(/[^ -~]/g, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-/** Such histories were right with names as ids. So with other ids, these ids are the reason. */
+/**
+ * Rewrites a finding to blame the ids, if the history has hashes or `twins` as ids. Such histories have already passed
+ * with names as ids, so the ids are the cause.
+ */
 export const inHashes = (
   finding: Located,
   { entries, isHashed, twins }: History,

@@ -1,4 +1,7 @@
-/** 09.10: nodes for which the first entry to arrive wins do not agree. What is answered is played. */
+/**
+ * Check 09.10 of lab 09 (merge and quarantine) is a question. The learner writes steps after which nodes disagree if
+ * the first conflicting entry to arrive wins. The check simulates these steps.
+ */
 import type { Check, TraceLine } from '#checkpoint';
 import { printed, witnessing } from '#labs/harness/checks/answering.ts';
 import { readSteps } from '#labs/harness/checks/steps.ts';
@@ -12,7 +15,7 @@ const STEP = /^(?:give (a|b) (ann|ben|cleo)|meet (ann|ben|cleo) (?!\3)(ann|ben|c
 
 const isStep = (value: unknown): value is string => typeof value === 'string' && STEP.test(value);
 
-/** What each node has, in the order in which it came. */
+/** The entries of each node, in the order of their arrival. */
 type Held = ReadonlyMap<string, readonly string[]>;
 
 const after = (held: Held, step: string): Held => {
@@ -31,7 +34,10 @@ const NOTHING: Held = new Map(NODES.map((node) => [node, []]));
 
 const FAULT = 'first-one-counts';
 
-/** Nodes that lack an entry. They can differ by every rule, so they show nothing about this one. */
+/**
+ * Describes the nodes that lack an entry. Such nodes can disagree under any rule, so they prove nothing about this
+ * rule.
+ */
 const lacking = (held: Held): readonly string[] =>
   [...held].flatMap(([node, entries]) => {
     const lost = RIVALS.filter((rival) => !entries.includes(rival));
@@ -69,7 +75,7 @@ const witnessCheck: Check = witnessing<Split, readonly string[]>({
       return { text: `${step}: ${each.join(', ')}` };
     });
     const shown = { outcome: 'all three nodes count the same entry', trace: events, events };
-    // With both entries on each node, all nodes agree by a rule that does not look at the order.
+    // If each node has both entries, all nodes agree under a rule that ignores the order of arrival.
     if (fault === undefined) return { ...shown, harms: lacking(held) };
     const counting = NODES.map((node) => held.get(node)![0]!);
     const isAlike = new Set(counting).size === 1;
@@ -103,7 +109,10 @@ const witnessCheck: Check = witnessing<Split, readonly string[]>({
   proves: 'three nodes with the same entries, which disagree if the order decides',
 });
 
-/** The same check. If a node lacks an entry, it says so: this is no fault of the rule. */
+/**
+ * `witnessCheck` with its own feedback. If a node lacks an entry, the feedback says so, because the rule is then not at
+ * fault.
+ */
 export const explainCheck: Check = {
   ...witnessCheck,
   inputText: (asked) => conditionsOf(asked as Split),

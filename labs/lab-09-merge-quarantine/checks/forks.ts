@@ -1,4 +1,4 @@
-/** 09.1: which entries conflict. */
+/** Check 09.1 of lab 09 (merge and quarantine): `forksIn` must find each group of conflicting entries. */
 import {
   check,
   type Cause,
@@ -24,7 +24,7 @@ import {
 import { drawHistory, linesOf, namesText, without } from './histories.ts';
 import { FORK, LARGE, LATE_FORK, SMALL_HISTORIES, WIDE } from './small-histories.ts';
 
-/** Each fork as a string, with the ids in order. */
+/** Each fork as a string of its sorted ids. */
 export type Forks = readonly string[];
 
 const textOf = (ids: readonly string[]): string => ids.toSorted().join(' ');
@@ -49,7 +49,7 @@ const foundIn = (parts: Parts, history: History): Forks | null => {
   return forks.map((fork) => textOf(idsIn(fork)?.map(nameOf) ?? [`no list: ${valueText(fork)}`]));
 };
 
-/** `forksIn` has the idea if it finds the plainest fork. */
+/** `forksIn` counts as basically right if it finds the simplest fork. */
 export const FORKS_IN: Replaceable = {
   file: 'forks.ts',
   symbols: ['forksIn'],
@@ -68,8 +68,9 @@ const withTwoBranches = (entries: readonly Entry[]): readonly Entry[] => {
 };
 
 /**
- * `standing` can inherit a slip of `forksIn` from a helper, which the grader cannot replace. That is the cause if
- * `forksIn` overlooks a fork of an odd kind, and the same history passes without forks of this kind.
+ * The possible causes in 09.1 for a failure of `standing`. `standing` can inherit a small mistake of `forksIn` through
+ * a shared helper, which the grader cannot replace. That is the cause if `forksIn` overlooks an unusual kind of fork,
+ * and the same history passes without forks of this kind.
  */
 export const overlooking = (history: History): readonly Cause<History>[] => {
   const { entries, twins: _, ...rest } = history;

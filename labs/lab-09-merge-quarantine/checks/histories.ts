@@ -1,4 +1,7 @@
-/** Histories with forks, and what is true of them whatever a rule says. */
+/**
+ * Draws, analyses, shrinks and prints histories (lists of entries) with forks, for the checks of lab 09 (merge and
+ * quarantine). The file also has three simple fork choice rules.
+ */
 import type { TraceLine } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { families, signs, type Entry } from '../given.ts';
@@ -13,8 +16,8 @@ interface Move {
 }
 
 /**
- * Names each move: `ann#3`. Conflicting entries have the same number, and a letter each. Letters say nothing about the
- * order, and no other entry has one.
+ * Turns each move into an entry with a name such as `ann#3`. Conflicting entries have the same number, and a letter
+ * each. The letters are in random order, and no other entry has one.
  */
 const named = (random: Random, moves: readonly Move[]): readonly Entry[] => {
   const names = new Map<Move, string>();
@@ -70,7 +73,7 @@ export const rivalsIn = (entries: readonly Entry[]): ReadonlySet<string> =>
       .flatMap((family) => family.map(({ id }) => id)),
   );
 
-/** For each entry: the conflicting entry that it comes after in its chain, if there is one. */
+/** Maps each entry that follows a conflicting entry in its chain to the nearest such entry. */
 export const afterRival = (
   entries: readonly Entry[],
   rivals = rivalsIn(entries),
@@ -91,7 +94,9 @@ export const afterRival = (
   );
 };
 
-/** Entries that no fork of their author touches. They are also those that count if no conflicting entry does. */
+/**
+ * The entries that neither conflict nor follow a conflicting entry. As a fork choice rule: no conflicting entry counts.
+ */
 export const untouched = (entries: readonly Entry[]): ReadonlySet<string> => {
   const rivals = rivalsIn(entries);
   const after = afterRival(entries, rivals);
@@ -111,7 +116,10 @@ export const notAfterRival = (entries: readonly Entry[]): ReadonlySet<string> =>
   return new Set(entries.map(({ id }) => id).filter((id) => !after.has(id)));
 };
 
-/** Each entry comes after all that it references. An author goes on after a fork, and somebody else depends on it. */
+/**
+ * Draws a history in topological order, in which some author continues after a fork, and an entry that no fork affects
+ * depends on a conflicting entry.
+ */
 export const drawHistory = (random: Random, count: number): readonly Entry[] => {
   for (;;) {
     const entries = named(random, drawMoves(random, count));
@@ -125,7 +133,7 @@ export const drawHistory = (random: Random, count: number): readonly Entry[] => 
   }
 };
 
-/** Takes the letter from entries that no longer conflict. */
+/** Removes the letter from the name of each entry that does not conflict, for example after shrinking. */
 export const withoutLetters = (entries: readonly Entry[]): readonly Entry[] => {
   const rivals = rivalsIn(entries);
   const nameOf = (id: string): string => (rivals.has(id) ? id : id.replace(/[a-z]$/, ''));
@@ -145,10 +153,13 @@ export const without = (
     .map((entry) => ({ ...entry, parents: entry.parents.filter(isKept) }));
 };
 
-/** So many entries of a long history are tried as the place to cut it. */
+/** The most entries of a long history at which shrinking tries to cut it. */
 const CUTS_MAX = 25;
 
-/** Parts of a history, the smallest first: without an author, without the end of a chain, without parents. */
+/**
+ * Smaller histories for shrinking, the smallest first: without one author, without the end of a chain, or without the
+ * `parents` of one entry.
+ */
 export const smallerHistories = (entries: readonly Entry[]): readonly (readonly Entry[])[] => {
   const authors = [...new Set(entries.slice(0, CUTS_MAX).map(({ author }) => author))];
   const cuts = entries.filter((_, index) => index % Math.ceil(entries.length / CUTS_MAX) === 0);
@@ -172,14 +183,14 @@ export const ordersOf = (entries: readonly Entry[]): readonly (readonly Entry[])
 
 const LISTED_MAX = 8;
 
-/** `ann#1, ann#2`; of a long list only its ends. */
+/** Lists ids as in `ann#1, ann#2`. Of a long list, it shows only the beginning and the end. */
 export const namesText = (entries: readonly Pick<Entry, 'id'>[]): string => {
   const ids = entries.map(({ id }) => id);
   if (ids.length <= LISTED_MAX) return ids.join(', ') || 'no entries';
   return `${ids.slice(0, 3).join(', ')} ... ${ids.at(-1)} (${ids.length} entries)`;
 };
 
-/** `ann#2a comes after ann#1, depends on ben#1`. */
+/** Describes an entry as in `ann#2a comes after ann#1, depends on ben#1`. */
 export const entryText = ({ id, previous, parents }: Entry): string =>
   [
     previous === null ? `${id} is a first entry` : `${id} comes after ${previous}`,
@@ -189,7 +200,7 @@ export const entryText = ({ id, previous, parents }: Entry): string =>
 export const historyText = (entries: readonly Entry[]): string =>
   (entries.length <= LISTED_MAX && entries.map(entryText).join('; ')) || namesText(entries);
 
-/** A line for each entry, or for those up to the marked one. */
+/** A trace line for each entry. A long history is cut to `LISTED_MAX` lines that include the marked entry. */
 export const linesOf = (
   entries: readonly Entry[],
   marked: string,

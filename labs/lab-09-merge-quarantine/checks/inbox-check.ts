@@ -1,4 +1,7 @@
-/** How a check of the inbox is made: plays are tried, and the first list that is wrong is explained. */
+/**
+ * Builds a check of the operator's inbox in lab 09 (merge and quarantine). The check runs plays (scenarios of arrivals,
+ * time and restarts), and explains the first wrong result of `list`.
+ */
 import {
   check,
   TOP,
@@ -40,12 +43,12 @@ export interface Wrong {
   readonly play: Play;
   readonly list: readonly string[];
   readonly right: readonly string[];
-  /** An item that should be in the list and is not, and one for which it is the other way round. */
+  /** `lost` is an item that is missing from the list, and `extra` is an item that should not be in it. */
   readonly lost: string | undefined;
   readonly extra: string | undefined;
 }
 
-/** To find a cause, a play is repeated without it. */
+/** Removes one possible cause of a failure from a play. If the play then passes, the cause is found. */
 const WITHOUT = {
   beside: ({ beside: _, ...play }: Play): Play => play,
   saves: (play: Play): Play => ({
@@ -62,7 +65,7 @@ type Cause = keyof typeof WITHOUT;
 
 export interface Seen {
   readonly lists: Lists;
-  /** Without this, the lists are right. */
+  /** The part of the play without which the lists are right. */
   readonly cause?: Cause | undefined;
   /** The earlier checks whose rules are enough to show the same mistakes. */
   readonly inherited?: readonly Earlier[];
@@ -81,7 +84,7 @@ const NO_LIST: Why = {
   place: LIST,
 };
 
-/** What is wrong whatever the check is about. */
+/** Explains the mistakes that are the same for all inbox checks. */
 const whyAtAll = ({ play: { itemsMax, beside }, list }: Wrong): Why | undefined => {
   if (beside && list.includes('z'))
     return { ...SHARED_STATE, because: 'only the other inbox got item z' };
@@ -102,7 +105,7 @@ const whyAtAll = ({ play: { itemsMax, beside }, list }: Wrong): Why | undefined 
   };
 };
 
-/** What the cause changes about an explanation. */
+/** The fields of an explanation that are replaced when this cause is found. */
 const whyBy = (cause: Cause, { diagnosis }: Why): Partial<Why> => {
   if (cause === 'beside') {
     return {
@@ -165,7 +168,7 @@ export const inboxCheck = ({ id, inputs, why, proves, ...rest }: Inboxes): Check
       const isSame = (theirs: FailedInput): boolean => theirs.thrownAt === thrownAt;
       return [
         ...(rest.after ?? []).map((earlier) => ({ check: earlier, isSame })),
-        // A state that a restart has spoiled can throw at any line.
+        // If a restart has corrupted the state, the code can throw at any line.
         { check: '09.7', isSame: hasRestart, control: WITHOUT.restarts(input) },
       ];
     },

@@ -1,4 +1,7 @@
-/** Plays in which everything happens to an inbox at close quarters. They are the same for every seed. */
+/**
+ * Generates plays (scenarios) for the inbox checks of lab 09 (merge and quarantine), in which arrivals, expiries, saves
+ * and restarts follow each other closely. They are the same for every seed.
+ */
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import { DAY_MS } from '../given.ts';
 import { isSettled, rightAfter, timeOf, ttlOf, type Play, type Step } from './inbox-play.ts';
@@ -42,7 +45,7 @@ export const mixedPlays = (hasCopies: boolean): readonly Play[] => {
       return play;
     }),
   );
-  // Room for a single item, and the room of an item that expires out of turn, are left to probes.
+  // Two cases are left to probes: an inbox with room for one item, and an item that expires before an older one.
   return all
     .filter(({ itemsMax }) => itemsMax > 1)
     .map((play) => {

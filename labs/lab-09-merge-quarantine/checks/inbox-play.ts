@@ -1,4 +1,7 @@
-/** An inbox is played: items come, time passes, the node is restarted. A plain model says what the list must be. */
+/**
+ * Runs a play on the learner's inbox of lab 09 (merge and quarantine). A play is a scenario in which items arrive, time
+ * passes and the node restarts. A simple model computes what `list` must return after each step.
+ */
 import type { Parts, TraceLine } from '#checkpoint';
 import type { Json } from '#contracts/identifiers.ts';
 import { WALL_CLOCK_MS } from '#labs/harness/checks/awkward.ts';
@@ -12,10 +15,10 @@ export const TTL_DAYS = 7;
 const HOUR_MS = DAY_MS / 24;
 
 export interface Step {
-  /** What the clock shows: so many days since the beginning, and `ms` more. */
+  /** The time of the step is `day` days and `ms` milliseconds after the beginning. */
   readonly day: number;
   readonly ms?: number;
-  /** The record that comes, by a letter. */
+  /** The letter that names the record which arrives in this step. */
   readonly adds?: string;
   /** The id that this record states; by default one that no other record has. */
   readonly id?: string;
@@ -30,23 +33,26 @@ export interface Step {
 
 export interface Play {
   readonly itemsMax: number;
-  /** Seven days, if not said. */
+  /** The default is seven days. */
   readonly ttlMs?: number;
   readonly steps: readonly Step[];
-  /** The clock begins at 0, and not at a time of these years. */
+  /** Whether the clock begins at 0, instead of a realistic wall clock time. */
   readonly isFromZero?: boolean;
   /** Keys have 64 digits, of which only the last ones differ. */
   readonly hasLongKeys?: boolean;
-  /** Another inbox gets an item: before this one is made, or with other limits also before each step. */
+  /**
+   * If set, a second inbox gets an item before this one is made. With `between`, it has other limits and also gets the
+   * item before each step.
+   */
   readonly beside?: 'before' | 'between';
-  /** It needs no rule of an earlier check. Only the keys in a list are judged, in any order. */
+  /** Whether the play needs no rule of an earlier check. Only the keys in a list are then judged, in any order. */
   readonly isBasic?: boolean;
 }
 
 /** The letters in the list after each step; null where there is no list. */
 export type Lists = readonly (readonly string[] | null)[];
 
-/** In a list, in place of an item that did not come like this. */
+/** Stands in a list for an item that differs from every item that was added. */
 export const CHANGED = '(a changed item)';
 
 export const timeOf = ({ day, ms = 0 }: Step): number => day * DAY_MS + ms;
@@ -58,7 +64,7 @@ export const timeText = ({ day, ms = 0 }: Step): string => {
   return `day ${day} ${ms < 0 ? '-' : '+'} ${Math.abs(ms)} ms`;
 };
 
-/** The name under which the calls of a step print. */
+/** The label for the console output of a step. */
 export const callOf = (index: number): string => `step ${index + 1}`;
 
 export const playInbox = (parts: Parts, play: Play): Lists => {
@@ -102,7 +108,7 @@ export const playInbox = (parts: Parts, play: Play): Lists => {
 
 /** The model after a step. */
 export interface Right {
-  /** The newest first; empty if `list` is not called. */
+  /** The expected list, the newest item first. It is empty if `list` is not called. */
   readonly list: readonly string[];
   /** The record of this step had an item already. */
   readonly isCopy: boolean;
@@ -174,7 +180,7 @@ export const playLines = ({ steps }: Play, lists: Lists): readonly TraceLine[] =
     text: `${stepText(step)}; ${step.isUnseen ? 'list is not called' : `list: ${listText(lists[index])}`}`,
   }));
 
-/** The last steps up to the wrong one. */
+/** The trace lines of the last steps, up to the wrong one. */
 export const linesUpTo = (play: Play, lists: Lists, last: number): readonly TraceLine[] =>
   playLines(play, lists)
     .slice(0, last + 1)
@@ -193,17 +199,23 @@ export const limitsText = (play: Play): string => {
   ].join('; ');
 };
 
-/** A longer play is not spelled out, and is only halved in the search for a smaller one. */
+/** The most steps of a play that is printed step by step. A longer play is also only halved in shrinking. */
 const SHORT_MAX = 40;
 
 export const playText = (play: Play): string =>
   `${limitsText(play)}; ${play.steps.length > SHORT_MAX ? `${play.steps.length} steps` : play.steps.map(stepText).join('; ')}`;
 
-/** The clock never goes back to a time at which an expired item was there: the page leaves open whether it returns. */
+/**
+ * Whether the clock never goes back to a time before an item expired. The lab page does not say whether such an item
+ * returns.
+ */
 export const isSettled = (play: Play): boolean =>
   rightAfter(play).every(({ expiredMs }, index) => timeOf(play.steps[index]!) >= expiredMs);
 
-/** Without a half of the steps, without one, or without the restart or the call of `save` in one. */
+/**
+ * Smaller plays for shrinking: without half of the steps, without one step, or without the restart and the call of
+ * `save` in one step.
+ */
 export const smallerPlays = (play: Play): readonly Play[] => {
   const { steps } = play;
   const half = steps.length >> 1;

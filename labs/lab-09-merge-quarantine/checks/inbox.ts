@@ -1,4 +1,7 @@
-/** 09.6 to 09.8: an inbox that is full, one that gets old, and one with forgeries. */
+/**
+ * Checks 09.6 to 09.8 of lab 09 (merge and quarantine) test the operator's inbox: its size limit, the expiry of items
+ * across restarts, and forgeries and copies.
+ */
 import type { Check } from '#checkpoint';
 import type { Json } from '#contracts/identifiers.ts';
 import { BEYOND, EMPTY_VALUES, INHERITED_NAMES } from '#labs/harness/checks/awkward.ts';
@@ -17,7 +20,7 @@ import {
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxy';
 
-/** A record for each letter. */
+/** Steps that add one record for each letter. */
 const adding = (letters: string, dayOf: (index: number) => number = () => 0): readonly Step[] =>
   Array.from(letters, (adds, index) => ({ day: dayOf(index), adds }));
 
@@ -54,7 +57,7 @@ const whyFull = ({ lost, extra }: Wrong): Why =>
         place: ADD,
       };
 
-/** A record for each letter. The clock moves so little that no item is near its end. */
+/** Steps that add one record for each letter. The clock moves so little that no item comes close to expiring. */
 const ticking = (letters: string, tickMs: number): readonly Step[] =>
   Array.from(letters, (adds, index) => ({ day: 0, ms: index * tickMs, adds }));
 
@@ -95,7 +98,7 @@ const fullCheck = inboxCheck({
 
 // --- 09.7 ---------------------------------------------------------------------------------------------
 
-/** An item comes at `ms`, and is there until the last millisecond of its days. */
+/** Steps that add an item at `ms`, and list the inbox 1 ms before and exactly when the item is `days` days old. */
 const lifeOf = (days: number, ms = 0, between: readonly Step[] = []): readonly Step[] => [
   { day: 0, ms, adds: 'a' },
   ...between,
@@ -110,7 +113,7 @@ const B_EXPIRES_FIRST: readonly Step[] = [
   { day: 2, adds: 'b' },
 ];
 
-/** Records with a part that looks like a saved state or like JSON, or that a copy by hand spoils. */
+/** Records with a part that looks like a saved state or like JSON, or that handwritten copying code would damage. */
 const ODD_RECORDS = [
   'null',
   '{"a":1}',
@@ -285,7 +288,9 @@ const AWKWARD_COPIES: readonly Play[] = [
   { itemsMax: BEYOND.bits8, steps: unseen([...many(BEYOND.bits8 + 1), { day: 0, adds: 'r2' }]) },
 ];
 
-/** Record a has these fields. Another record comes, the node restarts, and a comes again. */
+/**
+ * Steps in which record a arrives with these fields, another record arrives, the node restarts, and a arrives again.
+ */
 const throughAll = (fields: Partial<Step>): readonly Step[] => [
   { day: 0, adds: 'a', ...fields },
   { day: 0, adds: 'b' },
@@ -318,7 +323,8 @@ const forgeryCheck = inboxCheck({
       ...mixedPlays(true),
     ];
   },
-  // The node passes no such values. They are tried here, because copies are among the things that they can break.
+  // The node never passes such values. They are probes of this check, because they can also break the handling of
+  // copies.
   probes: [
     {
       name: 'clock-at-zero',

@@ -1,4 +1,7 @@
-/** 09.5: the report about each batch of a delivery, however it is cut. */
+/**
+ * Check 09.5 of lab 09 (merge and quarantine): `merge` must report correctly on each batch of entries, however a
+ * history is cut into batches.
+ */
 import { check, type Check, type TraceLine } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
@@ -17,7 +20,10 @@ import {
 } from './histories.ts';
 import { LARGE, LONG } from './small-histories.ts';
 
-/** Rules that a learner might choose. They come with the check, so that it does not depend on the learner's own. */
+/**
+ * Fork choice rules that a learner might choose. The check passes them to `merge`, so that it does not depend on the
+ * learner's own rule.
+ */
 export const RULES = {
   'the smallest id counts': smallest,
   'no conflicting entry counts': untouched,
@@ -43,7 +49,7 @@ export interface Observed {
   readonly isListChanged: boolean;
 }
 
-/** What the node has before this batch. */
+/** The entries that the node has before the batch with the index `place`. */
 export const heldBefore = ({ batches }: Delivery, place: number): readonly Entry[] => [
   ...new Map(
     batches
@@ -66,7 +72,7 @@ const rightReport = (held: readonly Entry[], batch: readonly Entry[], rule: Rule
   };
 };
 
-/** An entry of the batch is in one of these. It can be displaced too, if it came before. */
+/** Each entry of the batch belongs in one of these lists. A duplicate can also be displaced. */
 const FATES = ['accepted', 'quarantined', 'duplicates'] as const;
 
 const WHY: { readonly [List in (typeof FATES)[number]]: string } = {
@@ -78,7 +84,7 @@ const WHY: { readonly [List in (typeof FATES)[number]]: string } = {
 const wordsFor = (id: string, lists: readonly string[]): string =>
   `${id} is in ${lists.length === 0 ? 'no list' : lists.join(' and ')}`;
 
-/** What the report says of an entry of the batch. */
+/** Checks that the report has an entry of the batch in the right list, and only there. */
 const judgeFate = (id: string, right: Reported, found: Reported): Located | undefined => {
   const fate = FATES.find((list) => right[list].includes(id))!;
   const lists = FATES.flatMap((list) => found[list].filter((each) => each === id).map(() => list));
@@ -97,7 +103,7 @@ const judgeFate = (id: string, right: Reported, found: Reported): Located | unde
   };
 };
 
-/** What the report says of an entry that was there before. */
+/** Checks that the report lists an entry as displaced exactly if it is displaced. */
 const judgeDisplaced = (id: string, right: Reported, found: Reported): Located | undefined => {
   const [isDisplaced, isSaid] = [right, found].map(({ displaced }) => displaced.includes(id));
   if (isDisplaced === isSaid) return undefined;
@@ -122,7 +128,7 @@ const judgeDisplaced = (id: string, right: Reported, found: Reported): Located |
       };
 };
 
-/** An id that a list has twice, or that has no reason to be in it. */
+/** Finds an id that is in a list twice, or that does not belong in it. */
 const judgeRest = (right: Reported, found: Reported): Located | undefined => {
   for (const list of LISTS) {
     const id = found[list].find(
@@ -143,7 +149,10 @@ const judgeRest = (right: Reported, found: Reported): Located | undefined => {
   return undefined;
 };
 
-/** With two copies of an entry, a rule sees a fork where none is. That explains whatever is wrong in the report. */
+/**
+ * The finding for an entry that the rule got twice. The copies look like a fork, which explains any mistake in the
+ * report.
+ */
 const judgeCopies = (id: string): Located => ({
   entry: id,
   diagnosis: 'entry-twice',
@@ -251,7 +260,7 @@ const AWKWARD_BATCHES: readonly Delivery['batches'][] = [
     [FIRST, A],
     [...AFTER_B.toReversed(), B],
   ],
-  // More entries begin to count than stop, and none that is new is of the last one's author.
+  // More entries begin to count than stop counting, and the batch ends with an entry of an author without a fork.
   [
     [FIRST, B, AFTER_B[0]!],
     [A, signs('ben#1'), signs('ben#2', 'ben#1', ['ann#2b', 'ann#1']), signs('cleo#1')],

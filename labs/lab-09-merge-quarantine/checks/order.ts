@@ -1,4 +1,7 @@
-/** 09.2: the entries that count depend on the set of entries, and not on the order in which they came. */
+/**
+ * Check 09.2 of lab 09 (merge and quarantine): the result of the fork choice rule `standing` must depend on the set of
+ * entries, and not on their order of arrival.
+ */
 import { check, type Check, type Parts, type TraceLine } from '#checkpoint';
 import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
@@ -30,9 +33,12 @@ import { FORKS_IN, overlooking } from './forks.ts';
 import { historyText, namesText, ordersOf, rivalsIn } from './histories.ts';
 import { ALIKE_HASHES, FORK, SMALL_HISTORIES, TWINS, WIDE } from './small-histories.ts';
 
-/** Up to so many entries, all orders are tried. */
+/** The longest history for which all orders are tried. */
 const ALL_ORDERS_MAX = 5;
-/** Up to so many entries, each order has a node of its own, which calls `standing` after each entry that comes. */
+/**
+ * The longest history for which each order gets a fresh copy of the learner's code, and `standing` is also called while
+ * the entries arrive.
+ */
 const GROWING_MAX = 3;
 
 export const triedOrders = (entries: readonly Entry[]): readonly (readonly Entry[])[] => {
@@ -54,13 +60,13 @@ const isTopological = (order: readonly Entry[]): boolean =>
 const isAlike = (answers: readonly Counting[]): boolean => new Set(answers.map(String)).size <= 1;
 
 export interface Seen {
-  /** One for each order, up to the first that differs; or a single one for all. */
+  /** One answer for each order, up to the first answer that differs. If all are equal, there is only one. */
   readonly answers: readonly Counting[];
   /** What the mistake needs to show itself: earlier calls, or an order that is not topological. */
   readonly needs?: 'calls' | 'disorder';
 }
 
-/** The orders of a history are the calls of ann, and of ben, who gets the entries in another order each time. */
+/** The name of the node that gets the order with this index: ann gets the first order, and ben each of the others. */
 export const callOf = (index: number): string => (index === 0 ? 'ann' : 'ben');
 
 const observe = (load: () => Parts, history: History): Seen => {
@@ -103,7 +109,7 @@ const REASONS = {
 const disputedIn = ({ entries }: History, answers: readonly Counting[]): string | undefined =>
   entries.find(({ id }) => answers[0]!.includes(id) !== answers.at(-1)!.includes(id))?.id;
 
-/** Whether an entry counts in the first order, and in the last one that was tried. */
+/** Two trace lines, which say whether an entry counts in the first order and in the last order that was tried. */
 const linesAbout = (
   id: string,
   { entries }: History,

@@ -1,6 +1,7 @@
 /**
- * What a rule costs. mallory has a limit of 10 hours. She has signed 50 conflicting entries, and pays somebody else 10
- * hours with each. They come to a node one by one, in several orders. The worst one is shown, and gives no points.
+ * Measures the cost of a fork choice rule in lab 09 (merge and quarantine). mallory has a credit limit of 10 hours. She
+ * has signed 50 conflicting entries, and pays somebody else 10 hours with each. They arrive at a node one by one, in
+ * several orders. The worst result is shown, and does not affect the points.
  */
 import type { Figure, Goal } from '#checkpoint';
 import { createRandom } from '#reference/sim/random.ts';
@@ -11,7 +12,7 @@ const RIVALS = 50;
 const HOURS = 10;
 
 export interface Price {
-  /** Payments that counted, and then did not any more. */
+  /** The number of payments that counted, and later stopped counting. */
   readonly takenBack: number;
   /** Hours that mallory owes at the end, and the most at any time. */
   readonly owed: number;
@@ -20,7 +21,7 @@ export interface Price {
   readonly ofTwo: number;
 }
 
-/** Takes one entry more, and gives the ids that count now. */
+/** Adds one entry to a node, and returns the ids that count afterwards. */
 type Node = (entry: Entry) => readonly string[];
 
 /** A node with this rule. */
@@ -69,10 +70,10 @@ export const priceOf = (createNode: () => Node): Price => {
   };
 };
 
-/** The price of `referenceNode`, which is the same for everybody. A test compares them. */
+/** The stored cost of `referenceNode`, which is the same for everybody. A test compares it with the measured cost. */
 export const REFERENCE_PRICE: Price = { takenBack: 49, owed: 10, owedMax: 10, ofTwo: 1 };
 
-/** Both prices in words. */
+/** Describes the cost of the learner's rule and that of the reference. */
 export const priceText = (yours: Price): string =>
   [
     `mallory may owe ${HOURS} h, and signs ${RIVALS} conflicting payments of ${HOURS} h.`,
@@ -83,13 +84,18 @@ export const priceText = (yours: Price): string =>
 
 const TAKEN_BACK_MAX = 2;
 
-/** None of the three plain rules meets it: one counts, none counts, all count. */
+/**
+ * The optional goal. None of the three simple rules meets it: that one, none or all of the conflicting entries count.
+ */
 export const goalOf = ({ takenBack, owedMax, ofTwo }: Price): Goal => ({
   isMet: ofTwo === 1 && takenBack <= TAKEN_BACK_MAX && owedMax <= HOURS,
   text: `of 2 conflicting payments, exactly 1 counts (yours: ${ofTwo}); of ${RIVALS}, at most ${TAKEN_BACK_MAX} are taken back (yours: ${takenBack}), and mallory never owes more than ${HOURS} h (yours: ${owedMax} h)`,
 });
 
-/** A rule that lets all payments count takes none back, so those above the limit are added. */
+/**
+ * The number of wrongly counted payments. It includes those above the limit, because a rule that lets all payments
+ * count takes none back.
+ */
 const harmOf = ({ takenBack, owed }: Price): number => takenBack + Math.max(0, owed / HOURS - 1);
 
 export const figureOf = (price: Price): Figure => ({

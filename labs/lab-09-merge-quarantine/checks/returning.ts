@@ -1,11 +1,17 @@
-/** 09.4: an entry that has stopped counting never counts again. Here conflicting entries take turns at being ahead. */
+/**
+ * The part of check 09.4 in lab 09 (merge and quarantine) that tests that an entry which has stopped counting never
+ * counts again. In its histories, the branches of a fork take turns at looking like the winner.
+ */
 import type { Located } from '#labs/harness/checks/located.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { signs, type Entry } from '../given.ts';
 import { drawHistory, entryText, namesText, ordersOf, renamed } from './histories.ts';
 import { FORK, WIDE } from './small-histories.ts';
 
-/** The longer branch changes three times; so does the entry that more people depend on. */
+/**
+ * Branch b leads, then a, then b again: in the first history by length, and in the second by the number of authors who
+ * depend on it.
+ */
 const IN_TURNS: readonly (readonly Entry[])[] = [
   [
     ...FORK,
@@ -27,7 +33,10 @@ const IN_TURNS: readonly (readonly Entry[])[] = [
 
 const MIRROR: { readonly [id: string]: string } = { 'ann#1a': 'ann#1b', 'ann#1b': 'ann#1a' };
 
-/** Those, then the same with the branches exchanged, then forks that get more branches and further forks. */
+/**
+ * The histories of `IN_TURNS`, the same with the branches exchanged, and forks that get more branches and further
+ * forks.
+ */
 export const CHANGING: readonly (readonly Entry[])[] = [
   ...IN_TURNS,
   ...IN_TURNS.map((entries) => entries.map((entry) => renamed(entry, (id) => MIRROR[id] ?? id))),
@@ -42,7 +51,7 @@ export const CHANGING: readonly (readonly Entry[])[] = [
   ]),
 ];
 
-/** Longer histories, the same for every seed: mixed ones, and a fork that gets 50 branches in no order. */
+/** Longer histories, the same for every seed: two mixed ones, and a fork that gets 50 branches in random order. */
 export const drawGrowing = (): readonly (readonly Entry[])[] => {
   const random = createRandom('growing');
   const rivals = Array.from({ length: 50 }, (_, index) => signs(`ann#1-${index + 10}a`));
@@ -51,7 +60,9 @@ export const drawGrowing = (): readonly (readonly Entry[])[] => {
 
 const LINES_MAX = 8;
 
-/** `countings` has the ids that count after each entry. */
+/**
+ * Finds an entry that counts again after it has stopped counting. `countings` has the ids that count after each entry.
+ */
 export const judgeReturn = (
   entries: readonly Entry[],
   countings: readonly (readonly string[])[],

@@ -1,4 +1,7 @@
-/** Histories by hand: every shape that a rule must get right, so that no verdict depends on the seed. */
+/**
+ * Handwritten histories for the checks of lab 09 (merge and quarantine). They have every shape that a fork choice rule
+ * must get right, so that no verdict depends on the seed.
+ */
 import { CONFUSABLE } from '#labs/harness/checks/awkward.ts';
 import { signs, type Entry } from '../given.ts';
 
@@ -38,7 +41,10 @@ export const SMALL_HISTORIES: readonly (readonly Entry[])[] = [
   [...FORK, signs('ben#1'), signs('ben#2', 'ben#1'), signs('ben#3', 'ben#2')],
 ].toSorted((left, right) => left.length - right.length);
 
-/** The name of an honest author resembles that of a Byzantine one. No two DIDs do. */
+/**
+ * Histories in which the name of an honest author resembles that of a Byzantine one. Real DIDs are not similar in this
+ * way.
+ */
 export const SIMILAR_AUTHORS: readonly (readonly Entry[])[] = [
   [...FORK, signs('anna#1')],
   [...FORK, signs('Ann#1')],
@@ -81,13 +87,16 @@ export const LARGE: readonly (readonly Entry[])[] = [
 
 const ZEROS = '0'.repeat(31);
 
-/** Ids for `FORK` with the same first digits, last digits and sum of digits. An author finds such hashes by trying. */
+/**
+ * Ids for `FORK` with the same first digits, last digits and sum of digits. An author can find such hashes by brute
+ * force.
+ */
 export const ALIKE_HASHES = {
   ids: [`5e0d${'c12ab907'.repeat(7)}83f4`, `5e0d${'7c21ab90'.repeat(7)}83f4`],
   how: 'a comparison of a few characters, of lengths, or of sums of characters',
 } as const;
 
-/** Ids for `FORK` that a careless comparison takes for equal, and that no two hashes are. */
+/** Pairs of ids for `FORK` that a careless comparison treats as equal. Two real hashes do not look like this. */
 export const TWINS = [
   { ids: CONFUSABLE.accent, how: 'localeCompare and Intl.Collator' },
   { ids: CONFUSABLE.letterCase, how: 'a comparison that ignores upper and lower case' },

@@ -1,4 +1,8 @@
-/** 09.3 and 09.4: which entries count. Which of the conflicting entries do is the decision of the learner. */
+/**
+ * Checks 09.3 and 09.4 of lab 09 (merge and quarantine) test the fork choice rule `standing`. Entries before a fork and
+ * entries of other authors must count, and entries after a fork must not. The learner decides which of the conflicting
+ * entries count.
+ */
 import { check, type Check } from '#checkpoint';
 import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
 import { signs, type Entry, type Rule } from '../given.ts';
@@ -98,7 +102,7 @@ const costCheck: Check = check({
 export interface Asked extends History {
   /** `standing` is asked again after each entry that comes. */
   readonly isGrowing?: boolean;
-  /** The price of the rule is measured, in place of all this. */
+  /** Whether the input only measures the cost of the rule, and ignores its other fields. */
   readonly isPriced?: boolean;
 }
 
@@ -128,7 +132,9 @@ export const judgeStop = (history: History, { countings }: Answered): Located | 
   return inHashes(finding, history);
 };
 
-/** Speed gives no points: a rule that takes cubic time must get through a branch of this length. */
+/**
+ * The length of the long history. It is moderate because speed gives no points: a rule that takes cubic time must pass.
+ */
 const BRANCH_MAX = 70;
 
 const stopCheck: Check = check({
@@ -160,7 +166,8 @@ const stopCheck: Check = check({
     const lists = isGrowing ? entries.map((__, place) => entries.slice(0, place + 1)) : [entries];
     const callOf = (list: readonly Entry[]) => (isGrowing ? `after ${list.at(-1)!.id}` : undefined);
     const node = load();
-    // The last answer comes from a new node, because what earlier calls leave behind is the subject of 09.2.
+    // The last answer comes from a fresh copy of the code, because 09.2 already tests for state that earlier calls
+    // leave behind.
     const countings = lists.map((each) =>
       countingIn(
         isGrowing && each === lists.at(-1) ? load() : node,

@@ -1,4 +1,7 @@
-/** 09.9: balances on two nodes that were shown different entries, before and after they meet. */
+/**
+ * Check 09.9 of lab 09 (merge and quarantine) is a question. Two nodes have different branches of a fork, and the
+ * learner gives their balances before and after they exchange their entries.
+ */
 import type { Check } from '#checkpoint';
 import { comparing, fields, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';

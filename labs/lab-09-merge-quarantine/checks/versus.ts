@@ -1,4 +1,8 @@
-/** Two correct programs do this alike: the forks that they find, the report by a given rule, and the inbox. */
+/**
+ * The `versus` command for lab 09 (merge and quarantine), which compares the learner's code with the reference. It
+ * compares the results on which all correct programs agree: the forks, the merge report under a given rule, and the
+ * inbox.
+ */
 import { comparison, type Comparison } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import type { Entry, Report } from '../given.ts';

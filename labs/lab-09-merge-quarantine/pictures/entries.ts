@@ -1,4 +1,7 @@
-/** What all graphs of lab 09 show of a history. */
+/**
+ * The parts that the graphs of lab 09 (merge and quarantine) share: the legend, parts of captions, and a box for each
+ * entry of a history.
+ */
 import { expectedBy } from '#labs/harness/checks/entry-graph.ts';
 import type { Located } from '#labs/harness/checks/located.ts';
 import type { Box } from '#reference/picture/drawing.ts';
@@ -17,7 +20,10 @@ export const idsText = ({ isHashed, twins }: Omit<History, 'entries'>): string =
   return isHashed ? ' The code got hashes in place of these ids.' : '';
 };
 
-/** A box for each entry, with its relation to a fork and the `details`. The order of the list moves no box. */
+/**
+ * Makes a box for each entry, with its relation to a fork and its `details`. The boxes are sorted by name, so the order
+ * of the list does not affect the drawing.
+ */
 export const boxesOf = (
   entries: readonly Entry[],
   located: Located | undefined,

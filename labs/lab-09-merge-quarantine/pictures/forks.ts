@@ -1,4 +1,7 @@
-/** 09.1 to 09.4: the forks that `forksIn` finds, and the entries that count by `standing`. */
+/**
+ * Draws the pictures for checks 09.1 to 09.4 of lab 09 (merge and quarantine): the forks that `forksIn` finds, and the
+ * entries that count according to `standing`.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import type { Finding } from '#checkpoint';
 import { entryGraph, expectedBy, ordinal, truncated } from '#labs/harness/checks/entry-graph.ts';
@@ -65,7 +68,7 @@ const plainGraph = ({ entries }: History, caption: string, finding: Finding | un
     finding,
   });
 
-/** The results of `standing` while the entries come. The last one is wrong, if any is. */
+/** The results of `standing` while the entries arrive. If one is wrong, it is the last one. */
 const growingTimeline = (
   { entries }: History,
   countings: readonly Counting[],

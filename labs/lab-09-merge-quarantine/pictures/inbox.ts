@@ -1,4 +1,7 @@
-/** 09.6 to 09.8: the items that `list` returns after each step, up to the first list that is wrong. */
+/**
+ * Draws the timeline for checks 09.6 to 09.8 of lab 09 (merge and quarantine): the items that the inbox's `list`
+ * returns after each step, up to the first wrong list.
+ */
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Picture } from '#labs/pictures.ts';
 import type { Chip, TimelineRow } from '#reference/picture/drawing.ts';
@@ -23,7 +26,7 @@ const ROWS_MAX = 14;
 const timesIn = (list: readonly string[], letter: string): number =>
   list.filter((each) => each === letter).length;
 
-/** null if a changed item in the list may be this one. */
+/** The state of an item in a list. It is null if the item is absent, but a changed item in the list may be this one. */
 const stateOf = (list: readonly string[], letter: string): Chip | null => {
   const times = timesIn(list, letter);
   if (times > 0) return { text: times === 1 ? 'listed' : `${times} times`, tone: 'active' };

@@ -1,4 +1,7 @@
-/** 09.5: one batch among the entries of the node, and the lists in which the report has each entry. */
+/**
+ * Draws the picture for check 09.5 of lab 09 (merge and quarantine): one batch among the entries of the node, and the
+ * lists of the merge report in which each entry appears.
+ */
 import { entryGraph, truncated } from '#labs/harness/checks/entry-graph.ts';
 import type { Picture } from '#labs/pictures.ts';
 import {

@@ -1,4 +1,7 @@
-/** The pictures of lab 09: forks and merge reports as graphs, and the quarantine as a timeline. */
+/**
+ * The pictures that show the checks of lab 09 (merge and quarantine): forks and merge reports as graphs, and the
+ * quarantine as a timeline.
+ */
 import type { Pictures } from '#labs/pictures.ts';
 import { costPicture, forksPicture, orderPicture, stopPicture } from './forks.ts';
 import { inboxPicture } from './inbox.ts';

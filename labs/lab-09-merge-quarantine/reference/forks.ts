@@ -1,4 +1,7 @@
-/** The forks of the reference behind the interface of lab 09. */
+/**
+ * Wraps the reference's fork detection and fork choice in the interface of the learner's `forks.ts` in lab 09 (merge
+ * and quarantine).
+ */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Entry } from '../given.ts';
 import { createLedger, recordsOf, TOPIC } from './ledger.ts';

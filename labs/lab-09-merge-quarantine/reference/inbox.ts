@@ -1,4 +1,7 @@
-/** The inbox of the reference behind the interface of lab 09. It is saved as the node saves it: by key and value. */
+/**
+ * Wraps the reference's quarantine in the interface of the learner's `inbox.ts` in lab 09 (merge and quarantine). The
+ * state is saved as the node saves it: as pairs of key and value.
+ */
 import type { Write } from '#contracts/host.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { QuarantineRecord } from '#contracts/quarantine.ts';

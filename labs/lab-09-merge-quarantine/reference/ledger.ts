@@ -1,4 +1,7 @@
-/** The reference's ledger with entries of this lab. Amounts are no subject here, so each entry pays its own author. */
+/**
+ * Runs the reference's ledger on the simplified entries of lab 09 (merge and quarantine). Amounts do not matter in this
+ * lab, so each entry pays its own author.
+ */
 import type { Did, NetworkId, RecordId } from '#contracts/identifiers.ts';
 import type { Ledger, LedgerOptions } from '#contracts/ledger.ts';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -19,7 +22,10 @@ const genesis: LedgerOptions['genesis'] = {
   names: {},
 };
 
-/** Makes records of entries. They have numbers in a node, so each list has the entries that the others follow. */
+/**
+ * Converts entries to records. A record's sequence number is counted along `previous`, so the list must also contain
+ * the earlier entries of each chain.
+ */
 export const recordsOf = (entries: readonly Entry[]): readonly SignedRecord[] => {
   const previousOf = new Map(entries.map(({ id, previous }) => [id, previous]));
   const sequenceOf = (entry: string | null): number => {
@@ -47,6 +53,6 @@ export const recordsOf = (entries: readonly Entry[]): readonly SignedRecord[] =>
   }));
 };
 
-/** Without a rule, that of the reference decides about forks. */
+/** Makes a ledger. Without `standing`, it uses the reference's fork choice rule. */
 export const createLedger = (standing?: Rule): Ledger =>
   (standing ? ledgerBy(standing, create) : create)({ genesis });

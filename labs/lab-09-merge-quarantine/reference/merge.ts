@@ -1,4 +1,4 @@
-/** The merge report of the reference behind the interface of lab 09. */
+/** Wraps the reference's merge report in the interface of the learner's `merge.ts` in lab 09 (merge and quarantine). */
 import type { Entry, Report, Rule } from '../given.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import { createBatch } from '#reference/layers/quarantine/merge.ts';
