@@ -1,4 +1,7 @@
-/** The checkpoint of lab 10, snapshot: bytes that show damage, and saves that survive a power cut. */
+/**
+ * The checkpoint (all checks) of lab 10, snapshots. It covers a file format in which damage is detected, and saves that
+ * survive a power cut.
+ */
 import { withHints, type Check, type Checkpoint } from '#checkpoint';
 import { restartCheck } from './checks/restarts.ts';
 import { roundCheck } from './checks/bytes.ts';

@@ -1,4 +1,7 @@
-/** 10.1: a string becomes bytes, and comes back. */
+/**
+ * Check 10.1 of lab 10 (snapshots): `seal` turns a string into the bytes of a file, and `unseal` must return the same
+ * string from those bytes.
+ */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import {
   AWKWARD_STRINGS,
@@ -33,7 +36,7 @@ interface Loss {
   readonly index: number;
   /** What `unseal` gave. */
   readonly came: string;
-  /** If that is a string: the index of its first wrong character. */
+  /** If `unseal` returned a string, the index of its first wrong character. */
   readonly differsAt?: number;
   /** The string comes back if no other string was sealed before it. */
   readonly isRightAlone: boolean;
@@ -41,7 +44,7 @@ interface Loss {
 
 interface Seen {
   readonly loss?: Loss;
-  /** This function has changed the bytes after `seal` had returned them. */
+  /** The function that changed the bytes after `seal` had returned them. */
   readonly changedBy?: 'seal' | 'unseal' | undefined;
 }
 
@@ -52,16 +55,17 @@ const UNUSUAL: readonly State[] = [
   '\uFEFF\uFEFF',
   'e\u0301',
   '\u20AC'.repeat(100),
-  // Every character of one byte, and the last characters before a gap or the end.
+  // This string has all characters up to U+00FF, and the last ones before a gap in Unicode or its end.
   `${String.fromCharCode(...Array(256).keys())}\uD7FF\uFFFE\uFFFF\u{10FFFF}`,
-  // Characters of 1 to 4 bytes, 11 bytes in all: one of them lies across the border of any block.
+  // The pattern has characters of 1 to 4 bytes, and 11 bytes in all, so some character crosses a block boundary
+  // whatever the block size is.
   { length: BEYOND.bits16, pattern: 'a\u00E9\u20AC\u{1F426}b' },
 ];
 
 const LONG = textOf({ length: 1_100 });
 
 const SERIES: readonly (readonly State[])[] = [
-  // The number that says the length takes every value of a byte, and passes every round number.
+  // With these lengths, a length field takes every value of a byte, and reaches round numbers in decimal and in binary.
   [...Array(260).keys(), 999, 1_000, 1_024, 4_096, 8_192, 9_999, 10_000, 16_384]
     .slice(1)
     .map((length) => ({
@@ -80,7 +84,7 @@ const roundText = ({ states, form }: RoundTrips): string =>
     ? states.map((state) => tripText(state, form)).join(', then\n')
     : `${states.length} strings, one after the other, from ${tripText(states[0]!)} to ${tripText(states.at(-1)!)}`;
 
-/** What is special about an input. Plainer inputs come first, so these have passed. */
+/** Explains a loss by what is special about its input. Simpler inputs are tried first, so they have passed. */
 const causeOf = (
   { states, form }: RoundTrips,
   { index, differsAt, isRightAlone }: Loss,
@@ -116,13 +120,16 @@ const causeOf = (
   return { because: `${what}${size}: look at both functions` };
 };
 
-/** A string, from shortly before its first wrong character if that lies far behind its beginning. */
+/**
+ * Formats a string. If its first wrong character is far from the beginning, only the part around that character is
+ * shown.
+ */
 const shownAround = (text: string, differsAt = 0): string =>
   differsAt < 20
     ? shown(text)
     : `from character ${differsAt - 1} of ${text.length} on: ${shown(text.slice(differsAt - 2, differsAt + 6))}`;
 
-/** Fewer strings, or a shorter one. */
+/** Smaller inputs for shrinking: fewer strings, or a shorter one. */
 const smaller = ({ states, form }: RoundTrips): readonly RoundTrips[] => {
   if (form) return [];
   if (states.length === 1) return shorter(states[0]!).map((state) => ({ states: [state] }));

@@ -1,4 +1,7 @@
-/** How the checks of `store.ts` tell their own failures from those of other checks. */
+/**
+ * Lets the checks of `store.ts` in lab 10 (snapshots) recognise failures that another check already reports, so that a
+ * mistake costs points only once.
+ */
 import type { Cause, Check, FailedInput, Finding, Replaceable } from '#checkpoint';
 import { functionsOf } from '../parts.ts';
 import { readerOf, tolerated } from './cuts.ts';
@@ -7,11 +10,14 @@ import { NODE_STATE } from './states.ts';
 
 /** A part of an observation. */
 export interface Explained {
-  /** The checks whose mistake an experiment has shown to be the cause of this failure. */
+  /** The other checks that test for the mistake which, according to an experiment, has caused this failure. */
   readonly causedBy?: readonly string[] | undefined;
 }
 
-/** The reference ignores the rest of a longer file. It replaces only code that does so too, because 10.6 judges that. */
+/**
+ * The reference's `unseal` ignores old bytes at the end of a file. It replaces only code that does so too, because
+ * otherwise it would hide a mistake for which 10.6 tests.
+ */
 const BYTES: Replaceable = {
   file: 'bytes.ts',
   symbols: ['seal', 'unseal'],
@@ -42,7 +48,7 @@ interface Seen extends Explained {
   readonly forNothing?: string | undefined;
 }
 
-/** The same check, whose observations must be objects, with all that can explain a failure. */
+/** Wraps a check so that mistakes of other checks can explain its failures. Its observations must be objects. */
 export const withCauses = (own: Check): Check => ({
   ...own,
   uses: [BYTES],

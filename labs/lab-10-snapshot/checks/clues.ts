@@ -1,18 +1,21 @@
-/** After `load` has failed on a disk: experiments with `unseal` and `load` alone show which function is at fault. */
+/**
+ * Finds out which function of the learner is at fault after `load` has failed on a disk in lab 10 (snapshots). It does
+ * so by calling `unseal` and `load` separately on the files of that disk.
+ */
 import type { Finding, Parts } from '#checkpoint';
 import { createDisk, type DiskImage } from '../disk.ts';
 import { functionsOf } from '../parts.ts';
 
 export interface Clue {
   /**
-   * `tail`: `unseal` takes the file only without the old bytes at its end. `overlooked`: the file has a right state,
-   * and `load` reads it at least sometimes. `unknown`: it has a right state, and `load` never reads it.
+   * `tail`: `unseal` accepts the file only without the old bytes at its end. `overlooked`: the file has a correct
+   * state, and `load` reads it at least sometimes. `unknown`: the file has a correct state, and `load` never reads it.
    */
   readonly kind: 'tail' | 'overlooked' | 'unknown';
   readonly name: string;
 }
 
-/** An experiment that throws shows nothing. */
+/** Runs an experiment. If it throws, the result is undefined, because the experiment then proves nothing. */
 const attempt = (act: () => unknown): unknown => {
   try {
     return act();
@@ -36,7 +39,10 @@ const isEverRead = (reader: Parts, image: DiskImage, name: string): boolean => {
   return [...first, ...readsOn(damaged)].includes(name);
 };
 
-/** `lengthOf` gives the number of bytes in the last write to a file. */
+/**
+ * Looks for a file on this disk that holds an allowed state. `lengthOf` gives the number of bytes in the last write to
+ * a file.
+ */
 export const clueOn = (
   reader: Parts,
   image: DiskImage,
@@ -48,7 +54,7 @@ export const clueOn = (
   const hasState = (bytes: Uint8Array): boolean => {
     const text = attempt(() => functionsOf(reader).unseal(new Uint8Array(bytes)));
     if (typeof text !== 'string') return false;
-    // Every string includes the empty state, so that counts only if no other state was ever saved.
+    // Every string includes the empty state, so that state must match exactly, unless no other state was ever saved.
     return allowed.some((state) =>
       state === '' && !isFirstSave ? text === '' : state !== undefined && text.includes(state),
     );
@@ -62,7 +68,7 @@ export const clueOn = (
   return clues.find(({ kind }) => kind !== 'unknown') ?? clues[0];
 };
 
-/** The cause, if `unseal` refuses a file because of its tail. */
+/** The explanation for a finding, if `unseal` refuses a file because of old bytes at its end. */
 export const tailCause = (clue?: Clue): Partial<Finding> =>
   clue?.kind === 'tail'
     ? {
@@ -71,7 +77,7 @@ export const tailCause = (clue?: Clue): Partial<Finding> =>
       }
     : {};
 
-/** The cause, if a right state is on the disk. */
+/** The explanation for a finding, if a correct state is on the disk. */
 export const causeOf = (clue?: Clue): Partial<Finding> => {
   if (clue?.kind === 'overlooked') {
     return {

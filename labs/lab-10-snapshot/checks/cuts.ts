@@ -1,4 +1,7 @@
-/** Saves on the simulated disk, and what `load` finds after a power cut at any moment. */
+/**
+ * Simulates power cuts for the checks of lab 10 (snapshots). It runs the learner's `save` on the simulated disk, and
+ * tests what `load` returns after a power cut at each step.
+ */
 import type { Parts, TraceLine } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
@@ -9,7 +12,7 @@ import { clueOn, type Clue } from './clues.ts';
 import { shown } from './states.ts';
 import { report } from './trials.ts';
 
-/** A copy of the learner's code that shares no variable with others: a program that was started again. */
+/** Returns a fresh copy of the learner's code that shares no variable with other copies, like a restarted program. */
 export type Start = () => Parts;
 
 const readers = new WeakMap<Parts, Parts>();
@@ -23,20 +26,23 @@ export const readerOf = (parts: Parts, start: Start): Parts => {
 
 /** What `load` gave on one disk. */
 export interface Recovery {
-  /** The string; missing if there was none. */
+  /** The string that `load` returned, if it returned one. */
   readonly text?: string;
-  /** What came in place of a string: `undefined`, `TypeError: ...` */
+  /** The result or error in place of a string, such as `undefined` or `TypeError: ...`. */
   readonly other?: string;
   /** The steps of the save that came before the power cut. */
   readonly steps: readonly string[];
   /** The files on this disk and their contents, such as `state (20 of 85 bytes)`. */
   readonly files: readonly string[];
-  /** The content of a file is not what was written. */
+  /** Whether the content of some file differs from what was written. */
   readonly isDamaged: boolean;
   readonly clue?: Clue;
 }
 
-/** Whether an error is for the runner: a stub, or a name that no lab has. */
+/**
+ * Whether an error must be passed on to the grader: it comes from an unfinished stub, or from the use of a forbidden
+ * name.
+ */
 export const isOurs = (error: unknown): boolean =>
   error instanceof Error && (error.name === 'Unfinished' || error.name === 'Forbidden');
 
@@ -53,13 +59,19 @@ export const tryLoad = (load: () => unknown): Loaded => {
   }
 };
 
-/** What `load` gives on a disk. It runs on thousands of disks, so what it prints is kept only if `isHeard`. */
+/**
+ * Returns what `load` gives on a disk. It runs on thousands of disks, so its console output is kept only if `isHeard`
+ * is set.
+ */
 export const loadFrom = (parts: Parts, image: DiskImage, isHeard = false): Loaded => {
   const load = () => functionsOf(parts).load(createDisk({ image }));
   return tryLoad(() => (isHeard ? named('load', load) : quietly(load)));
 };
 
-/** A decision tree of what `load` did: the file that it read next, and a branch for each content; or its result. */
+/**
+ * A decision tree of earlier calls of `load`. A node has either the file that was read next and a branch for each
+ * content, or the result.
+ */
 interface Reads {
   name?: string;
   readonly next: Map<string | undefined, Reads>;
@@ -73,7 +85,10 @@ const contentOf = ({ names, contents }: DiskImage, name: string): string | undef
   return bytes && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1');
 };
 
-/** As `loadFrom`. Most disks differ only in files that `load` does not read, and it runs on one of them. */
+/**
+ * Like `loadFrom`, but cached. Most disks differ only in files that `load` does not read, so it runs on only one of
+ * them.
+ */
 export const recoverFrom = (reader: Parts, image: DiskImage): Loaded => {
   const root = readsOf.get(reader) ?? { next: new Map() };
   readsOf.set(reader, root);
@@ -83,7 +98,7 @@ export const recoverFrom = (reader: Parts, image: DiskImage): Loaded => {
 
   const disk = createDisk({ image });
   const result = tryLoad(() => quietly(() => functionsOf(reader).load(disk)));
-  // What a load does that changes the disk can depend on more than its reads.
+  // If `load` changes the disk, its result can depend on more than its reads, so the result is not cached.
   if (!disk.calls.every((call) => call.startsWith('read '))) return result;
   let node: Reads = root;
   for (const call of disk.calls) {
@@ -99,7 +114,10 @@ export const recoverFrom = (reader: Parts, image: DiskImage): Loaded => {
 /** For each reader, what `isAmong` has last accepted in place of `undefined`. */
 export const tolerated = new WeakMap<Parts, string>();
 
-/** `undefined` allows whatever `load` does on an empty disk, because one input of 10.3 judges that. */
+/**
+ * Whether a result of `load` is allowed. An allowed `undefined` also admits whatever this `load` does on an empty disk,
+ * because one input of 10.3 tests that.
+ */
 export const isAmong = (
   allowed: readonly (string | undefined)[],
   { text, other }: Loaded,
@@ -118,7 +136,7 @@ export const sameBytes = (left: Uint8Array, right: Uint8Array): boolean =>
   left.length === right.length && left.every((byte, index) => byte === right[index]);
 
 interface Past {
-  /** The disk before this save, and as the program saw it when the power was cut. */
+  /** `before` is the disk before this save, and `written` is the disk as the program saw it when the power was cut. */
   readonly before: DiskImage;
   readonly written: DiskImage;
   /** How many bytes the last write to a file had. */
@@ -170,7 +188,9 @@ interface Cuts {
   readonly onRight?: (recovery: Recovery) => void;
 }
 
-/** The earliest power cut after which `load` is wrong. If it can, it shows a disk on which every file is intact. */
+/**
+ * Finds the earliest power cut after which `load` is wrong. If possible, it shows a disk on which every file is intact.
+ */
 export const findWrongRecovery = (cuts: Cuts): Recovery | undefined => {
   const { reader, disk, from = 0, when, allowed, damaged = new Set(), onRight } = cuts;
   const isWrong = (image: DiskImage): boolean =>
@@ -208,7 +228,10 @@ export const findWrongRecovery = (cuts: Cuts): Recovery | undefined => {
   return undefined;
 };
 
-/** Saves under a name, which stands in front of what the save prints. 10.3 alone charges a promise as its result. */
+/**
+ * Calls the learner's `save`, and labels its console output with `name`. Returns whether `save` returned a promise,
+ * which costs points only in 10.3.
+ */
 export const saveAs = (
   name: string,
   parts: Parts,
@@ -251,7 +274,7 @@ export const traceOf = (
   { text: `power cut. Files: ${files.slice(0, 4).join(', ')}`, bad: true, mark },
 ];
 
-/** What was found, by what it means to the learner. */
+/** Describes what `load` gave. `names` has a description, such as "the old state", for each known string. */
 export const foundWords = (
   { text, other }: Recovery,
   names: { readonly [text: string]: string },

@@ -1,4 +1,7 @@
-/** 10.2: damaged bytes never become another string. */
+/**
+ * Check 10.2 of lab 10 (snapshots): for a damaged file, `unseal` must return undefined or a string that was really
+ * sealed. The file is cut short, filled with zeros, torn, or has a flipped bit.
+ */
 import { check, type Check, type Finding } from '#checkpoint';
 import { BEYOND } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
@@ -8,7 +11,7 @@ import { isOurs } from './cuts.ts';
 import { isUnsealedAgain } from './round-trips.ts';
 import { AWKWARD_STATE, brief, drawState, shown, textOf, type State } from './states.ts';
 
-/** How bytes came to harm, and what they are now. */
+/** A kind of damage, and the damaged bytes. */
 interface Damage {
   readonly kind: keyof typeof BECAUSE;
   readonly words: string;
@@ -23,7 +26,7 @@ const BECAUSE = {
   bit: 'a disk can return another bit than the one that was written',
 } as const;
 
-/** A file of more bytes is damaged only at some offsets. */
+/** The largest file that is damaged at every offset. A larger one is damaged only at some offsets. */
 const ALL_OFFSETS_MAX = 1_000;
 
 /** The offsets at which a file is damaged, from its end to its beginning. */
@@ -74,9 +77,9 @@ interface Texts {
   readonly isEveryBit?: true;
   /** The string that is sealed contains the sealed bytes of `text`, so a part of its file looks like a whole one. */
   readonly isNested?: true;
-  /** Files of the right length come in one array, as from a reader that has one buffer. */
+  /** Whether all files of the right length are passed in the same array, as by a reader that reuses its buffer. */
   readonly isOneArray?: true;
-  /** A probe skips it if such a string does not come back from intact bytes. */
+  /** Whether a probe skips this input if such a string does not come back even from intact bytes. */
   readonly isUnusual?: true;
 }
 
@@ -113,12 +116,12 @@ export const damageCheck: Check = check<Texts, Seen>({
       text: drawState(random, count),
       older: drawState(random, count + 1),
     })),
-    // Half of the one and half of the other have the letters of the first, in another order.
+    // A torn mix of these two strings can have the characters of the first one in another order.
     { text: 'ann 5, ben 12', older: 'ann 4, ben 21' },
     // A flipped bit changes the case of a letter.
     { text: 'ann', older: 'ben', only: 'bit', isEveryBit: true },
     { text: { length: BEYOND.bits16 + 200 }, older: 'ben', only: 'bit' },
-    // Long, and still tried if a length of 16 bits loses the string above.
+    // This string is long too, but is still tested if a length field of 16 bits cannot hold the string above.
     { text: { length: 5_000 }, older: 'ben', only: 'bit' },
   ],
   probes: [

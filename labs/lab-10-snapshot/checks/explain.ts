@@ -1,11 +1,17 @@
-/** 10.8: two programs that are right at their end, and lose both states in the middle. What is answered is run. */
+/**
+ * Check 10.8 of lab 10 (snapshots) is a question. The learner writes two sequences of disk calls that save correctly if
+ * they finish, but can lose both the old and the new state in a power cut. The check runs them on the simulated disk.
+ */
 import type { Check } from '#checkpoint';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Ends, Step } from '../given.ts';
 import { cutsOf } from '../programs.ts';
 
 const STEPS_MAX = 5;
-/** Only a program that writes over `state` itself could do without the others. */
+/**
+ * The allowed steps. `write state` is not among them, because a program that overwrites `state` itself would need no
+ * other file.
+ */
 const PATTERN =
   /^(?:write (?:new|spare)|sync (?:new|spare|state)|rename (?:new|spare|state) (?:new|spare|state)|sync folder)$/;
 const isStep = (step: unknown): step is Step => typeof step === 'string' && PATTERN.test(step);
@@ -22,7 +28,9 @@ const LOSSES: {
 
 type Asked = { readonly [Name in Loss]: Ends };
 
-/** Each loss has a program for each of these ends. */
+/**
+ * The first steps that the question can require. For each of them, and each step of `LAST`, a correct answer exists.
+ */
 const FIRST: { readonly [Name in Loss]: readonly Step[] } = {
   damaged: ['write new', 'write spare'],
   missing: ['write new', 'write spare', 'rename state new', 'rename state spare'],

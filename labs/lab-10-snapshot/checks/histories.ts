@@ -1,4 +1,7 @@
-/** Histories: several saves on one disk, each of which can meet a fault. `model.ts` plays and judges them. */
+/**
+ * The histories for the checks of lab 10 (snapshots). A history is a series of saves on one disk, in each of which a
+ * fault can occur. `model.ts` runs and judges them.
+ */
 import { combinations, CONFUSABLE } from '#labs/harness/checks/awkward.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import { shown } from './states.ts';
@@ -12,12 +15,12 @@ export interface Refusal {
   readonly times: number;
 }
 
-/** The program ends in the middle of a save. Programs differ in their steps, so both numbers are shares from 0 to 1. */
+/** A crash in the middle of a save. Programs differ in their steps, so both numbers are fractions from 0 to 1. */
 export interface Crash {
   readonly event: 'SIGKILL' | 'power cut';
   /** How much of the save is done. */
   readonly progress: number;
-  /** Which of the disks that a power cut can leave is left. */
+  /** Selects one of the disks that a power cut can leave. */
   readonly outcome: number;
 }
 
@@ -32,7 +35,7 @@ export interface Save {
 }
 
 export interface History {
-  /** So many saves come first. They meet no fault. */
+  /** The number of saves without a fault that come first. */
   readonly plain: number;
   readonly saves: readonly Save[];
 }
@@ -43,9 +46,9 @@ export const plainState = (number: number): string => `state ${number}`;
 /** More refusals than a program has attempts, and few enough for one that tries until it succeeds. */
 const OFTEN = 5;
 
-/** For 10.3: one program saves many states, and loads each of them. */
+/** Histories for 10.3, in which one program saves many states, and loads them in between. */
 export const LONG_LIVES: readonly History[] = [
-  // A careless comparison takes each state for the one before it.
+  // A careless comparison treats each state as equal to the one before it.
   {
     plain: 0,
     saves: [...CONFUSABLE.letterCase, 'anna', 'ann', 'ab', 'ba'].map((state) => ({
@@ -53,11 +56,11 @@ export const LONG_LIVES: readonly History[] = [
       isLoaded: true,
     })),
   },
-  // A counter passes 255 and 999.
+  // In this history, a counter of saves passes 255 and 999.
   { plain: 1_002, saves: [] },
 ];
 
-/** For 10.5: a refusal when all generations exist, and a disk that refuses every further attempt too. */
+/** Histories for 10.5: a refused call after all generations exist, and a disk that also refuses the retries. */
 export const LATE_REFUSALS: readonly History[] = [
   ...combinations({ plain: [3], method: METHODS, skipped: [0, 1], times: [1] }),
   ...combinations({ plain: [0, 2], method: METHODS, skipped: [0], times: [OFTEN] }),
@@ -65,7 +68,8 @@ export const LATE_REFUSALS: readonly History[] = [
 
 const drawHistory = (random: Random, length: number): History => {
   const saves: Save[] = [];
-  // `labs/marks.md` leaves open an fsync that fails while the page cache has changes of a killed program.
+  // No fsync is refused while the page cache has changes of a killed program, because `labs/marks.md` leaves that case
+  // open.
   let isAfterKill = false;
   for (const letter of 'abcdefghijkl'.slice(0, length)) {
     const states = [1, 2, 3, 30].map((count) => letter.repeat(count));
@@ -99,7 +103,7 @@ const FAULTS: readonly Omit<Save, 'state'>[] = [
   ...[0.5, 1].map((progress) => ({ crash: { event: 'SIGKILL', progress, outcome: 0 } as const })),
 ];
 
-/** A save meets a fault. Then the state before it, the same state or a shorter one is saved. */
+/** Histories in which a fault hits one save. The next save has the previous state, the same state or a shorter one. */
 const SECOND_ATTEMPTS: readonly History[] = combinations({
   fault: FAULTS,
   next: [plainState(2), 'ann 5, ben 12', 'ann'],
@@ -111,7 +115,10 @@ const SECOND_ATTEMPTS: readonly History[] = combinations({
   ],
 }));
 
-/** For 10.6: faults of all kinds in a row. They are the same under every seed, so that the verdict is too. */
+/**
+ * Histories for 10.6, with faults of all kinds in a row. They are the same under every seed, so that the verdict is
+ * too.
+ */
 export const mixedFaults = (): readonly History[] => {
   const random = createRandom('histories');
   return [...SECOND_ATTEMPTS, ...Array.from({ length: 24 }, () => drawHistory(random, 8))];
@@ -122,7 +129,7 @@ export const withoutRefusals = ({ plain, saves }: History): History => ({
   saves: saves.map((save) => ({ ...save, refusal: undefined })),
 });
 
-/** A crash becomes a restart after the save. */
+/** The history without its faults. A crash becomes a restart after the save. */
 export const withoutFaults = ({ plain, saves }: History): History => ({
   plain,
   saves: saves.map(({ state, isRestarted }, index) => {
@@ -140,7 +147,7 @@ const withoutOpenCase = (saves: readonly Save[]): readonly Save[] => {
   });
 };
 
-/** Histories with fewer saves, then with plainer ones. */
+/** Smaller histories for shrinking: first with fewer saves, then with simpler ones. */
 export const shorterThan = ({ plain, saves }: History): readonly History[] => {
   const plainer = (save: Save): readonly Save[] => [
     { ...save, refusal: undefined, crash: undefined },
@@ -165,7 +172,10 @@ export const shorterThan = ({ plain, saves }: History): readonly History[] => {
   ];
 };
 
-/** After which plain saves the program calls `load`: after the first ones, and where a counter can overflow. */
+/**
+ * Whether the program calls `load` after this many fault-free saves: after the first 20, and where a counter can
+ * overflow.
+ */
 export const isLoadedAfter = (count: number): boolean =>
   count <= 20 || [32, 64, 100, 128, 256, 1_000].some((border) => Math.abs(count - border) <= 2);
 

@@ -1,5 +1,6 @@
 /**
- * Plays a history, and compares it with the model of the stub. The model is the list of states that `load` may give:
+ * Runs a history (a series of saves with faults) on the learner's code in lab 10 (snapshots), and compares the results
+ * of `load` with a model of what the stub specifies. The model is the list of states that `load` may give:
  *
  *   a save begins    its state is added
  *   a save returns   only its state is left
@@ -52,26 +53,35 @@ interface Violation {
   readonly saves: number;
   /** The allowed states, in words. */
   readonly allowed: string;
-  /** After a power cut in the last save, or after it. */
+  /** What `load` gave after a power cut during the last save, or after that save. */
   readonly recovery?: Recovery;
-  /** Without a power cut: what `load` gave in the running program, and whether it is right after a restart. */
+  /** If there was no power cut, what `load` gave in the running program, and whether it is right after a restart. */
   readonly loaded?: { readonly words: string; readonly isRightAnew: boolean };
 }
 
 /** When the power is cut: in the middle of each save, or after it. */
 type Cuts = readonly ('during' | 'after')[];
 
-/** A program that keeps every generation needs more calls with each save. The plain saves end after so many. */
+/**
+ * The fault-free saves stop after this many disk calls, because a program that keeps every generation needs more calls
+ * with each save.
+ */
 const CALLS_MAX = 12_000;
 
 const stateText = (state: unknown): string =>
   typeof state === 'string' ? shown(state) : wordsOf(state);
 
-/** The simulator can keep a later rename of a file and lose an earlier one. The page does not speak of two names. */
+/**
+ * Whether no file has two names. The simulator can keep a later rename of a file and lose an earlier one, but the lab
+ * page does not mention that case.
+ */
 const hasOneNameEach = ({ names }: DiskImage): boolean =>
   new Set(names.values()).size === names.size;
 
-/** `reader` is a copy of the code that has saved nothing. If `isLenient`, a load need only be right after a restart. */
+/**
+ * Runs a history, and returns its first violation. `reader` is a copy of the code that has saved nothing. If
+ * `isLenient`, a load need only be right after a restart.
+ */
 const play = (
   start: Start,
   reader: Parts,
@@ -226,7 +236,10 @@ const ALL_CUTS: Cuts = ['during', 'after'];
 
 const verdicts = new WeakMap<Parts, Map<string, boolean>>();
 
-/** Whether the code passes 10.5 as far as the disk refuses this method. Only failing code is asked, and only once. */
+/**
+ * Whether the code passes those inputs of 10.5 in which the disk refuses this method. It is called only after a
+ * failure, and its result is cached.
+ */
 const copesWith = (method: string, parts: Parts, start: Start): boolean => {
   const known = verdicts.get(parts) ?? new Map<string, boolean>();
   verdicts.set(parts, known);
@@ -249,7 +262,10 @@ interface Played extends Explained {
   readonly violation?: Violation | undefined;
 }
 
-/** A history mixes the subjects of several checks, so one that fails is played again without some of its faults. */
+/**
+ * Observes a history with faults. A history mixes what several checks test, so a failing one is run again without some
+ * of its faults, to find the check that the failure belongs to.
+ */
 const observeFaults = (parts: Parts, start: Start, history: History): Played => {
   const played = (each: History, isLenient = false): Violation | undefined =>
     play(start, readerOf(parts, start), each, ALL_CUTS, isLenient);
@@ -269,12 +285,12 @@ const observeFaults = (parts: Parts, start: Start, history: History): Played => 
   return { violation, causedBy: isOfRefusals ? ['10.5'] : [] };
 };
 
-/** For histories without faults. The power is cut only after a save. */
+/** Observes a history without faults. The power is cut only after a save. */
 export const observeLife = (parts: Parts, start: Start, history: History): Played => ({
   violation: play(start, readerOf(parts, start), history, ['after']),
 });
 
-/** The check, with histories behind its own inputs. */
+/** Extends a check with histories, which follow its own inputs. */
 export const withHistories = (
   own: Check,
   histories: () => readonly History[],

@@ -1,4 +1,7 @@
-/** 10.5 and 10.6: saves that did not come to their end, and what becomes of the save after them. */
+/**
+ * Shared code for checks 10.5 and 10.6 of lab 10 (snapshots). After a save has failed or was interrupted, it runs the
+ * next save, and tests it with a power cut after each step.
+ */
 import type { Finding, Parts, TraceLine } from '#checkpoint';
 import type { SimulatedDisk } from '../disk.ts';
 import {
@@ -14,21 +17,21 @@ import { report } from './trials.ts';
 
 /** A next save that broke a property. */
 export interface NextSave {
-  /** What `load` found before it; missing if there was no string. */
+  /** The string that `load` returned before this save, if it returned one. */
   readonly text?: string;
-  /** `save` threw this. */
+  /** The error that `save` threw. */
   readonly threw?: string;
-  /** What `load` found after a power cut, and should not. */
+  /** The wrong result of `load` after a power cut. */
   readonly wrong?: Recovery;
   /** This power cut came after `save` had returned, and not during it. */
   readonly hasReturned?: boolean;
 }
 
 interface Situation {
-  /** The code that saves, and a copy that has saved nothing. */
+  /** `started` is the code that saves, and `reader` is a copy that has saved nothing. */
   readonly started: Parts;
   readonly reader: Parts;
-  /** As the first save has left it. */
+  /** The disk as the earlier save has left it. */
   readonly disk: SimulatedDisk;
   readonly state: string;
   /** What a power cut during this save may leave, besides the state. By default, it is what `load` gives before. */
@@ -37,7 +40,7 @@ interface Situation {
   readonly damaged?: ReadonlySet<number>;
 }
 
-/** Saves a state, and cuts the power after each step. `undefined`: every property held. */
+/** Saves a state, and cuts the power after each step. Returns undefined if every property held. */
 export const saveNext = ({
   started,
   reader,
@@ -63,7 +66,10 @@ export const saveNext = ({
   return during && { ...found, wrong: during };
 };
 
-/** So many saves in a row do not come to their end, and the next one is cut: three files in turn are all hit then. */
+/**
+ * The most saves in a row that are interrupted before the power is cut in the next one. Together they hit all files of
+ * a program that uses three files in turn.
+ */
 export const INTERRUPTED_MAX = 2;
 
 /** The finding about a next save that throws. */

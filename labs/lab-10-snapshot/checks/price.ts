@@ -1,4 +1,7 @@
-/** The price of a way to save, counted and not timed: fsyncs, and how many states are left if the newest is damaged. */
+/**
+ * Measures the cost of the learner's way to save in lab 10 (snapshots), by counting and not by timing: the fsyncs in
+ * one save, and the number of generations (saved states) that `load` can find.
+ */
 import { quietly } from '#labs/harness/checks/quietly.ts';
 import { createDisk, type DiskImage } from '../disk.ts';
 import { functionsOf } from '../parts.ts';
@@ -7,7 +10,10 @@ import { loadFrom, settled, type Start } from './cuts.ts';
 export interface Price {
   /** Calls of `sync` and `syncFolder` in one save. */
   readonly syncs: number;
-  /** States that `load` finds, one after the other, while the file of the newest is damaged. */
+  /**
+   * The number of states that `load` finds one after the other, if the file of the state that it found is damaged each
+   * time.
+   */
   readonly generations: number;
 }
 

@@ -1,4 +1,7 @@
-/** Records one trial for a picture: after each event the files, what is durable, and what `load` gives after a power cut. */
+/**
+ * Records one trial (a run on one disk) for the picture of a check in lab 10 (snapshots). After each event, it notes
+ * the files, what is durable, and what `load` would give after a power cut.
+ */
 import type { Check, Parts } from '#checkpoint';
 import { quietly } from '#labs/harness/checks/quietly.ts';
 import { createDisk, type DiskEvent, type DiskImage, type LogEntry } from '../disk.ts';
@@ -9,7 +12,7 @@ import { watchTrials, type Trial } from './trials.ts';
 
 export interface FileState {
   readonly name: string;
-  /** `S2`, `S2 + 74 old bytes`, `torn`. */
+  /** A description such as `S2`, `S2 + old bytes` or `torn`. */
   readonly content: string;
   readonly isDamaged: boolean;
   readonly isContentDurable: boolean;
@@ -50,7 +53,10 @@ interface Names {
   readonly writes: readonly { readonly bytes: Uint8Array; readonly name: string }[];
 }
 
-/** Copies are looked for from the entry `from` on, because that is slow in a long log. */
+/**
+ * Names the states and writes of a log. The search for copied files begins at the entry `from`, because it is slow in a
+ * long log.
+ */
 const namesIn = (log: readonly LogEntry[], from: number): Names => {
   const states = new Map<string, string>();
   const writes: Names['writes'][number][] = [];
@@ -141,7 +147,7 @@ const record = ({ disk, cut, allowed, ...trial }: Trial, reader: Parts): Recordi
 
 const isDetailed = (input: unknown): boolean => 'isDetailed' in (input as object);
 
-/** The same check. For an input with `isDetailed`, its observation is a `Recorded`. */
+/** Wraps a check so that its observation of an input with `isDetailed` is a `Recorded`. */
 export const withRecording = (own: Check): Check => ({
   ...own,
   observe(parts, input, others, start = () => parts) {

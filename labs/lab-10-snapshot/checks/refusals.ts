@@ -1,4 +1,7 @@
-/** 10.5: the disk refuses a call of one save, or of several in a row, and the state is saved again. */
+/**
+ * Check 10.5 of lab 10 (snapshots): no state may be lost if the disk refuses a call in one save, or in several saves in
+ * a row. The save after that must work.
+ */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { createDisk, type SimulatedDisk } from '../disk.ts';
 import { tailCause } from './clues.ts';
@@ -23,12 +26,12 @@ import {
 import { drawState } from './states.ts';
 
 interface States {
-  /** Without it, the refused save is the first on this disk. */
+  /** The state that was saved before. Without one, the refused save is the first on this disk. */
   readonly old?: string;
   readonly state: string;
   /** What is saved after the refused save. By default, it is the same state again. */
   readonly next?: string;
-  /** So many saves in a row are refused. */
+  /** The most saves in a row that are refused. */
   readonly refusedMax: number;
   /** Only refused calls of this method are judged. */
   readonly method?: string;
@@ -45,7 +48,7 @@ interface Refusal {
   readonly hasReturned: boolean;
   /** What `load` gives after a power cut, if that is wrong. */
   readonly wrong?: Recovery | undefined;
-  /** There is one more save, and this breaks a property. */
+  /** The following save, if it breaks a property. */
   readonly next?: NextTry;
 }
 
@@ -122,7 +125,7 @@ interface Program extends States {
   readonly reader: Parts;
 }
 
-/** The caller saves again: in the same program, or after a new start. */
+/** Saves again after the refused saves: first in the same program, then after a restart. */
 const saveOnceMore = (
   disks: readonly SimulatedDisk[],
   failing: number,
@@ -146,7 +149,7 @@ const saveOnceMore = (
   return undefined;
 };
 
-/** The caller tries again and again, and the disk refuses the same call each time. */
+/** Retries a save while the disk refuses the same call each time, and then tests the next save. */
 const saveInVain = (
   before: SimulatedDisk,
   failing: number,
@@ -200,7 +203,8 @@ export const refusalCheck: Check = check({
       const damaged = hasReturned ? undefined : halfWrittenBy(disk, call);
       const wrong = findWrongRecovery({ reader, disk, when: 'after', allowed, damaged });
       if (wrong) return { refusals: [...refusals, { call, hasReturned, wrong }] };
-      // Before the first step, nothing is left behind: many programs read their files then.
+      // A refusal before the first step leaves nothing behind, so no next save is tried. Many programs read their files
+      // at that point.
       const next =
         hasReturned || disk.steps.length === 0
           ? undefined

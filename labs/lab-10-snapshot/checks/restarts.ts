@@ -1,4 +1,7 @@
-/** 10.6: a power cut or SIGKILL in the middle of a save, or several in a row, then a new start, and another save. */
+/**
+ * Check 10.6 of lab 10 (snapshots): a power cut or SIGKILL interrupts one save, or several in a row. After the restart,
+ * the next save must work.
+ */
 import { check, type Check, type Finding } from '#checkpoint';
 import { createDisk, type DiskImage, type SimulatedDisk } from '../disk.ts';
 import type { Explained } from './causes.ts';
@@ -15,18 +18,21 @@ import { lostBy } from './round-trips.ts';
 import { AWKWARD_STATE, brief, drawState, NODE_STATE } from './states.ts';
 
 interface States {
-  /** Saved before the old state, if anything was. No power cut may bring it back. */
+  /** A state that was saved before the old one. No power cut may bring it back. */
   readonly older?: string;
-  /** The last save that returned, if one did. */
+  /** The state of the last save that returned, if one did. */
   readonly old?: string;
-  /** This save is interrupted. */
+  /** The state whose save is interrupted. */
   readonly cut: string;
   readonly next: string;
-  /** So many saves in a row are killed. */
+  /** The most saves in a row that are killed. */
   readonly killedMax: number;
-  /** Other inputs try the same law with plainer states, so a mistake of an earlier check can excuse this one. */
+  /**
+   * Whether a mistake of an earlier check can excuse a failure on this input. Other inputs test the same property with
+   * simpler states.
+   */
   readonly isAwkward?: boolean;
-  /** A probe skips it if one of its states does not come back without a fault. */
+  /** Whether a probe skips this input if one of its states is lost even without a fault. */
   readonly isUnusual?: boolean;
 }
 
@@ -37,7 +43,7 @@ interface Bad extends NextSave {
   readonly saves: readonly (readonly string[])[];
 }
 
-/** Two disks with the same files are one. */
+/** A key that is equal for two disks with the same files. */
 const keyOf = ({ names, contents }: DiskImage): string =>
   [...names]
     .map(([path, file]) => `${path} ${Buffer.from(contents.get(file)!).toString('hex')}`)
@@ -52,7 +58,10 @@ const damagedOn = (image: DiskImage, disk: SimulatedDisk, moment: number): Reado
   return new Set([...image.names.values()].filter((file) => !isWhole(file)));
 };
 
-/** If it is not `save` that is at fault: `load` chose an older state, or `unseal` refused a whole file. */
+/**
+ * Points the finding at another function than `save`, if `load` chose an older state or `unseal` refused an intact
+ * state.
+ */
 const faultOf = ({ text, wrong, isKilled }: Bad, old?: string): Partial<Finding> => {
   const isOlderChosen = !isKilled && old !== undefined && wrong?.text === old && text !== old;
   return isOlderChosen ? { place: { file: 'store.ts', symbol: 'load' } } : tailCause(wrong?.clue);

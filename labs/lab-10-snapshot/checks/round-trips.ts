@@ -1,4 +1,7 @@
-/** Whether a state comes back when no fault happens. If it does not, the mistake is one of 10.1 or 10.3. */
+/**
+ * Tests whether the learner's code in lab 10 (snapshots) gets a state back when no fault happens. If it does not, the
+ * mistake belongs to check 10.1 (`seal` and `unseal`) or 10.3 (`save` and `load`).
+ */
 import type { Parts } from '#checkpoint';
 import { passesQuietly } from '#labs/harness/checks/quietly.ts';
 import { createDisk } from '../disk.ts';
@@ -13,8 +16,8 @@ export const isUnsealedAgain = (parts: Parts, text: string): boolean => {
 };
 
 /**
- * Copies sealed bytes for `unseal`. The page promises a plain Uint8Array. Only code that cannot read one gets the kind
- * that its `seal` has made, such as a Buffer, because 10.2 charges that mistake.
+ * Copies sealed bytes for `unseal`, as the plain Uint8Array that the lab page promises. Code that cannot read one gets
+ * the type that its `seal` returned, such as a Buffer, because that mistake costs points in 10.2.
  */
 export const copyOf = (sealed: Uint8Array, readsPlain: boolean): Uint8Array =>
   readsPlain ? new Uint8Array(sealed) : Uint8Array.prototype.slice.call(sealed);
@@ -30,7 +33,10 @@ const areLoadedAgain = (start: Start, texts: readonly string[], isRestarted: boo
   );
 };
 
-/** The check that is about the loss of these states without a fault, if they are lost. */
+/**
+ * The id of the check that is responsible if these states are lost without any fault. The list is empty if they are not
+ * lost.
+ */
 export const lostBy = (
   start: Start,
   texts: readonly string[],

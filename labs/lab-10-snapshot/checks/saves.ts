@@ -1,4 +1,7 @@
-/** 10.3 and 10.4: one save, and a power cut during it or after it. */
+/**
+ * Checks 10.3 and 10.4 of lab 10 (snapshots). After a power cut that follows a save, `load` must give the new state
+ * (10.3). After a power cut during a save, it must give the old or the new state (10.4).
+ */
 import { check, type Check, type Finding, type Parts, type TraceLine } from '#checkpoint';
 import { BEYOND, CONFUSABLE } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -39,9 +42,12 @@ interface Saves {
   readonly isSlow: boolean;
   /** The program is started again before each save. */
   readonly isRestarted?: boolean;
-  /** Other inputs try the same law with plainer states, so a mistake of an earlier check can excuse this one. */
+  /**
+   * Whether a mistake of an earlier check can excuse a failure on this input. Other inputs test the same property with
+   * simpler states.
+   */
   readonly isAwkward?: boolean;
-  /** A probe skips it if its states do not come back in an earlier check. */
+  /** Whether a probe skips this input if its states do not come back from `seal` and `unseal`. */
   readonly isUnusual?: boolean;
 }
 
@@ -63,7 +69,7 @@ const drawSaves = (random: Random): readonly Saves[] =>
     isAwkward: sizes.length >= 10,
   }));
 
-/** A state that returns, and restarts between the saves. */
+/** Inputs in which a state is saved again, or the program restarts between the saves. */
 const AWKWARD_SAVES: readonly Saves[] = [
   { states: ['ann', 'ann'], isSlow: false },
   { states: ['ann', 'ben', 'ann'], isSlow: false },
@@ -81,7 +87,7 @@ const savesText = ({ states, isRestarted }: Saves): string => {
   return `${states.length} saves${restarts}: ${states.length > last.length ? '..., ' : ''}${last.join(', ')}`;
 };
 
-/** One save fewer, or a shorter last state if it is a long or an odd one. */
+/** Smaller inputs for shrinking: one save fewer, or a shorter last state if it is long or unusual. */
 const fewer = (saves: Saves): readonly Saves[] => {
   const { states } = saves;
   const last = states.at(-1) ?? '';
@@ -109,7 +115,7 @@ const play = (start: Start, { states, isSlow, isRestarted }: Saves) => {
   return { disk, from, isAsync };
 };
 
-/** What the states are called. */
+/** Maps each state to its description in the feedback, such as "the old state". */
 const namesOf = ({ states }: Saves) =>
   Object.fromEntries(
     states.map((state, index) => {
@@ -123,7 +129,9 @@ const namesOf = ({ states }: Saves) =>
 const lastTwo = ({ states }: Saves): readonly (string | undefined)[] =>
   [states.at(-1), states.at(-2)].map((state) => (state === undefined ? undefined : textOf(state)));
 
-/** The call that a finding is about: `load` if the cause lies there or in `unseal`, and otherwise the last save. */
+/**
+ * Adds the call that a finding is about: `load` if the cause lies there or in `unseal`, and otherwise the last save.
+ */
 const withCall = (finding: Finding, { states }: Saves): Finding => ({
   ...finding,
   call: finding.place ? 'load' : `save ${states.length}`,
@@ -255,7 +263,7 @@ interface DuringSave extends Explained {
   /** One harmless power cut for each moment of the save. */
   readonly examples?: readonly Recovery[];
   readonly moments: number;
-  /** Counted once, with the first input. */
+  /** The cost of a save, which is measured only with the first input. */
   readonly price?: Price;
 }
 
@@ -289,7 +297,7 @@ const mistakeOf = ({
       ...(clue?.kind === 'overlooked' ? causeOf(clue) : tailCause(clue)),
     };
   }
-  // With a torn file, a state in a file that load never reads is no more than a leftover.
+  // If a file is torn, a state in a file that `load` never reads is only a leftover, and not the cause.
   const cause =
     other !== 'undefined' ? IN_LOAD : isDamaged && clue?.kind === 'unknown' ? {} : causeOf(clue);
   return isDamaged
@@ -307,7 +315,9 @@ const mistakeOf = ({
       };
 };
 
-/** For a replay: the last save up to its harmful power cut, or else once for each example. */
+/**
+ * The lines for a replay: the last save up to its harmful power cut or, if there is none, up to each harmless example.
+ */
 const describeCuts = (saves: Saves, { wrong, examples = [] }: DuringSave): readonly TraceLine[] =>
   (wrong ? [wrong] : examples).flatMap((recovery) => [
     { text: `save(${brief(saves.states.at(-1) ?? '')}) begins` },

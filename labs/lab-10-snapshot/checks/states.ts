@@ -1,10 +1,13 @@
-/** States as the checks save them: short strings, such as the topics of a node. */
+/**
+ * The states that the checks of lab 10 (snapshots) save, and helpers that shorten and print them. A state is a string,
+ * such as a list of a node's topics.
+ */
 import { AWKWARD_STRINGS } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
 
 const TOPICS = ['garden', 'tools', 'bicycles', 'piano', 'firewood', 'bread'];
 
-/** A state with so many topics. No two drawn ones are equal. */
+/** Draws a state with `count` topics. Their random numbers make two equal states unlikely. */
 export const drawState = (random: Random, count: number): string => {
   const topics = Array.from(
     { length: count },
@@ -16,10 +19,10 @@ export const drawState = (random: Random, count: number): string => {
 /** The form of every state in a real node: two lines of JSON, in ASCII. */
 export const NODE_STATE = '{"magic":"a/b","length":3}\n{"topics":["garden:Plan-2_b"]}';
 
-/** One state with everything at which code splits, trims or stops. */
+/** One state with all the characters at which careless code splits, trims or stops. */
 export const AWKWARD_STATE = `\uFEFF 12 ${AWKWARD_STRINGS.join(' ')}\u2028\u2029\uFFFD$&\0\r\n`;
 
-/** No node saves these. A careless `load` takes them for no state, or for a part of its own format. */
+/** States that no node saves. A careless `load` mistakes them for a missing state, or for a part of its own format. */
 export const UNUSUAL_STATES: readonly string[] = [
   '',
   'null',
@@ -61,13 +64,13 @@ const CODES = /[^ -~]/g;
 export const inAscii = (text: string): string =>
   text.replace(CODES, (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-/** At most a line of it. */
+/** Quotes a string in ASCII, and shortens it to fit on one line. */
 export const shown = (text: string): string => {
   const whole = inAscii(JSON.stringify(text));
   return whole.length > 70 ? `${whole.slice(0, 40)}... (${text.length} characters)` : whole;
 };
 
-/** Its beginning, for the one line of a remark. */
+/** The beginning of a state, short enough for the single line of a remark. */
 export const brief = (state: State): string => {
   const whole = shown(textOf(state));
   return whole.length > 22 ? `${whole.slice(0, 19).replace(/\\\w{0,4}$/, '')}...` : whole;
