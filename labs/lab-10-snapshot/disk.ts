@@ -1,6 +1,6 @@
 /**
- * The disk of this lab, simulated: a folder whose power can be cut after every call. `reference/sim/power-cut.ts` says
- * what is left then.
+ * The simulated disk of lab 10 (snapshot): one directory, whose power can be cut after every call.
+ * `reference/sim/power-cut.ts` computes the states that a power cut can leave.
  */
 import {
   createView,
@@ -64,30 +64,36 @@ export interface SimulatedDisk extends Disk {
   handOver(count?: number, failing?: DiskOptions['failing']): SimulatedDisk;
   /** Adds an event to the log, and returns this disk. */
   note(event: DiskEvent): SimulatedDisk;
-  /** What has happened before step `count` + 1, also on the disks that this one continues; everything by default. */
+  /**
+   * The events before step `count` + 1, including those of the disks that this one continues. By default, all events
+   * are returned.
+   */
   log(count?: number): readonly LogEntry[];
 }
 
 export interface DiskOptions {
-  /** An empty folder by default. */
+  /** The initial state of the disk. The default is an empty folder. */
   readonly image?: DiskImage;
   /**
-   * The number of the call that fails once, from 0, or a function that is asked about each call. A write that fails has
-   * written half of its bytes.
+   * The number of the call that fails, counted from 0, or a function that decides for each call whether it fails. A
+   * write that fails has written half of its bytes.
    */
   readonly failing?: number | ((call: string) => boolean);
-  /** What other programs have done to the image. */
+  /** The operations that earlier programs have applied to `image`. */
   readonly earlier?: readonly FileOperation[];
   /** The log of the disk that this one continues. */
   readonly past?: readonly LogEntry[];
 }
 
-/** So much waits for a sync. After that, the disk writes by itself what has waited longest, as real ones do. */
+/**
+ * The limits for name changes and for file contents that are not synced. Beyond them, the disk syncs the oldest data by
+ * itself, as real disks do.
+ */
 const NAMES_MAX = 5;
 const CONTENTS_MAX = 3;
 
 const FOLDER = '/';
-/** Behind a step that the disk refused. */
+/** The suffix for the text of a call that the disk refused. */
 const REFUSED = ': refused';
 const pathOf = (name: string): string => {
   if (typeof name === 'string' && /^[^/\0]+$/.test(name) && !/^\.+$/.test(name)) return FOLDER + name;
@@ -123,7 +129,7 @@ export const createDisk = (options: DiskOptions = {}): SimulatedDisk => {
     ends.push(operations.length);
     disk.note({ on: 'call', text: step, bytes });
   };
-  /** Notes a call; whether the disk refuses it. */
+  /** Records a call, and returns whether the disk refuses it. */
   const isRefused = (call: string): boolean => {
     const number = calls.push(call) - 1;
     return typeof failing === 'function' ? failing(call) : number === failing;

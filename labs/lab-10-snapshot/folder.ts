@@ -1,4 +1,7 @@
-/** The disk of this lab on a real file system: one folder, through node:fs. */
+/**
+ * Implements the `Disk` of lab 10 (snapshot) as one folder of the real file system. The lab's adapter uses it in a real
+ * node.
+ */
 import { closeSync, constants, fsyncSync, mkdirSync, openSync, readFileSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import { platform } from 'node:process';
@@ -20,13 +23,13 @@ const writeAll = (opened: number, bytes: Uint8Array, from: number, to: number): 
 };
 
 const syncNames = (folder: string): void => {
-  if (platform === 'win32') return; // Folders cannot be opened there; NTFS logs its names.
+  if (platform === 'win32') return; // Windows cannot open a folder, and NTFS journals changes of names.
   withOpen(folder, constants.O_RDONLY, fsyncSync);
 };
 
 /**
- * The folder is made if it is not there. `changing` is told of each call that changes something: before a sync or a
- * rename, and in the middle of a write.
+ * Opens a folder as a `Disk`, and creates it if it is missing. `changing` is called for each call that changes
+ * something: before a sync or a rename, and in the middle of a write.
  */
 export const openFolder = (folder: string, changing: (call: string) => void): Disk => {
   if (mkdirSync(folder, { recursive: true, mode: 0o700 }) !== undefined) {

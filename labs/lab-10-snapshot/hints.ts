@@ -1,4 +1,7 @@
-/** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
+/**
+ * The hints of lab 10 (snapshot). Each check has three: how to think about the task, the idea, and the steps. No hint
+ * gives the code.
+ */
 import type { Hints, HintsByDiagnosis } from '#checkpoint';
 
 export const hints: Hints = {
@@ -44,7 +47,7 @@ export const hints: Hints = {
   ],
 };
 
-/** For a failure whose cause the check has recognised. */
+/** The hints for failures whose cause the check has recognised. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
   'loses-the-text': [
     'Print what unseal takes for the header and for the string. The string can contain your separator, its length can need more than 16 bits, and its bytes can be more than its characters.',

@@ -1,8 +1,10 @@
 /**
- * Ends a node with SIGKILL in the middle of a save, at a call of the disk that the story of the graft chooses.
+ * Kills a node with SIGKILL in the middle of a save, at a chosen disk call. The graft of lab 10 (snapshot), which runs
+ * the learner's code in a real node, chooses the call in `story.ts`.
  *
- * The order is a file beside the node's snapshot, and the node ends itself: a signal from outside does not hit a
- * certain call. SIGKILL leaves a process no time for anything, whoever sends it.
+ * The kill order is a file beside the node's snapshot. The node kills itself, because a signal from outside cannot be
+ * timed to hit one particular call. The effect is the same: SIGKILL allows no cleanup, no matter which process sends
+ * it.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { removeFile } from '#start/busy-files.mjs';
@@ -18,18 +20,24 @@ const readOrder = (snapshotPath: string): string | undefined => {
   }
 };
 
-/** From now on, a save ends the node at this call, counted from 1, if it makes so many. */
+/**
+ * Orders the node to kill itself at call number `count` of a save, counted from 1. A save with fewer calls is not
+ * interrupted.
+ */
 export const killAt = (snapshotPath: string, count: number): void =>
   writeFileSync(orderOf(snapshotPath), String(count));
 
-/** Takes the order back. Gives the call at which the node was killed, if it was. */
+/** Removes the kill order. Returns the call at which the node was killed, if it was. */
 export const killedAt = (snapshotPath: string): string | undefined => {
   const order = readOrder(snapshotPath);
   removeFile(orderOf(snapshotPath));
   return order === undefined || /^\d+$/.test(order) ? undefined : order;
 };
 
-/** For the node: carries the order out in one save. Tell it of each call. */
+/**
+ * Makes the function that carries out the kill order during one save. The node must call it for each call that changes
+ * the disk.
+ */
 export const killerOf = (snapshotPath: string): ((call: string) => void) => {
   let left = Number(readOrder(snapshotPath) ?? Infinity);
   return (call) => {

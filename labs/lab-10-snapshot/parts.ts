@@ -1,4 +1,4 @@
-/** The functions that a learner writes in this lab, as checks and the adapter call them. */
+/** Gives the checks and the adapter of lab 10 (snapshot) typed access to the learner's functions. */
 import type { Parts } from '#checkpoint';
 import { calling } from '../harness/checks/calling.ts';
 import { literalOf } from '../harness/world/value-text.ts';
@@ -11,7 +11,9 @@ export interface Functions {
   readonly load: (disk: Disk) => unknown;
 }
 
-/** Each is looked up when it is called: a check needs only the functions that it is about. */
+/**
+ * Returns the learner's functions. Each is looked up only when it is called, so a check needs only those that it tests.
+ */
 export const functionsOf = (parts: Parts): Functions => {
   const { bytes, store } = parts as unknown as { [file: string]: Functions };
   return {
@@ -22,6 +24,6 @@ export const functionsOf = (parts: Parts): Functions => {
   };
 };
 
-/** What came back, in words. */
+/** Formats a return value for a message. */
 export const wordsOf = (value: unknown): string =>
  value instanceof Uint8Array ? `${value.length} bytes` : literalOf(value, 200);

@@ -1,4 +1,4 @@
-/** The pictures of lab 10: the calls of the disk as a timeline, with a lane for each file. */
+/** Draws the pictures of lab 10 (snapshot): the disk calls as a timeline, with a lane for each file. */
 import type { Finding } from '#checkpoint';
 import type { Picture, Pictures } from '#labs/pictures.ts';
 import type { Chip, Timeline, TimelineRow } from '#reference/picture/drawing.ts';

@@ -1,4 +1,7 @@
-/** Small programs such as `write new`, `rename new state`, and what a power cut can leave of the file `state`. */
+/**
+ * Runs the small programs in the questions of lab 10 (snapshot), such as `write new, rename new state`, on the
+ * simulated disk. It computes what the file `state` can contain after a power cut.
+ */
 import { createDisk, type DiskImage, type SimulatedDisk } from './disk.ts';
 import type { Content, Step } from './given.ts';
 

@@ -1,6 +1,7 @@
 /**
- * The story of the graft: a node saves again and again, and is killed with SIGKILL in the middle of a save. It is
- * killed once at each call that the learner's `save` makes. After each start, every topic that was saved is there.
+ * The scenario that `graft` plays for lab 10 (snapshot), with the learner's code in a real node. The node saves again
+ * and again, and is killed with SIGKILL in the middle of a save, once at each call with which the learner's `save`
+ * changes the disk. After each restart, it must have every topic that was saved.
  */
 import chalk from 'chalk';
 import type { Place } from '#checkpoint';
@@ -12,14 +13,14 @@ import { killAt, killedAt } from './killing.ts';
 
 const SAVE: Place = { file: 'store.ts', symbol: 'save' };
 
-/** For a `save` that makes many calls: the rest of them is not tried. */
+/** The limit for a `save` that makes many calls. The node is not killed at the calls beyond it. */
 const KILLS_MAX = 12;
 const AGREE_MS = 6_000;
 
 const topicsOf = async ({ yours }: Cast): Promise<readonly string[]> =>
   (await yours.ask('gossip.topics')).map(({ topic }) => topic);
 
-/** Opens a topic and saves, while an order to kill the node may be there. Gives the call at which it was killed. */
+/** Opens a topic and saves, possibly under a kill order. Returns the call at which the node was killed, if it was. */
 const saveOrDie = async ({ yours }: Cast, topic: Topic): Promise<string | undefined> => {
   const saving = yours.ask('gossip.open', { topic }).then(() => yours.ask('snapshot.save'));
   const failure = await saving.then(
@@ -46,7 +47,7 @@ export const story: Story = {
       const call = await saveOrDie(cast, `cut:${kills + 1}`);
       if (call === undefined) break;
       kills += 1;
-      await yours.kill(); // It waits for the end of the process.
+      await yours.kill(); // This call waits for the end of the process.
       await yours.start();
       const found = await topicsOf(cast);
       const lost = saved.find((each) => !found.includes(each));

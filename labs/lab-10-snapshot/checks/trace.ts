@@ -1,11 +1,14 @@
-/** 10.7: what the file `state` can contain after a power cut. The disk of this lab knows the answer. */
+/**
+ * Check 10.7 of lab 10 (snapshot) asks the learner what the file `state` can contain after a power cut. The right
+ * answers are computed on the lab's simulated disk.
+ */
 import type { Check } from '#checkpoint';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { Step } from '../given.ts';
 import { cutsOf } from '../programs.ts';
 
-/** One of each group is asked about. None of them is an answer to 10.4. */
+/** The question has one program from each group. None of the programs is a solution to 10.4. */
 const GROUPS: readonly (readonly string[])[] = [
   ['write new, rename new state, sync folder'],
   [
@@ -26,7 +29,7 @@ const drawAsked = (own: Random): Asked => {
   return Object.fromEntries(LETTERS.map((letter, index) => [letter, chosen[index]!.split(', ')]));
 };
 
-/** The rule that decides about this program. */
+/** Returns the rule that explains the outcomes of this program. */
 const becauseOf = (steps: readonly Step[]): string => {
   if (steps.includes('write state')) {
     return 'state has content already, and a write changes some of its bytes or all, but makes no file shorter';
@@ -37,7 +40,7 @@ const becauseOf = (steps: readonly Step[]): string => {
   return 'no file has had an fsync: look at the content first, and then at the names';
 };
 
-/** What an answer forgets or invents about one program. */
+/** Judges the answer for one program: it may lack a possible outcome, or list an impossible one. */
 const partOf = (letter: string, steps: readonly Step[], answer: unknown): Part => {
   const said: readonly unknown[] = Array.isArray(answer) ? answer : [];
   const right: readonly unknown[] = cutsOf(steps).at(-1)!;

@@ -1,4 +1,7 @@
-/** A check tries many disks for one input, and reports each trial here. A picture shows one of them. */
+/**
+ * Lets a picture of lab 10 (snapshot) show one trial of a check. A check tries many disk states for one input, and
+ * reports each of these trials here.
+ */
 import type { DiskImage, SimulatedDisk } from '../disk.ts';
 
 /** A trial ends with a power cut, with a `load` while the power is on, or else with a save that throws. */
@@ -17,13 +20,13 @@ export interface Trial {
 
 let listener: ((trial?: Trial) => void) | undefined;
 
-/** Does nothing outside of `watchTrials`. */
+/** Reports a trial. It does nothing outside of `watchTrials`. */
 export const report = (trial: Trial): void => listener?.(trial);
 
 /** Drops the trials so far, because the finding will be about a later one. */
 export const forgetTrials = (): void => listener?.();
 
-/** The result of `observe`, and its first wrong trial; the last one if none is wrong. */
+/** Runs `observe`. Returns its result and its first wrong trial, or the last trial if none is wrong. */
 export const watchTrials = (observe: () => unknown): readonly [unknown, Trial | undefined] => {
   let kept: Trial | undefined;
   listener = (trial) => {

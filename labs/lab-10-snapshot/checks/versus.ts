@@ -1,4 +1,7 @@
-/** Two correct stores do this alike: what `load` gives after a save, with and without a power cut. */
+/**
+ * Defines how `versus` compares the learner's code with the reference in lab 10 (snapshot). Both must agree on what
+ * `load` returns on an empty disk, and after each save that is followed by a power cut.
+ */
 import { comparison, type Comparison } from '#checkpoint';
 import { createDisk } from '../disk.ts';
 import { functionsOf, wordsOf } from '../parts.ts';
@@ -7,7 +10,7 @@ import { drawState } from './states.ts';
 
 interface VersusInput {
   readonly states: readonly string[];
-  /** After each save the power is cut. This chooses what is left. */
+  /** A number from 0 to 1 that selects one of the disk states that the power cut after each save can leave. */
   readonly place: number;
 }
 
@@ -15,7 +18,7 @@ export const versus: Comparison = comparison<VersusInput>({
   noun: 'run',
   place: { file: 'store.ts', symbol: 'save' },
   inputs: ({ random }) =>
-    // Three saves in most runs. In the others, a number in a file or a name gets a second digit.
+    // Most runs have 3 saves. The others have 11, so that a counter in a file or in a file name reaches two digits.
     Array.from({ length: 20 }, (_, run) => ({
       states: Array.from({ length: run % 5 === 4 ? 11 : 3 }, () =>
         drawState(random, 1 + random.integer(4)),

@@ -1,11 +1,14 @@
-/** The header of the reference's snapshots behind the learner's interface. */
+/**
+ * The reference's `seal` and `unseal` for lab 10 (snapshot). They have the learner's interface, and use the header
+ * format of the reference node's snapshots.
+ */
 import { create as createContent } from '#reference/layers/content/content.ts';
 import { seal as sealBody, unseal as unsealBody } from '#reference/layers/snapshot/header.ts';
 
 const content = createContent();
 const LINE_BREAK = 0x0a;
 
-/** As JSON, because a snapshot is never empty, and a string may be. */
+/** Stores the string as JSON, because the body of a snapshot must not be empty, and a string may be. */
 export const seal = (text: string): Uint8Array =>
   sealBody(content, { version: 1, text: JSON.stringify(text) });
 

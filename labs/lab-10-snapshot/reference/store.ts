@@ -1,6 +1,7 @@
 /**
- * The order in which `reference/host/snapshot-file.ts` saves, behind the learner's interface. Its calls are
- * asynchronous, and those of this lab are not. A test compares the two orders.
+ * The reference's `save` and `load` for lab 10 (snapshot). `save` makes its disk calls in the same order as
+ * `reference/host/snapshot-file.ts`, whose calls are asynchronous, unlike those of this lab. A test compares the two
+ * orders.
  */
 import type { Disk } from '../given.ts';
 import { seal, unseal } from './bytes.ts';
@@ -11,7 +12,7 @@ const read = (disk: Disk, name: string): string | undefined => {
 };
 
 export const save = (disk: Disk, text: string): void => {
-  // What a crash has left is never written again: the file may be longer.
+  // A temporary file that a crash has left is not reused, because it may be longer than the new content.
   let number = 1;
   while (disk.read(`snapshot.${number}.tmp`)) number += 1;
   const temporary = `snapshot.${number}.tmp`;
