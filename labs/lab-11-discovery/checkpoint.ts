@@ -1,4 +1,7 @@
-/** The checkpoint of lab 11, discovery: a table of addresses that expire, and two questions. */
+/**
+ * Lists the checks of lab 11 (discovery). They test a table of peer addresses that expire, and the answers to two
+ * questions.
+ */
 import { withHints, type Checkpoint } from '#checkpoint';
 import * as table from '#reference/layers/discovery/table.ts';
 import { crowdChecks } from './checks/crowd.ts';

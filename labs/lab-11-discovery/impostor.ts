@@ -1,4 +1,7 @@
-/** Ports on loopback where no node is, and announcements of any DID at such a port. */
+/**
+ * Fakes peers for the scenario of lab 11 (discovery) in `story.ts`. It opens loopback ports behind which no node runs,
+ * and announces any DID at such a port by mDNS.
+ */
 import { randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
@@ -15,12 +18,14 @@ const LOOPBACK = '127.0.0.1';
 
 export interface Impostor {
   readonly address: string;
-  /** Packets or connections that have come to this port of 127.0.0.1. */
+  /** The number of packets or connections that have reached this port of 127.0.0.1. */
   readonly dialled: number;
   close(): Promise<void>;
 }
 
-/** A port that answers nobody, and the address under which a node would dial it. Port 0 is any free port. */
+/**
+ * Opens a port that never answers, and returns the address at which a node would dial it. Port 0 means any free port.
+ */
 type Trap = (wanted: number, onDial: () => void) => Promise<{ readonly address: string; close(): void }>;
 
 const TRAPS: { readonly [Name in Actor['transport']]: Trap } = {

@@ -1,4 +1,7 @@
-/** The functions that a learner writes in this lab, as the kit calls them. If one returns no table, it says so. */
+/**
+ * Gives the kit typed access to the learner's functions of lab 11 (discovery). A call fails with an explanation if the
+ * function does not return a table.
+ */
 import type { Parts } from '#checkpoint';
 import { calling } from '../harness/checks/calling.ts';
 import type { Claim, Sighting, Table } from './given.ts';

@@ -1,7 +1,7 @@
 /**
- * The story of the graft: nodes that know no address. Yours dials a peer that does not exist, because a packet says so.
- * Then three nodes find each other by mDNS on loopback. ann is killed, and comes back at another port while an attacker
- * spoofs her.
+ * The scenario that `graft` plays for lab 11 (discovery), with the learner's code in the real node `yours`. No node is
+ * given an address. First, `yours` dials a peer that does not exist, because a packet announces it. Then three nodes
+ * find each other by mDNS on loopback. ann is killed, and comes back at another port while an attacker spoofs her.
  */
 import { randomBytes } from 'node:crypto';
 import chalk from 'chalk';
@@ -17,7 +17,7 @@ import { createTap, type Report } from './tap.ts';
 const TAKE: Place = { file: 'table.ts', symbol: 'take' };
 const PLACES: Place = { file: 'table.ts', symbol: 'places' };
 
-/** A node dials as soon as a peer is announced. */
+/** How long to wait for a dial. A node dials as soon as a peer is announced. */
 const DIAL_MS = 10_000;
 /** The lab assumes that an attacker has another host than ann. No table could tell the two apart otherwise. */
 const ATTACKER_HOST = '127.0.0.66';
@@ -25,14 +25,14 @@ const ATTACKER_HOST = '127.0.0.66';
 /** Host and port, without the hash of a certificate. */
 const short = (address: string): string => address.replace(/\/.*/, '');
 
-/** Waits until yours has received this announcement. Gives the addresses that its table then had for the peer. */
+/** Waits until `yours` has received this announcement. Returns the addresses that its table then had for the peer. */
 const tableAfter = async ({ yours }: Cast, { name, did }: Actor, address: string): Promise<readonly string[]> => {
   const what = `your node to receive the announcement of ${name} at ${short(address)}`;
   const report = await waitForTap<Report>(yours, what, (each) => each[did]?.[address] !== undefined);
   return report[did]![address]!;
 };
 
-/** Only yours runs, so the packet that comes is its own. */
+/** Shows that `yours` dials a peer that does not exist. No other node runs yet, so any dial must come from `yours`. */
 const dialsNobody = async ({ yours, say }: Cast): Promise<void> => {
   const dora = await announce(encodeDid(randomBytes(32)), yours.transport);
   try {

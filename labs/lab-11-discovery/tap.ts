@@ -1,10 +1,13 @@
 /**
- * The tap of the graft: what the learner's table makes of each announced address. From outside, a story would not see a
- * wrong table, because ann and ben dial yours by their own tables.
+ * Records, inside the learner's node, what the table of lab 11 (discovery) contains after each announcement. The
+ * scenario in `story.ts` needs this observer (a "tap"). From outside it would not notice a wrong table, because ann and
+ * ben dial the learner's node from their own tables.
  */
 import type { Tap } from '../harness/graft/tap.ts';
 
-/** By DID and announced address: the addresses of that peer in the table, right after the first such announcement. */
+/**
+ * Maps a DID and an announced address to that peer's addresses in the table, right after the first such announcement.
+ */
 export type Report = { [did: string]: { [address: string]: readonly string[] } };
 
 export const createTap = (): Tap<Report> => {

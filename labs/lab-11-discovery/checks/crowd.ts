@@ -1,4 +1,7 @@
-/** 11.5 and 11.6: a Sybil attack fills the table with peers that do not exist, and addresses expire. */
+/**
+ * Checks 11.5 and 11.6 of lab 11 (discovery) test a full table. A Sybil attack fills it with peers that do not exist,
+ * and addresses that expire must free their slots.
+ */
 import { check, type Check } from '#checkpoint';
 import { PEERS_MAX, type Sighting } from '../given.ts';
 import { ALL, ALL_OWNERS, asInControl, bounded, listed, others, swept } from './laws.ts';
@@ -17,7 +20,7 @@ const [ann, ben, cleo] = [
 ];
 const gone = ({ did, address }: Sighting): Sighting => leaves(did, address);
 
-/** With ann, the table is full. */
+/** Starts the play with so many invented peers that ann takes the last slot. */
 const full = (play: Play): Play => ({ sybils: PEERS_MAX - 1, ...play });
 
 const withRoom = ({ steps }: Play): Play => ({ sybils: 2, steps });
@@ -35,7 +38,7 @@ const crowdCheck: Check = check({
     full(inTime(ann, annAt(2), gone(cleo), gone(ann), ben, gone(annAt(2)), ben, ann)),
     // A peer with several addresses takes one slot.
     { sybils: PEERS_MAX - 2, isSpread: true, ...inTime(ann, annAt(2), ben, cleo) },
-    // Her address ends before all others, or after them.
+    // ann's address expires before all others, or after them.
     ...[60, 2 * LONG_SECONDS].map((ttl) =>
       full(inTime(annAt(1, ttl), { ...ben, ttlSeconds: 120 }, cleo)),
     ),
@@ -73,7 +76,7 @@ const roomCheck: Check = check({
   inputs: (): readonly Play[] =>
     [
       TWO_PEERS,
-      // ann's slot is free after her TTL, and from its very end on.
+      // ann's slot is free after her TTL, and already at the exact moment when it ends.
       ...[20_000, 10_000].map((atMs) =>
         full(timed([0, annAt(1, 10)], [atMs, ben], [atMs + 1, ann])),
       ),

@@ -1,4 +1,7 @@
-/** 11.1: an address expires at the moment `untilMs`. */
+/**
+ * Check 11.1 of lab 11 (discovery) tests that `current` drops each advertised address (a `Claim`) from the moment
+ * `untilMs` on.
+ */
 import { check, type Check, type Finding } from '#checkpoint';
 import { around, BEYOND, INHERITED_NAMES, WALL_CLOCK_MS } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
@@ -10,7 +13,7 @@ import { SLOTS_MAX } from './plays.ts';
 interface Asked {
   readonly table: Table;
   readonly now: number;
-  /** The same table is passed once before, at this time. */
+  /** If set, `current` is first called with the same table and this time. */
   readonly earlierMs?: number;
 }
 
@@ -45,7 +48,7 @@ const FIXED: readonly Asked[] = [
   ]),
   ...[999.5, 1_000.25, 1_000.5].map((now) => ({ table: endingAt([1_000, 1_000.5]), now })),
   { table: endingAt([1_000, 2_000]), now: 1_000, earlierMs: 999 },
-  // The largest table that there can be.
+  // This is the largest possible table.
   {
     table: Array.from({ length: PEERS_MAX * SLOTS_MAX }, (_, index) => ({
       did: `peer ${999 - (index % PEERS_MAX)}`,

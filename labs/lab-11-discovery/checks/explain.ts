@@ -1,5 +1,6 @@
 /**
- * 11.10: five spoofed announcements hide a peer from a node that believes the newest one. What is answered is played.
+ * Check 11.10 of lab 11 (discovery) asks the learner to time five spoofed announcements so that they hide a peer from a
+ * node that keeps only the newest address. The check simulates the answer.
  */
 import type { Check, TraceLine } from '#checkpoint';
 import { printed, witnessing } from '#labs/harness/checks/answering.ts';

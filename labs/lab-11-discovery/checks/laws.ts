@@ -1,7 +1,8 @@
 /**
- * What must hold after each packet, whichever addresses the learner keeps. The table is compared with the one before.
+ * The properties ("laws") that the table of lab 11 (discovery) must have after each packet, whichever addresses the
+ * learner keeps. They compare the table with the one before the packet.
  *
- * Each check names the properties that it is about, so that it does not fail for the task of another one.
+ * Each check names the properties that it tests, so that it does not fail for the task of another check.
  */
 import type { Finding } from '#checkpoint';
 import { PEERS_MAX, type Claim, type Table } from '../given.ts';
@@ -20,13 +21,16 @@ import {
 } from './plays.ts';
 
 export interface Mistake extends Omit<Finding, 'input' | 'trace' | 'place'> {
-  /** What is said of the step at which it happened. */
+  /** The label of the failing step in a trace. */
   readonly mark: string;
-  /** The claim that is wrong or missing, if it can be another one than that of the packet. */
+  /** The claim that is wrong or missing, if it can differ from the packet's claim. */
   readonly claim?: Claim;
 }
 
-/** Looks at one step: the packet, its result, and the result of this step in the control play, if there is one. */
+/**
+ * Judges one step by its packet and its result. `control` is the step's result in the control play (see `playing.ts`),
+ * if there is one.
+ */
 export type Law = (step: Step, seen: Seen, control?: Seen) => Mistake | undefined;
 
 const findIn = (table: Table, like: Claim): Claim | undefined =>
@@ -46,7 +50,7 @@ export const untouched: Law = (_, { spoils }) =>
       }
     : undefined;
 
-/** As `untouched`, without the order: whether sorting changes a list depends on what is in it. */
+/** Works like `untouched`, but ignores the order, because whether sorting changes a list depends on its content. */
 export const unspoiled: Law = (step, seen) =>
   seen.spoils === 'claims' ? untouched(step, seen) : undefined;
 
@@ -54,7 +58,7 @@ export const listed: Law = (step, { before, table, expired, hidden, gotExpired }
   const { did, address } = step.sighting;
   const [isFirst, peers] = [claimsOf(before, did).length === 0, hidden + peersIn(before)];
   if (isGoodbye(step) || (isFirst && peers >= PEERS_MAX)) return undefined;
-  // A new claim that has expired already is a matter of `lifetime`.
+  // If the new claim has already expired, `lifetime` reports that.
   const own = claimsOf(gotExpired ? table : [...table, ...expired], did);
   if (own.some((claim) => !isFirst || claim.address === address) || findIn(expired, claimOf(step)))
     return undefined;
@@ -143,7 +147,7 @@ const changeText = (laterMs: number): string => {
   return laterMs > 0 ? 'lasts longer' : 'ends earlier';
 };
 
-/** Nothing but the announced address is added, or gets another end. */
+/** Only the announced address may be added, or get another expiry time. */
 export const unchanged: Law = ({ sighting }, { before, table, expired }) => {
   for (const claim of [...table, ...expired].filter((each) => !isSame(each, sighting))) {
     const old = findIn(before, claim);
@@ -219,10 +223,16 @@ export const bounded: Law = ({ sighting }, { table, hidden }) =>
       }
     : undefined;
 
-/** A control play can have the same hosts in another network, such as 10.100 for 10.0. */
+/**
+ * Returns an address without its network part, because a control play can have the same hosts in another network, such
+ * as 10.100 for 10.0.
+ */
 const localOf = ({ address }: Claim): string => address.split('.').slice(2).join('.');
 
-/** A peer with at most one other address keeps what it keeps in the control play. With more, their order may decide. */
+/**
+ * A peer with at most one other address must keep the addresses that it keeps in the control play. With more addresses,
+ * the choice may depend on their order.
+ */
 export const asInControl: Law = (step, seen, control) => {
   const { did, address } = step.sighting;
   const [known, kept] = [claimsOf(seen.before, did), claimsOf(seen.table, did).map(localOf)];
@@ -283,7 +293,7 @@ export const chosen: Law = (_, { kept }) =>
       }
     : undefined;
 
-/** What holds for every packet that a node can get, each with the check that is about it. */
+/** The properties that hold for every packet that a node can receive, each with the check that tests it. */
 export const OWNERS: ReadonlyMap<Law, string> = new Map([
   [unspoiled, '11.2'],
   [listed, '11.2'],

@@ -1,6 +1,6 @@
 /**
- * Short plays that mix new addresses, refreshes and goodbyes. They are the same in every run, so that no verdict depends
- * on the seed.
+ * Generates short packet sequences ("plays") for the checks of lab 11 (discovery), which mix new addresses, refreshes
+ * and goodbyes. They are the same in every run, so that no verdict depends on the seed.
  */
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import { announces, inTime, isGoodbye, leaves, type Play, type Step } from './plays.ts';
@@ -9,7 +9,7 @@ interface Mixture {
   /** A peer that is named twice sends twice as often. */
   readonly dids: readonly string[];
   readonly sybils?: number;
-  /** Without it, each peer has hosts of its own. */
+  /** Whether the peers use the same addresses. By default, each peer has its own hosts. */
   readonly sharesAddresses?: boolean;
   /** The TTLs to choose from. By default none of them ends during the play. */
   readonly ttls?: readonly number[];

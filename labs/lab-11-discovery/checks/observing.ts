@@ -1,4 +1,7 @@
-/** Runs a play with the learner's functions. Each step begins with a sound table, so that no mistake causes a second one. */
+/**
+ * Runs a packet sequence (a "play") of lab 11 (discovery) through the learner's functions, and records the result of
+ * each step. The table is corrected before each step, so that one mistake does not cause a second one.
+ */
 import type { Parts, Replaceable } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { passesQuietly, quietly } from '#labs/harness/checks/quietly.ts';
@@ -20,24 +23,30 @@ import {
   type Step,
 } from './plays.ts';
 
-/** What one step shows. */
+/** The observation of one step. */
 export interface Seen {
   /** The peer that the packet is about. */
   readonly did: string;
   /** The unexpired claims that `take` got, and those that it returned. */
   readonly before: Table;
   readonly table: Table;
-  /** Both leave out this many invented peers, whose claims are unchanged. That saves time. */
+  /** The number of invented peers that `before` and `table` leave out to save time. Their claims are unchanged. */
   readonly hidden: number;
-  /** `take` got expired claims too. */
+  /** Whether `take` also got expired claims. */
   readonly gotExpired: boolean;
   /** The claims that `take` returned although they have expired. */
   readonly expired: Table;
   /** What `take` has changed in the table that it was given. */
   readonly spoils?: 'order' | 'claims';
-  /** If the address is new, what `places` alone keeps; nothing if it throws. */
+  /**
+   * The claims that `places` keeps when it is called directly. It is set only for a new address, and is empty if
+   * `places` throws.
+   */
   readonly kept?: Table;
-  /** `take` has a slip in whether a claim has expired. It can share that with `current`, in a helper. */
+  /**
+   * Whether `take` has a small mistake in its test for expiry. `current` can have the same mistake, through a shared
+   * helper.
+   */
   readonly hasExpirySlip: boolean;
 }
 
@@ -72,7 +81,10 @@ const sortedText = (table: Table): string =>
 export const hasSameClaims = (one: Table, other: Table): boolean =>
   isEqual(one, other) || sortedText(one) === sortedText(other);
 
-/** The table with only the claims of `truth`, each once and with its end there. Other fields and the order stay. */
+/**
+ * Returns the table with only the claims of `truth`, each once and with its expiry time from `truth`. Other fields and
+ * the order stay.
+ */
 export const repaired = (table: Table, truth: Table): Table => {
   const open = [...truth];
   const result: Claim[] = [];
@@ -85,7 +97,7 @@ export const repaired = (table: Table, truth: Table): Table => {
   return result;
 };
 
-/** The claims that a table can have after this step, each with its right end. */
+/** The claims that a table can have after this step, each with its correct expiry time. */
 export const possibleAfter = (table: Table, step: Step): Table => [
   ...table.filter((claim) => !isSame(claim, step.sighting)),
   ...(isGoodbye(step) ? [] : [claimOf(step)]),
@@ -98,7 +110,10 @@ const PLAIN: Table = [
 
 const STRANGER = announces('zoe', '10.9.9.9:7009');
 
-/** Whether `take` keeps or drops one of these claims wrongly when it is alone in a table, but none far from its end. */
+/**
+ * Whether `take` wrongly keeps or drops one of these claims when it is alone in a table, although it is right about
+ * claims that are far from their expiry time.
+ */
 const hasExpirySlip = ({ take }: Functions, claims: Table, now: number): boolean => {
   const isRight = (claim: Claim, atMs: number): boolean =>
     take([{ ...claim }], atMs, { ...STRANGER }).some((each) => isSame(each, claim)) ===
@@ -115,7 +130,10 @@ const isCurrentRight = (parts: Parts, table: Table): boolean =>
     hasSameClaims(functionsOf(parts).current(copyOf(table), 50_000), liveIn(table, 50_000)),
   );
 
-/** `current` has the idea if it is right long before and long after the end of an address. */
+/**
+ * Lets the reference's `current` replace one that has only a small mistake: it must be right long before and long after
+ * an address expires.
+ */
 export const CURRENT: Replaceable = {
   file: 'table.ts',
   symbols: ['current'],
@@ -123,7 +141,10 @@ export const CURRENT: Replaceable = {
   hasTheIdea: (parts) => isCurrentRight(parts, PLAIN),
 };
 
-/** The learner's `take` fills the table, so that it has the learner's order. Peers that it loses are added. */
+/**
+ * Fills a table with invented peers through the learner's `take`, so that it has the learner's order. Peers that `take`
+ * loses are added.
+ */
 const flood = ({ take, places }: Functions, { sybils = 0, isSpread, isOneHost }: Play): Table => {
   const sightings = Array.from({ length: sybils }, (_, index) =>
     announces(
@@ -177,7 +198,7 @@ const withoutSybils = (before: Table, table: Table): Pick<Seen, 'before' | 'tabl
   return { before: rest(before), table: rest(table), hidden: isHidden ? peersIn(sybils) : 0 };
 };
 
-/** What each step shows. */
+/** Runs the play, and returns the observation of each step. */
 export const observePlay = (parts: Parts, play: Play): readonly Seen[] => {
   const functions = functionsOf(parts);
   const steps = play.steps.map(unquoted);

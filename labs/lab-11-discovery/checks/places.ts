@@ -1,4 +1,8 @@
-/** 11.7: the decision. Worlds with one attacker have a limit; the others show what the rule costs. */
+/**
+ * Check 11.7 of lab 11 (discovery) tests the learner's eviction policy, `places`, in simulated scenarios ("worlds")
+ * with spoofing. In worlds with at most one attacker, on another host than ann's, her address may be missing only for a
+ * limited time. The other worlds only show what the policy costs.
+ */
 import { check, type Check, type TraceLine } from '#checkpoint';
 import { remembering } from '#labs/harness/checks/remembering.ts';
 import { combinations } from '#labs/harness/checks/awkward.ts';
@@ -28,16 +32,16 @@ import {
 } from './worlds.ts';
 
 export interface Asked extends World {
-  /** Without a limit, only the price is shown. */
+  /** Whether the time limit applies. If not, the world only shows the cost. */
   readonly isJudged: boolean;
-  /** For a picture: the result has all moments. */
+  /** Whether the result must include all moments, which a picture needs. */
   readonly isDetailed?: boolean;
 }
 
 export interface Answered extends Outcome {
   /** The seconds for which ann is lost if a correct `take` uses the learner's `places`. */
   readonly lostByPlaces: number;
-  /** The check has corrected a table that `take` returned. */
+  /** Whether the check has corrected a table that `take` returned. */
   readonly isRepaired: boolean;
   readonly trace: readonly TraceLine[];
   /** The first few moments, or all if the world is detailed. */
@@ -100,7 +104,7 @@ const FIXED: readonly Asked[] = [
     movesAtSecond: 280,
     lies: { ...LIES, ...lies },
   })),
-  // One host is the beginning of the other.
+  // One host is a prefix of the other.
   { fromSecond: 5, lies: { ...LIES, hosts: ['10.0.0.70'] } },
   {
     fromSecond: 5,
@@ -116,7 +120,9 @@ const FIXED: readonly Asked[] = [
   },
 ].map((world) => ({ ...world, isJudged: true }));
 
-/** ann's two addresses and the attacker's host: in each order, and with the same beginning or end. */
+/**
+ * ann's two addresses and the attacker's host. They come in different sort orders, and some share a prefix or a suffix.
+ */
 const CASTS: readonly (readonly [string, string, string])[] = [
   ['10.0.0.8:7001', '10.0.0.7:7001', '10.0.0.2'],
   ['10.0.0.7:7002', '10.0.0.7:7001', '10.0.0.9'],
@@ -151,7 +157,10 @@ const mixedWorlds = (): readonly Asked[] => {
   });
 };
 
-/** This `take` without the mistakes that other checks charge: expired addresses, duplicates and wrong ends. */
+/**
+ * Wraps `take` and corrects the mistakes that cost points in other checks: expired addresses, duplicates and wrong
+ * expiry times.
+ */
 const sound =
   (take: Take, onRepair?: () => void): Take =>
   (table, atMs, sighting) => {
@@ -187,7 +196,7 @@ const secondsOf = (outcomes: readonly Outcome[]): number =>
 
 const outcomesOf = remembering((take: Take) => PRICED.map(({ world }) => playWorld(take, world)));
 
-/** What this rule and the reference cost, a row for each story. */
+/** Formats the costs of the learner's policy and of the reference's, with a row for each scenario. */
 const pricesText = (yours: readonly Outcome[]): string => {
   const its = outcomesOf(reference);
   return [
@@ -200,7 +209,7 @@ const pricesText = (yours: readonly Outcome[]): string => {
   ].join('\n');
 };
 
-/** The replay of a passing run shows so many of its events. */
+/** The number of events that the replay of a passing run shows. */
 const FIRST_MOMENTS = 4;
 
 const worldCheck: Check = check({

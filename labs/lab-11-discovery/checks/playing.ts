@@ -1,8 +1,8 @@
 /**
- * Makes a check of plays and of the properties that must hold in them.
+ * Builds checks for lab 11 (discovery) from packet sequences ("plays") and the properties that must hold in them.
  *
- * A check about a situation, such as a full table, also runs a control play: the same packets without that situation.
- * A mistake that shows there too does not come from the situation, and has its cause in another check.
+ * A check about a situation, such as a full table, also runs a control play: the same packets without that situation. A
+ * mistake that also appears in the control play does not come from the situation, and belongs to another check.
  */
 import type { Cause, Check, FailedInput, Finding, Parts, TraceLine } from '#checkpoint';
 import { PEERS_MAX, type Claim, type Table } from '../given.ts';
@@ -31,7 +31,7 @@ export interface Terms {
   /** Properties that must hold if they do in the control play. */
   readonly also?: readonly Law[];
   readonly controlOf?: (play: Play) => Play;
-  /** The checks that are about what is left in the control play. */
+  /** The ids of the checks that test the behaviour which remains in the control play. */
   readonly inControl?: readonly string[];
 }
 
@@ -40,7 +40,10 @@ export interface Played {
   readonly control?: readonly Seen[] | undefined;
 }
 
-/** A check with a control play begins with it, because a table that cannot hold two peers would pass without being tried. */
+/**
+ * The first input of every check that has a control play. Without it, a table that cannot hold two peers would pass
+ * untested.
+ */
 export const TWO_PEERS: Play = {
   ...inTime(announces('ann', '10.0.0.1:7001'), announces('ben', '10.0.0.2:7001')),
   isBasic: true,
@@ -76,7 +79,7 @@ interface Breach {
 
 /** The checks that judge this property at such a step. */
 const checksOn = (law: Law, step: Step, { hidden, before }: Seen): readonly string[] => [
-  // Only `swept` has no owner. In a control play, it breaks for a wrong TTL.
+  // Only `swept` is missing from `OWNERS`. In a control play, it is violated by a wrong TTL.
   OWNERS.get(law) ?? '11.4',
   ...(isGoodbye(step) ? ['11.3'] : law === listed ? ['11.4'] : []),
   ...(hidden + peersIn(before) > PEERS_MAX / 2 ? ['11.5'] : []),
@@ -89,12 +92,12 @@ const breachesIn = (
 ): readonly Breach[] => {
   const causesOf = (law: Law, step: Step, { diagnosis }: Mistake): readonly string[] => {
     const { steps } = controlOf?.(play) ?? play;
-    // Without its goodbyes, a play can lack this refresh. A duplicate then shows only here.
+    // The control play has no goodbyes, and so can lack this refresh. A duplicate then appears only in the real play.
     if (law === once && steps.length < play.steps.length && !isGoodbye(step)) return ['11.2'];
     return (also.includes(law) ? control : [])
       .flatMap((result, index) => {
         const there = law(steps[index]!, result);
-        // `listed` has one mistake, with another diagnosis where addresses have expired.
+        // Both diagnoses of `listed` mean the same mistake. The second is for a table with expired addresses.
         const isAlike = there && (law === listed || there.diagnosis === diagnosis);
         return isAlike ? checksOn(law, steps[index]!, result) : [];
       })
@@ -118,7 +121,10 @@ const breachesIn = (
 
 const isUnexplained = ({ causes }: Breach): boolean => causes.length === 0;
 
-/** A `current` that changes its argument explains no wrong expiry. */
+/**
+ * Names another check as a possible cause. If 11.1 fails only because `current` changes its argument, that does not
+ * explain a wrong expiry.
+ */
 const causeIn = (check: string): Cause<Play> => ({
   check,
   isSame: ({ finding }) => check !== '11.1' || finding?.diagnosis !== 'changes-the-old-table',
@@ -138,7 +144,7 @@ const findingOf = (play: Play, { seen }: Played, breach: Breach): Finding => {
   };
 };
 
-/** The judge of a probe: it says nothing of a mistake that has its cause elsewhere. */
+/** Makes the judge of a probe (extra inputs without points). It ignores mistakes that another check may have caused. */
 export const probing =
   (terms: Terms) =>
   (play: Play, played: Played): Finding | undefined => {
@@ -171,7 +177,8 @@ export const playing = (terms: Terms) => {
     }: FailedInput<Play, Played>): readonly Cause<Play>[] => {
       if (input.isBasic) return [];
       if (observation) return [...new Set(breachIn(input, observation)?.causes)].map(causeIn);
-      // Code that cannot fill a table has shown nothing of what 11.5 is about.
+      // Code that cannot fill a table has not shown the behaviour that 11.5 tests, so filling it must succeed as a
+      // control.
       const filled = !inControl.includes('11.5') && { control: { ...input, steps: [] } };
       const throwsThere = (theirs: FailedInput): boolean => theirs.thrownAt === thrownAt;
       return inControl.map((check) => ({ check, isSame: throwsThere, ...filled }));
@@ -184,7 +191,7 @@ export const playing = (terms: Terms) => {
 
 export const isPlay = (input: unknown): input is Play => 'steps' in Object(input);
 
-/** The same check, with these plays behind its own inputs. */
+/** Returns the same check with these plays added after its own inputs. */
 export const withPlays = (base: Check, plays: readonly Play[], terms: Terms): Check => {
   const { uses, observe, judge, describe } = playing(terms);
   return {

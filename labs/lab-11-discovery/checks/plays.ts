@@ -1,4 +1,7 @@
-/** A play: packets reach a node one after the other. This file makes plays, and puts them into words. */
+/**
+ * Builds plays for the checks of lab 11 (discovery), and formats them for messages. A play is a sequence of packets
+ * that reach one node.
+ */
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Claim, Sighting, Table } from '../given.ts';
 
@@ -10,25 +13,28 @@ export interface Step {
 export interface Play {
   /** The table begins with this many invented peers, whose TTL is `LONG_SECONDS`. */
   readonly sybils?: number;
-  /** Each invented peer has as many of four addresses as `places` keeps. */
+  /** Whether each invented peer is announced at four addresses. It has those that `places` keeps. */
   readonly isSpread?: boolean;
-  /** All invented peers are on the attacker's host. */
+  /** Whether all invented peers are on the attacker's host. */
   readonly isOneHost?: boolean;
-  /** `take` gets expired addresses too. Otherwise they are removed first, as in the node. */
+  /** Whether `take` also gets expired addresses. Otherwise they are removed first, as in the node. */
   readonly keepsExpired?: boolean;
   /** The table also begins with this expired claim. */
   readonly leftover?: Claim;
-  /** It has no control play, and shows only whether the table holds its peers. */
+  /** Whether the play only tests that the table holds its peers. Such a play has no control play. */
   readonly isBasic?: boolean;
-  /** In a probe: it is skipped if `current` fails for its DIDs, because 11.1 has a remark for that. */
+  /**
+   * Whether the play belongs to a probe with malformed DIDs. It is skipped if `current` fails for these DIDs, because
+   * 11.1 has a remark for that.
+   */
   readonly hasOddDids?: boolean;
   readonly steps: readonly Step[];
 }
 
-/** The addresses of one peer, at most. */
+/** The largest number of addresses that one peer may have. */
 export const SLOTS_MAX = 4;
 
-/** No address lasts longer. */
+/** The longest time that an address may last. */
 export const DAY_SECONDS = 86_400;
 
 /** An ordinary TTL: 75 minutes. */
@@ -37,7 +43,10 @@ export const LONG_SECONDS = 4_500;
 /** The attacker's host. */
 export const MALLORY = '10.0.0.66';
 
-/** DIDs that a message could not show. A play has them as JSON, and the learner's code gets what that stands for. */
+/**
+ * DIDs that would be unreadable in a message. A play has them as JSON strings, and the learner's code gets the parsed
+ * values.
+ */
 export const QUOTED = {
   empty: '""',
   padded: '" ann "',
@@ -61,7 +70,7 @@ export const isSybil = ({ did }: Claim): boolean => did.startsWith('sybil');
 
 export const peersIn = (table: Table): number => new Set(table.map(({ did }) => did)).size;
 
-/** One packet every 100 ms. */
+/** Makes a play with one packet every 100 ms. */
 export const inTime = (...sightings: readonly Sighting[]): Play => ({
   steps: sightings.map((sighting, index) => ({ atMs: (index + 1) * 100, sighting })),
 });
@@ -104,7 +113,7 @@ export const playText = ({ sybils, isSpread, isOneHost, leftover, steps }: Play)
     ...steps.map(({ atMs, sighting }) => `at ${atMs} ms, ${sightingText(sighting)}`),
   ].join('; ');
 
-/** `ann at 10.0.0.7:7001` for each claim. Invented peers are only counted, also the `hidden` ones. */
+/** Formats each claim like `ann at 10.0.0.7:7001`. Invented peers are only counted, including the `hidden` ones. */
 export const tableText = (table: Table, hidden = 0): string => {
   const real = table.filter((claim) => !isSybil(claim));
   const sybils = hidden + peersIn(table.filter(isSybil));

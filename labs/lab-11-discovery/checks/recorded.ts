@@ -1,6 +1,6 @@
 /**
- * 11.8: peers that share a computer, or have similar DIDs. Some packets were recorded; some of these are lost, and
- * others come twice or later.
+ * Check 11.8 of lab 11 (discovery) tests that the table keeps peers apart that share a computer or have similar DIDs.
+ * Some inputs replay recorded mDNS packets, with loss, duplicates and reordering.
  */
 import { check, type Check } from '#checkpoint';
 import { CONFUSABLE, INHERITED_NAMES } from '#labs/harness/checks/awkward.ts';
@@ -27,7 +27,10 @@ const PLAYS = 12;
 const nameOf = (did: string): string =>
   Object.entries(recording.dids).find(([, each]) => each === did)?.[0] ?? did;
 
-/** What our reader understands of each packet, with names in place of keys. Each goodbye names its port. */
+/**
+ * The announcements that the node's parser finds in the recorded packets, with names in place of keys. Each goodbye
+ * names its port.
+ */
 const recorded: readonly Step[] = recording.packets.flatMap(({ atMs, source, records }) =>
   sightingsIn(records, source).map(({ did, address, ttlSeconds }) => ({
     atMs,
@@ -35,7 +38,7 @@ const recorded: readonly Step[] = recording.packets.flatMap(({ atMs, source, rec
   })),
 );
 
-/** A network loses packets, brings them twice, and lets one overtake another. */
+/** Returns the recorded packets with random loss, duplicates and reordering. */
 const disturbed = (random: Random): readonly Step[] => {
   const sightings = recorded
     .flatMap(({ sighting }) => Array.from({ length: random.pick([0, 1, 1, 1, 2]) }, () => sighting))
@@ -47,7 +50,7 @@ const disturbed = (random: Random): readonly Step[] => {
 const [ADDRESS, OTHER_PORT] = ['10.77.0.2:7001', '10.77.0.2:7002'];
 const [ann, ben] = [announces('ann', ADDRESS, 120), announces('ben', ADDRESS, 120)];
 
-/** ann ends without a goodbye, and ben starts at the port that she had. */
+/** ann stops without a goodbye, and ben starts at the port that she had. */
 const SAME_PORT = timed([0, ann], [1_000, ben], [2_000, leaves('ben', ADDRESS)]);
 
 const FIXED: readonly Play[] = [
@@ -91,7 +94,10 @@ const SIMILAR: readonly Pair[] = [
   ['did:key:z6MkhaXgBZDvotDkL5257a', 'did:key:z6MkhaXgBZDvotDkL5257b'],
 ];
 
-/** The node refuses such DIDs before they reach the table. `ann` and `ann1` are equal once they are joined to their addresses. */
+/**
+ * Pairs with DIDs that the node refuses before they reach the table. `ann` and `ann1` give the same string when each is
+ * concatenated with its address.
+ */
 const MALFORMED: readonly Pair[] = [
   ...[...INHERITED_NAMES, ...Object.values(QUOTED), 'ann1', 'joann'].map(
     (did) => [did, 'ann'] as const,

@@ -1,4 +1,7 @@
-/** 11.2 to 11.4: what one packet changes in the table. */
+/**
+ * Checks 11.2 to 11.4 of lab 11 (discovery) test how one packet changes the table of addresses: announcements, goodbyes
+ * and TTLs.
+ */
 import { check, type Check } from '#checkpoint';
 import { around, BEYOND, WALL_CLOCK_MS } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -76,7 +79,7 @@ const goodbyeCheck: Check = check({
     ...[HOME, SPOOFED, '10.0.0.67:7001'].map((address) =>
       inTime(ann, spoofed, ben, leaves('ann', address)),
     ),
-    // One address is a part of the other.
+    // One address is a substring of the other.
     ...['10.0.0.1:700', `1${HOME}`].map((address) => inTime(ann, leaves('ann', address))),
     inTime(announces('ann', '10.0.0.1:700'), leaves('ann', HOME)),
     ...MIXED,

@@ -1,4 +1,6 @@
-/** 11.9: when each of three peers leaves the table. */
+/**
+ * Check 11.9 of lab 11 (discovery) shows the learner six packets, and asks when each of three peers leaves the table.
+ */
 import type { Check } from '#checkpoint';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -6,10 +8,12 @@ import type { Packet } from '../given.ts';
 
 const NAMES = ['ann', 'ben', 'cleo'] as const;
 
-/** What happens to a peer, by its place in the list. */
+/** The packets of the question, and the role of each peer. */
 interface Asked {
   readonly packets: readonly Packet[];
-  /** An attacker says goodbye for this one, that one is announced twice, and the last one says goodbye. */
+  /**
+   * An attacker spoofs a goodbye of the first peer. The second is announced twice, and the third sends a real goodbye.
+   */
   readonly roles: readonly [stays: string, repeats: string, leaves: string];
 }
 
@@ -41,7 +45,7 @@ const drawAsked = (own: Random): Asked => {
   return { packets, roles };
 };
 
-/** The second at which it leaves. Only the last packet with its address counts. */
+/** The second at which this peer leaves the table. Only the last packet with its address counts. */
 const endOf = (name: string, { packets }: Asked): number => {
   const own = packets.filter(({ did }) => did === name);
   const last = own.findLast(({ address }) => address === own[0]!.address)!;

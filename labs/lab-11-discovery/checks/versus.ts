@@ -1,4 +1,7 @@
-/** Two correct programs do this alike: peers with one address each, which come, stay and leave. */
+/**
+ * Defines how `versus` compares the learner's table with the reference's in lab 11 (discovery). Peers with one address
+ * each arrive, stay and leave, which all correct programs handle in the same way.
+ */
 import { comparison, type Comparison } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import type { Table } from '../given.ts';

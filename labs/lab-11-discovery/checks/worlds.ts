@@ -1,6 +1,7 @@
 /**
- * Ten minutes on a local network: ann announces herself every 40 s, and her TTL is 120 s. She can move to
- * another address, and attackers can spoof her. Each second, we look whether her true address is in the table.
+ * Simulates the scenarios ("worlds") of check 11.7 in lab 11 (discovery). Each is ten minutes on a local network, where
+ * ann announces herself every 40 s with a TTL of 120 s. She can move to another address, and attackers can spoof her.
+ * The simulation tests every second whether her true address is in the table.
  */
 import type { TraceLine } from '#checkpoint';
 import { hostOf, type Sighting, type Table } from '../given.ts';
@@ -16,7 +17,7 @@ export interface Lies {
   readonly everySeconds: number;
   /** The hosts of the attackers, who take turns. */
   readonly hosts: readonly string[];
-  /** Each spoofed announcement has another port, so it is another address. */
+  /** Whether the port changes with each spoofed announcement, which makes it another address. */
   readonly changesPort: boolean;
   /** After this many ports, the first one comes again. */
   readonly ports?: number;
@@ -46,7 +47,7 @@ export interface Outcome {
 export interface Breach {
   /** The index of the moment at which this loss begins. */
   readonly index: number;
-  /** The first second that is one too many. */
+  /** The second in which `lostSeconds` first exceeds the limit. */
   readonly second: number;
 }
 
@@ -60,7 +61,7 @@ export interface Moment {
   /** ann's true address. */
   readonly home: string;
   readonly live: Table;
-  /** ann has been announced, and her true address is not in the table. */
+  /** Whether ann has been announced, and her true address is not in the table. */
   readonly isLost: boolean;
   /** The announcement, if the event is one. */
   readonly sighting: Sighting | undefined;
@@ -124,7 +125,10 @@ export const playWorld = (
   /** The index of the moment since which ann is lost. */
   let lostSince: number | undefined;
   let breach: Breach | undefined;
-  /** Whether ann's address is missing, how many others there are, and the moment at which the next one expires. */
+  /**
+   * Reports a moment. Returns whether ann's address is missing, how many other addresses there are, and when the next
+   * address expires.
+   */
   const look = (
     second: number,
     home: string,
@@ -200,8 +204,8 @@ const FIRST = { ...LIES, fromSecond: 0 };
 const SEVERAL = { changesPort: false };
 
 /**
- * The worlds of which a pass shows the price. Only those with at most one attacker, on another host than ann's, have a
- * limit.
+ * The worlds whose cost is shown after a pass. The time limit applies only to those with at most one attacker, on
+ * another host than ann's.
  */
 export const PRICED: readonly {
   readonly words: string;

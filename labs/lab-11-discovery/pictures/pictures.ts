@@ -1,4 +1,7 @@
-/** The pictures of lab 11: the table as a timeline, with a lane for each address. */
+/**
+ * Lists the pictures of lab 11 (discovery). They draw the table of addresses as a timeline, with a lane for each
+ * address.
+ */
 import type { Picture, Pictures } from '#labs/pictures.ts';
 import type { Answered, Asked } from '../checks/places.ts';
 import { isPlay, type Played } from '../checks/playing.ts';

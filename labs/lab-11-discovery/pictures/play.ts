@@ -1,4 +1,7 @@
-/** Draws a play: the table after each packet, up to the packet that the finding is about. */
+/**
+ * Draws a packet sequence (a "play") of lab 11 (discovery) as a timeline. It shows the table after each packet, up to
+ * the packet at which the check failed.
+ */
 import type { Finding } from '#checkpoint';
 import type { Chip, Timeline, TimelineRow } from '#reference/picture/drawing.ts';
 import { ALL, asInControl, chosen, swept, untouched, type Law } from '../checks/laws.ts';
@@ -28,7 +31,7 @@ interface Frame {
   readonly atMs: number;
   readonly text: string;
   readonly claims: Table;
-  /** The invented peers that `claims` leaves out. */
+  /** The number of invented peers that `claims` leaves out. */
   readonly hidden: number;
   readonly sighting?: Sighting;
 }

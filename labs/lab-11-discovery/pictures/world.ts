@@ -1,4 +1,7 @@
-/** Draws a world of 11.7: ann's addresses and the spoofed ones, around her move or the loss that breaks the limit. */
+/**
+ * Draws a spoofing scenario (a "world") of check 11.7 in lab 11 (discovery) as a timeline. It shows ann's addresses and
+ * the spoofed ones, around her move or around the loss of her address that exceeds the time limit.
+ */
 import type { Finding } from '#checkpoint';
 import type { Chip, Timeline, TimelineRow } from '#reference/picture/drawing.ts';
 import type { Answered } from '../checks/places.ts';

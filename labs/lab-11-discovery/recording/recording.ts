@@ -1,9 +1,10 @@
 /**
- * What Avahi, another implementation of mDNS, has announced for two nodes on one computer.
+ * Loads the recorded packets for check 11.8 of lab 11 (discovery). Avahi, another implementation of mDNS, sent them for
+ * two nodes on one computer.
  *
- * It was recorded once on a cable between two machines, which were network namespaces of Linux. The test
- * `test/labs/lab-11-discovery/recording.system.test.ts` records it again. The file has decoded DNS records, with the
- * sender of each packet and the time at which it came.
+ * They were recorded once on a link between two machines, which were Linux network namespaces. The test
+ * `test/labs/lab-11-discovery/recording.system.test.ts` records them again. The JSON file has decoded DNS records, with
+ * the sender and the arrival time of each packet.
  */
 import type { Did } from '#contracts/identifiers.ts';
 import type { Answer } from '#reference/host/mdns/service.ts';
