@@ -1,9 +1,9 @@
 /**
- * Makes an agent of the message engine of the learner's functions.
+ * Builds an agent for the swarm simulator's message engine from the learner's functions of lab 12 (swarm consensus).
  *
- * The learner decides for which state an agent votes, which votes it relays, and when it decides. Given are the
- * digests, the signatures, and room for two states of a version, because the writers of this lab sign no more.
- * Against a writer that signs three, an agent needs `earnsRoom` in `reference/swarm/agents/voting-acceptance.ts`.
+ * The learner's code chooses for which state an agent votes, which votes it relays, and when it decides. This file
+ * supplies the digests, the signatures, and room for two states of a version, because the writers of this lab sign no
+ * more. Against a writer that signs three, an agent needs `earnsRoom` in `reference/swarm/agents/voting-acceptance.ts`.
  */
 import type {
   Proposal,
@@ -44,7 +44,7 @@ interface Told {
   readonly digest: SwarmDigest;
 }
 
-/** For `MessageOptions.holding`. */
+/** Makes the function for `MessageOptions.holding`, which creates the voting logic of each correct agent. */
 export const holdingOf =
   (rules: AgentRules) =>
   (config: AgentConfig, first: Proposal | undefined): Acceptance => {

@@ -1,4 +1,7 @@
-/** The checkpoint of lab 12, swarm consensus: quorums, agents that vote, swarms with faulty agents, three questions. */
+/**
+ * Lists the checks of lab 12 (swarm consensus). They test quorums, agents that vote, swarms with faulty agents, and the
+ * answers to three questions.
+ */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { acceptCheck } from './checks/accepting.ts';
 import { splitCheck } from './checks/agreement.ts';

@@ -1,4 +1,7 @@
-/** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
+/**
+ * The hints of lab 12 (swarm consensus). Each check has three: how to think about the task, the idea, and the steps. No
+ * hint gives the code.
+ */
 import type { Hints, HintsByDiagnosis } from '#checkpoint';
 
 export const hints: Hints = {
@@ -54,7 +57,7 @@ export const hints: Hints = {
   ],
 };
 
-/** For a failure whose cause the check has recognised. */
+/** The hints for failures whose cause the check has recognised. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
   'two-decisions': [
     'Two quorums of q among n members share at least 2q - n members. How many must they share, so that one of these is honest?',

@@ -1,5 +1,6 @@
 /**
- * The functions that a learner writes in this lab, as the kit calls them. If one returns something else, it says so.
+ * Gives the kit typed access to the learner's functions of lab 12 (swarm consensus). A call throws a TypeError if the
+ * function returns a value of the wrong type.
  */
 import type { Parts } from '#checkpoint';
 import { calling, type Returns } from '../harness/checks/calling.ts';
@@ -23,7 +24,9 @@ interface Functions extends AgentRules {
   readonly committee: (agents: number, liarsMax: number) => number;
 }
 
-/** Each is looked up when it is called: a check needs only the functions that it is about. */
+/**
+ * Returns the learner's functions. Each is looked up only when it is called, so a check needs only those that it tests.
+ */
 export const functionsOf = (parts: Parts): Functions => {
   // -0 is refused here, because in the grader it would be shown as 0. Neither is ever right.
   const isNumber: Returns = (value) => Number.isSafeInteger(value) && !Object.is(value, -0);
@@ -39,6 +42,6 @@ export const functionsOf = (parts: Parts): Functions => {
   };
 };
 
-/** What `votesMin` returns, also if that is no whole number. */
+/** Returns the result of the learner's `votesMin`, even if it is not a whole number. */
 export const unroundedQuorum = (parts: Parts, members: number): number =>
   Number((parts['quorum']!['votesMin'] as (members: number) => unknown)(members));

@@ -1,8 +1,10 @@
 /**
- * The second part of the graft: five stewards settle payments, and one of the three nodes has the learner's quorum.
+ * The second scenario that `graft` plays for lab 12 (swarm consensus). Five stewards settle payments, and one of three
+ * real nodes uses the learner's quorum.
  *
- * ann, ben and yours are nodes. dan and eve are stewards without a node. Three votes of five are a majority, and
- * nothing is settled. Then dan votes. His vote is a signed record, so anybody can bring it.
+ * ann, ben and `yours` (the learner's) are nodes. dan and eve are stewards without a node. Three votes of five are a
+ * majority but not a quorum, so nothing is settled. Then dan votes. His vote is a signed record, so anybody can deliver
+ * it.
  */
 import { randomBytes } from 'node:crypto';
 import chalk from 'chalk';
@@ -20,24 +22,24 @@ import { finding, type Story } from '../harness/graft/story.ts';
 const STEWARDS = 5;
 const MAJORITY = 3;
 const QUORUM = 4;
-/** A deadline against hanging. */
+/** A timeout, so that the scenario cannot hang. */
 const VOTE_MS = 15_000;
 
-/** Waits until a node has accepted so many certificates. */
+/** Waits until a node has accepted `count` certificates. */
 const certified = (actor: Actor, count: number, what: string): Promise<true> =>
   within(`${nodeName(actor.name)} to accept that ${what}`, VOTE_MS, async () => {
     const { accepted } = await actor.ask('council.status');
     return accepted >= count ? true : undefined;
   });
 
-/** Waits until so many stewards have voted for the open proposal; gives their names. */
+/** Waits until `count` stewards have voted for the open proposal, and returns their names. */
 const votersOn = (actor: Actor, count: number): Promise<readonly string[]> =>
   within(`${count} votes on ${nodeName(actor.name)}`, VOTE_MS, async () => {
     const { open } = await actor.ask('council.status');
     return open.map(({ votes }) => votes).find(({ length }) => length >= count);
   });
 
-/** The vote of a steward without a node for the last proposal on a node: a line to import. */
+/** Signs a vote for the last proposal on a node, as a steward without a node. Returns it as a line to import. */
 const voteBy = async (actor: Actor, signer: ReturnType<typeof createSigner>): Promise<string> => {
   const lines = await actor.ask('ledger.export', {});
   const records = lines.map((line) => JSON.parse(line) as SignedRecord);
@@ -60,7 +62,7 @@ export const story: Story = {
     const { yours, ann, ben, actors, say } = cast;
     await finding(cast);
     const [dan, eve] = [createSigner(randomBytes(32)), createSigner(randomBytes(32))];
-    // For certificate 2, the third one proposes first.
+    // `yours` is third in the list, because the third steward proposes first for certificate 2.
     const stewards = [ann, ben, yours, dan, eve].map(({ did }) => did);
     await ann.ask('council.propose', { kind: 'stewards', stewards, quorum: QUORUM });
     for (const actor of actors) {

@@ -1,7 +1,8 @@
 /**
- * The first part of the graft: swarms of up to 1 000 agents with the learner's functions.
+ * The first scenario that `graft` plays for lab 12 (swarm consensus): swarms of up to 1 000 agents run the learner's
+ * functions.
  *
- * In each size, f agents are faulty, and then one more. At the end, a committee votes for all.
+ * Each size is run with f faulty agents, and then with one more. At the end, a committee votes for all.
  */
 import { Fault } from '#contracts/faults.ts';
 import { committeeOf } from '#reference/swarm/sizing/committee.ts';
@@ -11,12 +12,14 @@ import { costOf, costText, playSwarm, type Setting } from './checks/swarm.ts';
 import { functionsOf, type AgentRules } from './parts.ts';
 
 const SIZES = [10, 100, 1_000] as const;
-/** More than three times as many as 1 000 agents need. */
+/** The limit is more than three times the number of rounds that 1 000 agents need. */
 const ROUNDS_MAX = 40;
-/** An agent that has received all votes learns nothing in later rounds. */
+/**
+ * The lower limit for runs with too many faults. An agent that has received all votes learns nothing in later rounds.
+ */
 const ROUNDS_FOR_NOTHING = 20;
 const SEED = 1;
-/** Of the swarm in which a committee votes. */
+/** The number of crashed agents in the swarm in which a committee votes. */
 const SILENT = 100;
 
 const UNDECIDED = `after ${ROUNDS_MAX} rounds, some of your agents have decided nothing; check 12.3, 12.5 or 12.6 shows why`;
@@ -26,7 +29,7 @@ const LIES = { silent: 'crash', equivocate: 'equivocate' } as const;
 interface Played {
   readonly text: string;
   readonly isSafe: boolean;
-  /** All honest agents have decided. */
+  /** Whether all honest agents have decided. */
   readonly isDecided: boolean;
 }
 

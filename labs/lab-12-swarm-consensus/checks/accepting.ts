@@ -1,4 +1,7 @@
-/** 12.3: an agent receives votes, one after the other. Some members never vote, or vote for another state. */
+/**
+ * Check 12.3 of lab 12 (swarm consensus) tests that an agent decides as soon as a state has a quorum, and not before.
+ * The agent receives votes one by one. Some members never vote, or vote for another state.
+ */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
@@ -28,11 +31,11 @@ type Others = 'silent' | 'split';
 export interface Count {
   readonly members: number;
   readonly states: readonly StateId[];
-  /** In the order in which they arrive. */
+  /** The votes, in the order of their arrival. */
   readonly votes: readonly Vote[];
   /** The agent that is asked. At most one of the votes is its own. */
   readonly self: number;
-  /** With this `votesMin`, each memory is passed to `accepts` once before. */
+  /** If set, each memory is first passed to `accepts` with this value as `votesMin`. */
   readonly earlier?: number;
 }
 
@@ -63,7 +66,7 @@ export const drawOrder = (random: Random, mayEquivocate: boolean): Count => {
   const members = 1 + random.integer(10);
   const liars = mayEquivocate ? quorumOf(members).faultsMax : 0;
   const [state, other] = random.shuffle([STATES.a, STATES.b]) as [string, string];
-  // The last one is no member, and only relays.
+  // The last agent is not a member, and only relays.
   const agents = [
     ...random.shuffle(Array.from({ length: members }, (_, member) => member)),
     members,
@@ -85,7 +88,7 @@ export const drawOrder = (random: Random, mayEquivocate: boolean): Count => {
   return { members, states, votes: [own, ...others], self: picked };
 };
 
-/** The same with one vote less, or without a state that has no votes. */
+/** Returns smaller inputs: each lacks one vote, or a state that has no votes. */
 export const shorter = (count: Count): readonly Count[] => [
   ...withoutOne(count.votes).map((votes) => ({ ...count, votes })),
   ...withoutOne(count.states)
@@ -100,7 +103,7 @@ export const countOf = (members: number, notation: string, isVoter = true): Coun
   return { members, states, votes, self: isVoter ? votes[0]!.voter : members };
 };
 
-/** Nobody equivocates here: that is the subject of 12.6. */
+/** Fixed cases in which no member equivocates, because 12.6 tests equivocation. */
 const FIXED: readonly Count[] = [
   countOf(4, '', false),
   countOf(1, '0a'),
@@ -110,10 +113,10 @@ const FIXED: readonly Count[] = [
   ...['0a 1a 2a 3a', '3a 2a 0a 1b', '1a 0b 2a 3a', '0b 1a 2a 3a'].map((votes) => countOf(4, votes)),
   countOf(4, '0a 1b 2b 3b', false),
   countOf(7, '0a 1a 2b 3b 4b 5b 6b'),
-  // The votes are more than the 32 bits of a mask and the 255 of a byte.
+  // These votes do not fit into a 32-bit mask, or into a counter of one byte.
   countOf(49, series('a', 0, 33)),
   countOf(1_000, `${series('b', 0, 333)} ${series('a', 333, 667)}`),
-  // As strings, 11 votes are fewer than 5.
+  // If the counts are compared as strings, "11" is less than "5".
   countOf(16, `${series('b', 11, 5)} ${series('a', 0, 11)}`),
 ];
 
@@ -123,7 +126,7 @@ const fixedCounts = (): readonly Count[] => [
   ...dense(100, (random) => drawOrder(random, false)),
 ];
 
-/** Of a longer list, only the last three steps are asked about. */
+/** If a list has more votes than this, only its last three steps are tested. */
 const STEPS_MAX = 100;
 
 /** The memory before the first vote, and after each. */
@@ -193,7 +196,10 @@ export const traceTo = (
     })
     .slice(-7);
 
-/** The first answer of `accepts` that is not the state with a quorum. */
+/**
+ * Returns a finding for the first wrong answer of `accepts`. The right answer is the state with a quorum, if there is
+ * one.
+ */
 export const findWrongDecision = (
   count: Count,
   answers: readonly (StateId | null)[],
@@ -252,7 +258,7 @@ export const acceptCheck: Check = check({
   judge: findWrongDecision,
   probes: [
     {
-      // An agent has one quorum for its whole life.
+      // This is only a probe, because the `votesMin` of a real agent never changes.
       name: 'same-memory-again',
       inputs: () => [2, 4].map((earlier) => ({ ...countOf(4, '0a 1a 2a'), earlier })),
       text: () => 'accepts fails for the same memory with another votesMin',

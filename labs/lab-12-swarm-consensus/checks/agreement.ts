@@ -1,4 +1,7 @@
-/** 12.6: f agents equivocate. Single agents are judged vote by vote, and whole swarms by how they end. */
+/**
+ * Check 12.6 of lab 12 (swarm consensus) tests that honest agents agree although f agents equivocate. Single agents are
+ * judged after each vote, and whole swarms by their final decisions.
+ */
 import { check, type Check, type Finding, type Place } from '#checkpoint';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Memory, StateId } from '../given.ts';

@@ -1,4 +1,7 @@
-/** 12.4: whether a list of votes is a certificate. Some lists have votes that must not count. */
+/**
+ * Check 12.4 of lab 12 (swarm consensus) tests `convinces`, which decides whether a list of votes is a certificate.
+ * Some lists have votes that must not count.
+ */
 import { check, type Check, type Finding, type Probe, type TraceLine } from '#checkpoint';
 import { BEYOND } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
@@ -42,20 +45,20 @@ export interface Certificate {
   readonly state: string;
   readonly members: number;
   readonly votes: readonly Vote[];
-  /** The same list is passed once before, with these arguments. */
+  /** If set, `convinces` is first called with the same list and these arguments. */
   readonly earlier?: Pick<Certificate, 'state' | 'members'>;
-  /** The list is frozen, so that changing it throws. */
+  /** Whether the list is frozen, so that changing it throws. */
   readonly isFrozen?: boolean;
 }
 
 export interface Seen {
-  /** For each of `listsOf`. */
+  /** The result of `convinces` for each list of `listsOf`. */
   readonly answers: readonly boolean[];
   /** The learner's quorum, right or wrong. NaN and Infinity arrive as null, which no finding shows. */
   readonly yours: number | null;
 }
 
-/** Sizes at which only one number of votes is right. */
+/** Chooses a number of members for which only one quorum size is correct. */
 const drawMembers = (random: Random): number =>
   3 * (1 + random.integer(30)) + 1 + random.integer(2);
 
@@ -102,10 +105,10 @@ export const fixed = (
 });
 
 const FIXED: readonly Certificate[] = [
-  // The first and the last member, and more votes than a quorum.
+  // These cases include the first and the last member, and more votes than a quorum.
   ...['', '0a'].map((votes) => fixed(1, votes)),
   ...['', '0a 1a 2a', '3a 2a 1a', '0a 1a 2a 3a'].map((votes) => fixed(4, votes)),
-  // Each kind of invalid vote at the start, in the middle and at the end, without and with a quorum.
+  // Each kind of invalid vote comes at the start, in the middle and at the end, without and with a quorum.
   ...['4a', '1a', '3b', '1b'].flatMap((invalid) =>
     ['1a 2a', '1a 2a 0a'].flatMap((valid) =>
       [`${invalid} ${valid}`, valid.replace(' ', ` ${invalid} `), `${valid} ${invalid}`].map(
@@ -113,7 +116,7 @@ const FIXED: readonly Certificate[] = [
       ),
     ),
   ),
-  // Several invalid votes, which may outnumber the valid ones.
+  // These lists have several invalid votes, which may outnumber the valid ones.
   ...['0a 1a 0a', '1a 1a 1a', '0a 1a 4a 5a', '0b 1b 2b', `0a 2a ${BEYOND.bits16}a`].map((votes) =>
     fixed(4, votes),
   ),
@@ -124,7 +127,7 @@ const FIXED: readonly Certificate[] = [
   fixed(7, '0b 1b 2b 3b 0a 1a 4a 5a 6a'),
   // The same voters are a quorum of four members, but not of five.
   fixed(5, '0a 1a 2a'),
-  // Sizes with each remainder, and beyond the 32 bits of a mask and the 255 of a byte.
+  // These sizes have each remainder modulo 3, and some exceed a 32-bit mask or a counter of one byte.
   ...[2, 3, 5, 6, 7, 8, 49, 1_000].flatMap((members) => {
     const { faultsMax, votesMin } = quorumOf(members);
     return [
@@ -133,9 +136,9 @@ const FIXED: readonly Certificate[] = [
     ];
   }),
   fixed(49, `${series('a', 17, 32)} 48a`),
-  // Invalid votes make a list longer than the members are many.
+  // With its invalid votes, this list has more votes than there are members.
   fixed(4, `0a ${series('a', 4, 1_100)} 1a ${series('b', 4, 1_100)} 2a`),
-  // More copies of one vote than a byte can count, without and with a quorum.
+  // These lists have more copies of one vote than a byte can count, without and with a quorum.
   ...[BEYOND.bits8 - 1, BEYOND.bits8].flatMap((copies) =>
     ['1a', '1a 2a'].map((others) => fixed(4, '0a '.repeat(copies) + others)),
   ),
@@ -158,7 +161,7 @@ const drawMixed = (random: Random): Certificate => {
   return { state, members, votes: random.shuffle([...valid, ...invalid]) };
 };
 
-/** For each vote of the list, why it does not count. */
+/** Returns for each vote the reason why it does not count, or undefined if it counts. */
 export const reasonsIn = ({
   state,
   members,
@@ -208,19 +211,24 @@ const traceOf = (certificate: Certificate): readonly TraceLine[] => {
   return [...lines.slice(0, 3), between, ...lines.slice(-3)];
 };
 
-/** Where the members are a multiple of 3, two sizes of a quorum are right. */
+/**
+ * Returns the smallest and the largest correct quorum size. They differ if the number of members is a multiple of 3.
+ */
 const sizesFor = (members: number): readonly [smallest: number, largest: number] => {
   const { faultsMax, votesMin } = quorumOf(members);
   return [votesMin, members - faultsMax];
 };
 
-/** A wrong `votesMin` is the subject of 12.1, so it counts here too, unless it makes every answer the same. */
+/**
+ * Returns the quorum sizes that this check accepts. They include the learner's `votesMin` even if it is wrong, because
+ * 12.1 tests that, unless it would make every answer the same.
+ */
 export const quorumsFor = (members: number, yours: number | null): readonly number[] => {
   const isUsable = yours !== null && (members < 4 || (0 < yours && yours <= members));
   return [...(isUsable ? [yours] : []), ...sizesFor(members)];
 };
 
-/** An answer is right if it fits one of the quorums. */
+/** Judges an answer, which is right if it is correct for one of the quorum sizes. */
 const findingOf = (
   certificate: Certificate,
   convinced: boolean,
@@ -338,7 +346,7 @@ export const certificateCheck: Check = check({
       const votes = isFrozen ? frozen(list.votes) : list.votes.map((vote) => ({ ...vote }));
       if (earlier) {
         named('the call before', () => convinces(earlier.state, votes, earlier.members));
-        // A changed list has a probe of its own.
+        // The list is restored, because another probe tests whether `convinces` changes it.
         Object.assign(votes, list.votes);
       }
       return named(callOf(list), () => convinces(state, votes, members));
@@ -347,7 +355,8 @@ export const certificateCheck: Check = check({
   },
   judge: (certificate, seen) =>
     findIn(certificate, seen) ?? findIn(certificate, { ...seen, yours: null }),
-  // `convinces` may repeat the formula of `votesMin`, where no stand-in reaches it. Its answers show whether it does.
+  // `convinces` may have its own copy of the formula in `votesMin`, which a stand-in cannot replace. Its answers show
+  // whether it does.
   causes({ input, observation, thrownAt }) {
     if (observation) return findIn(input, observation) ? [] : [{ check: '12.1' }];
     return [{ check: '12.1', isSame: (theirs) => theirs.thrownAt === thrownAt }];

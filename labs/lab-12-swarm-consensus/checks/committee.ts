@@ -1,4 +1,7 @@
-/** 12.7: the size of a committee, which is the learner's decision. */
+/**
+ * Check 12.7 of lab 12 (swarm consensus) tests the committee size that the learner chooses. The committee must be
+ * small, and unlikely to have too many Byzantine members.
+ */
 import { check, type Check, type Finding, type Goal } from '#checkpoint';
 import { combinations } from '#labs/harness/checks/awkward.ts';
 import { counted } from '#labs/harness/context/layout.ts';
@@ -21,21 +24,21 @@ interface Swarm {
   readonly liars: number;
 }
 
-/** The swarm of which a pass gives the price. */
+/** The swarm whose cost is shown after a pass. */
 const PRICED: Swarm = { agents: 1_000, liars: 100 };
 
-/** The same number of agents with other numbers of Byzantine ones, and the other way round. */
+/** These swarms share the number of agents and differ in the number of Byzantine ones, or the other way round. */
 const FIXED: readonly Swarm[] = [
   ...combinations({ agents: [1_000_000, 2_000, 501], liars: [1, 2, 25, 50, 75, 99] }),
   ...[10_000, 70_000, 130_000, 170_000, 200_000].map((liars) => ({ agents: 1_000_000, liars })),
-  // These have the same sum, or the same digits in a row, and the second needs more members.
+  // In each pair, the two numbers have the same sum or the same concatenation, and the second swarm needs more members.
   ...[
     [700, 0],
     [600, 100],
     [7_005, 0],
     [700, 50],
   ].map(([agents, liars]) => ({ agents: agents!, liars: liars! })),
-  // Around the share at which one member is enough.
+  // These swarms are near the share of Byzantine agents at which one member is enough.
   ...combinations({ agents: [10_001, 9_999], liars: [0, 1, 2] }),
   // The share grows in small steps, so that a table or a rounded share is too low at some step.
   ...[800, 500_000].flatMap((agents) =>
@@ -55,7 +58,10 @@ const spaced = (value: number): string => value.toLocaleString('en').replaceAll(
 const textOf = ({ agents, liars }: Swarm): string =>
   `${spaced(agents)} agents, of which up to ${spaced(liars)} are Byzantine`;
 
-/** `1 in 32 000`, to two digits. A chance above the limit is never rounded to the limit. */
+/**
+ * Formats a probability like `1 in 32 000`, with two significant digits. A value above the limit is never rounded to
+ * the limit.
+ */
 const chanceText = (chance: number): string => {
   if (chance === 0) return '0';
   const draws = 1 / chance;

@@ -1,4 +1,7 @@
-/** 12.5: whole swarms, in which f agents crash. */
+/**
+ * Check 12.5 of lab 12 (swarm consensus) runs whole swarms in which f agents crash, and tests that all other agents
+ * decide in time.
+ */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
@@ -21,7 +24,7 @@ import {
   type Setting,
 } from './swarm.ts';
 
-/** The inputs that every seed has. A quorum of 49 is more than the 32 bits of a mask. */
+/** The inputs that every seed has. The votes of a quorum among 49 agents do not fit into a 32-bit mask. */
 const FIXED_CRASHES: readonly Setting[] = [4, 10, 49].map((agents) =>
   settingOf('silent', agents, 1),
 );
@@ -36,7 +39,7 @@ export interface Silence {
   readonly cost: Cost;
   /** The correct agents that have not decided. */
   readonly undecided: readonly number[];
-  /** The one of them with the most votes, and the voters whose votes it does not relay. */
+  /** The undecided agent with the most votes, and the voters whose votes it does not relay. */
   readonly best?: Undecided;
 }
 
@@ -59,7 +62,8 @@ export const silenceCheck: Check = check({
   law: `If the writer is correct and f agents crash, all others decide within ${ROUNDS_MAX} rounds`,
   points: 12,
   place: { file: 'agent.ts', symbol: 'tells' },
-  // The largest comes last, when half of its keys are made and the engine is compiled: both count as time of an input.
+  // The largest swarm comes last, when half of its keys exist and the engine is compiled. Making keys and compiling
+  // both count towards an input's time limit.
   inputs: ({ random }): readonly Setting[] => [
     ...FIXED_CRASHES,
     settingOf('silent', 100, random.integer(SEED_MAX)),

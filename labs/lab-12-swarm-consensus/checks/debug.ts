@@ -1,4 +1,7 @@
-/** 12.10: ann receives relayed votes. One agent has voted for two states. */
+/**
+ * Check 12.10 of lab 12 (swarm consensus) shows the learner the relayed votes that ann has received, and asks which
+ * agent has voted for two states.
+ */
 import type { Check } from '#checkpoint';
 import { comparing, printed } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -17,7 +20,7 @@ const drawHeard = (random: Random): readonly Heard[] => {
   const [one, other] = random.shuffle(['a', 'b']) as [string, string];
   const by = (from: string, voter: string, state = stateOf.get(voter)!) => ({ from, voter, state });
   const votes = [
-    // An honest agent relays votes for both states. Another vote comes from two agents.
+    // One honest agent relays votes for both states. Another vote arrives twice, from two agents.
     by(busy, liar, one),
     by(busy, others[0]!, other),
     by(others[1]!, liar, other),

@@ -1,6 +1,7 @@
 /**
- * The single agents of 12.6: one agent receives votes in an order that the Byzantine members chose. It must decide as
- * soon as a state has a quorum, and from then on relay that quorum. A random swarm shows such an order only by luck.
+ * The part of check 12.6 in lab 12 (swarm consensus) that tests single agents. An agent receives votes in an order that
+ * the Byzantine members chose. It must decide as soon as a state has a quorum, and from then on relay that quorum. A
+ * random swarm produces such an order only by chance.
  */
 import type { Finding } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
@@ -34,7 +35,7 @@ export const ORDERS: readonly Count[] = [
   countOf(4, '0b 0a 1a 2a', false),
   countOf(7, '2a 0a 1b 3b 4a 5a 0b 1a 6b'),
   countOf(1_000, `${series('a', 666, 334)} ${series('b', 0, 666)} ${series('a', 0, 333)}`),
-  // As strings, 11 votes are fewer than 5.
+  // If the counts are compared as strings, "11" is less than "5".
   countOf(16, `${series('b', 11, 5)} ${series('a', 0, 11)}`),
 ];
 
@@ -48,7 +49,7 @@ export interface Answers {
 }
 
 interface Relayed {
-  /** The different votes for the decided state. */
+  /** The number of different relayed votes for the decided state. */
   readonly votes: number;
   /** A vote that is not in the memory, as a literal. */
   readonly forged?: string;
@@ -119,7 +120,7 @@ export const findInOrder = (count: Count, { decided, relayed }: Answers): Findin
   };
 };
 
-/** A relayed vote that is not in the memory. It does no harm in a swarm, where the kit drops it. */
+/** Reports a relayed vote that is not in the memory. Such a vote does no harm in a swarm, where the kit drops it. */
 export const findForged = ({ relayed }: Answers): Finding | undefined => {
   const forged = relayed.find((each) => each.forged)?.forged;
   return forged === undefined

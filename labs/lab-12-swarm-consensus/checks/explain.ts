@@ -1,4 +1,7 @@
-/** 12.9: agents that decide after three of five votes do not agree. What is answered is played. */
+/**
+ * Check 12.9 of lab 12 (swarm consensus) asks the learner for steps that break agreement among agents that decide after
+ * three of five votes. The check simulates the answer.
+ */
 import type { Check, TraceLine } from '#checkpoint';
 import { printed, witnessing } from '#labs/harness/checks/answering.ts';
 import { readSteps } from '#labs/harness/checks/steps.ts';
@@ -31,7 +34,7 @@ interface Agent {
 
 const STATES = ['a', 'b'] as const;
 
-/** Plays the steps among agents for which so many votes decide. */
+/** Runs the steps among agents that decide as soon as they have `votesMin` votes for a state. */
 export const playSteps = (steps: readonly string[], votesMin: number) => {
   const agents = new Map<string, Agent>(
     AGENTS.map((name) => [
@@ -39,7 +42,7 @@ export const playSteps = (steps: readonly string[], votesMin: number) => {
       { votes: { a: new Set(), b: new Set() }, signed: undefined, accepted: undefined },
     ]),
   );
-  /** Votes for the first state that it gets. */
+  /** Lets this agent vote for the first state that it has received. */
   const sign = (name: string): void => {
     const agent = agents.get(name)!;
     agent.signed ??= STATES.find((state) => agent.votes[state].size > 0);
@@ -133,7 +136,10 @@ const witnessCheck: Check = witnessing<Asked, readonly string[]>({
   proves: 'one Byzantine member of five splits a majority, and cannot split a quorum of 4',
 });
 
-/** The same check. What is no step is listed by the case, not by the lab page. */
+/**
+ * Wraps `witnessCheck`. For an invalid step, the finding refers to the question, which lists the steps, and not to the
+ * lab page.
+ */
 export const explainCheck: Check = {
   ...witnessCheck,
   judge(input, answer) {

@@ -1,4 +1,7 @@
-/** 12.1: the size of a quorum. Every size passes that is safe and that the correct members can reach. */
+/**
+ * Check 12.1 of lab 12 (swarm consensus) tests `votesMin`, the size of a quorum. A size passes if it is safe, and the
+ * correct members alone can reach it.
+ */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { around } from '#labs/harness/checks/awkward.ts';
 import { counted } from '#labs/harness/context/layout.ts';
@@ -6,15 +9,15 @@ import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { MESSAGE_AGENTS_MAX } from '#reference/swarm/engines/options.ts';
 import { functionsOf } from '../parts.ts';
 
-/** A majority, or two thirds in any rounding, are wrong at some of the first ones. */
+/** Numbers of members. A simple majority, or two thirds with any rounding, is wrong for some of the first ones. */
 const SIZES = [10, 4, 7, 5, 1, 2, 3, 6, 8, 100] as const;
 const DRAWN = 40;
-/** Each remainder of a division by 6, and each remainder of a division by 3 among large sizes. */
+/** Together with `SIZES`, these cover each remainder modulo 6. The large sizes cover each remainder modulo 3. */
 const BORDERS = [9, 11, 12, 13, 14, 15, ...around(300), ...around(MESSAGE_AGENTS_MAX - 1)];
 /** The inputs that every seed has. */
 const FIXED_SIZES: readonly number[] = [...SIZES, ...BORDERS];
 
-/** `members 0 to 5`. */
+/** Formats a range like `members 0 to 5`. */
 const rangeText = (from: number, to: number): string => {
   if (from === to) return `member ${from}`;
   return `members ${from} ${from + 1 === to ? 'and' : 'to'} ${to}`;
@@ -26,7 +29,7 @@ const voteText = (from: number, to: number, state: string): string =>
 const membersText = (members: number): string =>
   `${counted(members, 'member')}, of which ${quorumOf(members).faultsMax} may be faulty`;
 
-/** Two quorums of this size share at least so many members. */
+/** The smallest number of members that two quorums of this size share. */
 const sharedBy = (members: number, votes: number): number => 2 * votes - members;
 
 /** Shows how two states get a quorum that is too small. */
@@ -93,7 +96,7 @@ export const quorumCheck: Check = check({
   },
   probes: [
     {
-      // In a larger swarm, only a committee votes.
+      // This is only a probe, because in a larger swarm only a committee votes.
       name: 'many-members',
       inputs: () => [9_999, 99_999, 999_999].flatMap(around),
       text: (members) => `votesMin fails for ${members} members`,

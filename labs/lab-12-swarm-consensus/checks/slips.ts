@@ -1,4 +1,7 @@
-/** 12.6 needs four functions that have checks of their own. If one has a slip, the reference's takes its place. */
+/**
+ * Lists the four functions that check 12.6 of lab 12 (swarm consensus) uses, and that have their own checks. If one has
+ * a slip (a small mistake), the reference's function replaces it, so that the slip costs points only once.
+ */
 import type { Replaceable } from '#checkpoint';
 import type { Memory } from '../given.ts';
 import { functionsOf, unroundedQuorum, type AgentRules } from '../parts.ts';
@@ -7,7 +10,10 @@ import { series, STATES, votesIn } from './states.ts';
 const { a, b } = STATES;
 const [SELF, QUORUM] = [9, 7];
 
-/** Of ten members, the agent and one more have voted for `b`, and so many for `a`. Nothing is frozen. */
+/**
+ * Makes the memory of one of ten members. It has two votes for `b`, including the agent's own, and `votes` votes for
+ * `a`. Nothing is frozen.
+ */
 const memoryWith = (votes: number): Memory => ({
   states: [b, a],
   votes: votesIn(`${SELF}b 1b ${series('a', 0, votes)}`),

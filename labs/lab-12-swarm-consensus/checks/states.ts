@@ -1,4 +1,4 @@
-/** The states and votes that the checks use, and how a finding shows them. */
+/** Builds the states and votes for the checks of lab 12 (swarm consensus), and formats them for messages. */
 import { counted } from '#labs/harness/context/layout.ts';
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import type { Memory, StateId, Vote } from '../given.ts';
@@ -54,7 +54,7 @@ export type VotesByState = readonly (readonly [state: StateId, votes: number])[]
 export const votesByState = ({ states, votes }: Memory): VotesByState =>
   states.map((id) => [id, votes.filter(({ state }) => state === id).length]);
 
-/** `7 votes for 3ba8bef2, 1 vote for ac950d3a`. */
+/** Formats a tally like `7 votes for 3ba8bef2, 1 vote for ac950d3a`. */
 export const votesText = (tally: VotesByState): string =>
   tally.map(([id, votes]) => `${counted(votes, 'vote')} for ${short(id)}`).join(', ');
 

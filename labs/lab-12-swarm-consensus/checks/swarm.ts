@@ -1,4 +1,7 @@
-/** A whole swarm of agents with the learner's functions, and faulty agents among them. */
+/**
+ * Runs a whole swarm for lab 12 (swarm consensus). Its correct agents use the learner's functions, and some agents are
+ * faulty.
+ */
 import type { Lie } from '#contracts/swarm.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { runMessages } from '#reference/swarm/engines/message-engine.ts';
@@ -20,7 +23,7 @@ export interface Setting {
   readonly committee?: readonly number[];
 }
 
-/** The rounds that a swarm of a check gets. */
+/** The largest number of rounds that a check runs a swarm for. */
 export const ROUNDS_MAX = 25;
 export const SEED_MAX = 2 ** 31;
 

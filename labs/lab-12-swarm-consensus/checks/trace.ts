@@ -1,4 +1,7 @@
-/** 12.8: how many votes each of two states gets if the Byzantine members vote for both. */
+/**
+ * Check 12.8 of lab 12 (swarm consensus) asks the learner how many of two states get a quorum if the Byzantine members
+ * vote for both.
+ */
 import type { Check } from '#checkpoint';
 import { comparing, fields, printed, type Part } from '#labs/harness/checks/answering.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
@@ -23,7 +26,7 @@ const drawSwarm = (random: Random, name: string, outcome: Outcome): Swarm => {
     const liars = Math.max(1, faultsMax + random.integer(2));
     const a = random.integer(members - liars + 1);
     const swarm = { name, members, votesMin, liars, a, b: members - liars - a };
-    // The Byzantine votes must matter, or an answer would be right that leaves them out.
+    // The Byzantine votes must matter, or an answer that ignores them would be right.
     const isTold = outcome === 'none' || decidedWith(swarm, 0) !== outcome;
     if (Math.min(swarm.a, swarm.b) > 0 && outcomeOf(swarm) === outcome && isTold) return swarm;
   }
@@ -69,7 +72,7 @@ const swarmsCheck: Check = comparing<readonly Swarm[]>({
   proves: 'four swarms, some of them with one Byzantine member too many',
 });
 
-/** The same check. A finding is about one of the swarms, so its input shows only this one. */
+/** Wraps `swarmsCheck`. A finding is about one swarm, so its input shows only that swarm. */
 export const traceCheck: Check = {
   ...swarmsCheck,
   judge(input, answer) {

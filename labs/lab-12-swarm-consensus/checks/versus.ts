@@ -1,4 +1,7 @@
-/** What two correct programs do alike: quorums, certificates, and decisions. Swarms show the price. */
+/**
+ * Defines how `versus` compares the learner's code with the reference in lab 12 (swarm consensus). Both must agree on
+ * quorums, certificates and decisions. Runs of whole swarms also show the cost in rounds and bytes.
+ */
 import { comparison, type Comparison } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { functionsOf } from '../parts.ts';
@@ -25,7 +28,7 @@ const LISTS = [
 ] as const;
 
 const draw = (random: Random): VersusInput => {
-  // At other sizes, two numbers of votes are right.
+  // The size is 3f + 1, because at some other sizes two quorum sizes are correct.
   const members = 3 * (1 + random.integer(30)) + 1;
   return {
     count: drawCount(random, members, random.pick(['silent', 'split'])),

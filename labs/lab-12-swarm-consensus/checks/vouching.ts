@@ -1,4 +1,7 @@
-/** 12.2: an agent receives two states, and votes of others for both. It must vote for exactly one of them. */
+/**
+ * Check 12.2 of lab 12 (swarm consensus) tests `vouch`, which chooses an agent's vote. The agent receives two states,
+ * and votes of others for both. It must vote for exactly one of the states.
+ */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { counted } from '#labs/harness/context/layout.ts';
@@ -32,7 +35,7 @@ const play = (vouch: (memory: Memory) => StateId | undefined, news: readonly New
     const known = Object.freeze([...memory.states, ...states]);
     memory = Object.freeze({ ...memory, states: known, votes: add(votes) });
     const state = named(callOf(step), () => vouch(memory));
-    // A wrong vote stays out of the memory, so that the next calls get what the page promises.
+    // A wrong vote stays out of the memory, so that later calls get a memory as the lab page describes it.
     if (state !== undefined && memory.vouched === undefined && known.includes(state)) {
       memory = { ...memory, vouched: state, votes: add([{ voter: SELF, state }]) };
     }
@@ -84,7 +87,10 @@ const drawMixed = (random: Random): readonly News[] => {
 /** The inputs that every seed has. */
 const fixedNews = (): readonly (readonly News[])[] => [...FIXED, ...dense(80, drawMixed)];
 
-/** In a swarm, an agent is asked as soon as it has its first state, before it looks at the rest of the message. */
+/**
+ * The inputs of a probe, in which the first call has more than one state, or has votes. A swarm never does this: it
+ * calls `vouch` as soon as the agent has its first state, before it reads the rest of the message.
+ */
 const ASKED_LATE: readonly (readonly News[])[] = [
   [receives(a, b), ...votesFor(b, 1, 3)],
   [receives(b, a), {}, ...votesFor(a, 1, 3)],

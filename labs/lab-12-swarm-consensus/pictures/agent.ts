@@ -1,4 +1,7 @@
-/** One agent receives states and votes: how it votes (12.2), and when it decides (12.3 and 12.6). */
+/**
+ * Draws the pictures of a single agent in lab 12 (swarm consensus): how it votes (check 12.2), and when it decides
+ * (12.3 and 12.6).
+ */
 import type { Finding } from '#checkpoint';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Picture } from '#labs/pictures.ts';
@@ -54,7 +57,7 @@ export const votingPicture: Picture<readonly vouching.News[], readonly (StateId 
   },
 };
 
-/** One agent receives votes: its memory at the wrong call or at the end, and the way there. */
+/** Draws an agent's memory at the wrong call or at the end, and a timeline of the votes up to that point. */
 export const countDrawings = (
   count: Count,
   { decided, relayed }: Answers,

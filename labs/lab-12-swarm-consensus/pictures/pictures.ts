@@ -1,4 +1,7 @@
-/** What `html` draws in lab 12: the votes for each state against the quorum, and the order in which they came. */
+/**
+ * Lists the pictures that the `html` command draws for lab 12 (swarm consensus). They compare the votes for each state
+ * with the quorum, and show the order in which the votes arrived.
+ */
 import type { Pictures } from '#labs/pictures.ts';
 import { decidingPicture, votingPicture } from './agent.ts';
 import { certificatePicture, quorumPicture } from './quorums.ts';

@@ -1,4 +1,7 @@
-/** Voters against the line of a quorum: the size of a quorum (12.1), and a certificate (12.4). */
+/**
+ * Draws the pictures of lab 12 (swarm consensus) that compare a set of voters with the quorum: for the quorum size
+ * (check 12.1), and for a certificate (12.4).
+ */
 import type { Picture } from '#labs/pictures.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import type { Box, Chip, Graph, Tone } from '#reference/picture/drawing.ts';

@@ -1,4 +1,7 @@
-/** How whole swarms decide: with crashes (12.5), with equivocation (12.6), and in the learner's attack (12.9). */
+/**
+ * Draws how whole swarms decide in lab 12 (swarm consensus): with crashes (check 12.5), with equivocation (12.6), and
+ * under the learner's attack (12.9).
+ */
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Picture } from '#labs/pictures.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';

@@ -1,4 +1,4 @@
-/** An agent of the reference behind the interface of lab 12. */
+/** The reference's agent for lab 12 (swarm consensus), with the same exports as the learner's `agent.ts`. */
 import { MEMBERS_MAX } from '#reference/layers/swarm/quorum.ts';
 import type { Memory, StateId, Vote } from '../given.ts';
 import { decidedBy } from './quorum.ts';

@@ -1,16 +1,19 @@
-/** The quorum, the tally and the committee of the reference behind the interface of lab 12. */
+/**
+ * The reference's quorum size, vote count and committee size for lab 12 (swarm consensus), with the same exports as the
+ * learner's `quorum.ts`.
+ */
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { smallestCommittee } from '#reference/swarm/sizing/committee.ts';
 import { createTally } from '#reference/layers/swarm/tally.ts';
 import type { StateId, Vote } from '../given.ts';
 
-/** The reference lets too many voters lie in one draw of so many. */
+/** The highest probability of a committee with too many Byzantine members that the reference accepts. */
 const CHANCE_MAX = 1e-9;
 const [EPOCH, VERSION] = [0, 1];
 
 export const votesMin = (members: number): number => quorumOf(members).votesMin;
 
-/** States that so many members voted for. */
+/** Returns the states for which at least `enough` members have voted. */
 export const decidedBy = (
   votes: readonly Vote[],
   members: number,
