@@ -1,4 +1,4 @@
-/** The checkpoint of lab 13, hierarchical swarm: groups, super-peers, levels, and what a design costs. */
+/** Lists the checks of lab 13 (hierarchical swarm). They test groups, super-peers, levels, and the cost of a design. */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { ambassadorCheck } from './checks/ambassadors.ts';
 import { farCheck } from './checks/far.ts';

@@ -1,11 +1,13 @@
 /**
- * The curve on which group size and super-peers trade. Each row is a design, and fits a terminal of 40 columns.
+ * Measures and prints the trade-off curve of lab 13 (hierarchical swarm): the cost of different group sizes and numbers
+ * of super-peers. Each row is a design, and fits a terminal of 40 columns.
  *
  *     count rounds cross-site     group
  *         3   16.0 x.....|..  0.5   100
  *     @   5   13.7 .o....|..  0.7   100
  *
- * The first column is what changes, and the last one is the largest group. All of it is measured in the same swarm.
+ * The first column is the parameter that varies, and the last is the size of the largest group. All rows are measured
+ * in the same swarm.
  */
 import { grouped } from '#reference/commands/swarm/chart.ts';
 import { rankBy, type Design } from './given.ts';
@@ -39,7 +41,7 @@ export const build = ({ levels }: Pick<Functions, 'levels'>, { size, ambassadors
   levels: levels(AGENTS, { size, ambassadors }, rankBy(SEED)),
 });
 
-/** Plays the swarm. This is the kit's own work, so a check does it in the grading process. */
+/** Simulates the swarm. This must not count as the learner's time, so a check calls it in the grading process. */
 export const rowOf = ({ levels, ...design }: Built): Row => ({
   ...design,
   ...priceOf(AGENTS, levels),

@@ -1,4 +1,7 @@
-/** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
+/**
+ * The hints of lab 13 (hierarchical swarm). Each check has three: how to think about the task, the idea, and the steps.
+ * No hint gives the code.
+ */
 import type { Hints, HintsByDiagnosis } from '#checkpoint';
 
 export const hints: Hints = {
@@ -46,7 +49,7 @@ export const hints: Hints = {
 
 const BY_RANK: readonly string[] = ["Only `rank` depends on the seed, and each member is equally likely to have the lowest rank. Order the members by comparing their whole ranks with each other, so that neither position nor number matters."];
 
-/** For a failure whose cause the check has recognised. */
+/** The hints for failures whose cause the check has recognised. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
   'in-no-group': [
     'Check both ends: the last group can be smaller than `size`, and agent 0 is a member although 0 is falsy.',

@@ -1,5 +1,6 @@
 /**
- * The functions that a learner writes in this lab, as the kit calls them. If one returns something else, it says so.
+ * Gives the kit typed access to the learner's functions of lab 13 (hierarchical swarm). A call throws a TypeError if
+ * the function returns a value of the wrong type.
  */
 import type { Parts } from '#checkpoint';
 import { calling } from '../harness/checks/calling.ts';
@@ -12,12 +13,12 @@ export interface Functions {
   readonly design: () => Design;
 }
 
-/** `every` passes over the holes of a list, and `findIndex` does not. */
+/** Uses `findIndex`, because `every` skips the holes of a sparse array. */
 const isListOf = (value: unknown, isRight: (item: unknown) => boolean): boolean => {
   if (!Array.isArray(value)) return false;
   return value.findIndex((item) => !isRight(item)) < 0;
 };
-/** It sees millions of agents, and a plain loop is the fastest. */
+/** Uses a plain loop, which is fastest, because it tests millions of agents. */
 const isGroup = (value: unknown): boolean => {
   if (!Array.isArray(value)) return false;
   for (let index = 0; index < value.length; index++) {
@@ -33,7 +34,9 @@ const isDesign = (value: unknown): boolean => {
   return isCount(size) && isCount(ambassadors);
 };
 
-/** Each is looked up when it is called: a check needs only the functions that it is about. */
+/**
+ * Returns the learner's functions. Each is looked up only when it is called, so a check needs only those that it tests.
+ */
 export const functionsOf = (parts: Parts): Functions => ({
   groups: calling(parts, ['overlay', 'groups'], isLevel, 'a list of groups'),
   ambassadors: calling(parts, ['overlay', 'ambassadors'], isGroup, 'a list of agents'),

@@ -1,4 +1,7 @@
-/** What `html` draws in lab 13: the groups, and the overlay that their super-peers form. */
+/**
+ * Draws the pictures of lab 13 (hierarchical swarm) for the `html` command: the groups, and the overlay that their
+ * super-peers form.
+ */
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Picture, Pictures } from '#labs/pictures.ts';
 import { grouped } from '#reference/commands/swarm/chart.ts';
@@ -32,7 +35,7 @@ const chipsOf = (
   superPeers = new Set<number>(),
   linked = new Set<number>(),
 ): Chip[] => {
-  // Many super-peers leave room for other members.
+  // Super-peers are preferred for only half of the chips, so that other members are shown too.
   const preferred = group.filter((agent) => superPeers.has(agent)).slice(0, MEMBERS_MAX / 2);
   const priority = (agent: number): number => {
     if (agent === wrong) return 3;
@@ -212,7 +215,7 @@ const updatePicture: Picture<Begun, Levels> = {
 
 const crashPicture: Picture<number, { readonly design: Design; readonly levels: Levels }> = {
   draw(_, { design, levels }, finding) {
-    // In each level, the share of the members whose group loses all its super-peers.
+    // A level's risk is the expected share of its members whose group loses all its super-peers.
     const risks = levels.slice(1).map((above, level) => {
       const superPeers = new Set(membersIn(above));
       const riskOf = (group: Group): number =>

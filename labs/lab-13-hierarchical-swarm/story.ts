@@ -1,5 +1,6 @@
 /**
- * What the graft plays: a million agents get an update in groups that the learner's code makes. One in ten has crashed.
+ * The scenario that `graft` plays for lab 13 (hierarchical swarm). An update spreads among a million agents, in groups
+ * that the learner's code makes. One agent in ten has crashed.
  */
 import { Fault } from '#contracts/faults.ts';
 import { barOf, grouped, percent } from '#reference/commands/swarm/chart.ts';
@@ -12,15 +13,18 @@ import { rankBy } from './given.ts';
 import { farPerRoundIn, largestIn, overlayOf, SILENT_SHARE, spread } from './swarm.ts';
 
 const SEED = 1;
-/** Rounds from one line to the next. */
+/** The number of rounds between two printed lines. */
 const ROUNDS_SHOWN = 3;
 const BAR_WIDTH = 12;
 /** The run is over when nobody new has got the update for this many rounds. */
 const QUIET_ROUNDS = 10;
-/** With a design that passes 13.5, far fewer are cut off, also in an unlucky run. */
+/**
+ * The share of correct agents that must get the update. A design that passes 13.5 cuts off far less than the remaining
+ * 1 %, even in an unlucky run.
+ */
 const KNOWING_MIN = 0.99;
 
-/** The story with so many agents. */
+/** Makes the scenario for this number of agents. */
 export const storyOf = (agents: number): SwarmStory => ({
   async tell(parts, say) {
     const { design, levels } = functionsOf(parts);

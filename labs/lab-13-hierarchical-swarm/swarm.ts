@@ -1,8 +1,9 @@
 /**
- * A swarm whose agents contact each other as the learner's levels say: the real run, and what it costs.
+ * Simulates the swarm of lab 13 (hierarchical swarm), whose agents contact each other within the learner's levels, and
+ * computes what a design costs.
  *
- * Agents are spread over sites of 100 consecutive numbers. `far` counts the cross-site contacts. It does not matter
- * here whether a contact leaves a group: otherwise, one group of everybody would be the best design.
+ * Agents are spread over sites of 100 consecutive numbers. `far` counts the cross-site contacts. The cost does not
+ * depend on whether a contact leaves a group, because then one group of all agents would be the best design.
  */
 import type { Level, Overlay } from '#contracts/hierarchy.ts';
 import { bulkRun, type BulkRun } from '#reference/swarm/engines/bulk.ts';
@@ -13,7 +14,7 @@ import type { Group } from './given.ts';
 export type Levels = readonly (readonly Group[])[];
 
 export const SITE_AGENTS = 100;
-/** Of all agents. */
+/** The share of all agents that have crashed. */
 export const SILENT_SHARE = 0.1;
 
 /** The members of all groups. `flat` takes several times as long. */
@@ -29,7 +30,7 @@ const levelOf = (groups: readonly Group[], agents: number): Level => {
     groupStarts[index + 1] = groupStarts[index]! + length;
   }
   const members = new Uint32Array(membersIn(groups));
-  // The engine is quicker with neighbours by number.
+  // The engine is faster if the members are simply all agents in order, which `undefined` stands for.
   const isInOrder = members.length === agents && members.every((agent, place) => agent === place);
   return { members: isInOrder ? undefined : members, groupStarts };
 };
@@ -46,7 +47,7 @@ interface News {
   readonly roundsMax?: number;
 }
 
-/** Spreads one state with one contact an agent, group and round. */
+/** Spreads one update. In each round, an agent makes one contact in each of its groups. */
 export const spread = (
   overlay: Overlay,
   { source, silent = [], seed, roundsMax = ROUNDS_MAX }: News,
@@ -75,7 +76,10 @@ const farOf = (group: Group): number => {
 export const farIn = (groups: readonly Group[]): number =>
   groups.reduce((sum, group) => sum + farOf(group), 0);
 
-/** For each group: the chance that nothing comes down to it, given that chance for each group of the level above. */
+/**
+ * Returns for each group the probability that it is cut off from the top, given that probability for each group of the
+ * level above.
+ */
 const chancesBelow = (groups: readonly Group[], above: readonly Group[], chances: readonly number[]): readonly number[] => {
   const upper = new Map<number, number>();
   for (const [index, chance] of chances.entries()) {
@@ -84,7 +88,7 @@ const chancesBelow = (groups: readonly Group[], above: readonly Group[], chances
   return groups.map((group) => {
     const speaking = group.filter((agent) => upper.has(agent));
     const allSilent = SILENT_SHARE ** speaking.length;
-    // They may be in several groups above: the best connected one counts.
+    // The super-peers may be in several groups above. The best connected of these groups counts.
     const fromAbove = speaking.reduce((least, agent) => Math.min(least, upper.get(agent)!), 1);
     return allSilent + (1 - allSilent) * fromAbove;
   });
@@ -111,18 +115,18 @@ const SEEDS = [1, 2, 3];
 
 /** What a design costs. */
 export interface Price {
-  /** On average of the runs in which the update spread; undefined if there was none. */
+  /** The average number of rounds over the runs in which the update spread, or undefined if it spread in none. */
   readonly rounds: number | undefined;
   /** Cross-site contacts of an agent, on average: in one round, and in all of them. */
   readonly farPerRound: number;
   readonly far: number;
-  /** Members of the largest group of all levels. Each of them has to know all the others. */
+  /** The size of the largest group in any level. Each of its members has to know all the others. */
   readonly largest: number;
 }
 
 const roundsOf = (overlay: Overlay, seed: number): number | undefined => {
   const { agents } = overlay;
-  // Levels that have lost agent 0 fail a check of their own, and still have a price.
+  // Levels without agent 0 fail another check, but their cost must still be computed.
   const source = overlay.levels[0]!.members?.includes(0) === false ? 1 : 0;
   const silent = [...chosenAgents(agents, SILENT_SHARE * agents, seed, source)];
   const run = spread(overlay, { source, silent, seed, roundsMax: SPREAD_ROUNDS_MAX });

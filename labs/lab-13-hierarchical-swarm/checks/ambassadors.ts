@@ -1,4 +1,7 @@
-/** 13.2: which members of a group are its super-peers. */
+/**
+ * Check 13.2 of lab 13 (hierarchical swarm) tests `ambassadors`, which chooses the super-peers of a group. The choice
+ * must be fair, and must follow from the seed.
+ */
 import { check, type Check, type Finding, type Parts, type Probe } from '#checkpoint';
 import { around } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
@@ -14,11 +17,11 @@ interface Asked {
   readonly count: number;
   /** There are only this many different ranks, so that some agents have the same one. */
   readonly ranks?: number;
-  /** The ranks are the highest that there are. Otherwise they begin with 0. */
+  /** Whether the ranks are the highest possible ones. Otherwise they begin with 0. */
   readonly areHigh?: boolean;
-  /** The case is tried with enough seeds to compare the chances of the members. */
+  /** Whether the case is tried with enough seeds to compare the chances of the members. */
   readonly isCounted?: boolean;
-  /** Before each call there is another one, with the same list object and the same `rank`. */
+  /** If set, a call with these arguments precedes each call. Both get the same list object and the same `rank`. */
   readonly earlier?: Pick<Asked, 'group' | 'count'>;
 }
 
@@ -31,17 +34,20 @@ interface Seen {
   readonly alone?: { readonly seed: number; readonly chosen: Group };
 }
 
-/** Enough that a member with a fair chance is chosen with some of them, and not with others. */
+/** With this many seeds, a member with a fair chance is chosen with some of them, and not with others. */
 const SEEDS = 200;
 const COUNTED_SEEDS = 2_000;
-/** Where no chances are compared. */
+/** The number of seeds for a case in which no chances are compared. */
 const SEEDS_PLAIN = 30;
 /** A fair choice is further from its mean than this many standard deviations less than once in a million. */
 const DEVIATIONS_MAX = 5;
 const RANKS = 2 ** 32;
-/** Of a larger group, tenths are compared, and seeds are tried only until each tenth has had a super-peer. */
+/** A larger group is compared by tenths, and seeds are tried only until each tenth has had a super-peer. */
 const SMALL_MAX = 100;
-/** If the chances look wrong, this many seeds are tried again alone, because a cache can be the cause. */
+/**
+ * If the chances look wrong, this many seeds are tried again, each with a fresh copy of the code, because a cache can
+ * be the cause.
+ */
 const SEEDS_ALONE = 20;
 
 const askedText = ({ group, count, ranks, earlier }: Asked): string =>
@@ -246,7 +252,10 @@ const judge = (asked: Asked, seen: Seen): Finding | undefined => {
   return mistake && { ...mistake, input };
 };
 
-/** In a swarm, `rankBy` gives the members different ranks, no group is empty, and each group is asked once. */
+/**
+ * These cases are only probes, because a real swarm never has them: `rankBy` gives the members different ranks, no
+ * group is empty, and `ambassadors` is called once for each group.
+ */
 const PROBES: readonly Probe<Asked, Seen>[] = [
   {
     name: 'equal-ranks',

@@ -1,4 +1,7 @@
-/** 13.6: how many cross-site contacts an agent makes, and the curve on which the design lies. */
+/**
+ * Check 13.6 of lab 13 (hierarchical swarm) limits the cross-site contacts (`far`) of an agent. It also shows the
+ * trade-off curve on which the learner's design lies.
+ */
 import {
   check,
   type Check,
@@ -33,9 +36,9 @@ import { slowReadsOf } from './work.ts';
 
 interface Seen {
   readonly own: Built;
-  /** For the curve. They do not change the verdict. */
+  /** Other designs, which only appear on the curve and do not change the verdict. */
   readonly others: readonly Built[];
-  /** Groups that fit into a site have members of many sites. */
+  /** Whether `groups` mixes members of many sites in groups that would fit into one site. */
   readonly areStrangers: boolean;
 }
 
@@ -47,7 +50,10 @@ const GOAL = { rounds: 11, far: 2 };
 const groupsStrangers = (parts: Parts): boolean =>
   farIn(functionsOf(parts).groups(agentsFrom(0, NEIGHBOURS), SITE_AGENTS / 2)) > NEIGHBOURS / 2;
 
-/** Only this check judges whether neighbours stay together, so a stand-in must not repair that. */
+/**
+ * Only this check judges whether agents of one site stay together, so the reference's `groups` must not replace one
+ * that mixes sites.
+ */
 const GROUPS_OF_NEIGHBOURS: Replaceable = {
   ...GROUPS,
   hasTheIdea: (parts) => GROUPS.hasTheIdea(parts) && !groupsStrangers(parts),
@@ -97,7 +103,7 @@ export const farCheck: Check = check({
   law: `On average, an agent makes at most ${FAR_MAX} cross-site contacts`,
   points: 14,
   place: { file: 'overlay.ts', symbol: 'design' },
-  // The world does not change: a design that has passed passes again.
+  // The simulated swarm is always the same, so a design that has passed passes again.
   inputs: () => [null],
   uses: [GROUPS_OF_NEIGHBOURS, AMBASSADORS],
   observe(parts, _, __, load = () => parts): Seen {

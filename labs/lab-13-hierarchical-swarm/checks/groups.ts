@@ -1,4 +1,7 @@
-/** 13.1: each member is in one group. */
+/**
+ * Check 13.1 of lab 13 (hierarchical swarm) tests that `groups` puts each member into exactly one group, and that the
+ * groups are neither too large nor too many.
+ */
 import { check, type Check, type Finding, type Parts, type Probe } from '#checkpoint';
 import { around, BEYOND } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
@@ -12,14 +15,17 @@ import { membersIn } from '../swarm.ts';
 export interface Asked {
   readonly members: Group;
   readonly size: number;
-  /** Each beginning of the list is tried, up to the first wrong answer. */
+  /** Whether each prefix of the list is tried, up to the first wrong answer. */
   readonly isSwept?: boolean;
-  /** The same list is passed once before with this size, while it has only its first `length` members. */
+  /**
+   * If set, `groups` is first called with this size and the same list object, which then has only its first `length`
+   * members.
+   */
   readonly earlier?: { readonly length: number; readonly size: number };
 }
 
 export interface Seen {
-  /** The members of the last call: before it, and after it as literals. */
+  /** The list that the last call got. `given` is the same list after the call, as literals. */
   readonly members: Group;
   readonly given: readonly string[];
   readonly found: readonly Group[];
@@ -27,14 +33,14 @@ export interface Seen {
   readonly kept?: readonly [before: string, after: string];
 }
 
-/** The agents with `count` numbers in a row. */
+/** Returns `count` consecutive agent numbers. */
 export const agentsFrom = (first: number, count: number): Group => {
   const agents = Array<number>(count);
   for (let index = 0; index < count; index++) agents[index] = first + index;
   return agents;
 };
 
-/** `0, 1, 2`. Of a long list, only the ends are shown. */
+/** Formats a list like `0, 1, 2`. A long list is shortened to its two ends. */
 export const listText = (items: readonly (number | string)[]): string =>
   (items.length > 12 ? [...items.slice(0, 4), '...', ...items.slice(-2)] : items).join(', ');
 
@@ -165,7 +171,7 @@ const findingOf = (asked: Asked, { members, found }: Seen): Finding | undefined 
   return { ...words, input: askedText(last), saw: groupsText(found) };
 };
 
-/** The beginnings of the list, the shortest first. */
+/** The prefixes of the list, the shortest first. */
 const beginningsOf = ({ members, size }: Asked): readonly Asked[] =>
   agentsFrom(1, members.length).map((length) => ({ members: members.slice(0, length), size }));
 
@@ -180,7 +186,10 @@ const observe = (parts: Parts, asked: Asked): Seen => {
   return seen!;
 };
 
-/** Only the learner's own `levels` calls `groups`. A swarm has agents, and its group size is 2 or more. */
+/**
+ * These cases are only probes, because only the learner's own `levels` calls `groups`. A real swarm is not empty, and
+ * its group size is 2 or more.
+ */
 const PROBES: readonly Probe<Asked, Seen>[] = [
   {
     name: 'nothing-to-group',

@@ -1,4 +1,7 @@
-/** 13.3: which agents take part in each level. */
+/**
+ * Check 13.3 of lab 13 (hierarchical swarm) tests `levels`: the lowest level must have all agents, and each higher
+ * level exactly the super-peers of the level below.
+ */
 import { LEVELS_MAX } from '#contracts/hierarchy.ts';
 import {
   check,
@@ -33,10 +36,13 @@ import { type Reads, slowReadsOf, whyTooSlow } from './work.ts';
 
 export interface Seen {
   readonly levels: Levels;
-  /** An agent that is in the highest level with no seed at all. */
+  /** An agent that does not reach the highest level with any of the seeds that were tried. */
   readonly neverAtTop?: number;
   readonly rigged?: Election;
-  /** `groups` would run out of time with so many agents, so the input fails at once. */
+  /**
+   * The read counts of a `groups` that is too slow. It would run out of time with this many agents, so the input fails
+   * at once.
+   */
   readonly slow?: Reads;
 }
 
@@ -51,7 +57,7 @@ const LARGE: Asked = { agents: BEYOND.bits16, size: 100, ambassadors: 5, seed: 1
 
 const pairs = (count: number): Asked => ({ agents: 2 * count, size: 2, ambassadors: 1, seed: 1 });
 
-/** Only a program that overflows a short stack with fewer groups gets this swarm. */
+/** This swarm is run only if the code overflows a nearly full stack with fewer groups (see `stack.ts`). */
 const MANY_GROUPS = pairs(BEYOND.spread);
 
 /** Each agent of this swarm reaches the highest level with a chance of 1 in 4 or more. */
@@ -73,8 +79,8 @@ const electionsIn = (levels: Levels): readonly Election[] =>
   });
 
 /**
- * A group that sends the same members with every seed, although `ambassadors` chooses others. To differ from
- * `ambassadors` is no mistake by itself: each level may derive ranks of its own.
+ * Finds a group that has the same super-peers with every seed tried, although `ambassadors` chooses others. A
+ * difference from `ambassadors` is not a mistake by itself, because each level may derive its own ranks.
  */
 const riggedIn = (functions: Functions, asked: Asked, levels: Levels): Election | undefined => {
   const keyOf = (election: Election): string => JSON.stringify(election);
@@ -140,7 +146,7 @@ const mistakeBelow = ({ agents }: Asked, lowest: readonly Group[]): Mistake | un
   return { diagnosis: 'too-many-in-the-lowest-level', headline, saw, ...LOWEST };
 };
 
-/** What is wrong with a level, seen from the one below it. */
+/** Finds a mistake in a level by comparing it with the level below. */
 const mistakeAbove = (
   { ambassadors }: Asked,
   below: readonly Group[],
@@ -255,7 +261,10 @@ const judge = (asked: Asked, seen: Seen | null): Finding | undefined => {
 
 const SMALL = { agents: 12, size: 4, ambassadors: 2, seed: 1 };
 
-/** A real swarm calls `levels` once, with a new `rank` and a copy of the learner's own design. */
+/**
+ * These cases are only probes, because a real swarm calls `levels` once, with a new `rank` and a copy of the learner's
+ * own design.
+ */
 const PROBES: readonly Probe<Asked, Seen | null>[] = [
   {
     name: 'degenerate-design',

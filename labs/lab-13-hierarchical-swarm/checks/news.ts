@@ -1,4 +1,7 @@
-/** 13.4: an update reaches everybody. The learner's levels are played, and no agent crashes. */
+/**
+ * Check 13.4 of lab 13 (hierarchical swarm) tests that an update reaches every agent. It simulates gossip in the
+ * learner's levels, without crashes.
+ */
 import { check, type Cause, type Check, type FailedInput } from '#checkpoint';
 import { functionsOf } from '../parts.ts';
 import type { Levels } from '../swarm.ts';
@@ -7,7 +10,10 @@ import { begunText, play, unreachedIn, type Begun } from './reach.ts';
 import { AMBASSADORS, GROUPS } from './slips.ts';
 import { FIXED, levelsOf, PLAIN } from './swarms.ts';
 
-/** With the usual design, `levels` with a slip still brings an update to nine agents in ten. */
+/**
+ * The control input. With the usual design, a `levels` that has only a small mistake still brings an update to nine
+ * agents in ten.
+ */
 const USUAL: Begun = {
   agents: 2_000,
   size: 100,

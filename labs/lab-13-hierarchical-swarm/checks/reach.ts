@@ -1,4 +1,7 @@
-/** Plays an update through the learner's levels, without crashes. */
+/**
+ * Simulates how an update spreads through the learner's levels in lab 13 (hierarchical swarm), without crashes, and
+ * reports if it misses agents.
+ */
 import type { Finding, TraceLine } from '#checkpoint';
 import { ROUNDS_MAX } from '#reference/swarm/sizing/oracle.ts';
 import { overlayOf, spread, type Levels } from '../swarm.ts';
@@ -7,14 +10,17 @@ import { askedText, levelsText, type Asked } from './swarms.ts';
 
 export interface Begun extends Asked {
   readonly source: number;
-  /** So many agents may go without the update. The default is 0. */
+  /** The number of agents that may miss the update. The default is 0. */
   readonly unreachedMax?: number;
 }
 
 export const begunText = (begun: Begun): string =>
   `${askedText(begun)}; the update begins with agent ${begun.source}`;
 
-/** How many agents have the update after each round, when each one gets it, and the first group in which nobody ever has it. */
+/**
+ * Runs the simulation. Returns how many agents have the update after each round, when each one gets it, and the first
+ * group that it never reaches (`dark`).
+ */
 export const play = ({ agents, source, seed }: Begun, levels: Levels) => {
   // A number that is no agent is the subject of 13.3.
   const known = levels.map((groups) =>
@@ -28,7 +34,7 @@ export const play = ({ agents, source, seed }: Begun, levels: Levels) => {
   return {
     informed,
     roundOf,
-    /** A group has members with the update and without it, so more rounds would help. */
+    /** Whether a group has members with the update and without it, so that more rounds would help. */
     isSpreading: known.flat().some((group) => group.some(isDark) && !group.every(isDark)),
     dark: known[0]!.find((group) => group.length > 0 && group.every(isDark)),
   };
@@ -54,7 +60,7 @@ const linesOf = (
   ];
 };
 
-/** A finding if some agents do not get the update, ever or in time. */
+/** Returns a finding if too many agents get the update too late or never. */
 export const unreachedIn = (begun: Begun, levels: Levels): Finding | undefined => {
   const { agents, unreachedMax = 0 } = begun;
   const { informed, dark, isSpreading } = play(begun, levels);

@@ -1,4 +1,7 @@
-/** 13.5: how many agents are cut off by crashed super-peers. */
+/**
+ * Check 13.5 of lab 13 (hierarchical swarm) limits the share of agents that are cut off from updates because
+ * super-peers have crashed.
+ */
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { grouped } from '#reference/commands/swarm/chart.ts';
 import { chosenAgents } from '#reference/swarm/engines/draws.ts';
@@ -32,7 +35,7 @@ const darkIn = ([lowest = [], above = []]: Levels, seed: number): readonly Dark[
     .filter(({ ambassadors }) => ambassadors.every((agent) => silent.has(agent)));
 };
 
-/** Some of them, in the first swarm that has any. */
+/** Returns a few groups that are cut off, from the first random choice of crashes that cuts off any. */
 const firstDark = (levels: Levels, seed: number): readonly Dark[] => {
   for (let swarm = 0; swarm < SWARMS; swarm++) {
     const dark = darkIn(levels, seed + swarm);
@@ -51,7 +54,7 @@ const darkLine = ({ group, ambassadors }: Dark): TraceLine => {
   return { text: `agents ${agents} are cut off; ${cause}` };
 };
 
-/** How many agents are cut off on average, after some examples if they are too many. */
+/** Formats how many agents are cut off on average. If that exceeds the limit, some examples come first. */
 const linesOf = (seed: number, levels: Levels): readonly TraceLine[] => {
   const share = cutOffShare(levels);
   const agents = share * AGENTS;

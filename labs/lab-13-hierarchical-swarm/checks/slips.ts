@@ -1,4 +1,8 @@
-/** The functions that `levels` calls. If one has a slip, the reference's takes its place in the checks of the swarm. */
+/**
+ * Lists the learner's functions that `levels` calls in lab 13 (hierarchical swarm). If one has a slip (a small
+ * mistake), the reference's function replaces it in the checks of whole swarms, so that the slip costs points only
+ * once.
+ */
 import type { Replaceable } from '#checkpoint';
 import { rankBy } from '../given.ts';
 import { functionsOf } from '../parts.ts';

@@ -1,4 +1,4 @@
-/** The swarms for which the checks call `levels`. */
+/** Defines the swarm sizes and designs with which the checks of lab 13 (hierarchical swarm) call `levels`. */
 import { around, combinations } from '#labs/harness/checks/awkward.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -9,9 +9,9 @@ import type { Levels } from '../swarm.ts';
 export interface Asked extends Design {
   readonly agents: number;
   readonly seed: number;
-  /** There is a call before, with the same `rank` and these numbers. */
+  /** If set, `levels` is first called with these numbers and the same `rank`. */
   readonly earlier?: Design & { readonly agents: number };
-  /** The design is frozen, so that changing it throws. */
+  /** Whether the design is frozen, so that changing it throws. */
   readonly isFrozen?: boolean;
 }
 
@@ -33,7 +33,10 @@ const BORDERS: readonly Asked[] = combinations({
   seed: [1],
 });
 
-/** Every small swarm, and larger ones at the round numbers that code may have in place of the design. */
+/**
+ * A grid of small swarms, and larger ones at round numbers that a program may have hard-coded instead of reading the
+ * design.
+ */
 const SWEPT: readonly Asked[] = [
   ...combinations({
     agents: [1, 2, 3, 4, 5, 6, 9, 17],
@@ -56,10 +59,10 @@ export const PLAIN: readonly Asked[] = [
   { agents: 10_000, size: 50, ambassadors: 25, seed: 1 },
 ];
 
-/** Swarms at the borders. */
+/** The edge cases that `npm run swarm` accepts. */
 export const FIXED: readonly Asked[] = [...BORDERS, ...SWEPT].filter(isPossible);
 
-/** Numbers that are refused, or that make everybody a super-peer. */
+/** Swarms that `npm run swarm` refuses, or in which every agent is a super-peer. */
 export const DEGENERATE: readonly Asked[] = [
   ...[...SWEPT, ...BORDERS].filter((each) => !isPossible(each) || each.ambassadors === each.size),
   { agents: 10_001, size: 50, ambassadors: 50, seed: 5 },
@@ -77,6 +80,6 @@ export const levelsOf = ({ levels }: Functions, asked: Asked): Levels => {
   return call(asked);
 };
 
-/** `200 groups, 10 groups, 1 group`, the lowest level first. */
+/** Formats levels like `200 groups, 10 groups, 1 group`, the lowest first. */
 export const levelsText = (levels: Levels): string =>
   levels.map((groups) => counted(groups.length, 'group')).join(', ');

@@ -1,4 +1,7 @@
-/** 13.8: which groups never get an update, because their super-peers have crashed. The right answer is a real run. */
+/**
+ * Check 13.8 of lab 13 (hierarchical swarm) asks the learner which groups never get an update, because super-peers have
+ * crashed. The right answer comes from a simulated run.
+ */
 import type { Check } from '#checkpoint';
 import type { Letter, Swarm } from '#given/lab-13-hierarchical-swarm';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';

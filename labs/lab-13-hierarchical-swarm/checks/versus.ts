@@ -1,4 +1,7 @@
-/** What two correct hierarchies do alike: the number of groups and super-peers, and how many agents get an update. */
+/**
+ * Defines how `versus` compares the learner's code with the reference in lab 13 (hierarchical swarm). Both must agree
+ * on the number of groups and of super-peers, and on how many agents get an update.
+ */
 import { comparison, type Comparison } from '#checkpoint';
 import { counted } from '#labs/harness/context/layout.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -18,7 +21,7 @@ export const versus: Comparison = comparison<Asked>({
     const { agents, size, seed } = asked;
     const rank = rankBy(seed);
     const everybody = Array.from({ length: agents }, (_, agent) => agent);
-    // Their numbers are no indexes into the list.
+    // The numbers of these agents differ from their indexes in the list.
     const some = everybody.map((agent) => 3 * agent + 1);
     const made = groups(some, size);
     const sent = ambassadors(everybody.slice(0, size), asked.ambassadors, rank);

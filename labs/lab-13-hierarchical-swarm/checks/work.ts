@@ -1,9 +1,9 @@
 /**
- * 13.7: the work of making groups grows in proportion to the members.
+ * Check 13.7 of lab 13 (hierarchical swarm) tests that the work of `groups` grows linearly with the number of members.
  *
- * Reads of the members are counted. A copy made with `[...members]` is a plain list, whose reads nobody can count: so
- * there is also a long list, for which a program that moves or copies the rest again and again does not end in the time
- * of a check.
+ * The check counts reads of the members. A copy made with `[...members]` is a plain list, whose reads cannot be
+ * counted. So there is also a long list, on which a program that moves or copies the rest again and again exceeds the
+ * time limit.
  */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { passesQuietly, quietly } from '#labs/harness/checks/quietly.ts';
@@ -20,18 +20,18 @@ const MANY = 1_000;
 interface Long {
   readonly members: number;
   readonly size: number;
-  /** Only the reads of the short lists are counted. */
+  /** Whether to skip the long list, and only count the reads of the short lists. */
   readonly onlyReads?: boolean;
 }
 
-/** One pass takes some hundredths of a second, and one for each group takes many seconds. */
+/** One pass over this list takes some hundredths of a second. A pass for each group takes many seconds. */
 const LONG: Long = { members: 400_000, size: 4 };
 /** No design that keeps its contacts inside a site has such groups. */
 const HUGE_GROUPS: Long = { members: 300_000, size: 150_000 };
 /** Sorting costs a little more for each member of a long list. */
 const SLACK = 2;
 
-/** A list that counts how often one of its members is read. Lists that its methods make of it count on. */
+/** Wraps a list to count how often its items are read. Lists that its methods return are wrapped too. */
 const watched = <Item>(items: readonly Item[], count: () => void): readonly Item[] =>
   new Proxy(items, {
     get(target, key, receiver): unknown {
@@ -45,16 +45,19 @@ const watched = <Item>(items: readonly Item[], count: () => void): readonly Item
     },
   });
 
-/** Reads of the members of both lists. */
+/** The number of reads for the list of `FEW` members, and for the list of `MANY`. */
 export interface Reads {
   readonly few: number;
   readonly many: number;
 }
 
 interface Seen extends Reads {
-  /** What `groups` made of the long list, if that is wrong: its groups, the largest, and the members that are in exactly one. */
+  /**
+   * A summary of a wrong result for the long list: the number of groups, the size of the largest, and how many members
+   * are in exactly one.
+   */
   readonly wrong?: { readonly groups: number; readonly largest: number; readonly placed: number };
-  /** `groups` has the idea, and gets a short list wrong too. */
+  /** Whether `groups` is roughly right (see `hasTheIdea`), and gets a short list wrong too. */
   readonly isWrongIfShort?: boolean;
 }
 
@@ -64,7 +67,7 @@ const readsOf = (parts: Parts): Reads => {
   const readsFor = (count: number): number => {
     let [reads, readsAtEnd] = [0, 0];
     const members = watched(agentsFrom(0, count), () => reads++);
-    /** What the kit reads of the result does not count. */
+    /** Calls the learner's `groups` and saves the count, so that the kit's own reads of the result are left out. */
     const groups: Functions['groups'] = (...given) => {
       const made = (parts['overlay'] as unknown as Functions).groups(...given);
       readsAtEnd = reads;
@@ -76,7 +79,7 @@ const readsOf = (parts: Parts): Reads => {
   return { few: readsFor(FEW), many: readsFor(MANY) };
 };
 
-/** The reads of a `groups` whose work grows too fast. An error is left to 13.7. */
+/** Returns the read counts if the work of `groups` grows too fast. An exception is ignored, because 13.7 reports it. */
 export const slowReadsOf = (parts: Parts): Reads | undefined =>
   passesQuietly(() => growsTooFast(readsOf(parts))) ? quietly(() => readsOf(parts)) : undefined;
 

@@ -1,4 +1,4 @@
-/** The hierarchy of the reference behind the learner's interface. */
+/** The reference's hierarchy for lab 13 (hierarchical swarm), with the same exports as the learner's `overlay.ts`. */
 import { AMBASSADORS_DEFAULT, GROUP_SIZE_DEFAULT, type Level } from '#contracts/hierarchy.ts';
 import { firstBy, membersOf, overlayBy, startsOf } from '#reference/layers/hierarchy/hierarchy.ts';
 import type { Design, Group, Rank } from '../given.ts';
