@@ -1,4 +1,7 @@
-/** The checkpoint of lab 15, replicated log: election, replication, commitment, clients, and three questions. */
+/**
+ * Lists the checks of lab 15 (replicated log). They test Raft's election, replication and commitment, the handling of
+ * clients, and the answers to three questions.
+ */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { create as createRaft } from '#reference/layers/raft/raft.ts';
 import { create as createService } from '#reference/layers/raft/service.ts';

@@ -1,4 +1,7 @@
-/** Which of the laws that one run breaks are mistakes of their own, and which may only follow from an earlier one. */
+/**
+ * Separates the properties ("laws") that a Raft run of lab 15 (replicated log) violates into independent mistakes, and
+ * violations that may only follow from an earlier one.
+ */
 import { sharedLength } from '#labs/harness/raft-world/run.ts';
 import type { Turn } from '#labs/harness/raft-world/turns.ts';
 import { brokenIn } from './judge.ts';
@@ -28,7 +31,7 @@ const ONLY_FORGET = [
   storage.keepsStored,
 ];
 
-/** A server can keep these however damaged the cluster is. */
+/** A server can obey these laws however damaged the cluster is. */
 const INDEPENDENT = [
   elections.electedByMajority,
   logs.checksConsistency,
@@ -46,13 +49,13 @@ export interface Mistakes {
   readonly laws: readonly Law[];
   /** Whether the broken laws can explain a history that is not linearizable. */
   readonly mayDamage: boolean;
-  /** Whether they can explain a missed goal. */
+  /** Whether the broken laws can explain that the run missed its goal. */
   readonly mayStall: boolean;
 }
 
 export const mistakesIn = (turns: readonly Turn[], judged: readonly Law[]): Mistakes => {
   const laws: Law[] = [];
-  /** The place of the first event at which the cluster may be damaged. */
+  /** The index of the first event at which the cluster may be damaged. */
   let damage = Infinity;
   for (const { law, place } of brokenIn(judged, turns)) {
     const isWrongVote =

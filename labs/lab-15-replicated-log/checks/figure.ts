@@ -1,4 +1,7 @@
-/** The number to beat: the round trips in which a new leader repairs three logs, and the entries that it sends. */
+/**
+ * Computes the figure that a learner can try to improve in lab 15 (replicated log): the round trips in which a new
+ * leader repairs three logs. It also counts the entries that the leader sends.
+ */
 import type { Check } from '#checkpoint';
 import { play } from '#labs/harness/raft-world/play.ts';
 import { sharedLength, type RaftRun, type Schedule } from '#labs/harness/raft-world/run.ts';

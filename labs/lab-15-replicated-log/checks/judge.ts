@@ -1,4 +1,7 @@
-/** From a run and some laws to one finding, with the few turns that show it. */
+/**
+ * Judges a Raft run of lab 15 (replicated log) by a list of properties ("laws"). A failure becomes one finding, with
+ * the few turns (single steps of a server) that show it.
+ */
 import type { Finding, TraceLine } from '#checkpoint';
 import { changesLog, turnText } from '#labs/harness/raft-world/describe.ts';
 import type { RaftRun } from '#labs/harness/raft-world/run.ts';
@@ -14,7 +17,7 @@ import { restoresLog } from './laws/storage.ts';
 const TURNS_MAX = 7;
 const PRINTS_MAX = 4;
 
-/** Laws that can explain why a run makes no progress, also in a check before their own. */
+/** Laws that can explain why a run makes no progress, even in a check that comes before the one that tests them. */
 const BLOCK_ELECTIONS = [statesItsLog, grantsToEqualLog];
 const BLOCK_LOGS = [restoresLog, sendsItsLog, checksConsistency, copiesLeader];
 
@@ -25,7 +28,7 @@ export const returnsEffects: Law = eachTurn((turn) => {
   return {
     diagnosis: 'unusable',
     headline: `The code of ${node} returned ${slip?.returned ?? 'an invalid result'}`,
-    // The stub gives `receive` and `elapsed`, so the path does not begin with the call.
+    // The stub supplies `receive` and `elapsed`, so the path in the message begins with `effects` instead of that call.
     saw: call === 'status' ? saw : saw.replace(`${call}()`, 'effects'),
     expected,
     because:
@@ -53,7 +56,10 @@ const linesOf = (
   ]);
 };
 
-/** What the law names comes first. The rest of the trace is the last changes before it. */
+/**
+ * Builds a finding. Its trace first takes the turns that the violation names, and is filled up with the last changes
+ * before it.
+ */
 const findingOf = (violation: Violation, turns: readonly Turn[]): Finding => {
   const { turn, related = [], harm, ...finding } = violation;
   const hasLogs = Object.values(turn.cluster).some(({ log }) => log.length > 0);
@@ -77,7 +83,9 @@ const findingOf = (violation: Violation, turns: readonly Turn[]): Finding => {
   };
 };
 
-/** The laws that break, in the order of their first bad turns. Two in one turn keep the order of the list. */
+/**
+ * Returns the broken laws, ordered by their first bad turn. Two that break in the same turn keep the order of the list.
+ */
 export const brokenIn = (
   laws: readonly Law[],
   turns: readonly Turn[],
@@ -89,7 +97,7 @@ export const brokenIn = (
     })
     .sort((left, right) => left.place - right.place);
 
-/** A finding is about this law, because later damage may follow from it. */
+/** Returns the law that breaks first. A finding is about that law, because later damage may follow from it. */
 const firstBroken = (laws: readonly Law[], turns: readonly Turn[]): Law | undefined =>
   brokenIn(laws, turns)[0]?.law;
 
@@ -110,7 +118,7 @@ export const judgeRun = (run: RaftRun, laws: readonly Law[]): Finding | undefine
   return { ...finding, trace: linesOf(related) };
 };
 
-/** As `judgeRun`, but a run need not make progress. */
+/** Works like `judgeRun`, but a run need not make progress. */
 export const judgeSafety = (
   { servers, events }: RaftRun,
   laws: readonly Law[],

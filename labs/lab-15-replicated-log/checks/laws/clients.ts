@@ -1,4 +1,7 @@
-/** What clients may expect (§8): a payment takes effect once, and their history is linearizable. */
+/**
+ * The properties of lab 15 (replicated log) that clients rely on (§8 of the Raft paper): a payment takes effect once,
+ * and the history of the clients is linearizable.
+ */
 import type { Finding } from '#checkpoint';
 import { historyOf, VILLAGE, witnessLines } from '#labs/harness/raft-world/history.ts';
 import { commandOf, nameOf, type RaftRun } from '#labs/harness/raft-world/run.ts';

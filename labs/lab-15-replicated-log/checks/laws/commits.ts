@@ -1,4 +1,7 @@
-/** When an entry is committed (§5.3, §5.4.2), Leader Completeness and State Machine Safety. */
+/**
+ * The properties of lab 15 (replicated log) about commitment: when an entry may be committed (§5.3 and §5.4.2 of the
+ * Raft paper), Leader Completeness and State Machine Safety.
+ */
 import { logText } from '#labs/harness/raft-world/describe.ts';
 import {
   commandOf,
@@ -20,10 +23,10 @@ import {
   type Law,
 } from './law.ts';
 
-/** The part of its log that a server takes for committed. */
+/** The part of its log that a server treats as committed. */
 const committedIn = ({ after }: Turn): readonly Entry[] => after.log.slice(0, after.commitIndex);
 
-/** A leader may commit, and resign in the same turn. */
+/** Whether the server leads in this turn. A leader may commit, and step down in the same turn. */
 const leads = ({ before, after }: Turn): boolean =>
   after.role === 'leader' || (before.role === 'leader' && before.term === after.term);
 
@@ -37,7 +40,10 @@ const commitsIn = (turns: readonly Turn[]): readonly Turn[] => {
   return commits;
 };
 
-/** Those, and the turns in which a replaced leader commits an entry at an index that is committed with another one. */
+/**
+ * The turns of `commitsIn`, and those in which a replaced leader commits an entry at an index where another entry is
+ * committed.
+ */
 const decisionsIn = (turns: readonly Turn[]): readonly Turn[] => {
   const commits = commitsIn(turns);
   return turns.filter((turn) => {
@@ -50,7 +56,10 @@ const decisionsIn = (turns: readonly Turn[]): readonly Turn[] => {
   });
 };
 
-/** How far a reply of this term proves a log. A leader may also know which request it answers. */
+/**
+ * The index up to which a reply of this term proves that the follower's log matches. The request counts too, because a
+ * leader may know which request the reply answers.
+ */
 const provenBy = (turn: Turn, term: number): number => {
   const reply = receivedIn(turn, 'AppendEntriesReply');
   if (!reply?.success || reply.term !== term) return 0;
@@ -95,7 +104,10 @@ export const commitsByMajority: Law = (turns) =>
     };
   });
 
-/** Figure 8. An older entry may be committed where no server can overwrite it, as when all have it. */
+/**
+ * The rule of figure 8 in the paper. An entry of an older term may still be committed if no server can overwrite it,
+ * for example because all servers have it.
+ */
 export const commitsOwnTerm: Law = (turns) =>
   firstOf(decisionsIn(turns), (turn) => {
     const { node, after, cluster, place } = turn;
@@ -141,7 +153,10 @@ export const leaderCompleteness: Law = (turns) => {
   });
 };
 
-/** With `appliesInOrder`, this is State Machine Safety. */
+/**
+ * A server may treat only entries as committed that a leader has committed. With `appliesInOrder`, this is State
+ * Machine Safety.
+ */
 export const followsCommit: Law = (turns) => {
   const commits = new Set(commitsIn(turns));
   let committed: readonly Entry[] = [];
@@ -162,7 +177,7 @@ export const followsCommit: Law = (turns) => {
   });
 };
 
-/** A no-op may be left out. */
+/** A server applies its committed entries once and in order. It may skip a no-op. */
 export const appliesInOrder: Law = (turns) => {
   const lastApplied = new Map<string, number>();
   return firstOf(turns, (turn) => {

@@ -1,4 +1,7 @@
-/** Election Safety (§5.2), and the rules of terms (§5.1). */
+/**
+ * The properties of lab 15 (replicated log) about elections: Election Safety (§5.2 of the Raft paper), the rules of
+ * terms (§5.1), and the election restriction (§5.4.1).
+ */
 import { changesLog, logText, messageText } from '#labs/harness/raft-world/describe.ts';
 import { termAt, type Entry, type Said } from '#labs/harness/raft-world/run.ts';
 import {
@@ -13,7 +16,10 @@ import { eachTurn, firstOf, handlerOf, inRaft, majorityOf, majorityText, type La
 export const grants = (turn: Turn): boolean =>
   sentIn(turn, 'RequestVoteReply').some(({ voteGranted }) => voteGranted);
 
-/** A candidate has voted for itself, unless it asks itself by a message, as in the specification. */
+/**
+ * Returns the server that gets a vote in this turn. A candidate has voted for itself, unless it requests its own vote
+ * by a message, as in Raft's formal specification.
+ */
 const voteIn = (turn: Turn): string | undefined => {
   if (grants(turn) && receivedIn(turn, 'RequestVote')) return turn.received!.from;
   const { node, before, after } = turn;
@@ -92,7 +98,10 @@ const isAwaited = ({ node, place, received }: Turn, turns: readonly Turn[]): boo
   return last === received!.origin?.received?.origin;
 };
 
-/** A server may disregard a candidate while it has a leader (§6), and a reply for which it waits no longer. */
+/**
+ * A server must follow a newer term. It may ignore a candidate while it has a leader (§6), and a reply that it is not
+ * waiting for.
+ */
 export const followsNewerTerm: Law = (turns) =>
   firstOf(turns, (turn) => {
     const { node, before, after, received } = turn;
@@ -210,7 +219,7 @@ export const statesItsLog: Law = eachTurn((turn) => {
   );
 });
 
-/** §5.4.1. A server may repeat a vote, although its log has grown since. */
+/** The election restriction (§5.4.1). A server may repeat a vote, although its log has grown since. */
 export const electionRestriction: Law = eachTurn((turn) => {
   const log = candidateLog(turn);
   if (!log || !grants(turn) || isUpToDate(log, turn.before.log)) return undefined;

@@ -1,6 +1,7 @@
 /**
- * A law reads the turns of a run, and finds the first that breaks it. It states a property of figure 3 of the paper,
- * or a rule without which such a property fails. It knows nothing of how a server is written.
+ * The types and helpers for the properties ("laws") of lab 15 (replicated log). A law reads the turns of a run, each a
+ * single step of one server, and finds the first that violates it. It states a property from figure 3 of the Raft
+ * paper, or a rule without which such a property fails. It does not depend on how a server is written.
  */
 import type { Finding, Place } from '#checkpoint';
 import { sentIn, type Turn } from '#labs/harness/raft-world/turns.ts';
@@ -15,7 +16,7 @@ export interface Violation extends Omit<Finding, 'input' | 'trace'> {
 
 export type Law = (turns: readonly Turn[]) => Violation | undefined;
 
-/** What is wrong in one turn. Without a place, the handler of that turn is shown. */
+/** The violation in one turn. If it has no `place`, the finding points to the handler of that turn. */
 export type Found = Omit<Violation, 'turn'> | undefined;
 
 export const firstOf = (
@@ -41,7 +42,7 @@ export const inService = (symbol: string): Place => ({ file: 'service.ts', symbo
 export const majorityOf = ({ cluster }: Turn): number =>
   Math.floor(Object.keys(cluster).length / 2) + 1;
 
-/** `3 of 5 servers` */
+/** Formats the majority like `3 of 5 servers`. */
 export const majorityText = (turn: Turn): string =>
   `${majorityOf(turn)} of ${Object.keys(turn.cluster).length} servers`;
 

@@ -1,10 +1,13 @@
-/** Leader Append-Only and Log Matching (§5.3). By induction, these rules keep both. */
+/**
+ * The rules of lab 15 (replicated log) for how logs may change. By induction, they imply Leader Append-Only and Log
+ * Matching (§5.3 of the Raft paper).
+ */
 import { changesLog, logText } from '#labs/harness/raft-world/describe.ts';
 import { sharedLength, termAt, type Entry } from '#labs/harness/raft-world/run.ts';
 import { receivedIn, sentIn, type Turn } from '#labs/harness/raft-world/turns.ts';
 import { eachTurn, firstOf, inRaft, type Found, type Law } from './law.ts';
 
-/** Apart from AppendEntries and a restart, a log changes in one way. */
+/** Apart from AppendEntries and a restart, a log may change only when a leader appends entries of its own term. */
 export const leaderAppendsOnly: Law = eachTurn((turn) => {
   const { node, cause, before, after } = turn;
   if (!changesLog(turn) || cause.on === 'start' || receivedIn(turn, 'AppendEntries'))

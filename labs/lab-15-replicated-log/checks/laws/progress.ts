@@ -1,4 +1,7 @@
-/** Liveness: why a run did not reach its goal. */
+/**
+ * Explains liveness failures in lab 15 (replicated log): why a Raft run did not reach its goal, such as a leader or
+ * equal logs.
+ */
 import { changesLog, logText } from '#labs/harness/raft-world/describe.ts';
 import { LASTING_MS } from '#labs/harness/raft-world/play.ts';
 import { SETTINGS, termAt, type RaftRun } from '#labs/harness/raft-world/run.ts';
