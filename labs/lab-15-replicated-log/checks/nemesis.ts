@@ -1,8 +1,9 @@
 /**
- * Random schedules. Jepsen calls the source of its faults a nemesis.
+ * Generates random schedules with faults for the checks of lab 15 (Raft). Jepsen calls the source of its faults a
+ * nemesis.
  *
- * Uniform steps rarely make logs diverge. So a schedule is drawn in episodes: a new leader is elected, and is often cut
- * off with a minority while it still gets commands.
+ * Uniformly random steps rarely make logs diverge, so a schedule consists of episodes: a new leader is elected, and is
+ * often cut off with a minority while it still gets commands.
  */
 import type { Goal, Schedule } from '#labs/harness/raft-world/run.ts';
 import { CLIENTS, SERVERS } from '#labs/harness/raft-world/step.ts';
@@ -12,7 +13,7 @@ export interface Nemesis {
   readonly runs: number;
   readonly load?: 'commands' | 'clients';
   readonly restarts?: boolean;
-  /** Messages also come late, and twice. */
+  /** Whether messages also arrive late or twice. */
   readonly echoes?: boolean;
   readonly goal?: Goal;
 }
@@ -57,7 +58,7 @@ const drawEpisode = (
       () => ['hold', ...work(), `pass ${way()}`, ...work(), `lose ${way()}`, 'release'],
     );
   }
-  // A server that has missed a term learns of it in its first attempt.
+  // The server times out twice: if it has missed a term, it learns of that term in its first attempt.
   const election = [
     random.pick(['heal', split(minority + 1)]),
     `timeout ${leader}`,

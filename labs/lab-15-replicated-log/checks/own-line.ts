@@ -1,5 +1,6 @@
 /**
- * A schedule as a line of `schedules.txt`, and as the numbers of a token. The line `input` of a failure is such a line:
+ * Reads and writes a schedule of lab 15 (Raft) as a line of the learner's `schedules.txt`, and as the numbers of a
+ * replay token. The `input` line of a failure has the same format:
  *
  *   3 servers: timeout s1, split s1, propose s1
  *   s1 [1 2] s2 [1x5] s3 []: timeout s1, then a time without faults
@@ -15,14 +16,14 @@ import { ofTerm } from './scenes.ts';
 import { TASKS } from './tasks.ts';
 
 export interface OwnSchedule extends Schedule {
-  /** It is played and judged as in this check, however far the code is written. */
+  /** The id of a check. The schedule is played and judged as in that check, however much of the code is written. */
   readonly check?: string | undefined;
 }
 
-/** That of the scenes, so a line from a failure in a scene gives the same run. */
+/** The default seed. The scenes use it too, so a line copied from a failed scene gives the same run. */
 export const SEED = 'scene';
 
-/** Within these, a run fits into the time and the memory of one input. */
+/** Within these four limits, a run fits into the time and the memory that one input may use. */
 const STEPS_MAX = 300;
 const SECONDS_MAX = 30;
 const COMMANDS_MAX = 60;
@@ -80,7 +81,10 @@ const readCluster = (text: string): Pick<Schedule, 'size' | 'logs'> | string => 
 const NOTES = /\((?:check ([\d.]+))?,? ?(?:seed (\w{1,32}))?\)/;
 const ENDING = /(?:then )?a time without faults$/;
 
-/** A schedule, or why the line has none. A line does not name its goal, so a time without faults gets the plainest. */
+/**
+ * Returns the schedule in a line, or the reason why the line is invalid. A line does not name its goal, so "a time
+ * without faults" gets the simplest goal, `leader`.
+ */
 export const readLine = (line: string): OwnSchedule | string => {
   const text = wordsIn(contentOf(line).toLowerCase()).join(', ');
   const [before = '', after = ''] = text.includes(':') ? text.split(/:(.*)/) : ['3 servers', text];
@@ -100,7 +104,10 @@ export const readLine = (line: string): OwnSchedule | string => {
   return whyTooLongForRaft(steps) ?? { ...cluster, steps, goal, seed, check };
 };
 
-/** Tokens hold places in these two lists, so their order stays. The first 16 pieces take one letter each. */
+/**
+ * Replay tokens contain indexes into these two lists, so their order must not change. The first 16 pieces take one
+ * letter each.
+ */
 const GOALS = [undefined, 'leader', 'lasting leader', 'logs', 'applied', 'answers'] as const;
 const PIECES = [
   ' s1| s2| s3| s4| s5|, pass|, lose|, timeout|, heartbeat|, propose|, release, hold|, restart|, split| ann| ben| at',
@@ -108,7 +115,7 @@ const PIECES = [
   ' cleo| servers|: hold|: timeout|: split|check 15.|seed ',
 ].flatMap((pieces) => pieces.split('|'));
 
-/** The goal, then the line. */
+/** Encodes a schedule for a replay token: first its goal, then its line. */
 export const written: Kept<OwnSchedule> = {
   write: (schedule) => [
     GOALS.indexOf(schedule.goal),

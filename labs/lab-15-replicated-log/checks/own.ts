@@ -1,8 +1,10 @@
 /**
- * 15.15: the learner's own schedules, from `schedules.txt` or from a play. The checks of the tasks play and judge them.
+ * Check 15.15 of lab 15 (Raft): runs the learner's own schedules, which come from `schedules.txt` or from a play (a run
+ * that the learner steers by hand). The checks in `tasks.ts` run and judge them.
  *
- * The stub calls nothing of step 3, so no `todo` shows that this step is still to be written. A calm run shows how far
- * the code has come, and the laws and goals of later steps are left out.
+ * The stub calls no function of the lab's step 3 (commitment), so no `todo` shows that this step is still unwritten. A
+ * run without faults therefore detects how much of the code is written, and the laws and goals of later steps are left
+ * out.
  */
 import { check, type Check, type OwnInputs } from '#checkpoint';
 import { quietly } from '#labs/harness/checks/quietly.ts';
@@ -19,7 +21,9 @@ import { scene } from './scenes.ts';
 import { smaller } from './smaller.ts';
 import { TASKS } from './tasks.ts';
 
-/** How far a Raft is written: the last check whose laws count, and the goal that replaces those beyond it. */
+/**
+ * How much of the learner's Raft is written: the last check whose laws count, and the goal that replaces later goals.
+ */
 interface Stage {
   readonly lastCheck: string;
   readonly goal?: Goal;
@@ -38,7 +42,7 @@ const stageOf = (playCalm: () => RaftRun): Stage => {
     if (states.some(({ commitIndex }) => commitIndex > 0)) return COMMITS;
     return states.some(({ log }) => log.length > 0) ? REPLICATES : ELECTS;
   } catch {
-    // A schedule that needs the same code reports what it throws.
+    // The error is ignored here, because a schedule that needs the same code reports it.
     return ELECTS;
   }
 };
@@ -61,7 +65,7 @@ const goalsOf = (schedule: OwnSchedule): readonly Goal[] => {
   return [...new Set([...task.scenes, task.nemesis].flatMap((each) => each?.goal ?? []))];
 };
 
-/** The schedule with each goal that a time without faults must reach. */
+/** Returns one copy of the schedule for each goal that the cluster must reach in a time without faults. */
 export const withGoals = (schedule: OwnSchedule): readonly OwnSchedule[] =>
   goalsOf(schedule).map((goal) => ({ ...schedule, goal }));
 
@@ -96,7 +100,7 @@ const ownCheck = check<OwnSchedule, Run>({
     const finding = judge(schedule.check) ?? judge(run.lastCheck);
     return finding && { ...finding, input: lineOf(schedule) };
   },
-  // Each is an input that its line gives again.
+  // Each smaller schedule is one that reading its line would produce again.
   smaller: (schedule) =>
     [
       ...(schedule.check ? inputsOf({ ...schedule, check: undefined }) : []),

@@ -1,8 +1,9 @@
 /**
- * Makes the checks of the tasks: each plays schedules in a world in which every server runs the learner's code.
+ * Builds checks 15.1 to 15.11 of lab 15 (Raft) from `tasks.ts`. Each runs schedules in a simulated cluster in which
+ * every server runs the learner's code.
  *
- * A check judges its own laws and those of the checks before it, because some mistakes need a log or a client to show.
- * But a slip is charged once: see `slips.ts`.
+ * A check judges its own laws and those of the checks before it, because some mistakes show only with a log or a
+ * client. But a slip (a small mistake) costs points only once: see `slips.ts`.
  */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import type { CreateRaft, CreateService } from '#contracts/raft.ts';
@@ -42,7 +43,10 @@ const copiesBy = (load: () => Parts): Parts => {
   return { raft: { create: raft }, service: { create: service } };
 };
 
-/** A service may rely on what its own Raft adds, such as a no-op. If it stalls on the reference, it is tried there too. */
+/**
+ * Runs one schedule. A service may rely on something that the learner's Raft adds, such as a no-op. So if it makes no
+ * progress on the reference's Raft, it is also tried on the learner's.
+ */
 const playTask = (parts: Parts, task: Task, schedule: Schedule): RaftRun => {
   const run = play(schedule, () => programOf(parts, task));
   if (task.subject !== 'service' || !run.missed) return run;
@@ -54,7 +58,10 @@ const playTask = (parts: Parts, task: Task, schedule: Schedule): RaftRun => {
   return passes ? own : run;
 };
 
-/** By the loader of a program. Shrinking needs the same evidence for each schedule that it tries. */
+/**
+ * The cache of `brokenInScenes`, keyed by the program's loader. Shrinking needs the same evidence for each schedule
+ * that it tries.
+ */
 const sceneLaws = new WeakMap<() => Parts, Map<Task, readonly Law[]>>();
 
 /** The laws that a program breaks in the scenes of a task. */
@@ -107,7 +114,7 @@ const checkOf = (task: Task): Check => {
           : run;
       };
       if (subject !== 'both') return playOn(copiesBy(load));
-      // Only the last check shows a variable outside `create`.
+      // Only in the last check do the servers share one copy of the code, which exposes a variable outside `create`.
       return noteSharing(
         playOn(parts),
         () => playOn(copiesBy(load)),

@@ -1,8 +1,9 @@
 /**
- * Schedules that lead a cluster to the known hard cases, the same under every seed.
+ * The scenes of lab 15 (Raft): fixed schedules that lead a cluster into the known hard cases. They are the same under
+ * every seed.
  *
- * No scene expects an outcome: a Raft that takes another course is judged by the same laws. A `heartbeat` follows
- * `propose`, because a leader may wait for it to send.
+ * No scene expects a particular outcome: if a Raft behaves differently in it, the same laws judge the run. A
+ * `heartbeat` follows `propose`, because a leader may send new entries only with its next heartbeat.
  */
 import type { Goal, Schedule } from '#labs/harness/raft-world/run.ts';
 
@@ -20,10 +21,10 @@ const times = (count: number, steps: string): string => Array(count).fill(steps)
 export const ofTerm = (term: number, length: number): number[] =>
   Array.from({ length }, () => term);
 
-/** s1 leads, and all know it. */
+/** s1 is the leader, and all servers know it. */
 const LED = 'timeout s1, heartbeat';
 const ENTRY = 'propose, heartbeat';
-/** Time for a leader that takes one small step in each heartbeat. */
+/** Enough heartbeats for a leader that makes only one small step of log repair in each. */
 const SYNC = times(4, 'heartbeat');
 
 export const CALM = [
@@ -48,7 +49,7 @@ export const RIVALS = [
   // An old request finds a server that has not voted in its term.
   scene(3, 'split s3, timeout s1, timeout s2, heal, heartbeat, copy s1 s3'),
   scene(3, 'split s3, timeout s3, timeout s3, split s2, timeout s1'),
-  // An old vote again, for servers that hold a pre-vote first.
+  // An old vote arrives again, in a scene for servers that hold a pre-vote first.
   scene(
     3,
     `split s3, hold, timeout s1, pass s1 s2, pass s2 s1, pass s1 s2, split s2, timeout s1,
@@ -73,7 +74,7 @@ export const FAULTS = [
 
 export const RESTARTS = [
   scene(3, 'split s3, timeout s1, restart s2, split s1, timeout s3, restart s1', 'leader'),
-  // A term without a vote, and a vote without a new term.
+  // A server must store a new term without a vote, and a vote without a new term.
   scene(3, 'split s3, timeout s1, heal, heartbeat, restart s3, copy s1 s3, restart s3'),
   scene(3, 'timeout s1, split s1, timeout s2, heal, heartbeat s1, heartbeat s2, restart s1'),
 ];
@@ -105,7 +106,7 @@ export const REPAIRS = [
   scene(FIGURE_7, 'timeout s1', 'logs'),
   scene([ofTerm(1, 35), ofTerm(1, 35), []], 'timeout s1', 'logs'),
   scene(3, 'split s1, timeout s1, propose s1'),
-  // A leader is one even for a server that refuses its requests, or gets no empty ones.
+  // A server must recognise its leader even if it refuses the leader's requests, or if none of them is empty.
   scene([[1], [1], []], 'hold, timeout s1, timeout s3, release, heartbeat'),
   scene([[1], [], [1]], `split s2, ${LED}, heal, hold, ${times(11, 'wait 0.1, pass s1 s2')}`),
   scene(3, `${LED}, hold, propose s1, ${times(11, 'wait 0.1, pass s1 s2')}`),
@@ -115,8 +116,8 @@ export const REPAIRS = [
 ];
 
 /**
- * s1 got five entries to s2 in term 1, lost them to s3, and leads again. Only s2 does not know. Voters restart first,
- * because they may disregard candidates while they have a leader.
+ * In term 1, s1 replicated five entries to s2. The next leader, s3, overwrote them at s1, and s1 leads again. Only s2
+ * has missed this. Voters restart first, because they may ignore candidates while they have a leader.
  */
 const LEADS_AGAIN = `${LED}, split s1 s2, ${times(5, ENTRY)}, restart s4, restart s5, timeout s3, propose s3, split s2,
   ${times(4, 'heartbeat s3')}, restart s4, restart s5, timeout s1, heartbeat`;
@@ -140,7 +141,7 @@ export const ECHOES = [
   ),
 ];
 
-/** Late requests find entries that are acknowledged, and not committed. */
+/** Late requests reach a follower with entries that are acknowledged but not committed. */
 export const UNCOMMITTED_ECHOES = [scene(5, `${LED}, split s1 s2, ${times(3, ENTRY)}, copy s1 s2`)];
 
 export const CANDIDATES = [
@@ -157,15 +158,15 @@ export const CANDIDATES = [
     scene(logs, 'timeout s1, timeout s1, stop s3', 'leader'),
     scene(logs, 'timeout s2'),
   ]),
-  // A second request in the term of a refused one.
+  // A server refuses one candidate, and then gets the request of another in the same term.
   scene([[], [1], [1]], 'hold, timeout s1, timeout s3, release'),
   scene([[1], [1, 1], [1, 1]], 'timeout s1, copy s1 s2'),
 ];
 
-/** s3 cannot win, and asks more often than the others time out. */
+/** s3 cannot win, and asks for votes more often than the others time out. */
 export const HOPELESS_CANDIDATE = scene([[1], [1], []], times(9, 'timeout s3, wait 0.4'));
 
-/** s3 has a wrong tail, and s1 has committed beyond it. */
+/** The log of s3 ends in entries that conflict with the leader's, and s1 has committed beyond the first conflict. */
 const wrongTail = (shared: number, steps = ''): Schedule => {
   const log = [...ofTerm(1, shared), 2];
   return scene(
@@ -194,7 +195,7 @@ export const COMMITS = [
   wrongTail(35),
   // Copies of a refusal send the leader too far back.
   wrongTail(3, `heal, hold, heartbeat, pass s1 s3, split s3, release, ${times(4, 'copy s3 s1')}`),
-  // Indexes of two digits, and a follower that has applied entries becomes the leader.
+  // Indexes get two digits, and a follower that has applied entries becomes the leader.
   scene(3, `${LED}, split s3, ${times(11, ENTRY)}, heartbeat, timeout s2`, 'applied'),
   // A request ends before the follower's commitIndex, and has a higher leaderCommit.
   scene(
@@ -228,7 +229,7 @@ export const COMMAND_BEFORE_REPLY = [
     [[1], [1], [2]],
     'split s3, hold, timeout s1, pass s1 s2, pass s2 s1, propose s1, pass s1 s2, pass s2 s1',
   ),
-  // The same for servers that hold a pre-vote first.
+  // This is the same case for servers that hold a pre-vote first.
   scene(
     [[1], [1], [2]],
     `split s3, hold, timeout s1, ${times(2, 'pass s1 s2, pass s2 s1')}, propose s1, pass s1 s2, pass s2 s1`,
@@ -255,7 +256,7 @@ export const RETRIES = [
   'timeout s1, split s1, pay ann ben 3 at s1, restart s1, heal, timeout s1',
   // The entry is overwritten, and the retry comes to the same server.
   'timeout s1, split s1, pay ann ben 3 at s1, timeout s2, pay ben cleo 1 at s2, heal, heartbeat s2, timeout s1',
-  // Refusals and reads have their place in a session too.
+  // A client's session must also record refusals and reads.
   'timeout s1, lose s1 ann, pay ann ben 12 at s1, retry ann at s1',
   'timeout s1, read ann at s1, pay ann ben 3 at s1, copy ann s1',
   // An old command is applied while the next one is open.
@@ -299,13 +300,13 @@ export const UNCONFIRMED_READS = [
   ),
   // The old leader still has one follower.
   scene(5, 'timeout s1, split s1 s2, timeout s3, pay ann ben 5 at s3, read ben at s1', 'answers'),
-  // It has committed in its term, and gets doubled and old replies.
+  // The old leader has committed in its term, and gets duplicated and old replies.
   scene(
     5,
     `${LED}, pay cleo ben 1 at s1, split s1 s2, timeout s3, pay ann ben 5 at s3, twice s2 s1, read ben at s1,
     copy s4 s1`,
   ),
-  // A late copy of an earlier read follows the new one, and then the replies that confirmed the earlier one.
+  // After a new read, the old leader gets a late copy of an earlier read, and then of the replies that confirmed it.
   scene(
     3,
     `${LED}, pay ann ben 1 at s1, read cleo at s1, split s1, timeout s2, pay ann ben 5 at s2, read ben at s1,

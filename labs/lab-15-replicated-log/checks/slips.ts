@@ -1,8 +1,9 @@
 /**
- * A slip is charged once: a run is left out if the first law that it breaks has failed an earlier check.
+ * Makes sure that a slip (a small mistake) costs points in only one check of lab 15 (Raft): a run is left out if the
+ * first law that it breaks has already failed an earlier check.
  *
- * The evidence is the failure which that check reports, or one of its scenes that breaks the same law. A mistake that the
- * scenes show may be in nearly every run, so such a run is still searched for a second mistake.
+ * The evidence is the failure that the earlier check reports, or one of its scenes that breaks the same law. A mistake
+ * that the scenes show may occur in nearly every run, so such a run is still searched for a second mistake.
  */
 import type { Cause, FailedInput, Finding } from '#checkpoint';
 import type { RaftRun, Schedule } from '#labs/harness/raft-world/run.ts';
@@ -15,16 +16,25 @@ import { TASKS, type Task } from './tasks.ts';
 export interface Input extends Schedule {
   /** The first of a task's `scenes`, another of them, or any input after them. The learner's own schedules have no kind. */
   readonly kind?: 'first' | 'scene' | 'further';
-  /** A known mistake may show in every run. A control passes if it shows nothing else. */
+  /**
+   * Whether this input is a control, which must pass to confirm the cause of a failure. A known mistake may show in
+   * every run, so a control passes if it shows no other mistake.
+   */
   readonly isControl?: boolean;
 }
 
 export interface Run extends RaftRun {
-  /** For each law of its `mistakesIn`: the earlier check with a scene that breaks it too, or null. */
+  /**
+   * One item for each law of `lawsBrokenIn`: the id of the earlier check with a scene that breaks that law too, or
+   * null.
+   */
   readonly shownBy?: readonly (string | null)[];
 }
 
-/** The service alone runs on the reference's Raft, so the checks of the learner's Raft explain nothing there. */
+/**
+ * A check of the service alone runs on the reference's Raft, so the checks of the learner's Raft cannot explain its
+ * failure.
+ */
 const tasksBefore = (task: Task): readonly Task[] =>
   task.subject === 'service' ? [] : TASKS.slice(0, TASKS.indexOf(task));
 
@@ -38,7 +48,10 @@ export const lawsBrokenIn = (run: RaftRun, task: Task): readonly Law[] =>
 const judgesOf = (law: Law, task: Task): readonly Task[] =>
   tasksBefore(task).filter((each) => lawsUpTo(each).includes(law));
 
-/** The run with the evidence of earlier scenes. They are played only if it breaks one of their laws. */
+/**
+ * Adds the evidence of earlier checks' scenes to a run. These scenes are played only if the run breaks one of their
+ * laws.
+ */
 export const withEvidence = (
   run: RaftRun,
   task: Task,
@@ -50,14 +63,14 @@ export const withEvidence = (
   ),
 });
 
-/** What a check holds against a run. */
+/** The mistake that a check finds in a run. */
 interface Charge {
   readonly finding: Finding;
-  /** None for a missed goal, and for a history that is not linearizable. */
+  /** The broken law. It is undefined for a missed goal, and for a history that is not linearizable. */
   readonly law?: Law | undefined;
   /** The check whose scenes show this mistake. */
   readonly shownBy?: string;
-  /** It counts, whatever earlier checks report. */
+  /** Whether the mistake counts in this check, whatever earlier checks report. */
   readonly isOwn: boolean;
 }
 
@@ -82,7 +95,7 @@ const chargeOf = ({ kind, isControl }: Input, run: Run, task: Task): Charge | un
   return own || !isControl ? { finding, law, shownBy, isOwn: Boolean(own) } : undefined;
 };
 
-/** The grader asks about one failure many times, for each later failure that it may explain. */
+/** A cache, because the grader asks about one failure many times: once for each later failure that it may explain. */
 const charges = new WeakMap<Run, Charge>();
 const chargeFor = (
   { input, observation: run }: FailedInput<Input, Run>,
@@ -95,7 +108,7 @@ const chargeFor = (
 export const findingFor = (input: Input, run: Run, task: Task): Finding | undefined =>
   chargeOf(input, run, task)?.finding;
 
-/** What two failures have in common if they show one mistake. */
+/** Returns a value that is equal for two failures if they show the same mistake. */
 const mistakeOf = (failed: FailedInput<Input, Run>, task: Task): Law | string | undefined =>
   chargeFor(failed, task)?.law ?? failed.finding?.diagnosis ?? failed.thrownAt;
 

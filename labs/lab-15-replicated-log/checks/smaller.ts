@@ -1,4 +1,4 @@
-/** The smaller schedules that a failing one is cut down to. */
+/** Shrinking for lab 15 (Raft): lists the smaller schedules that the grader tries in place of a failing one. */
 import type { Schedule } from '#labs/harness/raft-world/run.ts';
 
 interface Cut {
@@ -9,7 +9,7 @@ interface Cut {
 /** A schedule remembers the cut that made it. */
 type Shrunk = Schedule & { readonly cut?: Cut };
 
-/** Long cuts first, and from the end, where most steps come after the failure. */
+/** Lists long cuts first, and cuts of one length from the end, because most steps there come after the failure. */
 const cutsOf = (count: number): readonly Cut[] =>
   [16, 4, 2, 1].flatMap((length) =>
     Array.from({ length: Math.floor(count / length) }, (_, place) => ({
@@ -19,8 +19,8 @@ const cutsOf = (count: number): readonly Cut[] =>
   );
 
 /**
- * The grader tries a limited number of these, from the first. A schedule for Raft needs many of its steps, so the list
- * goes on where the last cut succeeded, and returns to the earlier places at its end.
+ * Lists smaller schedules. The grader tries a limited number of them, in order. A schedule for Raft needs many of its
+ * steps, so the list continues after the last cut that succeeded, and has the earlier cuts at its end.
  */
 export const smaller = (schedule: Shrunk): readonly Shrunk[] => {
   const { steps, goal, cut: last } = schedule;

@@ -1,4 +1,7 @@
-/** 15.1 to 15.11: for each check the laws that it owns, its scenes and its random schedules. */
+/**
+ * The table of checks 15.1 to 15.11 of lab 15 (Raft). Each has its own laws (properties), its scenes (fixed schedules)
+ * and its random schedules.
+ */
 import type { CheckDefinition } from '#checkpoint';
 import type { RaftRun, Schedule } from '#labs/harness/raft-world/run.ts';
 import { repairFigure } from './figure.ts';
@@ -20,12 +23,18 @@ export interface Task extends Pick<
   Definition,
   'id' | 'law' | 'points' | 'place' | 'after' | 'figure' | 'figureInputs'
 > {
-  /** What of the learner's code runs. By default, Raft alone. The service alone runs on the reference's Raft. */
+  /**
+   * The part of the learner's code that runs. The default is Raft alone. With `service`, the learner's service runs on
+   * the reference's Raft.
+   */
   readonly subject?: 'service' | 'both';
   readonly laws: readonly Law[];
   readonly scenes: readonly Schedule[];
   readonly nemesis?: Nemesis;
-  /** A token holds the place of its input, so these scenes and the walks come after the schedules of the nemesis. */
+  /**
+   * A replay token contains the index of its input, so these scenes and the walks come after the schedules of the
+   * nemesis.
+   */
   readonly lastScenes?: readonly Schedule[];
   readonly walks?: Walks;
   /** What the schedules contain, for the message of a pass. */

@@ -1,9 +1,10 @@
 /**
- * Random walks: every message waits, and the steps deliver some of them, in any order and with commands in between.
+ * Generates the random walks of lab 15 (Raft): schedules in which every message waits, and the steps deliver some of
+ * them, in any order and with commands in between.
  *
- * A walk is drawn without running any code, so its token names the same steps for every program. Uniform steps would
- * rarely elect anybody. A walk therefore favours one candidate and its voters at a time, and sometimes returns to an
- * earlier leader with the servers that have not heard of its successor.
+ * A walk is generated without running any code, so its replay token means the same steps for every program. Uniformly
+ * random steps would rarely elect a leader. A walk therefore favours one candidate and its voters at a time, and
+ * sometimes returns to an earlier leader with the servers that do not know of its successor.
  */
 import type { Schedule } from '#labs/harness/raft-world/run.ts';
 import { CLIENTS, SERVERS } from '#labs/harness/raft-world/step.ts';
@@ -17,13 +18,13 @@ export interface Walks {
 
 type Terms = readonly number[];
 
-/** A server that probably leads, or believes so, and those whom it talks to. */
+/** A server that probably leads, or believes that it does, and the servers with which it exchanges messages. */
 interface Group {
   readonly leader: string;
   readonly followers: readonly string[];
 }
 
-/** The places of the other logs whose servers would vote for this one. */
+/** The indexes of the other servers that would vote for the candidate, given these logs. */
 const votersOf = (logs: readonly Terms[], candidate: number): number[] => {
   const own = logs[candidate]!;
   const isAhead = (log: Terms): boolean =>
@@ -34,7 +35,10 @@ const votersOf = (logs: readonly Terms[], candidate: number): number[] => {
 const winnersOf = (logs: readonly Terms[]): number[] =>
   [...logs.keys()].filter((place) => 2 * (1 + votersOf(logs, place).length) > logs.length);
 
-/** Mostly it is the oldest log that can win, because that leader has the most to overwrite. */
+/**
+ * Picks a server that can win. Usually it is the one with the oldest log, because that leader has the most to
+ * overwrite.
+ */
 const drawWinner = (random: Random, logs: readonly Terms[]): number => {
   const votes = (place: number): number => votersOf(logs, place).length;
   const winners = random.shuffle(winnersOf(logs));
@@ -42,7 +46,10 @@ const drawWinner = (random: Random, logs: readonly Terms[]): number => {
   return winners[0]!;
 };
 
-/** Logs that a correct Raft can leave: in each term a server that can win appends entries, and some reach others. */
+/**
+ * Generates logs that a correct Raft can produce: in each term, a server that can win appends entries, and some of them
+ * reach other servers.
+ */
 const drawLogs = (random: Random, size: number, terms: number): readonly Terms[] => {
   let logs: readonly Terms[] = Array.from({ length: size }, () => []);
   for (let term = 1; term <= terms; term++) {
@@ -162,7 +169,7 @@ const drawSteps = (
     if (load === 'clients') steps.push(`exchange ${old.leader}`);
   };
 
-  /** The last entries of a leader reach one server too few. Returns those that have them. */
+  /** The last entries of a leader reach one server less than a majority. Returns the servers that have them. */
   const strand = ({ leader, followers }: Group): readonly string[] => {
     const minority = { leader, followers: followers.slice(1) };
     for (let left = 1 + random.integer(4); left > 0; left--) command(minority, false);
@@ -187,7 +194,7 @@ const drawSteps = (
     for (let left = random.integer(leaders === 2 ? 5 : 2); left > 0; left--)
       random.pick(moves)(group);
     if (leaders === 1) return steps;
-    // Mostly the second of three leaders overwrites the entries of the first, which then leads again.
+    // Usually the second of three leaders overwrites the entries of the first, which then leads again.
     const isStranded = chance(leaders === 3 && count !== 2 ? 0.9 : 0.15);
     const ahead = isStranded ? strand(group) : [group.leader];
     if (!isStranded) {
@@ -201,7 +208,7 @@ const drawSteps = (
     }
     const leader = old?.leader ?? (chance(0.85) ? group.followers[0]! : random.pick(servers));
     if (leader === group.leader) steps.push(`restart ${leader}`);
-    // An outsider must first learn the term.
+    // A server from outside the group must first learn the current term.
     else if (!group.followers.includes(leader)) exchange({ leader, followers: [group.leader] });
     const others = old
       ? group.followers.filter((name) => name !== leader)
@@ -227,7 +234,10 @@ const STARTS = {
   },
 };
 
-/** The start of a walk, and its number of leaders. Each list has an odd length, so a kind gets both sizes in turn. */
+/**
+ * The kinds of walk, each with its initial logs and its number of leaders. Each list has an odd length, so a kind gets
+ * both cluster sizes in turn.
+ */
 const KINDS = {
   commands: [
     ['contested', 1],
@@ -247,7 +257,7 @@ const KINDS = {
   ],
 } as const;
 
-/** Only one walk of so many ends with a time without faults, which costs as much as the walk. */
+/** Only one in this many walks ends with a time without faults, because that costs as much as the walk itself. */
 const GOAL_EVERY = 9;
 
 export const drawWalks = (random: Random, { runs, load }: Walks): readonly Schedule[] =>

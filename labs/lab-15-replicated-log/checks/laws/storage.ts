@@ -1,4 +1,7 @@
-/** What a server has told others is on its disk, and is back after a restart. */
+/**
+ * The laws (properties) of lab 15 about Raft's persistent state: a server stores its term, vote and log before it sends
+ * a message that relies on them, and restores them after a restart.
+ */
 import { logText, messageText } from '#labs/harness/raft-world/describe.ts';
 import { sharedLength, type Stored } from '#labs/harness/raft-world/run.ts';
 import { eventsIn, sentIn } from '#labs/harness/raft-world/turns.ts';

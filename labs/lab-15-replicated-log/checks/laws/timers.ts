@@ -1,4 +1,7 @@
-/** A server without a leader begins an election, and one with a leader does not. */
+/**
+ * The laws (properties) of lab 15 about Raft's timers: a server without a leader begins an election, and a server with
+ * a leader does not.
+ */
 import { SETTINGS } from '#labs/harness/raft-world/run.ts';
 import { ELECTION_DUE_MS } from '#labs/harness/raft-world/server.ts';
 import { eventsIn, receivedIn, type Turn } from '#labs/harness/raft-world/turns.ts';
@@ -35,11 +38,11 @@ export const keepsATimer: Law = (turns) =>
     };
   });
 
-/** What restarts the election timer in figure 2. */
+/** Whether the turn restarts the election timer according to figure 2 of the Raft paper. */
 const mustPostpone = (turn: Turn): boolean =>
   receivedIn(turn, 'AppendEntries')?.term === turn.after.term || grants(turn);
 
-/** That, and what else shows that no election is due. */
+/** Whether the turn may restart the election timer: figure 2 demands it, or the turn shows that no election is due. */
 const isReason = (turn: Turn): boolean =>
   turn.cause.on === 'start' ||
   turn.before.role === 'leader' ||
@@ -58,7 +61,8 @@ const timesOutUnless =
       const since = turns.filter(
         (each) => each.node === node && each.place > reason.place && each.place <= turn.place,
       );
-      // The scenes try requests for votes alone, before they add those of an old leader.
+      // The scenes test with RequestVote alone before they add the requests of an old leader, so an AppendEntries is
+      // the first suspect.
       const suspect = since.find((each) => receivedIn(each, 'AppendEntries')) ?? turn;
       return {
         diagnosis: 'election-postponed',
@@ -73,7 +77,7 @@ const timesOutUnless =
     });
   };
 
-/** Below the shortest timeout that the paper suggests, and above the interval of heartbeats. */
+/** This limit is below the shortest election timeout that the paper suggests, and above the heartbeat interval. */
 const TOO_SOON_MS = 140;
 
 export const waitsForTimeout: Law = (turns) => {

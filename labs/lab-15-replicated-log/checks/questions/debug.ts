@@ -1,4 +1,7 @@
-/** 15.14: which of three servers has a fault, and which fault, from their states after each step. */
+/**
+ * Question 15.14 of lab 15 (Raft): from the states of three servers after each step, the learner must tell which server
+ * has a fault, and which fault it is.
+ */
 import type { Check, TraceLine } from '#checkpoint';
 import type { Culprit, DebugQuestion, Fault, Name, Transition } from '#given/lab-15-replicated-log';
 import { comparing, printed } from '#labs/harness/checks/answering.ts';
@@ -13,7 +16,10 @@ export interface Case extends Culprit {
   readonly restarted: Name;
 }
 
-/** By role. As in figure 8, the first leader rightly overwrites an entry of a later term than its own entries. */
+/**
+ * The initial logs, in the order of `roles`. As in figure 8 of the Raft paper, the first leader correctly overwrites an
+ * entry of a later term than its own entries.
+ */
 const LOGS = [[1, 1, 1], [1, 2], [1]] as const;
 
 const stepsOf = ({ roles: [leader, successor], restarted }: Case): readonly string[] => [
@@ -107,7 +113,7 @@ export const debugCheck: Check = comparing<Case>({
       because: 'an answer for a cluster has two fields: server and fault',
     },
     {
-      // One verdict for both fields, so that they cannot be guessed one after the other.
+      // Both fields get one verdict, so that they cannot be guessed one after the other.
       isRight: server === planted.server && fault === planted.fault,
       diagnosis: 'debug-culprit-wrong',
       headline: `The ${planted.cluster} cluster has another fault, or has it at another server`,

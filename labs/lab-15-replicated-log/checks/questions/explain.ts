@@ -1,4 +1,7 @@
-/** 15.13: for each of two faults, a schedule in which it breaks a property of figure 3 of the paper. */
+/**
+ * Question 15.13 of lab 15 (Raft): for each of two faults, the learner must give a schedule in which the fault breaks a
+ * property of figure 3 of the Raft paper.
+ */
 import type { Check, Kept } from '#checkpoint';
 import type { Explained, Leaders, Name } from '#given/lab-15-replicated-log';
 import { witnessing, type Played } from '#labs/harness/checks/answering.ts';
@@ -40,7 +43,7 @@ const STEPS_MAX = 5;
 const EXAMPLES =
   'timeout s1, heartbeat s1, propose s1, stop s1, restart s1, split s1, heal, lose s1 s2, copy s1 s2';
 
-/** The steps that an answer may use. A replay token holds places in this list. */
+/** The steps that an answer may use. A replay token contains indexes into this list. */
 export const STEPS: readonly string[] = [
   'heal',
   'heartbeat',

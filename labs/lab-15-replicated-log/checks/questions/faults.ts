@@ -1,4 +1,7 @@
-/** Faults for the questions. Each wraps the reference, and changes what it receives or reports. */
+/**
+ * The faults that the questions of lab 15 (Raft) plant in a server. Each wraps the reference's Raft, and changes what
+ * it receives or reports.
+ */
 import type { CreateRaft, Raft } from '#contracts/raft.ts';
 import type { Fault, Name } from '#given/lab-15-replicated-log';
 import { play } from '#labs/harness/raft-world/play.ts';

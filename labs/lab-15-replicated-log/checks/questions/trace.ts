@@ -1,4 +1,7 @@
-/** 15.12: how many votes each of five logs gets, and what a new leader does to a follower's log. */
+/**
+ * Question 15.12 of lab 15 (Raft): given the logs of five servers, the learner must tell how many votes each would get,
+ * and what a new leader does to a follower's log.
+ */
 import type { Check } from '#checkpoint';
 import type { Name, Terms, TraceQuestion } from '#given/lab-15-replicated-log';
 import { comparing, fields, printed, type Part } from '#labs/harness/checks/answering.ts';
@@ -24,7 +27,10 @@ const electable = (logs: Logs): readonly Name[] =>
 const beyond = (log: Terms, other: Terms): number =>
   log.filter((term, place) => term !== other[place]).length;
 
-/** Logs that Raft can reach: each term has a rightful leader, and a part of its log gets to some followers. */
+/**
+ * Generates logs that Raft can produce: each term has a leader that can win, and a prefix of its log reaches some
+ * followers.
+ */
 const drawLogs = (random: Random): Logs => {
   const logs: Record<Name, Terms> = { s1: [1], s2: [1], s3: [1], s4: [1], s5: [1] };
   for (let term = 1; term <= TERMS; term++) {
