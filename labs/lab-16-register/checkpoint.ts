@@ -1,4 +1,7 @@
-/** The checkpoint of lab 16, register: quorums, overlapping operations, old messages and crashes, and two questions. */
+/**
+ * The checkpoint (all checks) of lab 16, the replicated register: quorums, overlapping operations, old messages and
+ * crashes, and two questions.
+ */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { protocolChecks } from '#labs/harness/protocol-world/checks.ts';
 import { ownSchedules } from '#labs/harness/protocol-world/own.ts';

@@ -1,4 +1,7 @@
-/** The ABD register. A read skips its second round if its whole quorum has the newest version already. */
+/**
+ * The reference implementation of lab 16: the ABD register. A read skips its second round if its whole quorum has the
+ * newest version already.
+ */
 import type { Client, Operation, Replica, Result, Version } from './given.ts';
 
 type Request = { type: 'get'; id: string } | { type: 'set'; id: string; version: Version };
@@ -7,7 +10,7 @@ type Message = Request | { type: 'have'; id: string; version: Version };
 
 const RETRY_MS = 500;
 
-/** Negative if `a` is older than `b`, and 0 if both are the same write. */
+/** Returns a negative number if `a` is older than `b`, and 0 if both are the same write. */
 export const compare = (a: Version, b: Version): number =>
   a.count - b.count || Number(a.writer > b.writer) - Number(a.writer < b.writer);
 

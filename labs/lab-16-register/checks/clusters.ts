@@ -1,4 +1,7 @@
-/** Three clients with three to five replicas, and the laws of every check. */
+/**
+ * The simulated clusters of lab 16 (replicated register): three clients with three to five replicas, and the laws
+ * (properties) that every check tests.
+ */
 import type { Cluster } from '#labs/harness/protocol-world/cluster.ts';
 import { answered, linearizable, wellFormed } from '#labs/harness/protocol-world/laws.ts';
 import { registerFrom, type RegisterCall } from '#reference/sim/linearizability/register.ts';

@@ -1,4 +1,7 @@
-/** 16.7: for each of two faults, a schedule in which a read misses a finished write. */
+/**
+ * Question 16.7 of lab 16 (replicated register): for each of two faults, the learner must give a schedule in which a
+ * read misses a finished write.
+ */
 import type { Check, Finding } from '#checkpoint';
 import type { ProtocolNode } from '#contracts/protocol.ts';
 import { witnessing, type Played } from '#labs/harness/checks/answering.ts';

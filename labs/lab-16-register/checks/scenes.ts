@@ -1,14 +1,17 @@
 /**
- * The scenes of each check. They name no message, and only one that ends with `calm` demands an answer. A `calm` ends
- * with a read by cleo.
+ * The scenes (fixed schedules) of the checks of lab 16 (replicated register). They do not refer to the content of any
+ * message. Only a scene that ends with `calm` demands answers: that step ends the faults, and finishes with a read by
+ * cleo.
+ *
+ * Brackets mark a scene's fault. Its control is the same scene without those steps, or with the steps after the `|`.
  */
 import type { Scene } from '#labs/harness/protocol-world/inputs.ts';
 
-/** One request after the other, without a fault. */
+/** Returns the steps that run these requests one after the other, without a fault. */
 export const inTurn = (...requests: readonly string[]): string =>
   requests.map((request) => `ask ${request}, release`).join(', ');
 
-/** A request that reaches only these replicas. Nothing of it is left in the network. */
+/** Returns the steps of a request that reaches only these replicas. None of its messages stays in the network. */
 const among = (request: string, replicas: string): string => {
   const [client] = request.split(' ');
   return `ask ${request}, exchange ${client} ${replicas}, drop ${client}`;
@@ -34,7 +37,7 @@ export const LAST_WRITE: readonly Scene[] = [
   `${inTurn(...Array.from({ length: 11 }, (_, at) => `ann write ${at + 1}`))}, calm`,
 ];
 
-/** The idea of the lab. A program without it fails every check from 16.2 on. */
+/** These scenes test the main idea of the lab, majorities. A program that lacks it fails every check from 16.2 on. */
 const MAJORITY: readonly Scene[] = [
   `ask ann write 5, exchange ann s1, ask ben read, exchange ben s3 s2`,
   `${WRITTEN}, ask ben read, exchange ben s3`,
@@ -57,7 +60,7 @@ export const QUORUMS: readonly Scene[] = [
   `${BEGUN}, drop ann, stop s1, calm s1`,
   `${BEGUN}, pass ann s1, pass ann s2, drop ann, stop s3, calm s3`,
   `${WRITTEN}, ask ben read, round ben s2 s3, drop ben, wait 3, drop ben, wait 3, drop ben, calm`,
-  // A timeout that doubles without a limit misses the ten seconds after one of these.
+  // A retry timeout that doubles without a limit misses the ten seconds of `calm` after one of these waits.
   ...[20, 30].map((seconds) => `ask ann read, wait ${seconds}, drop ann, calm`),
 ];
 
@@ -89,12 +92,12 @@ export const OVERLAP: readonly Scene[] = [
   ...ORDERS.filter(([, , c]) => c === 's3').map(
     ([a, b]) => `${TIED}, round ann s1, round ben s2, ${reads('s1 s2', `${a} s3`, `${b} s3`)}`,
   ),
-  // A slow read must not make its value new again.
+  // The write-back of a slow read must not make its old value the newest again.
   ...BOTH_WAYS.map(
     ([reader, writer]) =>
       `${among('cleo write 5', 's1 s2')}, ask ${reader} read, round ${reader} s2 s3, [|exchange ${reader} s2 s3], ${among(`${writer} write 7`, 's1 s2 s3')}, exchange ${reader} s2 s3, ${reads('s2 s3')}`,
   ),
-  // Nor may it win a tie for that value, whichever way names are ordered.
+  // The write-back must not win a tie for its value either, whichever way the names of writers are ordered.
   ...[
     ['ann', 'cleo'],
     ['cleo', 'ann'],
@@ -121,7 +124,7 @@ export const OLD_NEWS: readonly Scene[] = [
   ...MAJORITY,
 ];
 
-/** After a crash, ann finds the count of her unfinished write again. In the control, ben does. */
+/** After a crash, ann chooses the same count as in her unfinished write. In the control, ben chooses that count. */
 const WRITES_AGAIN = `drop ann, [restart ann, ${among('ann write 7', 's2 s3')}|${among('ben write 7', 's2 s3')}]`;
 const TIED_WRITES = `${BEGUN}, ask ben write 7, round ben s2 s3, exchange ann s1 s2, exchange ben s2 s3`;
 const HALF_DONE = [

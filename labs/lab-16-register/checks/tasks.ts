@@ -1,4 +1,7 @@
-/** 16.1 to 16.5: the scenes of each check, the search that follows them, and the price of the decision. */
+/**
+ * The table of checks 16.1 to 16.5 of lab 16 (replicated register): the scenes (fixed schedules) of each, and the
+ * random search that follows them. It also measures the cost of the learner's design, in messages and in time.
+ */
 import type { Figure } from '#checkpoint';
 import type { Task } from '#labs/harness/protocol-world/checks.ts';
 import type { Costs } from '#labs/harness/protocol-world/run.ts';
@@ -7,7 +10,7 @@ import { CRASHES, inTurn, LAST_WRITE, OLD_NEWS, OVERLAP, QUORUMS } from './scene
 const READS = ['ann read', 'ben read', 'cleo read'];
 const WORKLOAD = inTurn('ann write 5', ...READS, 'ben write 7', ...READS);
 
-/** What the reference needs for the workload. A test compares them with its run. */
+/** The reference's costs for the workload. A test compares these numbers with a run of the reference. */
 const REFERENCE = { messages: 60, meanMs: 25 };
 
 const figureOf = ([sound, ...faulty]: readonly Costs[]): Figure => {

@@ -1,4 +1,7 @@
-/** 16.6: what two reads return while three writes have been left unfinished, and which count a new write takes. */
+/**
+ * Question 16.6 of lab 16 (replicated register): three writes were left unfinished, and the learner must tell what two
+ * reads return and which count a new write chooses.
+ */
 import type { Check } from '#checkpoint';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -19,7 +22,10 @@ const solve = ({ versions, quorums }: TraceQuestion): { [field: string]: number 
   };
 };
 
-/** The first read meets a tie, and the last finds its answer only because of the write-back. */
+/**
+ * Generates a question in which the first read finds a tie, and the last read finds its answer only because of the
+ * write-back.
+ */
 const drawTrace = (random: Random): TraceQuestion => {
   const [a, b, c, d, e] = random.shuffle(REPLICAS) as [string, string, string, string, string];
   const values = random.shuffle([2, 3, 4, 5, 6, 7, 8, 9]);
