@@ -1,4 +1,4 @@
-/** The checkpoint of lab 17, two-phase commit: votes, locks and recovery, and two questions. */
+/** The checkpoint (all checks) of lab 17, two-phase commit: votes, locks and recovery, and two questions. */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { protocolChecks } from '#labs/harness/protocol-world/checks.ts';
 import { ownSchedules } from '#labs/harness/protocol-world/own.ts';

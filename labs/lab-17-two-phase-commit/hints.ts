@@ -1,4 +1,7 @@
-/** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
+/**
+ * The hints of lab 17 (two-phase commit). Each check has three: how to think about the task, the idea, and the steps,
+ * but never the code.
+ */
 import type { Hints } from '#checkpoint';
 
 export const hints: Hints = {

@@ -1,6 +1,6 @@
 /**
- * Two-phase commit with presumed abort. A payment waits at a lock only if its id is smaller than that of the holder,
- * as in _wait-die_, so no two payments wait for each other.
+ * The reference implementation of lab 17: two-phase commit with presumed abort. A payment waits at a lock only if its
+ * id is smaller than that of the holder, as in _wait-die_, so no two payments wait for each other.
  */
 import { ACCOUNTS, CREDIT_LIMIT, shardOf } from './given.ts';
 import type { Balances, Coordinator, Decision, Payment, Shard } from './given.ts';
@@ -49,7 +49,10 @@ export const coordinator: Coordinator<Message, { count: number; committed: strin
   };
 };
 
-/** What a shard stores. `prepared` has the change of each account by the id of its payment, and so the locks. */
+/**
+ * The stored state of a shard. `prepared` maps the id of each prepared payment to its changes of balances. The accounts
+ * in it are locked.
+ */
 export interface Disk {
   balances: Balances;
   prepared: { [id: string]: Balances };

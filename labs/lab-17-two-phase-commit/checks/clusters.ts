@@ -1,4 +1,7 @@
-/** Two coordinators and two shards, and what users ask of them. */
+/**
+ * The simulated cluster of lab 17 (two-phase commit): two coordinators, the two shards `valley` and `hill`, and the
+ * requests that users send to them.
+ */
 import type { Cluster } from '#labs/harness/protocol-world/cluster.ts';
 import { answered } from '#labs/harness/protocol-world/laws.ts';
 import { ACCOUNTS, shardOf, type Payment, type Read } from '../given.ts';
@@ -14,7 +17,7 @@ const PAYMENTS: readonly Payment[] = [
   { kind: 'pay', from: 'ben', to: 'eli', amount: 2 },
 ];
 
-/** Most payments meet at ann, and two of the larger ones exceed her limit. */
+/** Most payments involve ann, and two of the larger ones together exceed her credit limit. */
 const PAIRS = ['ann dora', 'ann dora', 'ann eli', 'dora ann', 'ben dora', 'ann ben', 'eli dora'];
 const AMOUNTS = [1, 2, 4, 6, 7, 9];
 
@@ -49,7 +52,8 @@ export const CLUSTERS: readonly Cluster[] = [
     faults: ['lose', 'duplicate', 'crash'],
     always: [hasForm, isOneBank, commitsIfUndisturbed],
     eventually: [answered],
-    // If only the hill has applied a payment without an answer, it might have taken effect after the valley's reads.
+    // The valley is read again at the end. If only the hill has applied an unanswered payment, that payment might have
+    // taken effect after the valley's first reads.
     lastTurns: ['valley', 'hill', 'valley'],
   },
 ];

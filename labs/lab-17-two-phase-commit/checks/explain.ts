@@ -1,4 +1,7 @@
-/** 17.7: for each of two faults, a schedule after which one shard has moved more hours than the other. */
+/**
+ * Question 17.7 of lab 17 (two-phase commit): for each of two faults, the learner must give a schedule after which one
+ * shard has moved more hours (the currency) than the other.
+ */
 import type { Check } from '#checkpoint';
 import type { ProtocolNode } from '#contracts/protocol.ts';
 import { witnessing, type Played } from '#labs/harness/checks/answering.ts';
@@ -17,7 +20,7 @@ interface Fault {
   readonly role: 'coordinator' | 'shard';
   readonly does: string;
   readonly plant: (code: ProtocolNode) => ProtocolNode;
-  /** The hours that the shard of the wish must move, and those of the other one. */
+  /** The hours that the shard named in the question must move, and the hours that the other shard must move. */
   readonly moved: readonly [number, number];
 }
 

@@ -1,4 +1,7 @@
-/** The laws of lab 17. Without its aborted payments, a history must be that of one bank. */
+/**
+ * The laws (properties) of lab 17 (two-phase commit). Without its aborted payments, a history must be linearizable: a
+ * single bank could have given the same answers.
+ */
 import type { Finding } from '#checkpoint';
 import type { ProtocolCall } from '#contracts/protocol.ts';
 import type { Law } from '#labs/harness/protocol-world/cluster.ts';
@@ -23,12 +26,15 @@ const isAborted = ({ response }: ProtocolCall): boolean => response?.output === 
 export const changeFor = ({ from, to, amount }: Payment, account: string): number =>
   amount * (Number(to === account) - Number(from === account));
 
-/** The limit of each of the four accounts also bounds what one of them can have. */
+/** All possible balances. The credit limits of the four accounts also bound how much one account can have. */
 const BALANCES = Array.from({ length: 4 * CREDIT_LIMIT + 1 }, (_, at) => at - CREDIT_LIMIT);
 
 type Cause = Pick<Finding, 'headline' | 'because'>;
 
-/** What this payment has done wrong, if it accounts for the whole `excess` of a read over a right answer. */
+/**
+ * Returns what went wrong with this payment, if it explains the whole `excess`: the answer of a read minus a correct
+ * answer.
+ */
 const causeIn = (call: Call<Payment>, account: string, excess: number): Cause[] => {
   const change = changeFor(call.input, account);
   const payment = `"${operationText(call.input)}"`;
@@ -52,7 +58,7 @@ const NO_ORDER: Cause = {
   because: 'each payment that commits changes both balances at one moment',
 };
 
-/** A conflict or a timeout can abort any payment, so the bank is not asked about those. */
+/** A conflict or a timeout can abort any payment, so aborted payments are not compared with the single bank. */
 export const isOneBank: Law = ({ history }) => {
   const counted = history.filter((call) => !isAborted(call));
   const wrong = firstWrongAnswer(BANK, counted, () => BALANCES);
@@ -82,7 +88,10 @@ export const isOneBank: Law = ({ history }) => {
   };
 };
 
-/** Aborting is always safe, so only this law demands a commit. The reads that end a `calm` show what is covered. */
+/**
+ * Aborting is always safe, so only this law demands a commit. The reads at the end of a `calm` show which payments the
+ * balances cover.
+ */
 export const commitsIfUndisturbed: Law = ({ history }) => {
   const balances = { ...BANK.initial };
   for (const call of history as readonly Call[]) {
@@ -104,6 +113,6 @@ export const commitsIfUndisturbed: Law = ({ history }) => {
   return undefined;
 };
 
-/** Demands answers only where no fault has met a payment, so that no lock can be left. */
+/** Demands answers only if no fault has affected a payment, because then no lock can remain. */
 export const answeredUnlessLocked: Law = (run) =>
   run.history.filter(isPayment).every(({ undisturbed }) => undisturbed) ? answered(run) : undefined;

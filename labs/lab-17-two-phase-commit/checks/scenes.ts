@@ -1,6 +1,9 @@
 /**
- * The scenes of each check. They name no message, and only a `calm` demands answers. A `calm` ends
- * with reads of all accounts. A payment between two of them is undisturbed, and must commit if it is covered.
+ * The scenes (fixed schedules) of the checks of lab 17 (two-phase commit). They do not refer to the content of any
+ * message. Only a `calm` demands answers: that step ends the faults, and finishes with reads of all accounts. A payment
+ * between two `calm` steps is undisturbed, and must commit if it is covered (within the payer's credit limit).
+ *
+ * Brackets mark a scene's fault. Its control is the same scene without those steps, or with the steps after the `|`.
  */
 import type { Scene } from '#labs/harness/protocol-world/inputs.ts';
 import {
@@ -21,7 +24,10 @@ import {
   upTo,
 } from './stories.ts';
 
-/** The idea of the lab. A program that always aborts, or needs no yes from the payer's shard, fails every check. */
+/**
+ * These scenes test the main idea of the lab, voting. A program that always aborts, or needs no yes from the payer's
+ * shard, fails every check.
+ */
 const VOTING: readonly Scene[] = [alone('c1 pay ann dora 5'), `${DOOMED}, calm`];
 
 export const VOTES: readonly Scene[] = [
@@ -51,7 +57,7 @@ export const AT_MOST_ONCE: readonly Scene[] = bothWays([
   `${DECIDED}, [copy valley c1, lose c1 valley], calm`,
   `${PAY}, round c1 valley, [copy valley c1, lose c1 hill], calm`,
   `${PAY}, round c1 valley, [copy c1 valley, pass valley c1], calm`,
-  // The votes and the decision of one payment meet the next.
+  // The votes and the decision of one payment arrive again during the next payment.
   `${PAID}, ask c1 pay ann dora 7, [${again('valley c1', 2)}], round c1 hill, calm`,
   `${PAID}, ask c1 pay ann dora 7, round c1 hill, [copy valley c1 2], calm`,
   `${PAID}, ask c1 pay ann dora 7, pass c1 hill, [copy c1 hill], calm`,
@@ -81,7 +87,7 @@ export const AT_MOST_ONCE: readonly Scene[] = bothWays([
   ...VOTING,
 ]);
 
-/** A second payment meets the first. In the control, the first has ended. */
+/** A second payment overlaps with the first. In the control, the first has ended. */
 const meeting = (first: string, second: string): Scene[] =>
   [
     'round c1 valley, round c2 valley',
@@ -95,16 +101,16 @@ export const OVERLAP: readonly Scene[] = bothWays([
   `${DECIDED}, [pass c1 valley|release], ask valley read ann, ask hill read dora, calm`,
   `${DECIDED}, [pass c1 hill|release], ask hill read dora, ask valley read ann, calm`,
   `${IN_DOUBT}, [|release], ask hill read dora, ask hill read eli, ask hill read dora, calm`,
-  // These reads must not find a payment that then aborts, and must end with it.
+  // These reads must not see a payment that then aborts, and must be answered when it ends.
   'ask c1 pay ann dora 11, pass c1 hill, [|release], ask hill read dora, calm',
   `ask c1 pay dora ann 11, pass c1 valley, [|release], ${times(3, 'ask valley read ann')}, calm`,
   ...meeting('ann dora 5', 'dora ann 3'),
   ...meeting('ann dora 5', 'ben dora 3'),
   ...meeting('ann dora 5', 'ben eli 3'),
   ...meeting('ann ben 7', 'ann dora 6'),
-  // Hours that have not arrived cover nothing.
+  // The hours of a payment that has not committed must not cover another payment.
   'ask c1 pay ann dora 11, pass c1 hill, [|release], ask c2 pay dora eli 15, exchange c2 hill, calm',
-  // The end of one payment frees no lock of another, for payments and for reads.
+  // The end of one payment must not release the lock of another, whether a payment or a read waits for it.
   ...['ann ben 11', 'ben eli 2'].map(
     (other) =>
       `${DECIDED}, [pass c1 hill|release], ask hill read dora, ask valley read ann, ask c2 pay ${other}, ${times(2, 'round c2 valley, round c2 hill')}, calm`,
@@ -115,7 +121,8 @@ export const OVERLAP: readonly Scene[] = bothWays([
   ),
   'ask c1 pay ann ben 11, round c1 valley, [|release], ask c2 pay ann dora 5, round c2 hill, round c2 valley, round c2 hill, pass c1 valley, ask hill read dora, ask valley read ann, calm',
   `${DECIDED}, [|release], ask hill read dora, ask c2 pay ben eli 2, exchange c2 valley hill, calm`,
-  // A promise holds against a later payment, and against a reader who has waited for long.
+  // A shard that has voted yes keeps its lock against a later payment, and against a read that has waited for a long
+  // time.
   'ask c2 pay ann dora 5, round c2 valley, round c2 hill, [|release], ask c1 pay ben dora 2, pass c1 hill, calm',
   `${DECIDED}, round c1 valley, [ask hill read dora], wait 50, drop hill, calm`,
   // A shard may prepare several payments for one account, and a read may ask the coordinator.
@@ -136,7 +143,7 @@ export const CRASHES: readonly Scene[] = bothWays([
   ...upTo(4).map(
     (actions) => `${IN_DOUBT}, [trip c1 ${actions}], pass hill c1, lose c1 hill, calm`,
   ),
-  // A restarted coordinator meets the messages and the promises of its last payment.
+  // A restarted coordinator must deal with the messages and the yes votes of its last payment.
   ...[1, 2].map(
     (actions) =>
       `[trip c1 ${actions}], ${PAY}, pass c1 valley, [restart c1|release], ask c1 pay ben eli 3, calm`,
@@ -172,7 +179,7 @@ export const RECOVERY: readonly Scene[] = bothWays([
   `${DOOMED}, release, [stop hill], calm`,
   'ask c1 pay ann dora 11, round c1 valley, pass c1 hill 2, pass hill c1, [stop hill], calm',
   `${DECIDED}, round c1 valley, drop hill, ask c1 pay ben ann 2, [stop c1], calm`,
-  // What the restarted c1 sends overtakes its prepare.
+  // A message of the restarted c1 overtakes its earlier prepare.
   `${PAY}, [${restart('c1')}], pass c1 valley 2, pass valley c1, pass c1 valley, calm`,
   ...NODES.flatMap((node) => [
     `${IN_DOUBT}, drop c1, [stop ${node}], ${NEW_PAYMENT}`,

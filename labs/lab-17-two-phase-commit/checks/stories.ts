@@ -1,4 +1,7 @@
-/** The pieces from which `scenes.ts` makes its scenes. Most are the stages of one payment from ann to dora. */
+/**
+ * The pieces from which `scenes.ts` builds the schedules of lab 17 (two-phase commit). Most are the stages of one
+ * payment from ann (on the shard `valley`) to dora (on the shard `hill`).
+ */
 import type { Scene } from '#labs/harness/protocol-world/inputs.ts';
 
 export const PAY = 'ask c1 pay ann dora 5';
@@ -21,7 +24,7 @@ export const restart = (node: string): string => `stop ${node}, restart ${node}`
 
 export const times = (count: number, steps: string): string => Array(count).fill(steps).join(', ');
 
-/** Payments that nothing disturbs. */
+/** Returns a scene in which each payment runs alone and without faults. */
 export const alone = (...payments: readonly string[]): Scene =>
   payments.map((payment) => `ask ${payment}, calm`).join(', ');
 
@@ -46,7 +49,10 @@ const MIRROR: { readonly [name: string]: string } = {
   eli: 'ben',
 };
 
-/** A coordinator may always ask the hill first, so each scene that moves single messages comes again, with the villages swapped. */
+/**
+ * A coordinator may always ask the hill first, so each scene that delivers single messages is repeated with the two
+ * shards swapped.
+ */
 export const bothWays = (scenes: readonly Scene[]): Scene[] => [
   ...scenes,
   ...scenes

@@ -1,4 +1,7 @@
-/** 17.1 to 17.5: the scenes of each check, the search that follows them, and the price of the decision. */
+/**
+ * The table of checks 17.1 to 17.5 of lab 17 (two-phase commit): the scenes (fixed schedules) of each, and the random
+ * search that follows them. It also measures the cost of the learner's design when payments compete.
+ */
 import type { Figure, Goal } from '#checkpoint';
 import type { Task } from '#labs/harness/protocol-world/checks.ts';
 import type { Costs } from '#labs/harness/protocol-world/run.ts';
@@ -7,7 +10,10 @@ import { MEMBERS } from './clusters.ts';
 import { answeredUnlessLocked } from './laws.ts';
 import { AT_MOST_ONCE, CRASHES, OVERLAP, RECOVERY, VOTES } from './scenes.ts';
 
-/** Reads of all accounts arrive right behind the first prepares. The one that waits longest measures the locks. */
+/**
+ * Reads of all accounts arrive right after the first prepares. The longest wait of a read measures how long locks are
+ * held.
+ */
 const READS = MEMBERS.map((account) => `ask ${shardOf(account)} read ${account}`).join(', ');
 
 /** Two covered payments need an account at once. One of them reaches both shards first, or each reaches one. */
@@ -17,7 +23,7 @@ const CONTESTS = ['ann eli', 'ben dora', 'ann dora', 'dora ann'].flatMap((accoun
   ),
 );
 
-/** What the reference reaches in the contests. A test compares them with its run. */
+/** The reference's results in `CONTESTS`. A test compares these numbers with a run of the reference. */
 const REFERENCE = { commits: 17, lockMs: 28, stores: 128 };
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);

@@ -1,4 +1,7 @@
-/** 17.6: the balances after a power cut, which has stopped three payments at different points. */
+/**
+ * Question 17.6 of lab 17 (two-phase commit): a power cut has stopped three payments at different points, and the
+ * learner must tell the balances after the recovery.
+ */
 import type { Check } from '#checkpoint';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import { operationText } from '#labs/harness/protocol-world/operations.ts';
@@ -7,7 +10,10 @@ import { ACCOUNTS, shardOf, type Logged, type TraceQuestion } from '../given.ts'
 import { COORDINATORS, MEMBERS, SHARDS } from './clusters.ts';
 import { changeFor } from './laws.ts';
 
-/** What the payments that have `word` on this account's shard, and commit at their coordinator, add to its balance. */
+/**
+ * The total change to an account by the payments that its shard has logged as `word`, and their coordinator as
+ * committed.
+ */
 const changeOf = (payments: readonly Logged[], account: string, word: 'yes' | 'commit'): number =>
   payments
     .filter(
