@@ -1,4 +1,7 @@
-/** The checkpoint of lab 18, replicated data types: a counter, a set with removal, losses and crashes, and two questions. */
+/**
+ * The checkpoint (all checks) of lab 18, replicated data types: a counter, a set with removal, losses and crashes, and
+ * two questions.
+ */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { protocolChecks } from '#labs/harness/protocol-world/checks.ts';
 import { ownSchedules } from '#labs/harness/protocol-world/own.ts';

@@ -1,4 +1,7 @@
-/** Three hints for each check: the way of thinking, the idea, the steps; never the code. Then hints for known mistakes. */
+/**
+ * The hints of lab 18 (CRDTs). Each check has three: how to think about the task, the idea, and the steps, but never
+ * the code. Hints for known mistakes follow.
+ */
 import type { Hints, HintsByDiagnosis } from '#checkpoint';
 
 export const hints: Hints = {

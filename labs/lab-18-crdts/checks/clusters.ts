@@ -1,4 +1,7 @@
-/** Three replicas of a set, three of a counter, and what users ask of them. */
+/**
+ * The simulated clusters of lab 18 (CRDTs): three replicas of a set, three replicas of a counter, and the requests that
+ * users send to them.
+ */
 import type { Draw } from '#contracts/protocol.ts';
 import type { Cluster, Law, Role } from '#labs/harness/protocol-world/cluster.ts';
 import { addWins, answeredAtOnce, converged, hasFormOf, isSum } from './laws.ts';
@@ -7,10 +10,13 @@ export const REPLICAS: readonly string[] = ['ann', 'ben', 'cleo'];
 
 const READ = { kind: 'read' };
 const AMOUNTS = [1, 2, 5, 9, -1, -3, -7];
-/** Most requests meet at one item. */
+/** Most requests are about the same item. */
 const ITEMS = ['milk', 'milk', 'milk', 'eggs'];
 
-/** A random run only reads after so many updates. With more, a correct design that sends each alone would run out of time. */
+/**
+ * After this many updates, a random run makes only reads. With more, a correct design that sends each update separately
+ * would run out of time.
+ */
 const UPDATES_MAX = 16;
 
 const readsNext = (draw: Draw): boolean => draw.next() < 0.25 || draw.unique() > UPDATES_MAX;
@@ -31,7 +37,7 @@ export const CLUSTERS: readonly Cluster[] = [
     'set',
     {
       operations: [{ kind: 'add', item: 'milk' }, { kind: 'remove', item: 'milk' }, READ],
-      // A number is meant for the counter.
+      // A request with a number is meant for the counter.
       takes: ({ item = 'milk' }) => /^\p{L}/u.test(String(item)),
       request: (draw) =>
         readsNext(draw) ? READ : { kind: draw.pick(['add', 'remove']), item: draw.pick(ITEMS) },

@@ -1,4 +1,7 @@
-/** 18.6: for each of two faults in the delivery of operations, a schedule after which one replica alone has an item. */
+/**
+ * Question 18.6 of lab 18 (CRDTs): for each of two faults in the delivery of operations, the learner must give a
+ * schedule after which only one replica has an item.
+ */
 import type { Check } from '#checkpoint';
 import type { ProtocolNode } from '#contracts/protocol.ts';
 import { witnessing, type Played } from '#labs/harness/checks/answering.ts';
@@ -68,7 +71,7 @@ const operationBased =
 const harmText = (keepers: readonly string[]): string =>
   `in the end, only ${listed(keepers)} ${keepers.length > 1 ? 'have' : 'has'} milk`;
 
-/** It has no laws, so that a run goes on to the last reads. */
+/** This cluster has no laws about the values that reads return, so that a run continues to the last reads. */
 const cluster = { ...CLUSTERS[0]!, always: [], eventually: [] };
 
 const openingOf = ({ adder }: Wish): string => `ask ${adder} add milk`;

@@ -1,7 +1,7 @@
 /**
- * Which updates an operation _must know_. The run itself says which it _may know_: those from which a chain of messages
- * leads to it. A message need not carry all that its sender knows, and a replica may hold back what has arrived, so the
- * laws allow everything between the two.
+ * Computes which updates an operation _must know_, for the laws of lab 18 (CRDTs). The run itself records which updates
+ * it _may know_: those from which a chain of messages leads to it. A message need not carry all that its sender knows,
+ * and a replica may hold back what has arrived, so the laws allow everything between the two.
  */
 import type { ProtocolCall } from '#contracts/protocol.ts';
 
@@ -11,7 +11,10 @@ export const isRead = ({ input }: ProtocolCall): boolean =>
 export const isAnsweredBefore = (first: ProtocolCall, second: ProtocolCall): boolean =>
   first.response !== undefined && first.invokedAt < second.invokedAt;
 
-/** Updates about which a replica has given itself away. It need not store what it receives, so a crash ends each fact. */
+/**
+ * Facts about updates that a replica has revealed in its reads, such as that it knows an update. A replica need not
+ * store what it receives, so a fact holds only until the replica crashes.
+ */
 export class Facts {
   /** For each update, the reads that have shown the fact. */
   private readonly reads = new Map<ProtocolCall, readonly ProtocolCall[]>();

@@ -1,4 +1,7 @@
-/** The laws of lab 18. Each has one diagnosis, because shrinking keeps it, and a shorter run can have another headline. */
+/**
+ * The laws (properties) of lab 18 (CRDTs). Each has only one diagnosis, because shrinking preserves the diagnosis, and
+ * a shorter run can have another headline.
+ */
 import type { Finding } from '#checkpoint';
 import type { ProtocolCall } from '#contracts/protocol.ts';
 import type { Law } from '#labs/harness/protocol-world/cluster.ts';
@@ -7,9 +10,12 @@ import { answerText, operationText } from '#labs/harness/protocol-world/operatio
 import { valueText } from '#reference/sim/protocol/json.ts';
 import { Facts, knowledgeOf } from './knowledge.ts';
 
-/** A read that may know more updates than this, and need not, has too many right answers to list. It breaks no law. */
+/**
+ * If a read may know, but need not know, more updates than this, it has too many correct answers to list. It is not
+ * judged.
+ */
 const OPTIONAL_UPDATES_MAX = 10;
-/** A finding lists so many amounts or sums. */
+/** A finding lists at most this many amounts or sums. */
 const LISTED_MAX = 6;
 
 export const hasFormOf = (value: string, isValue: (answer: unknown) => boolean): Law =>
@@ -40,7 +46,10 @@ const valueOf = ({ response }: ProtocolCall): string =>
       : response!.output,
   );
 
-/** An update without an answer may count or not, but equally everywhere. */
+/**
+ * All replicas must read the same in the end. An update without an answer may count or not, but equally at all
+ * replicas.
+ */
 export const converged: Law = ({ history }) => {
   // A `calm` ends with one read at each replica.
   const reads = [...new Map(history.map((call) => [call.node, call])).values()];
@@ -75,7 +84,10 @@ const amountsText = (updates: readonly ProtocolCall[]): string =>
     ', ',
   ) || 'no update';
 
-/** Each sum of all `known` updates and some `optional` ones, with the optional ones that it cannot do without. */
+/**
+ * Maps each sum of all `known` updates and some `optional` ones to the optional updates that are necessary for that
+ * sum.
+ */
 const sumsOf = (
   known: readonly ProtocolCall[],
   optional: readonly ProtocolCall[],
@@ -121,7 +133,10 @@ export const addWins: Law = ({ history, mayKnow }) => {
   const dropped = new Facts();
   const updatesOf = (kind: string, item: string): readonly ProtocolCall[] =>
     updates.filter((update) => inputOf(update).kind === kind && inputOf(update).item === item);
-  /** A remove can find that another replica has ended the add already. A crash may take that knowledge away again. */
+  /**
+   * Whether a crash may have undone the effect of a remove. A remove can find that another replica has already ended
+   * the add, and its replica may lose that knowledge in a crash.
+   */
   const mayHaveLapsed = (add: ProtocolCall, remove: ProtocolCall, read: ProtocolCall): boolean =>
     remove.earlierCrashes !== read.earlierCrashes &&
     !learned.has(remove, read) &&

@@ -1,6 +1,9 @@
 /**
- * The scenes of each check. They name no message, and demand no delivery before a `calm`, which ends with a read at each
- * replica. A scene without a name in front is one of the set.
+ * The scenes (fixed schedules) of the checks of lab 18 (CRDTs). They do not refer to the content of any message. They
+ * demand no delivery before a `calm`: that step ends the faults, and finishes with a read at each replica. A scene runs
+ * on the set unless it begins with `counter:`.
+ *
+ * Brackets mark a scene's fault. Its control is the same scene without those steps, or with the steps after the `|`.
  */
 import type { Scene } from '#labs/harness/protocol-world/inputs.ts';
 import { REPLICAS } from './clusters.ts';
@@ -13,7 +16,7 @@ const restart = (node: string): string => `stop ${node}, restart ${node}`;
 const times = (count: number, step: (place: number) => string): string =>
   Array.from({ length: count }, (_, place) => step(place)).join(', ');
 
-/** The same story with the replicas in each order, because a design can break a tie by their names. */
+/** Returns a scene for each order of the replicas, because a design can break a tie by their names. */
 const inEachOrder = (story: (a: string, b: string, c: string) => Scene): readonly Scene[] =>
   REPLICAS.flatMap((a) =>
     REPLICAS.filter((b) => b !== a).map((b) =>
@@ -28,7 +31,7 @@ const inEachOrder = (story: (a: string, b: string, c: string) => Scene): readonl
 const ofCounter = (scenes: readonly Scene[]): readonly Scene[] =>
   scenes.map((scene) => `counter: ${scene}`);
 
-/** The idea of the counter. A program without it fails 18.1 and 18.4. */
+/** This scene tests the main idea of the counter. A program that lacks it fails 18.1 and 18.4. */
 const ADD_UP = 'ask ann add 5, ask ben add 2, calm';
 
 export const COUNTS = ofCounter([
@@ -52,7 +55,7 @@ export const COUNTS = ofCounter([
   `${times(12, () => 'ask ann add 9')}, calm, ask ann add -1, calm`,
 ]);
 
-/** The idea of the set. A program without it fails 18.2 to 18.4. */
+/** These scenes test the main idea of the set. A program that lacks it fails 18.2 to 18.4. */
 const ADD_AND_REMOVE: readonly Scene[] = [
   `ask ann add milk, ${meet('ann', 'ben')}, ask ben read, ask ben remove milk, calm`,
   'ask ann read, ask ann add milk, ask ann add eggs, ask ann remove milk, ask ann read, calm',
@@ -61,7 +64,7 @@ const ADD_AND_REMOVE: readonly Scene[] = [
 
 const TWELVE_ADDS = times(12, (place) => `ask ann add item${place + 1}`);
 
-/** No item is added after its remove, or beside it, so these scenes do not ask which of the two wins. */
+/** No item is added after its remove or concurrently with it, so these scenes do not test which of the two wins. */
 export const REMOVES: readonly Scene[] = [
   ...ADD_AND_REMOVE,
   'ask ann remove tea, ask ann add milk, ask ann add milk, ask ann remove milk, ask ann read, calm',
@@ -80,7 +83,7 @@ export const REMOVES: readonly Scene[] = [
     (a, b, c) =>
       `ask ${a} add milk, ${meet(a, b)}, ask ${b} read, ask ${b} remove milk, ${meet(b, c)}, calm`,
   ),
-  // cleo hears of the add only through ben.
+  // cleo learns of the add only through ben.
   `ask ann add milk, ${meet('ann', 'ben')}, ${meet('ben', 'cleo')}, ask cleo read, ask cleo remove milk, ask cleo read, calm`,
   `${times(11, () => 'ask ann add milk')}, calm, ask ben remove milk, calm`,
   `${TWELVE_ADDS}, ask ann remove item1, calm, ask ben remove item2, ask ben remove item11, calm`,
@@ -93,7 +96,7 @@ export const ADDS: readonly Scene[] = [
   ...inEachOrder(
     (a, b, c) => `ask ${a} add milk, calm, ask ${b} remove milk, calm, ask ${c} add milk, calm`,
   ),
-  // An add wins, however busy the replica of the remove has been.
+  // An add wins over a concurrent remove, however many updates the removing replica has made.
   ...inEachOrder(
     (a, b, c) =>
       `ask ${c} add milk, calm, ask ${a} add milk, wait 1, ask ${b} remove milk, ask ${b} add milk, ask ${b} remove milk, calm`,
@@ -118,8 +121,8 @@ export const ADDS: readonly Scene[] = [
 ];
 
 /**
- * Losses and crashes, for either type. `undo` takes the update `first` back, and `other` is a third one. In a control,
- * messages are late or overtake each other, but none is lost, and no replica crashes.
+ * Returns scenes with losses and crashes, for either data type. `undo` takes the update `first` back, and `other` is a
+ * third update. In a control, messages are late or overtake each other, but none is lost, and no replica crashes.
  */
 const faultsFor = (first: string, undo: string, other: string): readonly Scene[] => [
   `ask ann ${first}, wait 2, drop ann, calm`,
@@ -153,7 +156,7 @@ const faultsFor = (first: string, undo: string, other: string): readonly Scene[]
 
 export const FAULTS: readonly Scene[] = [
   ...faultsFor('add milk', 'remove milk', 'add eggs'),
-  // ann may give the eggs the tag that ben has for the milk.
+  // After her restart, ann might give the eggs the same tag that ben has for the milk.
   `[trip ann 1], ask ann add milk, [pass ann ben, drop ann, ${restart('ann')}], ask ann add eggs, ask ben remove milk, [|pass ann cleo 2], calm`,
   // Two removed adds reach the others late, and the removes not at all.
   'ask ann add milk, ask ben add milk, wait 2, ask ann remove milk, ask ben remove milk, pass ann ben, pass ben ann, pass ann cleo, pass ben cleo, [drop ann, drop ben], calm',

@@ -1,4 +1,7 @@
-/** 18.1 to 18.4: the scenes of each check, the search that follows them, and the price of the decision. */
+/**
+ * The table of checks 18.1 to 18.4 of lab 18 (CRDTs): the scenes (fixed schedules) of each, and the random search that
+ * follows them. It also measures the cost of the learner's set, in bytes and in late reads.
+ */
 import type { Figure } from '#checkpoint';
 import type { Task } from '#labs/harness/protocol-world/checks.ts';
 import type { Costs } from '#labs/harness/protocol-world/run.ts';
@@ -15,17 +18,17 @@ const itemsOf = (second: number): string[] =>
 const updatesOf = (kind: string, items: readonly string[]): string[] =>
   items.map((item, at) => `ask ${REPLICAS[at % REPLICAS.length]} ${kind} ${item}`);
 
-/** Four of each second's items are removed in the next, where they were added. */
+/** Four of each second's items are removed in the next second, at the replica that added them. */
 const WORKLOAD = Array.from({ length: SECONDS }, (_, at) => [
   ...updatesOf('add', itemsOf(at + 1)),
   ...updatesOf('remove', itemsOf(at).slice(0, 4)),
   'release, wait 1, release, ask cleo read',
 ]).flat();
 
-/** What the reference needs for the workload. A test compares them with its run. */
+/** The reference's costs for the workload. A test compares these numbers with a run of the reference. */
 const REFERENCE = { sentKb: 91, diskBytes: 702, lateReads: 0 };
 
-/** A slower timer sends less, and pays with reads that lag behind. */
+/** Counts the reads that miss an item of their second. A slower timer sends less, but causes more such reads. */
 const lateReadsIn = ({ answered }: Costs): number =>
   answered
     .filter((call) => isRead(call) && !call.last)

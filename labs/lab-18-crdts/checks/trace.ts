@@ -1,4 +1,7 @@
-/** 18.5: what a counter and a set without tombstones read after a merge. */
+/**
+ * Question 18.5 of lab 18 (CRDTs): the learner must tell what a counter and a set without tombstones read after a
+ * merge.
+ */
 import type { Check } from '#checkpoint';
 import { comparing, printed } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -9,7 +12,10 @@ import { SET } from '../reference/set.ts';
 const NAMES = ['ann', 'ben'];
 const ITEMS = ['beans', 'bread', 'eggs', 'jam', 'milk', 'rice', 'salt', 'tea'];
 
-/** Both have seen a first part of cleo's updates, and of each other's. The states come from a run, so they can occur. */
+/**
+ * Generates the states of ann and ben. Each has seen a prefix of cleo's updates and of the other's. The states come
+ * from real updates, so they can occur.
+ */
 const drawCounters = (random: Random): TraceQuestion['counters'] => {
   const after = (state: CounterState, name: string): CounterState =>
     [1, -1].reduce(
@@ -25,7 +31,10 @@ const drawCounters = (random: Random): TraceQuestion['counters'] => {
   return [ann!, ben!];
 };
 
-/** Of four shared items, each replica removes one alone. One of them removes a third, which the other adds again. */
+/**
+ * Generates the states of ann and ben. Of four shared items, each replica removes one that the other keeps. One replica
+ * also removes a third item, which the other adds again.
+ */
 const drawSets = (random: Random): TraceQuestion['sets'] => {
   const [kept, first, second, again, ...fresh] = random.shuffle(ITEMS);
   const [one, other] = random.shuffle(NAMES) as [string, string];

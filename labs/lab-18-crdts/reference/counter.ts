@@ -1,4 +1,7 @@
-/** A PN-counter: each replica counts upwards what it has added, and what it has subtracted. */
+/**
+ * The reference counter of lab 18 (CRDTs), a PN-counter: each replica has two growing totals, one for what it has added
+ * and one for what it has subtracted.
+ */
 import type { CounterState, Vector } from '../given.ts';
 import { maxOf, replicaOf, type DataType } from './state-based.ts';
 

@@ -1,4 +1,4 @@
-/** An observed-remove set with a version vector in place of tombstones. */
+/** The reference set of lab 18 (CRDTs): an observed-remove set with a version vector in place of tombstones. */
 import type { SetState } from '../given.ts';
 import { maxOf, replicaOf, type DataType } from './state-based.ts';
 

@@ -1,4 +1,7 @@
-/** What every state-based CRDT has: a data type with a join, and a replica that sends its state once a second. */
+/**
+ * The code that the state-based CRDTs of lab 18's reference share: the interface of a data type with a join, and a
+ * replica that sends its state once a second.
+ */
 import type { ProtocolNode } from '#contracts/protocol.ts';
 import type { Vector } from '../given.ts';
 
