@@ -1,4 +1,6 @@
-/** What the build gives to the workbench's page. All of it is JSON. */
+/**
+ * The types of the data that the build gives to the page of the workbench (the labs in a browser). All of it is JSON.
+ */
 import type { Check, HintsByDiagnosis } from '../checkpoint.ts';
 import type { Penalty, ScheduledLab } from '../harness/context/schedule-text.ts';
 import type { Seeds } from '../harness/grading/target.ts';
@@ -12,7 +14,7 @@ export const CONTINUE = '#continue';
 /** The names of the scripts that carry some bytes, in order. `build/assets.ts` writes them. */
 export type Asset = readonly string[];
 
-/** This stands in the page itself. */
+/** The data that is embedded in the page itself. The rest is loaded as assets. */
 export interface Course {
   readonly labs: readonly LabEntry[];
   /** The class of a handout, and the labs that count in it. */
@@ -23,11 +25,11 @@ export interface Course {
     readonly penalty?: Penalty | undefined;
   };
   readonly esbuildWasm: Asset;
-  /** It holds `TypesAssets`. */
+  /** The asset with the `TypesAssets`. */
   readonly types: Asset;
-  /** It holds the HTML of a picture without data. */
+  /** The asset with the HTML of a picture without data. */
   readonly picture: Asset;
-  /** It holds the HTML of the page of a play. */
+  /** The asset with the HTML of the page for a play, a run that the learner steers by hand. */
   readonly playPage: Asset;
 }
 
@@ -36,19 +38,19 @@ export interface LabEntry {
   readonly name: string;
   readonly title: string;
   readonly question?: string | undefined;
-  /** The time to plan for it, as words. */
+  /** The time that the lab takes, as words. */
   readonly time: string;
-  /** Its heading in the list of labs. */
+  /** The heading under which the lab is listed. */
   readonly group: string;
   /** The starter files, in the order of the tasks. */
   readonly stub: Texts;
-  /** It holds the `Lesson`. */
+  /** The asset with the `Lesson`. */
   readonly lesson: Asset;
-  /** It holds the HTML of the chapter, unless the kit lacks that. */
+  /** The asset with the HTML of the chapter, unless the kit lacks that chapter. */
   readonly chapter?: Asset | undefined;
-  /** It holds the grader's `LabAssets`. */
+  /** The asset with the grader's `LabAssets`. */
   readonly grader: Asset;
-  /** It holds `PlayAssets`, if the lab can be played by hand. */
+  /** The asset with the `PlayAssets`, if the lab can be played by hand. */
   readonly play?: Asset | undefined;
 }
 
@@ -78,9 +80,9 @@ export interface RecordedRun {
 }
 
 export interface Lesson {
-  /** The warm-up counts for no mark, asks no questions, and waits after each step. */
+  /** Whether this is the warm-up lab, which counts for no mark, asks no questions, and waits after each step. */
   readonly isWarmUp: boolean;
-  /** What the grader says about the stub. Only the warm-up has it. */
+  /** The grader's result for the stub. Only the warm-up has it. */
   readonly opening?: RecordedRun;
   /** The introduction, each step at the index of its number, and what comes after the steps. */
   readonly sections: readonly Section[];
@@ -95,6 +97,6 @@ export interface Lesson {
   /** The file for the learner's own schedules, and the check that runs them. */
   readonly own?: { readonly file: string; readonly check: CheckEntry };
   readonly hintsByDiagnosis: HintsByDiagnosis;
-  /** A hash of the checks. A best figure counts only with the same checks. */
+  /** A hash of the checks. A learner's personal best counts only as long as the checks are the same. */
   readonly edition: string;
 }

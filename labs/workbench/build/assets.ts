@@ -1,6 +1,7 @@
 /**
- * Packs data into scripts, because a page that is opened as a file may not fetch anything else. The data is compressed
- * and cut into parts, so that the page can show its progress. `page/load.ts` reads them.
+ * Packs the data of the workbench (the labs in a browser) into scripts, because a page that is opened as a file may not
+ * fetch anything else. The data is compressed and cut into parts, so that the page can show its progress.
+ * `page/load.ts` reads them.
  */
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';

@@ -1,4 +1,7 @@
-/** Makes what the workbench shows of a lab before any grading: the sections of its pages, its checks and its hints. */
+/**
+ * Builds a lab's `Lesson`: the sections of its pages, its checks and its hints. The workbench (the labs in a browser)
+ * shows these before any grading.
+ */
 import type { Lab } from '../../catalog.ts';
 import type { Check } from '../../checkpoint.ts';
 import { sectionsOf } from '../../harness/book/markdown.ts';

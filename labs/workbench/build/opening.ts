@@ -1,4 +1,7 @@
-/** Grades and draws a lab's stub, so that the page can show its failures before the grader has loaded. */
+/**
+ * Grades and draws a lab's stub at build time, so that the workbench page can show its failures before the grader has
+ * loaded.
+ */
 import { join } from 'node:path';
 import type { Lab } from '../../catalog.ts';
 import { grade } from '../../harness/grading/grade.ts';
@@ -14,10 +17,10 @@ import type { PageContent } from '../../../reference/picture/drawing.ts';
 import { ROOT } from '../../../reference/start/bundle.mjs';
 import type { RecordedRun } from '../data.ts';
 
-/** With fixed seeds, each build has the same opening. */
+/** The seeds are fixed, so that each build records the same run. */
 const SEEDS = { seed: '1', ownSeed: '1' };
 
-/** Returns the run of a token with the stub, and then with the reference, as the grader's worker does. */
+/** Returns the run of a replay token with the stub, and then with the reference, as the grader's worker does. */
 const pictureOf = async (stub: Target, text: string): Promise<PageContent> => {
   const { lab } = stub;
   const token = readToken(text);

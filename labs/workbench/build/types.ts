@@ -1,4 +1,7 @@
-/** Builds the worker of `types/`. It runs the same language service on the disk, and ships every file that this reads. */
+/**
+ * Builds the workbench's TypeScript worker, whose code is in `types/`. The build runs the same language service on the
+ * files on disk, and includes every file that the service reads.
+ */
 import { join, relative } from 'node:path';
 import ts from 'typescript';
 import { readOptions } from '../../harness/commands/verdict/compiler-options.ts';
@@ -27,7 +30,7 @@ export const readTypesSetup = (): TypesSetup => {
     return text === undefined ? undefined : (texts[path] = text.replaceAll('\r\n', '\n'));
   };
   createService(options, () => importableFiles().map((file) => KIT + file), read).getProgram();
-  // The declarations of a package go with its licence.
+  // A package's licence is included together with its type declarations.
   for (const path of Object.keys(texts)) read(path.replace(/package\.json$/, 'LICENSE'));
   return { options, texts };
 };

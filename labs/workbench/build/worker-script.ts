@@ -1,6 +1,6 @@
 /**
- * Makes one script for a browser's Worker from code that was written for Node.js. The site's playground uses it too, so
- * this file and the stand-ins need only the packages of the root.
+ * Bundles code that was written for Node.js into one script for a browser's Worker. Besides the workbench, the site's
+ * playground uses it, so this file and the stand-ins need only the packages of the repository's root.
  *
  * Each file in `../stand-ins/` replaces a module of Node.js, and exports only the names that such scripts need. An
  * import of another module or name fails the build. A stand-in throws if it does not support an argument.
