@@ -1,4 +1,4 @@
-/** What the editor does in every file. Its colours are in `editor.css`. */
+/** The CodeMirror extensions that the workbench's editor uses for every file. The colours are in `editor.css`. */
 import { acceptCompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
@@ -15,7 +15,7 @@ import {
 import { classHighlighter } from '@lezer/highlight';
 import { WRAPPING } from './wrapping.ts';
 
-/** After Escape, Tab leaves the editor for so long, or until another key is pressed. */
+/** After Escape, Tab leaves the editor for this many milliseconds, or until another key is pressed. */
 const LEAVING_MS = 30_000;
 
 export const BASICS: Extension = [

@@ -1,4 +1,7 @@
-/** The editor. It shows one file, and leaves the cursor, the scroll position and the undo history of the others in a map. */
+/**
+ * The workbench's code editor. It shows one file, and keeps the cursor, the scroll position and the undo history of the
+ * others in a map.
+ */
 import { javascript } from '@codemirror/lang-javascript';
 import { Compartment, EditorState, StateEffect, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, placeholder } from '@codemirror/view';
@@ -9,7 +12,7 @@ import { KIT } from '../types/protocol.ts';
 import { BASICS } from './basics.ts';
 import { typescript, type TypesContext } from './typescript.ts';
 
-/** Each new object moves the cursor to its line. */
+/** A request to move the cursor to a line. Each new object moves it again. */
 export interface Jump {
   readonly line: number;
   readonly takesFocus: boolean;
@@ -25,7 +28,7 @@ interface EditorProps {
   readonly jump: Jump | undefined;
   /** The line that a check points at, and the verdict of that check. */
   readonly mark: { readonly line: number; readonly verdict: string } | undefined;
-  /** This and `onEdit` are read each time that a file is opened. */
+  /** The access to TypeScript. This and `onEdit` are read each time that a file is opened. */
   readonly types: TypesContext;
   onEdit(file: string, text: string, line: number): void;
 }

@@ -1,4 +1,4 @@
-/** Finds a line of a graded text again after the learner has edited that text. */
+/** Finds a line of a graded file again after the learner has edited that file in the workbench. */
 
 /** Returns the line's new number, or undefined if there are changes both above it and in or below it. */
 export const followLine = (before: string, after: string, line: number): number | undefined => {

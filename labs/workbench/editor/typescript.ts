@@ -1,4 +1,6 @@
-/** TypeScript in the editor: errors, types under the pointer, completion, and the way to a definition. */
+/**
+ * TypeScript support in the workbench's editor: errors, types under the pointer, completion, and going to a definition.
+ */
 import { autocompletion, type CompletionSource } from '@codemirror/autocomplete';
 import { linter } from '@codemirror/lint';
 import type { EditorState, Extension } from '@codemirror/state';
@@ -55,7 +57,10 @@ export const typescript = (file: string, { ask, files, goTo }: TypesContext): Ex
       : null;
   };
 
-  /** CodeMirror drops an awaited tooltip at any update, such as new type errors. So the key fetches its tooltip first. */
+  /**
+   * The tooltip for the keyboard shortcut. It is fetched in advance, because CodeMirror drops an awaited tooltip at any
+   * update, such as new type errors.
+   */
   let fetched: WordTooltip | null = null;
   const showType = async (view: EditorView): Promise<void> => {
     const { state } = view;

@@ -1,4 +1,7 @@
-/** Wraps long lines with a hanging indent, so that the structure of the code stays visible in a narrow pane. */
+/**
+ * Wraps long lines in the workbench's editor with a hanging indent, so that the structure of the code stays visible in
+ * a narrow pane.
+ */
 import type { Extension, Range } from '@codemirror/state';
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
 

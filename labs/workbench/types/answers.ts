@@ -1,4 +1,7 @@
-/** Answers the editor's questions with the language service. */
+/**
+ * Answers the requests of the workbench's editor, such as for type errors or completions, with TypeScript's language
+ * service.
+ */
 import ts from 'typescript';
 import { isTestFile } from '../../harness/context/own-tests.ts';
 import type { Texts } from '../grader/protocol.ts';

@@ -1,4 +1,6 @@
-/** The type errors of one file. Common mistakes get the words that they have in the terminal. */
+/**
+ * Lists the type errors of one file for the workbench. Common mistakes get the same explanations as in the terminal.
+ */
 import ts from 'typescript';
 import { clearestOf } from '../../harness/commands/verdict/mistakes/diagnostics.ts';
 import { mistakeIn } from '../../harness/commands/verdict/mistakes/mistakes.ts';
@@ -7,7 +9,10 @@ import type { TypeProblem } from './protocol.ts';
 
 type FileProblem = Omit<TypeProblem, 'file'>;
 
-/** A browser runs such code, and its checks pass. They fail in the terminal if that has an older Node.js. */
+/**
+ * Returns a warning if the word is a built-in of a newer Node.js. A browser runs such code, and its checks pass, but
+ * they fail in a terminal with an older Node.js.
+ */
 const newerBuiltInOf = (word: string, message: string): string | undefined => {
   const found = NEWER_BUILT_INS.find(
     ({ owner, member }) =>

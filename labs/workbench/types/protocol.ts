@@ -1,4 +1,7 @@
-/** What the editor asks TypeScript's worker. Positions count UTF-16 code units from the start of a file. */
+/**
+ * The types of the calls from the workbench's editor to its TypeScript worker. Positions count UTF-16 code units from
+ * the start of a file.
+ */
 import type { CompilerOptions } from 'typescript';
 import type { Texts } from '../grader/protocol.ts';
 
@@ -33,7 +36,7 @@ export interface TypeProblem extends Line {
   readonly from: number;
   readonly to: number;
   readonly message: string;
-  /** Whether the kit has its own words for this problem. */
+  /** Whether the message is the kit's own explanation, and not TypeScript's. */
   readonly isExplained: boolean;
 }
 
@@ -42,7 +45,7 @@ export interface Description {
   readonly comment: string;
 }
 
-/** Where the answer to one question stands. */
+/** The place of the answer to one question in the learner's files. */
 export interface AnswerPlace {
   readonly file: string;
   readonly symbol: string;
@@ -69,6 +72,6 @@ export interface TypesApi {
   findDefinition(cursor: Cursor): Line | undefined;
   /** Returns the text of a file of the kit. */
   read(file: string): string | undefined;
-  /** Returns the text with this answer, or undefined if that would overwrite code of the learner's. */
+  /** Returns the text with this answer, or undefined if that would overwrite the learner's own code. */
   withAnswer(answer: WrittenAnswer): string | undefined;
 }

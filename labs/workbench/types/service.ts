@@ -1,4 +1,4 @@
-/** TypeScript's language service over files that a function reads. */
+/** Creates TypeScript's language service for the workbench. It gets all files through the function `read`. */
 import ts from 'typescript';
 import { KIT } from './protocol.ts';
 
@@ -12,7 +12,7 @@ export const createService = (
     getCurrentDirectory: () => '/',
     getDefaultLibFileName: () => `${KIT}node_modules/typescript/lib/lib.d.ts`,
     getScriptFileNames: roots,
-    // A text is its own version.
+    // The text of a file serves as its version, so each change makes a new version.
     getScriptVersion: (path) => read(path) ?? '',
     getScriptSnapshot(path) {
       const text = read(path);

@@ -1,4 +1,7 @@
-/** Writes a schedule into the text of `answers.ts`, and leaves everything else in it as it is. */
+/**
+ * Writes a schedule that the learner has played in the workbench into the text of `answers.ts`, and leaves everything
+ * else in it as it is.
+ */
 import ts from 'typescript';
 import type { WrittenAnswer } from './protocol.ts';
 
@@ -33,7 +36,10 @@ const isTodo = (node: ts.Expression): boolean =>
 const isPlain = (property: ts.ObjectLiteralElementLike): property is ts.PropertyAssignment =>
   ts.isPropertyAssignment(property) && !ts.isComputedPropertyName(property.name);
 
-/** Returns undefined if the text has a syntax error, or if code of the learner's computes the answer. */
+/**
+ * Returns the text with this answer, or undefined if the text has a syntax error or the learner's own code computes the
+ * answer.
+ */
 export const withAnswer = ({ text, place, steps }: WrittenAnswer): string | undefined => {
   const { file, symbol, task, name, names } = place;
   const value = valueOf(ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true), symbol);
