@@ -1,9 +1,10 @@
 /**
- * Builds the grader of `labs/harness/grading/` for a browser. This folder is its host there.
+ * Builds the grader of `labs/harness/grading/` for a browser. This folder is the grader's host there: it supplies
+ * files, bundling and workers.
  *
  *   client.ts    runs in the page, and calls the procedures of protocol.ts through calls.ts
  *   worker/      runs the grader, with the files in memory and esbuild as WebAssembly
- *   play/        runs one play in a worker of its own, with the same host
+ *   play/        runs one play (a run steered by hand) in a worker of its own, with the same host
  *   child/       runs the checks and the learner's code, in further workers
  *   stand-ins/   the modules of Node.js for which those of ../stand-ins/ are not enough
  *

@@ -1,4 +1,7 @@
-/** Remote procedure calls from a page to a worker. The first message sets the worker up, and each call has its own port. */
+/**
+ * Remote procedure calls from the workbench's page to a worker. The first message sets the worker up, and each call has
+ * its own port.
+ */
 import { messageOf } from '../../../reference/contracts/faults.ts';
 import { scriptUrl } from './script-url.ts';
 
@@ -57,7 +60,7 @@ export const startWorker = <Api extends Procedures<Api>>(
   };
 };
 
-/** Answers the calls of the page, with the procedures that `create` makes of the first message. */
+/** Answers the calls of the page, with the procedures that `create` returns for the first message. */
 export const serveCalls = <Api extends Procedures<Api>>(create: (setup: never) => Api): void => {
   let api: Api | undefined;
   const answer = async ([name, argument]: [keyof Api, never], port: MessagePort): Promise<void> => {

@@ -1,4 +1,4 @@
-/** The page's side of the grader: starts the worker of one lab. */
+/** The grader's client in the workbench page: starts the worker that grades one lab. */
 import { startWorker, type Remote } from './calls.ts';
 import type { GraderApi, LabAssets, Setup } from './protocol.ts';
 

@@ -1,4 +1,7 @@
-/** Collects the files of the kit that a learner's code may import, and all that these import. */
+/**
+ * Collects the files of the kit that a learner's code may import, and all that these import, for the grader in a
+ * browser.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, transform } from 'esbuild';

@@ -1,4 +1,7 @@
-/** `build.ts` resolves these names to modules of the lab that it builds. */
+/**
+ * Declares the two module names under which the grader in a browser imports a lab's checks and pictures. `build.ts`
+ * resolves them to modules of the lab that it builds.
+ */
 declare module 'lab-checkpoint' {
   // oxlint-disable-next-line typescript/consistent-type-imports -- a declared module has no relative import statement
   export const checkpoint: import('../../checkpoint.ts').Checkpoint;

@@ -1,4 +1,4 @@
-/** What a page and the grader's worker send to each other. */
+/** The types of the messages between the workbench page and the grader's worker. */
 import type { Lab } from '../../catalog.ts';
 import type { Question } from '../../checkpoint.ts';
 import type { GradeOptions } from '../../harness/grading/check.ts';
@@ -43,13 +43,13 @@ export interface GradeJob extends Job, Pick<GradeOptions, 'checks' | 'withProgre
   readonly first?: string | undefined;
 }
 
-/** One input of a check: that of the token, or else an example. */
+/** A job about one input of a check: the input of the replay token, or else an example. */
 export interface InputJob extends Job {
   readonly check: string;
   readonly token?: string | undefined;
 }
 
-/** The code has worked on one input for so long that it may be in an endless loop. */
+/** A report that the code may be in an endless loop, because it has worked on one input for a long time. */
 export interface Suspicion {
   /** The id of the check. It is undefined while the files are loaded. */
   readonly check: string | undefined;

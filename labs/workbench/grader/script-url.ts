@@ -1,6 +1,9 @@
-/** Scripts are loaded from Blobs, because a page that is opened as a file cannot start a worker from another file. */
+/**
+ * Makes Blob URLs for the scripts of the workbench's workers, because a page that is opened as a file cannot start a
+ * worker from another file.
+ */
 
-// The global is read now, because the child's closed realm does not have it.
+// `Blob` is read at load time, because `closeRealm` later removes it from a child's globals.
 const { Blob } = globalThis;
 
 /** Returns a URL from which a worker can load this script. */

@@ -7,7 +7,7 @@ type Method = (this: unknown, ...values: unknown[]) => unknown;
 const extend = (owner: object, name: string, extended: (method: Method) => Method): void =>
   void Reflect.set(owner, name, extended(Reflect.get(owner, name) as Method));
 
-/** For a method that takes a text and then an encoding. The package's base64 reads both alphabets. */
+/** Adds base64url to a method that takes a text and then an encoding. The package's base64 reads both alphabets. */
 const readingBase64url = (method: Method): Method =>
   function (text, ...rest) {
     return method.call(this, text, ...rest.map((one) => (one === 'base64url' ? 'base64' : one)));
@@ -27,7 +27,7 @@ extend(
     },
 );
 
-/** For a method whose first argument may be any Uint8Array in Node.js, and must be a Buffer in the package. */
+/** Lets a method take any Uint8Array as its first argument, as in Node.js. The package demands a Buffer there. */
 const takingBytes = (method: Method): Method =>
   function (first, ...rest) {
     if (!(first instanceof Uint8Array)) return method.call(this, first, ...rest);
@@ -39,7 +39,7 @@ for (const name of ['copy', 'equals', 'indexOf', 'lastIndexOf']) {
   extend(Packaged.prototype, name, takingBytes);
 }
 
-/** As in Node.js. An unknown encoding throws. */
+/** The class `Buffer`, as in Node.js. An unknown encoding throws. */
 export const Buffer = Packaged as unknown as BufferConstructor;
 
 /** Whether the bytes are valid UTF-8. */

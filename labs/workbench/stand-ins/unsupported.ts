@@ -1,4 +1,4 @@
-/** The error of all stand-ins. */
+/** The error that all stand-ins throw. A stand-in replaces a module of Node.js in a browser. */
 
 /** Throws: the stand-in cannot do what Node.js does here. */
 export const unsupported = (what: string): never => {

@@ -1,7 +1,7 @@
 /** `node:zlib` for a browser: raw DEFLATE by pako, which is a port of zlib. */
 import { deflateRaw, inflateRaw } from 'pako';
 
-/** Compresses. */
+/** Compresses the bytes as raw DEFLATE. */
 export const deflateRawSync = (bytes: Uint8Array, { level = 6 } = {}): Buffer =>
   Buffer.from(deflateRaw(bytes, { level }));
 

@@ -1,4 +1,7 @@
-/** The host of a child in a browser. It takes all globals that it needs before the realm is closed. */
+/**
+ * The browser's host for a child, the worker in which the grader runs the learner's code. It saves all globals that it
+ * needs before `closeRealm` removes them.
+ */
 import type { BuiltIn } from '../../../harness/grading/child/built-ins.ts';
 import type { ChildHost } from '../../../harness/grading/host.ts';
 import { scriptUrl } from '../script-url.ts';
@@ -6,7 +9,7 @@ import { keepStubFrames, toV8Stack, withFilenames } from './stack.ts';
 
 type BundleFunction = (require: undefined, standIns?: readonly unknown[]) => unknown;
 
-/** A script has no result, so it passes its value to this global. The closed realm keeps names that begin with `__`. */
+/** A script has no result, so it passes its value to this global. `closeRealm` keeps names that begin with `__`. */
 const DELIVER = '__deliverBundle';
 
 /** Uses a channel, because nested timers wait 4 ms each. */

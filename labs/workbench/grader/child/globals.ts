@@ -1,4 +1,7 @@
-/** Prepares a worker's global object for `closeRealm`, so that the code under test meets the same names as in Node.js. */
+/**
+ * Prepares a worker's global object for `closeRealm`, which removes forbidden globals, so that the code under test
+ * finds the same names in a browser as in Node.js.
+ */
 
 /** The functions and attributes of the platform that Node.js has as globals. `closeRealm` keeps or refuses each. */
 const OF_NODE =

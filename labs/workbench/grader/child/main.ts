@@ -1,4 +1,7 @@
-/** A child's worker. Its first message has the traps, and the port through which it talks to the grader. */
+/**
+ * The entry point of a child in a browser: the worker in which the grader runs the learner's code. Its first message
+ * has the traps (missing built-ins whose use it reports), and the port for messages to and from the grader.
+ */
 import { checkpoint } from 'lab-checkpoint';
 import type { BuiltIn } from '../../../harness/grading/child/built-ins.ts';
 import { serve } from '../../../harness/grading/child/child.ts';
@@ -8,7 +11,7 @@ import { imitateNodeGlobals, isEvalAllowed } from './globals.ts';
 const listen = addEventListener.bind(globalThis);
 
 const start = ({ data: traps, ports }: MessageEvent<readonly BuiltIn[]>): void => {
-  // The terminal refuses code that is made from text, so such code must not pass here.
+  // The grader in the terminal refuses code that is made from strings, so such code must not pass here either.
   if (isEvalAllowed()) throw new Error("the page's Content Security Policy must forbid eval");
   const port = ports[0]!;
   const host = createChildHost(port, traps);

@@ -1,4 +1,4 @@
-/** Stack traces of any browser, in the form that the grader reads. */
+/** Converts the stack traces of any browser into V8's format, which the grader reads. */
 
 /** Firefox and Safari write a frame as `name@place`. */
 const OTHER_FRAME = /^([^@\n]*)@(.*:\d+:\d+)$/gm;

@@ -1,4 +1,7 @@
-/** The worker of one play. It takes the place of the terminal's server, and the learner's code runs in its children. */
+/**
+ * The workbench's worker for one play, a run in which the learner decides what happens to each message. It takes the
+ * place of the server that a play has in the terminal. The learner's code runs in further workers, its children.
+ */
 import { checkpoint } from 'lab-checkpoint';
 import { checkOf } from '../../../harness/grading/known.ts';
 import { referenceSubject } from '../../../harness/grading/subject.ts';

@@ -1,14 +1,20 @@
-/** Plays the steps of an answer on the nodes of its question, and judges them with the question's check. */
+/**
+ * Lets a learner try an answer by hand in the workbench: runs its steps on the nodes of the question, and judges them
+ * with the question's check.
+ */
 import type { Check } from '../../../checkpoint.ts';
 import { withDecisions } from '../../../harness/play/decisions.ts';
 import type { Turn } from '../../../harness/play/turns.ts';
 import type { Beginning, PlayedSchedule, Whose } from '../../../harness/play/world.ts';
 import type { Recording } from '../../../../reference/picture/recording.ts';
 
-/** An answer has fewer steps, but a longer schedule can lead to it. The limit is low, because no timer ends these runs. */
+/**
+ * An answer may have fewer steps than this, but a longer schedule can help to find it. The limit is low, because these
+ * runs have no timeout.
+ */
 const STEPS_MAX = 20;
 
-/** @param check It must have `byHand`. */
+/** @param check A check that has `byHand`. */
 export const beginningOfQuestion = (
   check: Check,
   input: unknown,
@@ -24,7 +30,10 @@ export const beginningOfQuestion = (
   };
 };
 
-/** The check's own words suit a finished answer, so a schedule on its way to the goal gets milder ones. */
+/**
+ * Returns why the steps are not an answer, if they are not. The check's own messages suit a finished answer, so an
+ * unfinished schedule gets milder ones.
+ */
 const objectionTo = (check: Check, input: unknown, steps: Turn): string | undefined => {
   const finding = check.judge(input, steps);
   if (!finding) return undefined;

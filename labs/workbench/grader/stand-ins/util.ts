@@ -1,9 +1,12 @@
-/** `node:util` for the grader in a browser: what the checks and the console of the code under test use. */
+/** `node:util` for the grader in a browser: the parts that the checks and the console of the code under test use. */
 import { inspect as extracted, type InspectOptions } from 'node-inspect-extracted';
 
 export { circularDeepEqual as isDeepStrictEqual } from 'fast-equals';
 
-/** A script cannot look into an iterator or a promise. The package prints them as empty and pending, which may be false. */
+/**
+ * A script cannot look into an iterator or a promise. The package prints them as empty and pending, which may be false,
+ * so that text is replaced.
+ */
 export const inspect = Object.assign(
   (value: unknown, options?: InspectOptions): string =>
     extracted(value, options).replaceAll(

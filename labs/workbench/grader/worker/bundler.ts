@@ -23,7 +23,10 @@ const kitPlugin = ({ texts, imports }: KitFiles): esbuild.Plugin => ({
   },
 });
 
-/** For `require('./' + name)`, esbuild asks no plugin and looks for a disk. Other errors stay as they are. */
+/**
+ * Explains the error for `require('./' + name)`, for which esbuild calls no plugin and looks for a disk. Other errors
+ * stay as they are.
+ */
 export const explainBundlerError = (error: unknown): unknown =>
   messageOf(error).endsWith('not implemented on js')
     ? new Fault(

@@ -1,4 +1,7 @@
-/** Makes the data of a picture: what the learner's code and the reference do with one input of a check. */
+/**
+ * Makes the data of a picture in the workbench, which shows what the learner's code and the reference do with one input
+ * of a check.
+ */
 import { pictures } from 'lab-pictures';
 import type { GraderHost } from '../../../harness/grading/host.ts';
 import { illustrate, recordRun, titleOf } from '../../../harness/grading/illustration.ts';

@@ -1,4 +1,4 @@
-/** The grader's files in a browser: a Map with the kit's files and the learner's. */
+/** The grader's file system in a browser: a Map with the kit's files and the learner's. */
 import type { HostFiles } from '../../../harness/grading/host.ts';
 import type { Texts } from '../protocol.ts';
 
@@ -31,7 +31,7 @@ export const createMemoryFiles = (kit: Texts, folder: string, learners: Texts): 
     async readText(file) {
       const text = texts.get(file);
       if (text === undefined) throw new Error(`${file} is not there`);
-      // A token holds a hash of this text, so it must be the text that the terminal reads.
+      // A replay token contains a hash of this text, so it must be the same text that the grader reads in the terminal.
       return text.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n');
     },
     readAscii: (file) => texts.get(file) ?? '',

@@ -1,4 +1,6 @@
-/** Puts the grader's host together from what the page has sent. */
+/**
+ * Builds the grader's host in a browser (its files, bundler and child workers) from the setup that the page has sent.
+ */
 import { checkpoint } from 'lab-checkpoint';
 import type { Lab } from '../../../catalog.ts';
 import type { GraderHost } from '../../../harness/grading/host.ts';

@@ -1,4 +1,4 @@
-/** Finds the inputs of a check. None of the learner's code runs for that. */
+/** Finds the inputs of a check for the workbench's workers, without running any of the learner's code. */
 import { checkpoint } from 'lab-checkpoint';
 import { pictures } from 'lab-pictures';
 import type { Check } from '../../../checkpoint.ts';
@@ -20,7 +20,10 @@ export const inputsIn = (
   seeds: Seeds,
 ): readonly unknown[] => inputsOf(check, seeds, { isEarlier: isEarlierFolder(files, folder) });
 
-/** Returns the input of the job's token. Without one, it is an example, or the last of the learner's own schedules. */
+/**
+ * Returns the input of the job's replay token. Without a token, it returns an example, or the last of the learner's own
+ * schedules.
+ */
 export const sceneOf = async (
   files: HostFiles,
   target: Target,

@@ -1,4 +1,4 @@
-/** The grader's worker: serves the calls of the page. */
+/** The entry point of the grader's worker in a browser: serves the calls of the workbench page. */
 import { checkpoint } from 'lab-checkpoint';
 import { checkOf } from '../../../harness/grading/known.ts';
 import { replayOn } from '../../../harness/grading/replay.ts';

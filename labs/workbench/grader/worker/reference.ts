@@ -1,4 +1,7 @@
-/** Runs the reference. It is trusted, and is already a part of the worker's script, so it needs no child. */
+/**
+ * Runs the reference on one input of a check, in a browser. The reference is trusted, and is already a part of the
+ * worker's script, so it needs no child worker.
+ */
 import { checkpoint } from 'lab-checkpoint';
 import type { Check } from '../../../checkpoint.ts';
 import { setMemoryMeter } from '../../../harness/checks/memory.ts';

@@ -1,4 +1,7 @@
-/** Grades one job after the other. It keeps the grader between them, because a second bundling is much faster. */
+/**
+ * Grades the jobs of the workbench page one after the other. It keeps the grader between them, because a second
+ * bundling is much faster.
+ */
 import { createGraderOn, type Grader } from '../../../harness/grading/grader.ts';
 import type { GraderHost } from '../../../harness/grading/host.ts';
 import type { CheckResult } from '../../../harness/grading/result.ts';
@@ -18,14 +21,20 @@ export const createRegrading = (
   let kept: { readonly names: string; readonly grader: Grader } | undefined;
   let queue: Promise<unknown> = Promise.resolve();
   let latest = new AbortController();
-  /** A child starts before its grading does, so it looks this up at each input. */
+  /**
+   * The loop watcher of the current grading. A child starts before its grading does, so it reads this variable for each
+   * input.
+   */
   let watchInput: WatchInput;
   const watchedHost: GraderHost = {
     ...host,
     startChild: (options) => startChild(options, (describe) => watchInput(describe)),
   };
 
-  /** A grader bundles those files of the lab that were there at its first grading. */
+  /**
+   * Returns the kept grader, or a new one if the list of the lab's files has changed. A grader bundles only those that
+   * were there at its first grading.
+   */
   const graderFor = async (files: Texts): Promise<Grader> => {
     host.files.write(files);
     const names = lab.files.filter((name) => name in files).join();

@@ -1,6 +1,7 @@
 /**
- * Time limits that grow on a slow or busy machine. A worker cannot read its processor time, as the terminal does. So when
- * a limit is reached, the timer measures how fast the machine is at that moment, and extends the limit accordingly.
+ * The grader's time limits in a browser, which grow on a slow or busy machine. A worker cannot read its processor time,
+ * as the grader in the terminal does. So when a limit is reached, the timer measures how fast the machine is at that
+ * moment, and extends the limit accordingly.
  */
 import { createHash } from 'node:crypto';
 

@@ -1,4 +1,7 @@
-/** A child of the grader in a browser: a Web Worker, which is terminated when its time is over. */
+/**
+ * Starts a child of the grader in a browser: a Web Worker that runs the learner's code, and is terminated when its time
+ * is over.
+ */
 import type { Child, ChildOptions } from '../../../harness/grading/host.ts';
 import {
   type ChildExit,
@@ -10,7 +13,7 @@ import {
 import { measureSlowdown, startScaledTimer } from './scaled-timer.ts';
 import type { WatchInput } from './suspicions.ts';
 
-/** @param watchInput It is called for each wait in which the learner's code runs. */
+/** @param watchInput Is called for each wait in which the learner's code runs. */
 export const startChild = ({ kit, traps = [] }: ChildOptions, watchInput?: WatchInput): Child => {
   const worker = new Worker(kit);
   // The code under test could listen to the worker's own messages, but it cannot reach this channel.

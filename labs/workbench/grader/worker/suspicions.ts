@@ -1,6 +1,6 @@
 /**
- * Decides when the page suspects an endless loop. A suspicion changes no verdict, so it can come long before the time
- * limit, which must be generous on a slow machine.
+ * Decides when the workbench page suspects an endless loop in the learner's code. A suspicion changes no verdict, so it
+ * can come long before the time limit, which must be generous on a slow machine.
  */
 import type { Suspicion } from '../protocol.ts';
 
