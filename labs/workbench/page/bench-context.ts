@@ -1,4 +1,4 @@
-/** What each pane of a workbench gets from `bench.tsx`. */
+/** The type of the context that `bench.tsx` passes to each pane of the workbench. */
 import type { PlayStart } from '../grader/play/protocol.ts';
 import type { Line } from '../types/protocol.ts';
 import type { Grading, LabContext } from './grading.ts';
@@ -12,14 +12,14 @@ export interface BenchContext extends LabContext {
   /** The id of the check that is shown in full. */
   readonly shown: string | undefined;
   show(check: string): void;
-  /** Leaves the check that the warm-up holds, for the next failure. */
+  /** Leaves the passed check that the warm-up keeps in view, and shows the next failure. */
   goOn(): void;
-  /** Puts the cursor on a line of the learner's or of the kit. */
+  /** Puts the cursor on a line in a file of the learner or of the kit. */
   goTo(line: Line): void;
   /** Returns where a line of the graded files is now, if that is known. */
   lineNow(line: Line): number | undefined;
   read(tab: TextTab): void;
-  /** Opens a play. If the last one had the same start, it goes on with its turns. */
+  /** Opens a play, a run that the learner steers by hand. If the last play had the same start, that one continues. */
   play(start: PlayStart | undefined): void;
   showTerminal(): void;
 }

@@ -1,4 +1,7 @@
-/** The workbench of one lab: a toolbar, the panes for the text, the code and the checks, and that of a play. */
+/**
+ * The workbench page of one lab: a toolbar, the panes for the text, the code and the checks, and the pane for a play (a
+ * run that the learner steers by hand).
+ */
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Verdict } from '../../harness/verdict/verdict.ts';
@@ -19,7 +22,10 @@ import { Dialog } from './parts.tsx';
 import { PlayPane } from './play/pane.tsx';
 import { TextPane } from './text/pane.tsx';
 
-/** Returns the file that was open last: at the last edit, else at the line of the shown check, else at its first open task. */
+/**
+ * Returns the file that was open last, with the cursor at the last edit, else at the line of the shown check, else at
+ * the first `todo`.
+ */
 const firstFileOf = ({ site: { learner }, lab }: LabContext, run: Run | undefined): OpenFile => {
   const { files } = learner.workOf(lab);
   const { file: last = '', line: edited } = learner.progressOf(lab);
@@ -33,7 +39,10 @@ const firstFileOf = ({ site: { learner }, lab }: LabContext, run: Run | undefine
 const isVisible = (pane: string): boolean =>
   !!document.querySelector<HTMLElement>(pane)?.offsetParent;
 
-/** It listens before the editor does, which has its own meaning for Ctrl+Enter. */
+/**
+ * Runs the checks on Ctrl+S and Ctrl+Enter. The listener comes before the editor's, which has its own meaning for
+ * Ctrl+Enter.
+ */
 const useCheckKeys = (check: () => void): void =>
   useEffect(() => {
     const listener = (event: KeyboardEvent): void => {

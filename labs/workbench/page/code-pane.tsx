@@ -1,4 +1,4 @@
-/** The middle pane: a tab for each file, the editor, and its keys. */
+/** The workbench's middle pane: a tab for each file, the editor, and the list of its keyboard shortcuts. */
 import type { JSX } from 'preact';
 import { Editor, type Jump } from '../editor/editor.tsx';
 import { KIT } from '../types/protocol.ts';

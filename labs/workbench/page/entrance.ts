@@ -1,4 +1,7 @@
-/** Runs on the site's first page, right after its link into the workbench, and renames that link for a learner who has begun. */
+/**
+ * A script for the site's first page, placed right after its link into the workbench. It changes the text of that link
+ * for a learner who has begun a lab.
+ */
 import type { Profile } from '../work/learner.ts';
 import { openStorage, PROFILE } from '../work/storage.ts';
 
@@ -10,7 +13,7 @@ const rename = (): void => {
     const { lab } = JSON.parse(text ?? '{}') as Partial<Profile>;
     if (lab !== undefined) link.textContent = 'Continue your lab';
   } catch {
-    // The storage is blocked or damaged, and the link keeps its words.
+    // The storage is blocked or damaged, so the link keeps its text.
   }
 };
 

@@ -1,4 +1,7 @@
-/** The grader of the open lab, and the state of its last run. The learner's code runs only when they ask for it. */
+/**
+ * Manages the grader of the lab that is open in the workbench, and the state of its last run. The learner's code runs
+ * only when they ask for it.
+ */
 import { seedFor } from '../../harness/context/seed-rules.ts';
 import type { ExplainedCheck } from '../../harness/verdict/check.ts';
 import { newBestOf } from '../../harness/verdict/figure.ts';
@@ -25,7 +28,7 @@ export interface Run {
   readonly first: string;
   /** The results so far, by the id of their check. */
   readonly checks: Map<string, ExplainedCheck>;
-  /** Until the grader has loaded, a run only waits. */
+  /** Whether grading has begun. Until the grader has loaded, a run only waits. */
   hasBegun?: boolean;
   verdict?: Verdict;
   /** The checks that pass in this verdict, and did not pass in the one before. */
@@ -34,7 +37,7 @@ export interface Run {
   readonly pictures: Record<string, PageContent>;
   /** Whether the run is from an earlier visit. */
   readonly isReopened?: boolean;
-  /** It is there while the code seems to be in an endless loop, and stays after Stop. */
+  /** The report that the code seems to be in an endless loop. It is set while that lasts, and stays after Stop. */
   suspicion?: Suspicion | undefined;
   /** Why the run has ended without a verdict. */
   error?: string;
@@ -98,7 +101,10 @@ const reopenedRunOf = ({ site, lab }: LabContext): Run | undefined => {
   return last && { ...runOf(last), isReopened: true };
 };
 
-/** Returns the check to show in full. After an endless loop the first one comes late, so any failure takes its place. */
+/**
+ * Returns the check to show in full. After an endless loop, the result of `first` comes late, so any failed check is
+ * shown until then.
+ */
 export const shownIn = ({ verdict, first, checks }: Run): string | undefined => {
   if (verdict) return verdict.shown?.id;
   return checks.has(first)
@@ -113,7 +119,7 @@ const startGrader = async (context: LabContext): Promise<PageGrader> => {
     site.esbuild(),
   ]);
   const grader = openGrader(assets, esbuild);
-  // The first bundling is slow, so the stub takes it while the learner reads.
+  // The first bundling is slow, so it is done with the stub while the learner reads.
   await grader.call('grade', { ...jobOf(context), files: lab.stub, checks: [] });
   await grader.call('prepare', undefined);
   return grader;
@@ -154,7 +160,7 @@ export const createGrading = (context: LabContext, onChange: () => void): Gradin
       close();
       throw error;
     }));
-  /** Of the pictures, it keeps the one that a reopened lab shows first. */
+  /** Stores a run for the next visit, with only the picture that a reopened lab shows first. */
   const keep = ({ job: { files, ...seeds }, verdict, pictures }: Run): void => {
     const shown = Object.entries(pictures).filter(([id]) => id === verdict!.shown?.id);
     keepRun(site.learner, lab, {

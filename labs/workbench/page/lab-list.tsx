@@ -1,4 +1,4 @@
-/** The learner's home: where to continue, each lab with its progress, and the work as a whole. */
+/** The workbench's start page: the lab to continue, each lab with its progress, and the "Your work" controls. */
 import type { JSX } from 'preact';
 import { penaltyText, scheduleTexts } from '../../harness/context/schedule-text.ts';
 import type { LabEntry } from '../data.ts';

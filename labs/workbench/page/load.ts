@@ -1,4 +1,7 @@
-/** Loads the assets that `build/assets.ts` has packed, each once, and counts their parts. */
+/**
+ * Loads the workbench's assets, which `build/assets.ts` has packed. It loads each once, and counts the parts that have
+ * arrived.
+ */
 import type { Asset } from '../data.ts';
 
 export interface Loader {

@@ -1,4 +1,7 @@
-/** The workbench's script. The fragment of the address names the lab, as in `#07`. Without one, the page lists the labs. */
+/**
+ * The entry point of the workbench page. The fragment of the address names the lab, as in `#07`. Without one, the page
+ * lists the labs.
+ */
 import { render, type JSX } from 'preact';
 import { CONTINUE, type Course, type LabEntry, type Lesson } from '../data.ts';
 import { labToContinue } from '../work/standing.ts';
@@ -19,7 +22,7 @@ const LabPage = ({ lab }: { readonly lab: LabEntry }): JSX.Element => {
   );
 };
 
-/** The list says so after a removal of the work, until a lab is opened. */
+/** Whether the learner's work has just been removed. The list of labs reports this until a lab is opened. */
 let wasRemoved = false;
 
 const draw = (): void => {
@@ -41,7 +44,7 @@ const draw = (): void => {
   );
 };
 
-/** All changes that one event makes are drawn together. */
+/** Whether a redraw is scheduled. All changes that one event makes are drawn together. */
 let isDrawDue = false;
 const drawSoon = (): void => {
   if (isDrawDue) return;

@@ -1,4 +1,7 @@
-/** Small parts that several panes use: waiting for an answer, a row of tabs, and a dialog. */
+/**
+ * Small parts that several panes of the workbench use: a hook and a placeholder for an asynchronous answer, a row of
+ * tabs, and a dialog.
+ */
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { messageOf } from '../../../reference/contracts/faults.ts';
@@ -99,7 +102,7 @@ export const Dialog = ({ title, children, onClose }: DialogProps): JSX.Element =
   useLayoutEffect(() => {
     const element = dialog.current!;
     element.showModal();
-    // This gives the focus back to the button that opened it.
+    // Closing the dialog gives the focus back to the button that opened it.
     return () => element.close();
   }, []);
   return (

@@ -1,4 +1,7 @@
-/** What all parts of the page share: the course, the learner, and the two large tools that every lab uses. */
+/**
+ * The state that all parts of the workbench page share: the course, the learner, and the two large tools that every lab
+ * uses, esbuild and TypeScript.
+ */
 import { startWorker, type Remote } from '../grader/calls.ts';
 import type { Course, LabEntry } from '../data.ts';
 import type { LeftFiles } from '../editor/editor.tsx';

@@ -1,4 +1,4 @@
-/** One check in full: its finding, its line, its hints, what the code printed, and its trace. */
+/** The workbench's full view of one check: its finding, its line, its hints, what the code printed, and its trace. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { allowanceText } from '../../../harness/grading/allowance.ts';
@@ -91,7 +91,7 @@ export const Detail = ({ bench, check }: DetailProps): JSX.Element => {
           <button onClick={bench.showTerminal}>Go on in the terminal</button>
         )}
       </Hints>
-      {/* The picture of the warm-up shows the same, and needs the room. */}
+      {/* In the warm-up the facts come later, because its picture shows the same, and needs the room. */}
       {isWarmUp && allFacts}
       {!isPrintTraced && <Printed check={check} />}
       <Events bench={bench} check={check} />

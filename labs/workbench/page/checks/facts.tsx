@@ -1,4 +1,7 @@
-/** The labelled lines of a verdict, and the button that leads to a line of the graded code. */
+/**
+ * Two parts of the workbench's checks pane: the labelled lines of a verdict, and the button that leads to a line of the
+ * graded code.
+ */
 import { Fragment, type JSX } from 'preact';
 import type { SourceLine } from '../../../harness/grading/result.ts';
 import type { BenchProps } from '../bench-context.ts';

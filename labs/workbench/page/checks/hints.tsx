@@ -1,4 +1,7 @@
-/** The hints of a check, one more at each press: first those about this failure, then the general ones. */
+/**
+ * Shows the hints of a check in the workbench, one more at each press of the button: first those about this failure,
+ * then the general ones.
+ */
 import type { ComponentChildren, JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { ExplainedCheck } from '../../../harness/verdict/check.ts';

@@ -1,4 +1,7 @@
-/** The card for a lab in which all checks pass that a browser can run: the figure to beat, and the way on. */
+/**
+ * The card that the workbench shows when all checks pass that a browser can run. It compares the learner's measured
+ * result with the reference's, and offers the next steps.
+ */
 import { Fragment, type JSX } from 'preact';
 import type { Figure } from '../../../checkpoint.ts';
 import type { Best } from '../../../harness/context/state.ts';
@@ -8,7 +11,7 @@ import type { BenchProps } from '../bench-context.ts';
 import { DownloadButton } from '../keeping/download.tsx';
 import { Facts } from './facts.tsx';
 
-/** The first lab, and the one that goes on with gossip. */
+/** The labs that are suggested after the warm-up: the first lab, and the one that goes on with gossip. */
 const AFTER_WARM_UP: { readonly [lab: string]: string } = {
   '01': 'where the course begins',
   '07': 'for more gossip',

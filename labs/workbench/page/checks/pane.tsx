@@ -1,4 +1,7 @@
-/** The right pane: the points, a button for each check, one check in full, and its picture, which never scrolls away. */
+/**
+ * The workbench's right pane: the points, a button for each check, one check in full, and its picture, which never
+ * scrolls away.
+ */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { CheckVerdict } from '../../../harness/context/verdict.ts';
@@ -15,7 +18,7 @@ import { FirstTypeError, Remarks } from './remarks.tsx';
 import { oldnessOf, Status } from './status.tsx';
 import { SuspectedLoop } from './suspicion.tsx';
 
-/** A sign repeats each colour. */
+/** Each verdict has a symbol, so that colour is not its only mark. */
 const SIGNS: { readonly [Name in CheckVerdict]: string } = {
   pass: '✓',
   fail: '✗',
@@ -25,7 +28,10 @@ const SIGNS: { readonly [Name in CheckVerdict]: string } = {
   defect: '!',
 };
 
-/** A screen reader hears this after the status: first what has turned green, and then what is wrong, unless that waits. */
+/**
+ * The text that a screen reader reads after the status: first the checks that have just passed, and then what is wrong,
+ * unless the warm-up keeps a passed check in view.
+ */
 const spokenOf = (bench: BenchContext): string => {
   const { verdict, suspicion } = bench.grading.run ?? {};
   if (suspicion) return ' Your code may be in an endless loop.';
@@ -79,7 +85,7 @@ export const ChecksPane = ({ bench }: BenchProps): JSX.Element => {
   const check = results?.get(shown ?? '');
   const printing = check?.printed ? undefined : verdict?.checks.find(({ printed }) => printed);
   const pass = verdict && isFinished(verdict) && <LabPassed bench={bench} verdict={verdict} />;
-  // A check that the learner has chosen stands above the pass.
+  // A check that the learner has chosen is shown above the card for the passed lab.
   const isCheckChosen = !isWarmUp && shown !== verdict?.shown?.id;
   // A run that is there from the start must not move when the loading ends.
   const [openedWithRun] = useState(run !== undefined);

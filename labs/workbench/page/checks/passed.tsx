@@ -1,4 +1,7 @@
-/** The green line about the checks or the step that have just turned green. It stands above the next failure. */
+/**
+ * The green line in the workbench about the checks or the step that have just passed. It is shown above the next
+ * failure.
+ */
 import type { JSX } from 'preact';
 import type { BenchContext, BenchProps } from '../bench-context.ts';
 import { isFinished } from '../grading.ts';
@@ -12,7 +15,7 @@ const passNow = (ids: readonly string[]): string =>
     ? `${ids.length} checks pass now`
     : `${new Intl.ListFormat('en-GB').format(ids)} ${ids.length === 1 ? 'passes' : 'pass'} now`;
 
-/** Returns the checks that have just turned green, or else the one that the warm-up still holds. */
+/** Returns the checks that have just passed, or else the one that the warm-up still keeps in view. */
 const greenIn = ({ grading: { run, held } }: BenchContext): readonly string[] => {
   if (!run?.verdict || run.verdict.problem) return [];
   const { newlyPassed = [] } = run;
@@ -61,7 +64,7 @@ export const Passed = ({ bench }: BenchProps): JSX.Element | null => {
     document.querySelector<HTMLElement>('.score')!.focus();
     bench.goOn();
   };
-  // The law of a held check is the heading below this line.
+  // The law of a check that stays in view is left out here, because it is the heading below this line.
   return (
     <p class="passed row" data-verdict="pass">
       <span>✓ {held === undefined ? newsOf(bench) : passNow(ids)}</span>

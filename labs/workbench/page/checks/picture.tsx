@@ -1,4 +1,4 @@
-/** The page that `npm run lab 07 html` writes, in a sandboxed frame. */
+/** Shows the picture of a check in the workbench: the page that `npm run lab 07 html` writes, in a sandboxed frame. */
 import { deflateSync, strToU8 } from 'fflate';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
@@ -65,7 +65,10 @@ export const hasPicture = (
   return isDrawn && hasInput && grading.run!.verdict !== undefined;
 };
 
-/** Drawing runs the learner's code, and opening a lab must not. So a run of an earlier visit waits for a press. */
+/**
+ * Drawing runs the learner's code, and opening a lab must not. So a run of an earlier visit is drawn only when the
+ * learner presses a button.
+ */
 export const Picture = ({
   bench: { site, lesson, grading },
   check,

@@ -1,4 +1,4 @@
-/** What costs no points, but is shown with a verdict: type errors and remarks. */
+/** Shows type errors and remarks with a verdict in the workbench. They cost no points. */
 import type { JSX } from 'preact';
 import type { Verdict } from '../../../harness/verdict/verdict.ts';
 import type { BenchProps } from '../bench-context.ts';

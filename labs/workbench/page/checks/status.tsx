@@ -1,4 +1,4 @@
-/** The state of the checks in a few words: the points, and whether they are old. */
+/** The workbench's status line for the checks: the points, and whether they are out of date. */
 import type { JSX } from 'preact';
 import { standingOf } from '../../work/standing.ts';
 import { differences } from '../../work/work.ts';

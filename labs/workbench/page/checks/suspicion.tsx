@@ -1,4 +1,4 @@
-/** The notice that the code may be in an endless loop. */
+/** The workbench's notice that the learner's code may be in an endless loop. */
 import type { JSX } from 'preact';
 import type { Suspicion } from '../../grader/protocol.ts';
 import type { BenchProps } from '../bench-context.ts';

@@ -1,4 +1,4 @@
-/** The events of a run as a list, with the first bad one marked. */
+/** Shows the events of a run as a list in the workbench, with the first bad one marked. */
 import type { JSX } from 'preact';
 import type { TraceLine } from '../../../checkpoint.ts';
 import { timesOf } from '../../../harness/verdict/times.ts';

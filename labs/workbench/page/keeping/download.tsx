@@ -1,4 +1,4 @@
-/** The button that saves the work on all labs as one zip file. */
+/** The workbench's button that saves the work on all labs as one zip file. */
 import type { JSX } from 'preact';
 import { downloadName } from '../../../harness/context/download-name.ts';
 import type { LabEntry } from '../../data.ts';

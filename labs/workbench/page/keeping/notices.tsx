@@ -1,4 +1,7 @@
-/** What a learner must know at once: unsaved work, a rescued text, a newer stub, or a missing name. */
+/**
+ * The workbench's urgent notices: unsaved work, a text that was rescued from being overwritten, a newer stub, or a
+ * missing name.
+ */
 import type { JSX, TargetedSubmitEvent } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { hashOfTexts, rescuedIn } from '../../work/work.ts';

@@ -1,4 +1,4 @@
-/** The question before a learner's work and name are removed from this browser. */
+/** Asks for confirmation before the workbench removes a learner's work and name from this browser. */
 import type { JSX } from 'preact';
 import { begunAmong } from '../../work/standing.ts';
 import { focus } from '../parts.tsx';

@@ -1,4 +1,7 @@
-/** The question before an import or a reset: what would change in each lab, and what would be lost. */
+/**
+ * Asks for confirmation before an import or a reset in the workbench. It shows what would change in each lab, and what
+ * would be lost.
+ */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { LabEntry } from '../../data.ts';
@@ -76,7 +79,7 @@ const consequenceOf = (learner: Learner, { lab, next }: Replacement): string => 
   return `This ${changes.join('. It ') || 'changes no file'}. ${copy}`;
 };
 
-/** The last points are those of the files that leave. */
+/** Replaces the work on a lab, and clears its last points, which belong to the replaced files. */
 export const replaceWork = (learner: Learner, lab: LabEntry, how: (work: Work) => Work): void => {
   learner.refresh();
   learner.change(lab, how);

@@ -1,4 +1,4 @@
-/** The steps for moving from the page to a terminal, with the same work and the same questions. */
+/** The instructions for moving from the workbench to a terminal, with the same work and the same questions. */
 import type { JSX } from 'preact';
 import { downloadName } from '../../../harness/context/download-name.ts';
 import type { LabEntry } from '../../data.ts';

@@ -1,4 +1,7 @@
-/** All that a learner can do with their work as a whole: download, import, reset, go back to the earlier copy, and remove it. */
+/**
+ * The workbench's "Your work" controls: a learner can download, import, reset or remove their work, or go back to the
+ * earlier copy.
+ */
 import type { JSX, TargetedEvent } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { messageOf } from '../../../../reference/contracts/faults.ts';
@@ -42,7 +45,7 @@ export const YourWork = ({ site, lab }: SiteProps): JSX.Element => {
     void propose([...input.files!])
       .catch((error: unknown) => `Nothing was imported. ${messageOf(error)}`)
       .then(setState);
-    // The same file can then be chosen again.
+    // Clearing the input lets the learner choose the same file again.
     input.value = '';
   };
   const swap = (): void => {

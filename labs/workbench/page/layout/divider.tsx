@@ -1,6 +1,7 @@
 /**
- * A divider that resizes the pane beside it, by pointer or by the arrow keys. The style sheet decides the layout: in
- * `--size`, each pane names the variable that holds its size there. So every layout remembers sizes of its own.
+ * A divider that resizes the workbench pane beside it, by pointer or by the arrow keys. The style sheet decides the
+ * layout: each pane's `--size` names the CSS variable that holds its size in that layout. So every layout remembers
+ * sizes of its own.
  */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
@@ -9,7 +10,7 @@ import type { Learner, Sizes } from '../../work/learner.ts';
 interface DividerProps {
   readonly learner: Learner;
   readonly label: string;
-  /** Whether its pane stands before or after it. */
+  /** The side of the divider on which its pane is. */
   readonly pane: 'before' | 'after';
 }
 

@@ -1,4 +1,7 @@
-/** The one row above the panes. It takes the place of the site's header, and in a narrow window its tools are a menu. */
+/**
+ * The workbench's toolbar, one row above the panes. It takes the place of the site's header, and in a narrow window its
+ * tools are a menu.
+ */
 import type { ComponentChildren, JSX } from 'preact';
 import type { BenchProps, Pane } from '../bench-context.ts';
 import { DownloadButton } from '../keeping/download.tsx';

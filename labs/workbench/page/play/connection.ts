@@ -1,4 +1,7 @@
-/** Connects the page of a play with its worker, and with the learner's files. */
+/**
+ * Connects the page of a play (a run that the learner steers by hand) with its worker, and with the learner's files in
+ * the workbench.
+ */
 import { isTestFile } from '../../../harness/context/own-tests.ts';
 import type { PageHost } from '../../../harness/play/page/start.tsx';
 import type { Server, Session } from '../../../harness/play/session.ts';

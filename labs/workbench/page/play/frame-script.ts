@@ -1,4 +1,7 @@
-/** The script of the frame that shows a play. The workbench has put its host on the element of the frame. */
+/**
+ * The script inside the frame that shows a play, a run that the learner steers by hand. The workbench has put a
+ * `FrameHost` on the frame's element.
+ */
 import { startPage } from '../../../harness/play/page/start.tsx';
 import type { FrameHost } from './connection.ts';
 

@@ -1,4 +1,7 @@
-/** The frame with the page of a play. It follows the learner's edits and checks, and stores the turns. */
+/**
+ * The workbench's frame with the page of a play, a run that the learner steers by hand. It keeps the play up to date
+ * with the learner's edits and check results, and stores the steps taken.
+ */
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { openChecksIn } from '../../../harness/play/open-checks.ts';
@@ -15,13 +18,16 @@ interface PlayFrameProps extends BenchProps {
   readonly connection: Connection;
 }
 
-/** The steps are played again when the learner has not typed for so long. */
+/** The steps are played again when the learner has not typed for this many milliseconds. */
 const PAUSE_MS = 700;
 
 const isSameCode = (left: Texts, right: Texts): boolean =>
   differences(codeIn(left), codeIn(right)).length === 0;
 
-/** The button that has opened the play may be hidden now. A learner who has gone on to something else stays there. */
+/**
+ * Focuses the frame, because the button that opened the play may be hidden now. A learner who has moved to the editor
+ * or the search field keeps the focus there.
+ */
 const takeFocus = ({ currentTarget }: Event): void => {
   if (!document.activeElement?.closest('.code, .toolbar input'))
     (currentTarget as HTMLElement).focus();
@@ -37,7 +43,7 @@ export const PlayFrame = ({ bench, play, connection }: PlayFrameProps): JSX.Elem
   const [asking, setAsking] = useState<{ resolve(checks: OpenChecks): void }>();
   const isBehind = !connection.beginning.question && !isSameCode(played, files);
 
-  // Half a statement must not wipe out the drawing, so code with a syntax error waits.
+  // Half a statement must not erase the drawing, so code with a syntax error is not played.
   useEffect(() => {
     if (!isBehind) return setSyntaxError(false);
     let isLatest = true;
@@ -50,7 +56,7 @@ export const PlayFrame = ({ bench, play, connection }: PlayFrameProps): JSX.Elem
       setPlayed(files);
       void session.current?.playAgain();
     };
-    // A worker that has ended answers no more, and the next step says so.
+    // A call fails if the worker has ended. The error is ignored here, because the next step reports it.
     const timer = setTimeout(() => void playAgain().catch(() => {}), PAUSE_MS);
     return () => {
       isLatest = false;

@@ -1,4 +1,7 @@
-/** The pane of a play: where it began, the buttons that replace or close it, and its frame. */
+/**
+ * The workbench's pane for a play, a run that the learner steers by hand: a title that says where it began, the buttons
+ * that replace or close it, and its frame.
+ */
 import type { JSX } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import type { Play } from '../../work/learner.ts';
@@ -9,7 +12,7 @@ import { connect } from './connection.ts';
 import { PlayFrame } from './frame.tsx';
 
 interface PlayPaneProps extends BenchProps {
-  /** Each new object begins a play. */
+  /** The play to show. Each new object starts a play. */
   readonly play: Play;
   onReplace(play: Play): void;
   onClose(): void;

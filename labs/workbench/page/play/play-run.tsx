@@ -1,4 +1,7 @@
-/** The button that opens a play with the failing run of a check, or else with one of its examples. */
+/**
+ * The workbench's button that opens a play (a run steered by hand) with the failing run of a check, or else with one of
+ * its examples.
+ */
 import type { JSX } from 'preact';
 import { hasSteps } from '../../../harness/play/turns.ts';
 import type { ExplainedCheck } from '../../../harness/verdict/check.ts';

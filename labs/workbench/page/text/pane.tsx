@@ -1,4 +1,7 @@
-/** The left pane: the lab's page with the current step open, its chapter, the questions, and what there is to look up. */
+/**
+ * The workbench's left pane: the lab's page with the current step open, its chapter, the questions, and the sections to
+ * look things up in.
+ */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { drawDiagrams } from '../../../harness/book/page/diagrams.ts';

@@ -1,4 +1,4 @@
-/** The questions that `answers.ts` answers, drawn for this learner. */
+/** Shows a lab's questions in the workbench. They are generated for this learner, who answers them in `answers.ts`. */
 import type { JSX } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { CheckEntry } from '../../data.ts';
@@ -86,7 +86,7 @@ const OfCheck = ({
   );
 };
 
-/** Drawing some questions takes time, so it waits until the learner looks. */
+/** Generating some questions takes time, so that waits until the learner opens the tab. */
 export const Questions = ({
   bench,
   isVisible,
