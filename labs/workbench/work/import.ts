@@ -1,4 +1,7 @@
-/** Finds the work on labs among the files that a learner chooses: a download, a course folder, a clone, or loose files. */
+/**
+ * The workbench's import: finds the work on labs among the files that a learner chooses. These can be a download, a
+ * course folder, a clone, or loose files.
+ */
 import { SEED_FILE, seedInText } from '../../harness/context/seed-rules.ts';
 import { SCHEDULES_FILE } from '../../harness/world/schedules-file.ts';
 import { unmarked } from '../../../reference/host/text-encoding.ts';
@@ -7,7 +10,7 @@ import type { LabEntry } from '../data.ts';
 import type { Folder } from './work.ts';
 
 export interface Upload {
-  /** Its folders are separated by `/`. */
+  /** The path of the file, with `/` between folders. */
   readonly path: string;
   readonly bytes: number;
   read(): Promise<Uint8Array>;
@@ -41,7 +44,10 @@ const learnersAmong = (uploads: readonly Upload[]): readonly Upload[] => {
 
 type LabFolder = readonly [lab: LabEntry, folder: string];
 
-/** Tells the lab of a folder by the folder's name, or else by the names of its files. A folder may be listed repeatedly. */
+/**
+ * Identifies the lab of a folder by the folder's name, or else by the names of its files. A folder may be listed
+ * repeatedly.
+ */
 const labFoldersOf = (
   uploads: readonly Upload[],
   labs: readonly LabEntry[],
@@ -64,7 +70,7 @@ const labFoldersOf = (
     ([, folder]) => !homes.some((home) => folder.startsWith(home) || home.startsWith(folder)),
   );
   if (named.length + apart.length > 0) return [...named, ...apart];
-  // Loose files that tell no lab, such as `answers.ts` or a helper, belong to the open one.
+  // Loose files that identify no lab, such as `answers.ts` or a helper, belong to the open lab.
   return open && uploads.some(({ path }) => folderOf(path) === '' && TEXT.test(path))
     ? [[open, '']]
     : [];

@@ -1,6 +1,6 @@
 /**
- * Keeps a lab's last run, so that a reopened lab shows it without running the learner's code. It is only a cache: it
- * counts for the grader that made it, and the lab opens without it.
+ * Stores a lab's last grading in the browser, so that the workbench can show it in a reopened lab without running the
+ * learner's code. It is only a cache: it is valid only for the grader that made it, and the lab also opens without it.
  */
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import type { LabEntry, RecordedRun } from '../data.ts';
@@ -15,7 +15,9 @@ export interface LastRun extends RecordedRun {
 /** A browser stores about 5 MB for all labs. A failure of lab 07 takes about 13 000 characters, with its picture. */
 const CHARACTERS_MAX = 50_000;
 
-/** The name of the grader's script has a hash of it. */
+/**
+ * The prefix ties a stored run to one grader, because the name of the grader's script contains a hash of its content.
+ */
 const prefixOf = (lab: LabEntry): string => `${lab.grader[0]} `;
 
 const packed = (run: LastRun): string =>

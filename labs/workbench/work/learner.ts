@@ -1,4 +1,7 @@
-/** All that a browser keeps about a learner: name, seed, and the work and progress in each lab. */
+/**
+ * Keeps the workbench's data about a learner in the browser's storage: name, seed, and the work and progress in each
+ * lab.
+ */
 import { questionsSeed } from '../../harness/context/seed-rules.ts';
 import type { Best } from '../../harness/context/state.ts';
 import type { Turns } from '../../harness/play/turns.ts';
@@ -22,9 +25,9 @@ export interface Profile {
 }
 
 export interface Play {
-  /** Without it, the play began with the lab's own first steps. */
+  /** The start of the play. If it is undefined, the play began with the lab's own first steps. */
   readonly start?: PlayStart | undefined;
-  /** Without them, no step has been taken. */
+  /** The steps so far, grouped in turns. If it is undefined, no step has been taken. */
   readonly turns?: Turns | undefined;
 }
 
@@ -50,7 +53,7 @@ export interface Progress {
   readonly play?: Play;
 }
 
-/** What a lab's progress loses when other files take the place of the graded ones. */
+/** The update that clears a lab's results when other files replace the graded ones. */
 export const UNCHECKED: Progress = {
   red: undefined,
   passed: undefined,
@@ -105,7 +108,7 @@ const openFields = <Value>(slot: Slot): Fields<Value> => {
       slot.write(JSON.stringify(read()));
       unsaved = {};
     } catch {
-      // The fields last until the page is closed.
+      // The write has failed, so the fields stay in memory until the page is closed.
     }
   };
   return { read, update, isSaved: (field) => !(field in unsaved) };
@@ -122,7 +125,7 @@ const ignoringRefusal = (act: () => void): void => {
   }
 };
 
-/** @param onChange It is called after each change. */
+/** @param onChange Is called after each change. */
 export const openLearner = (
   course: Pick<Course, 'labs' | 'class'>,
   storage: SiteStorage,
@@ -148,7 +151,10 @@ export const openLearner = (
   );
   const isSaved = (): boolean =>
     profile.isSaved('name') && [...works.values()].every((work) => work.isSaved);
-  /** Gives up the stored runs, which a check can make again, and retries what the storage has refused. */
+  /**
+   * Frees space by deleting the stored runs, which grading can make again, and retries the writes that the storage has
+   * refused.
+   */
   const saveAgain = (): void => {
     for (const slot of course.labs.map(runSlotOf))
       ignoringRefusal(() => void (slot.read() && slot.write('')));

@@ -1,6 +1,7 @@
 /**
- * Keeps the work on one lab under one key of the browser's storage, so that a reset and its earlier copy are one write.
- * Each write first merges what another tab has stored. Work that cannot be written stays in memory.
+ * Keeps a learner's work on one lab of the workbench under one key of the browser's storage, so that a reset and its
+ * earlier copy are one write. Each write first merges what another tab has stored. Work that cannot be written stays in
+ * memory.
  */
 import type { Slot } from './storage.ts';
 import { merged, withRescued, withStub, type Folder, type Work } from './work.ts';
@@ -54,7 +55,7 @@ export const openSavedWork = (slot: Slot, fresh: Work): SavedWork => {
     try {
       for (const step of steps) step();
     } catch {
-      // `isSaved` reports it.
+      // The storage has refused the access. `isSaved` reports work that is not saved.
     }
   };
 

@@ -1,10 +1,10 @@
-/** How far a learner is in each lab, and where they stopped. */
+/** Works out a learner's progress in each lab of the workbench, and the lab in which they stopped. */
 import type { LabEntry } from '../data.ts';
 import type { Learner } from './learner.ts';
 import { hashOfTexts, isBegun } from './work.ts';
 
 export interface Standing {
-  /** Such as `not begun`, or `40 of 100 points`. */
+  /** The progress as text, such as `not begun` or `40 of 100 points`. */
   readonly words: string;
   /** The share of the points, from 0 to 1. It is undefined before the first check. */
   readonly share?: number;
@@ -32,7 +32,10 @@ export const standingOf = (learner: Learner, lab: LabEntry): Standing => {
 export const begunAmong = (learner: Learner, labs: readonly LabEntry[]): LabEntry[] =>
   labs.filter((lab) => isBegun(learner.workOf(lab), lab.stub));
 
-/** If the storage does not name the lab, this is the last begun one, and an unfinished one comes first. */
+/**
+ * Returns the lab that was last edited or checked. If the storage does not name it, this is the last begun lab that is
+ * not passed, or else the last begun lab.
+ */
 export const labToContinue = (
   learner: Learner,
   labs: readonly LabEntry[],

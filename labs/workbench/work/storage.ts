@@ -1,4 +1,4 @@
-/** The part of the browser's storage that belongs to one workbench. */
+/** Gives access to the part of the browser's `localStorage` that belongs to one workbench (the labs in a browser). */
 
 /** One key of the storage. Both functions throw if the browser refuses them. */
 export interface Slot {

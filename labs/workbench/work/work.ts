@@ -1,4 +1,7 @@
-/** A learner's work on one lab, as a value: how it begins, is replaced, and is merged with that of another tab. */
+/**
+ * A learner's work on one lab of the workbench, as an immutable value, with the functions that create it, replace it,
+ * and merge it with the work of another tab.
+ */
 import { hash } from 'node:crypto';
 import { isTestFile } from '../../harness/context/own-tests.ts';
 import { hashOf, isReleasedStub } from '../../harness/context/released-stubs.ts';
@@ -43,7 +46,10 @@ export const isBegun = ({ files }: Folder, stub: Texts): boolean =>
 
 const RESCUED = /\.rescued-\d+\.txt$/;
 
-/** A rescued text and the schedules are removed when they are empty. */
+/**
+ * Returns the work with a new text for one file. A rescued file and the file of schedules are removed when they are
+ * empty.
+ */
 export const edited = (work: Work, file: string, text: string): Work => {
   const files = { ...work.files, [file]: text };
   if (text === '' && (RESCUED.test(file) || file === SCHEDULES_FILE)) delete files[file];
@@ -75,7 +81,10 @@ export const afterReset = ({ files, seed }: Folder, stub: Texts): Folder => ({
   files: { ...stub, ...only(files, stays) },
 });
 
-/** An untouched older stub gives way to this one. Any other folder gets only the files that it lacks. */
+/**
+ * Updates a folder to this stub. An untouched older stub is replaced. Any other folder gets only the files that it
+ * lacks.
+ */
 export const withStub = (folder: Folder, stub: Texts): Folder =>
   hashOfTexts(only(folder.files, (name) => !stays(name))) === folder.stub || !isBegun(folder, stub)
     ? afterReset(folder, stub)

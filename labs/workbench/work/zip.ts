@@ -1,4 +1,7 @@
-/** Writes a learner's work as the zip file that `lab`, `grade` and `cohort` read, and lists the files in any zip file. */
+/**
+ * Writes a learner's work in the workbench as the zip file that the commands `lab`, `grade` and `cohort` read, and
+ * lists the files in any zip file.
+ */
 import { strToU8, unzipSync, zipSync, type UnzipFileInfo } from 'fflate';
 import { SEED_FILE, seedText } from '../../harness/context/seed-rules.ts';
 import type { LabEntry } from '../data.ts';
@@ -7,7 +10,7 @@ import type { Learner } from './learner.ts';
 
 const ZIP_MB_MAX = 100;
 
-/** It has a folder for each of these labs, as a course folder does. */
+/** Returns a zip file with a folder for each of these labs, as a course folder has. */
 export const zipOf = (learner: Learner, labs: readonly LabEntry[]): Uint8Array<ArrayBuffer> => {
   const entries = labs.flatMap((lab) => {
     const files = { ...learner.workOf(lab).files, [SEED_FILE]: seedText(learner.seedOf(lab)) };
