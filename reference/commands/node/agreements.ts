@@ -1,4 +1,7 @@
-/** `contract` at a terminal: agreements about payments, in a file. */
+/**
+ * The command `node contract`: checks a contract (a JSON file with rules about payments), runs a rule, or shows its
+ * state.
+ */
 import { CONTENT_BYTES_MAX } from '#contracts/content.ts';
 import type { Contract } from '#contracts/contract-language.ts';
 import { Fault, messageOf } from '#contracts/faults.ts';
@@ -15,7 +18,7 @@ import { counted, pairs, table } from '#reference/terminal/text.ts';
 import type { ParsedArgs } from '#reference/terminal/words.ts';
 import { choice, show, subcommand } from './subcommand.ts';
 
-/** Strictly read: a key that is said twice would mean two things to two readers. */
+/** Parses the file as strict JSON, because two parsers could read a duplicate key differently. */
 const readDocument = async (file: string): Promise<Json> => {
   const bytes = await readNamedText(file, CONTENT_BYTES_MAX).catch((error: unknown) => {
     throw new Fault('usage', `${file}: ${messageOf(error)}. Expected the file of a contract`);
@@ -56,7 +59,7 @@ const printContract = ({
   }),
 ];
 
-/** Needs no node: the language decides. */
+/** Checks a contract against the rules of the contract language, which needs no node. */
 const check = async (_home: Home, args: ParsedArgs): Promise<number> => {
   const document = await readDocument(args.rest[0]!);
   const { readAgreement } = await import('#reference/operations/agreements/agreements.ts');
@@ -65,7 +68,7 @@ const check = async (_home: Home, args: ParsedArgs): Promise<number> => {
   return show(read.ok ? accepted(view(read.value)) : read, args, printContract);
 };
 
-/** `time=3` and the like. */
+/** Parses arguments such as `time=3`. */
 const argumentsIn = (words: readonly string[]): { readonly [name: string]: string } => {
   const given = words.map((word): readonly [string, string] => {
     const [name = '', ...rest] = word.split('=');

@@ -1,4 +1,4 @@
-/** `currencies` at a terminal: which ones the network has, and which of them this node follows. */
+/** The command `node currencies`: lists the currencies of the network, and chooses which of them this node follows. */
 import type { ResultOf } from '#reference/operations/methods.ts';
 import { table } from '#reference/terminal/text.ts';
 import { choice, question } from './subcommand.ts';

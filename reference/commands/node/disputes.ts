@@ -1,4 +1,7 @@
-/** Disputes at a terminal: `dispute`, `disputes`, `refund`, `freeze`. */
+/**
+ * The commands `node dispute`, `disputes`, `refund` and `freeze`: object to an entry, list the objections, pay an entry
+ * back, and stop an account whose key was stolen.
+ */
 import { Fault } from '#contracts/faults.ts';
 import { openNode } from '#reference/daemon/ask.ts';
 import { keyWarningLines } from '#reference/operations/credit/advice.ts';
@@ -38,14 +41,20 @@ const isNothing = (amount = '0'): boolean => Number(amount) === 0;
 
 const owedText = ({ due, owed = due }: Filed): string => (isNothing(owed) ? 'nothing' : owed);
 
-/** For people, "settled" is what a certificate covers. A node of an earlier version calls "given back" open. */
+/**
+ * The state of a dispute as it is printed. It avoids "settled", which elsewhere means covered by a certificate. A node
+ * of an earlier version reports `open` even if the amount was given back.
+ */
 const stateText = ({ state, gave, givenBack }: Filed): string => {
   const isGivenBack = !isNothing(gave) && Number(givenBack) >= Number(gave);
   if (isGivenBack && (state === 'open' || state === 'settled')) return 'given back';
   return state === 'settled' ? 'refunded' : state;
 };
 
-/** An entry that gave its filer something: nobody owes the filer anything for it. */
+/**
+ * The advice if the disputed entry gave its filer something. Nobody owes the filer anything then, but the filer can
+ * give it back.
+ */
 const wayToGiveBack = (filed: Filed): readonly string[] => {
   const { entry, filer, gave, shown, currency = '', isOwn } = filed;
   const who = isOwn ? 'type' : `${filer} types`;

@@ -1,4 +1,4 @@
-/** The help of `npm run node`: all subcommands, and the words of one. */
+/** The help of `npm run node`: the list of all subcommands, and the options of each. */
 import { explained, fitted } from '#reference/terminal/fitted.ts';
 import { describeWords, type OptionSpec } from '#reference/terminal/words.ts';
 import { plumbing } from './plumbing/commands.ts';
@@ -9,7 +9,7 @@ export type Described = Pick<Subcommand, 'usage' | 'summary' | 'verbs' | 'forms'
 /** Commands by their names, under headings. */
 export type Groups<Command> = { readonly [heading: string]: { readonly [name: string]: Command } };
 
-/** Most subcommands with what follows them are not longer. */
+/** The width of the first column. Most subcommands fit into it with their arguments. */
 const NAME_COLUMNS = 30;
 
 const inRows = (commands: { readonly [name: string]: Partial<Described> }): string[] =>
@@ -33,8 +33,8 @@ export const overview = (groups: Groups<Described>): string =>
   ].join('\n');
 
 /**
- * The help of one verb, for `vote help`. Where `help` can be the name of a file, a member or a currency, it stays one:
- * `export help`, `propose currency help`.
+ * The help of one verb (the second word of a subcommand), as for `vote help`. Where `help` can be the name of a file, a
+ * member or a currency, it is read as that name: `export help`, `propose currency help`.
  */
 export const helpOfVerb = (
   name: string,

@@ -1,4 +1,7 @@
-/** A home at a terminal: `init`, `passphrase` and `claim`. */
+/**
+ * The commands that set up a data directory (a `Home`): `node init` makes a key and can found a network,
+ * `node passphrase` encrypts the key, and `node claim` lets a copied or damaged directory sign again.
+ */
 import { Fault } from '#contracts/faults.ts';
 import { accepted } from '#contracts/outcome.ts';
 import { ask } from '#reference/daemon/ask.ts';
@@ -15,7 +18,7 @@ export const sealedWord: OptionSpec = {
   sealed: { summary: 'encrypts the new key with a passphrase' },
 };
 
-/** It changes only the advice: see `advisingWith`. */
+/** This option changes only the commands that are suggested to the user: see `advisingWith`. */
 export const withWord: OptionSpec = {
   with: {
     value: 'mine|LAYER,...',
@@ -103,11 +106,11 @@ export const init = subcommand({
     if (!values.has('network') && idle !== undefined) {
       throw new Fault('usage', `"${idle}" is for founding a network: add "network NAME"`);
     }
-    // Copied from a message as it stands there, it would be the name for good.
+    // Somebody has copied the placeholder from a message. It would become the network's name permanently.
     if (values.get('network') === 'NAME') {
       throw new Fault('usage', 'network: type the name of your cooperative in place of NAME');
     }
-    // A variable of the shell may have been empty.
+    // An empty list may come from an empty shell variable.
     if (values.has('members') && /^[\s,;]*$/.test(values.get('members') ?? '')) {
       printWarning('"members" lists nobody, so you are the only member');
     }
@@ -130,7 +133,7 @@ const printSealed = ({ did, directory, wasSealed }: Sealed): readonly string[] =
 
 export const passphrase = subcommand({
   summary: 'encrypts the key, or changes its passphrase',
-  // The usual refusal of a further word would print the passphrase.
+  // Extra arguments are refused in `run`, because the usual refusal would print a passphrase that was typed there.
   restMax: 64,
   async run(home, args) {
     if (args.rest.length > 0) {
@@ -144,7 +147,7 @@ export const passphrase = subcommand({
   },
 });
 
-/** The owner says that this directory is the one that signs with its key. */
+/** With `claim`, the owner declares that this directory is the one that signs with its key. */
 export const claim = subcommand({
   summary: 'lets a copied or damaged directory sign again',
   words: { anyway: { summary: 'accepts the risk of a fork', mayBeValue: true } },

@@ -1,4 +1,7 @@
-/** What people meant by words in the wrong place: `ledger quarantine list` is `quarantine list`. */
+/**
+ * Suggests what the user meant by an unknown or misplaced subcommand of `npm run node`: `ledger quarantine list` means
+ * `quarantine list`.
+ */
 import { Fault } from '#contracts/faults.ts';
 import { currentName, OLD_SUBCOMMANDS } from '#reference/operations/shared/old-names.ts';
 import { nearest } from '#reference/terminal/words.ts';
@@ -9,7 +12,7 @@ type Subcommands = { readonly [name: string]: Pick<Subcommand, 'verbs'> };
 const hasVerb = ({ verbs = {} }: Pick<Subcommand, 'verbs'>, word: string): boolean =>
   Object.hasOwn(verbs, word);
 
-/** The subcommand that these words begin, or else those that have the first one as their second word. */
+/** The subcommand that these words begin with. If there is none, the subcommands that have the first word as a verb. */
 const commandsWith = (
   subcommands: Subcommands,
   [word = '', next = '']: readonly string[],
@@ -24,7 +27,7 @@ const commandsWith = (
 const question = (commands: readonly string[]): string =>
   `did you mean ${commands.map((each) => `"npm run node ${each}"`).join(' or ')}?`;
 
-/** Throws Fault `usage` if the second word is none of this subcommand, and belongs to another one. */
+/** Throws Fault `usage` if the second word is not a verb of this subcommand, and belongs to another subcommand. */
 export const refuseMisplaced = (
   name: string,
   words: readonly string[],

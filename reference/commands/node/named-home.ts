@@ -1,6 +1,6 @@
 /**
- * The home that a person named. Released versions counted its path from the project's root, wherever a command was
- * typed. Such a home is used as long as there is none in the folder of the command.
+ * Finds the data directory (the `Home`) that the user named in a `node` command. Released versions resolved its path
+ * from the project's root, wherever a command was typed. So a directory there is used if the working folder has none.
  */
 import { existsSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
@@ -9,10 +9,10 @@ import { quoted } from '#reference/terminal/text.ts';
 import { fromRoot } from '#start/working-folder.mjs';
 import { printError } from '#reference/terminal/print.ts';
 
-/** Commands that may also be meant to make a home. */
+/** With these commands, the user may mean to make a new data directory. */
 const MAKERS = ['init', 'join'];
 
-/** The home for a command. Prints a line on standard error if it is one in the project's root. */
+/** The data directory for a command. Prints a line on standard error if it uses the one in the project's root. */
 export const homeNamed = (command: string, asked: string | undefined): Home => {
   const home = homeAt(asked);
   // `restore` makes a new directory, and overwrites none.

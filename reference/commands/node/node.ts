@@ -1,15 +1,15 @@
 /**
- * `npm run node`: operate a node.
+ * `npm run node`: the command that operates a node. This file finds the subcommand and runs it.
  *
- * This folder has the words of each subcommand, and prints its answer. It reaches a node through `daemon/`, and the
- * node runs a method of `operations/`. The way of `pay bob 10` and back:
+ * This folder has the options of each subcommand, and prints its answer. It reaches a node through `daemon/`, and the
+ * node runs a method of `operations/`. The path of `pay bob 10` and its answer:
  *
- *   terminal/words.ts           separates the words of `pay` from names and amounts
- *   payments/pay-command.ts     which method that asks, and how its answer looks to people
- *   daemon/ask.ts               whom to ask: the running node, or the store of one that is stopped
- *   daemon/serving/             the way to a running node: client, control server, JSON-RPC
- *   operations/methods.ts       the method of a name; its parameters are checked there
- *   operations/payments/pay.ts  what it does in the node, and what it answers
+ *   terminal/words.ts           separates the options of `pay` from names and amounts
+ *   payments/pay-command.ts     chooses the method to call, and formats its answer
+ *   daemon/ask.ts               chooses whom to ask: the running node, or the store of one that is stopped
+ *   daemon/serving/             reaches a running node: client, control server, JSON-RPC
+ *   operations/methods.ts       finds the method by its name, and checks its parameters
+ *   operations/payments/pay.ts  makes the payment in the node, and builds the answer
  *
  * This folder is loaded at every start, so it loads the methods, and any layer, only when it needs them.
  */
@@ -106,7 +106,7 @@ export const node = async (typed: readonly string[]): Promise<number> => {
   const name = currentName(asked);
   const isHelp = words[0] === 'help';
   const found = Object.hasOwn(subcommands, name) ? subcommands[name] : undefined;
-  // `verify` is both: it checks a signature on standard input, or the store of this node.
+  // `verify` is both plumbing and a subcommand: it checks a signature on standard input, or the store of this node.
   if (isPlumbing(name) && (!found || (!isHelp && isPiped(words)))) {
     const { commands, optionSpec, run } = plumbing;
     if (isHelp) {

@@ -1,8 +1,8 @@
 /**
- * Whether the answers of the running command came from a store that lacks records.
+ * Tracks whether the answers of the running `node` command came from a store that has lost records.
  *
- * A loss marks all that the command prints, however many answers that is made of: standard error gets one warning, JSON
- * a field, and a table a last row. A process runs one command at a time, so this file keeps the state.
+ * A loss marks all output of the command, however many answers it combines: standard error gets one warning, JSON a
+ * field, and a table a last row. A process runs one command at a time, so this file keeps the state.
  */
 import chalk from 'chalk';
 import type { Home } from '#reference/daemon/home/home.ts';
@@ -20,7 +20,9 @@ export const noteLoss = (loss: Loss | undefined, isNamed: boolean): void => {
   printError(`${chalk.yellow('records_missing')}: ${loss.reason}`);
 };
 
-/** Begins a command: forgets the last one, and gives the same home, whose answers are then noted. */
+/**
+ * Begins a command: resets the state, and returns the same `home` with a callback that notes the loss of each answer.
+ */
 export const notingLoss = (home: Home): Home => {
   latest = undefined;
   hasWarned = false;

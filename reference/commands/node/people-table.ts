@@ -1,11 +1,14 @@
-/** A table of people whose DIDs take only as much room as the terminal has. */
+/** Formats a table of people for the `node` commands, and shortens or omits their DIDs to fit the terminal. */
 import { END_LENGTH } from '#reference/operations/shared/people.ts';
 import { terminalColumns } from '#reference/terminal/fitted.ts';
 import { table } from '#reference/terminal/text.ts';
 
 type Row = readonly [name: string, ...cells: (string | number | null)[], did: string];
 
-/** The ends of DIDs, as commands accept them. A mistyped DID ends like the right one, so these two get longer ends. */
+/**
+ * The ends of DIDs, as commands accept them. DIDs that end alike, such as a mistyped one and the right one, get longer
+ * ends.
+ */
 const endsOf = (dids: readonly string[]): ReadonlyMap<string, string> => {
   const ends = new Map<string, string>();
   const left = new Set(dids);

@@ -1,4 +1,7 @@
-/** `ledger` and `quarantine` at a terminal: what became of entries, forks, and what was refused or displaced. */
+/**
+ * The commands `node ledger`, which shows the last merge report and the forks, and `node quarantine`, which manages the
+ * records that were refused or displaced.
+ */
 import { accepted } from '#contracts/outcome.ts';
 import { openNode } from '#reference/daemon/ask.ts';
 import type { Home } from '#reference/daemon/home/home.ts';

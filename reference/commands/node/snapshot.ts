@@ -1,4 +1,6 @@
-/** `snapshot` at a terminal: what a node remembers of its coordination with others. */
+/**
+ * The command `node snapshot`: saves or checks the node's snapshot of its topics, subscriptions and version vectors.
+ */
 import { choice, question } from './subcommand.ts';
 
 interface Extent {

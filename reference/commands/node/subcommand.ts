@@ -1,6 +1,7 @@
 /**
- * A subcommand of `npm run node` is a value: its words, the one question that it asks a node, and how the answer
- * looks to people. `question` performs that. What does more, such as writing a file, has a `run` of its own.
+ * The type and the builders of the subcommands of `npm run node`. Most subcommands are plain data for `question`: their
+ * options, the one method that they call on a node, and how to print its answer. A subcommand that does more, such as
+ * writing a file, has a `run` of its own.
  */
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
@@ -24,17 +25,17 @@ import { notedLoss } from './noted-loss.ts';
 
 /** What the help says of a subcommand, and what may follow it. */
 interface Described {
-  /** What stands where: `TO AMOUNT [CURRENCY]`. Nothing unless told. */
+  /** The positional arguments as the help shows them: `TO AMOUNT [CURRENCY]`. The default is empty. */
   readonly usage?: string;
   readonly summary: string;
-  /** How many words may follow that are none of `words`; 0 unless told. */
+  /** The smallest and the largest number of positional arguments. Both default to 0. */
   readonly restMin?: number;
   readonly restMax?: number;
   readonly words?: OptionSpec;
 }
 
 export interface Subcommand extends Required<Described> {
-  /** Words that take a while to load, for `start` alone: every setting of a node. */
+  /** Options that take a while to load. Only `start` has such options: the settings of a node. */
   readonly moreWords?: () => Promise<OptionSpec>;
   /** What its second word may be, if that chooses what is done. */
   readonly verbs?: { readonly [verb: string]: Subcommand };
@@ -65,7 +66,7 @@ export const subcommand = (
   words: { ...described.words, ...common },
 });
 
-/** An answer for people, line by line. */
+/** Formats an answer as lines for people. */
 export type Printer<Value> = (value: Value) => readonly string[];
 
 /** An answer of a node that was started before an update: it may lack this field. */
@@ -77,8 +78,8 @@ const exitFor = (answer: MethodAnswer<unknown>): number =>
   answer.ok ? EXIT.ok : exitOf(answer.status);
 
 /**
- * Prints an answer as JSON, and gives the exit code. `beside` has more fields, which stand next to `ok`: what a result
- * that is a list has no room for, or the result of a command that did only a part.
+ * Prints an answer as JSON, and returns the exit code. `beside` adds fields next to `ok`: facts that do not fit into a
+ * result that is a list, or the result of a command that succeeded only in part.
  */
 export const showJson = (answer: MethodAnswer<unknown>, beside: object = {}): number => {
   const fields = answer.ok
@@ -102,10 +103,10 @@ export const show = <Value>(
 
 interface Question<Name extends MethodName> extends Described {
   readonly method: Name;
-  /** Its parameters, from what was typed; none unless told. */
+  /** Makes the method's parameters from what was typed. By default there are none. */
   readonly params?: (args: ParsedArgs) => ParamsOf<Name>;
   readonly print: Printer<ResultOf<Name>>;
-  /** A node that does not run has no answer to it. */
+  /** Whether only a running node can answer. */
   readonly onlyRunning?: boolean;
 }
 
@@ -124,10 +125,10 @@ export const question = <Name extends MethodName>({
   });
 
 interface Choice {
-  /** As it is typed. */
+  /** The name of the subcommand, as it is typed. */
   readonly name: string;
   readonly summary: string;
-  /** By the second word; under '' what is done without one. */
+  /** The subcommand for each second word. The one under '' runs if there is no second word. */
   readonly verbs: { readonly [verb: string]: Subcommand };
   /** How the help of the whole subcommand explains words whose meaning depends on the verb. */
   readonly words?: OptionSpec;
@@ -146,7 +147,7 @@ export const choice = ({ name, summary, verbs, words }: Choice): Subcommand => {
     summary,
     verbs: named,
     restMin: alone ? 0 : 1,
-    // Where no verb takes anything, the verb itself refuses the word that follows it.
+    // Even if no verb takes an argument, one is let through, so that the refusal shows the usage of the verb.
     restMax: 1 + Math.max(1, ...Object.values(named).map(({ restMax }) => restMax)),
     words: { ...Object.fromEntries(own), ...words },
     async run(home, { values, rest: [verb = '', ...rest] }) {

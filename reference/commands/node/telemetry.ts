@@ -1,4 +1,4 @@
-/** Telemetry at a terminal: `stats`, `spans`. */
+/** The commands `node stats` and `node spans`: show the network counters and the timed operations of a running node. */
 import { ask } from '#reference/daemon/ask.ts';
 import type { ResultOf } from '#reference/operations/methods.ts';
 import { table, text } from '#reference/terminal/text.ts';
@@ -15,7 +15,7 @@ export const stats = question({
 });
 
 const printSpans = (spans: ResultOf<'node.spans'>): readonly string[] => {
-  // For people nobody asks for OTLP.
+  // An OTLP answer is always printed as JSON, so it does not reach this function.
   const rows = 'resourceSpans' in spans ? [] : spans;
   if (rows.length === 0) return ['nothing was timed yet'];
   return table(

@@ -1,4 +1,7 @@
-/** Topics at a terminal: `topics`, `invitations`, `open`, `close`, `publish`, `read`. */
+/**
+ * The `node` commands that list, open, close, write and read gossip topics: `topics`, `invitations`, `open`, `close`,
+ * `publish` and `read`.
+ */
 import { Fault } from '#contracts/faults.ts';
 import { RETENTION_DEFAULT, RETENTION_RECORDS_MAX } from '#contracts/topics.ts';
 import { TRUST_CLASSES } from '#contracts/trust.ts';
@@ -13,10 +16,10 @@ import { question, show, showJson, subcommand } from './subcommand.ts';
 
 const DAYS = RETENTION_DEFAULT.ageMsMax / 86_400_000;
 
-/** With so many characters for readers the table of topics fits into 80 columns. */
+/** With this width for the readers, the table of topics fits into 80 columns. */
 const READERS_WIDTH_MAX = 21;
 
-/** `alice, bob and 7 more` */
+/** Shortens a long list of readers: `alice, bob and 7 more`. */
 const readers = (access: string): string => {
   if (access.length <= READERS_WIDTH_MAX) return access;
   const names = access.split(', ');
@@ -27,7 +30,7 @@ const readers = (access: string): string => {
   return shorter ?? `${names.length} people`;
 };
 
-/** What is 0 in every topic has no column. */
+/** The table of topics. The columns `waiting` and `forked` are left out if they are 0 in every row. */
 export const printTopics = (held: ResultOf<'gossip.topics'>): readonly string[] => {
   const rows = held.map((each) => ({
     topic: each.opener === undefined ? each.topic : `${each.topic} by ${each.opener}`,
@@ -65,7 +68,7 @@ const printInvitations = (invited: ResultOf<'gossip.invitations'>): readonly str
       )
     : ['no private topic waits for you'];
 
-/** It also shows who invites this node. */
+/** Lists the topics, and also the invitations to private topics. */
 export const topics = subcommand({
   summary: 'lists the topics and counts their records',
   async run(home, args) {
@@ -131,7 +134,7 @@ export const open = question({
       allowed,
       minTrust: oneOf(args, 'trusted', TRUST_CLASSES),
       by: values.get('by'),
-      // Only where it was typed: a node that was started before an update may not know it.
+      // The field is sent only if it was typed, because a node that was started before an update may not know it.
       public: values.has('public') || undefined,
       scope: values.has('local') ? 'local' : 'network',
       records: wholeNumber(args, 'records', RETENTION_DEFAULT.recordsMax, [

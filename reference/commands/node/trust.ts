@@ -1,4 +1,4 @@
-/** `trust` at a terminal: whom this node trusts and why, and saying so. */
+/** The command `node trust`: shows whom this node trusts and why, and sets its own trust score for a peer. */
 import { Fault } from '#contracts/faults.ts';
 import { ATTESTATION_DAYS_DEFAULT, ATTESTATION_DAYS_MAX } from '#contracts/node.ts';
 import type { ResultOf } from '#reference/operations/methods.ts';
@@ -13,7 +13,7 @@ type Trusted = ResultOf<'trust.list'>[number];
 const until = (expiresAt: number | null | undefined): string =>
   typeof expiresAt === 'number' ? `until ${time(expiresAt).slice(0, 10)} UTC` : 'since the genesis';
 
-/** How a score comes about, in a few words: what this node says itself, else the best voucher. */
+/** The source of a score, in a few words: this node's own rating, or else the peer that vouches best. */
 const why = ({ direct, vouchers: [best, ...others], score }: Trusted): string => {
   if (direct && direct.score >= score) return `own score, ${until(direct.expiresAt)}`;
   if (!best) return 'nobody vouches';
@@ -21,7 +21,10 @@ const why = ({ direct, vouchers: [best, ...others], score }: Trusted): string =>
   return `vouched by ${best.by}${more}, ${until(best.expiresAt)}`;
 };
 
-/** Somebody without a name may be no account, and then commands need the whole DID. */
+/**
+ * Shortens DIDs only if everybody has a name. A peer without one may have no account, and then commands need its whole
+ * DID.
+ */
 const tableFor = (trusted: readonly Trusted[]): typeof peopleTable =>
   trusted.some(({ name }) => name.startsWith('...')) ? table : peopleTable;
 
@@ -40,7 +43,7 @@ const printList = (trusted: readonly Trusted[]): readonly string[] =>
       )
     : ['this node trusts nobody yet'];
 
-/** One person, with everything that speaks for them. */
+/** The lines about one person, with every rating of that person. */
 const printOne = ({
   name,
   did,
@@ -62,7 +65,7 @@ const printOne = ({
     : ['a member: Known by the credit it was granted']),
 ];
 
-/** A number in plain digits: not 1e-1, and no minus, which no score has. */
+/** Parses a score in plain digits. It refuses an exponent, as in 1e-1, and a minus sign. */
 const scoreOf = (text: string): number => {
   if (/^\d{1,6}(\.\d{1,9})?$/.test(text)) return Number(text);
   throw new Fault('usage', `trust: expected a score from 0 to 1, such as 0.6, got ${text}`);

@@ -1,4 +1,4 @@
-/** The `backup` command that other commands advise. */
+/** Builds the `node backup` command line that other commands suggest to the user. */
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { quoted } from '#reference/terminal/text.ts';

@@ -1,4 +1,6 @@
-/** Backups at a terminal: `backup`, `restore`. */
+/**
+ * The commands `node backup` and `node restore`: copy a data directory into a file, and make a new one from that file.
+ */
 import { execFile } from 'node:child_process';
 import { dirname, resolve as absolute } from 'node:path';
 import { accepted } from '#contracts/outcome.ts';

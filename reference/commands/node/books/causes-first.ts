@@ -1,9 +1,10 @@
 /**
- * Lines of an export in an order in which they can be offered: whatever a record names comes before it.
+ * Sorts the lines of an export for `node import`, so that each record comes after its causes: its parents, and the
+ * certificate that it names.
  *
- * A node keeps a record whose causes are missing for a while and gives it up when there are too many. So
- * a line is held back here until its causes have passed. A file in causal order streams through: only
- * ids are remembered. What is named and not in the file may be in the node: the end of the file decides.
+ * A node keeps a record with missing causes only for a while, and drops it when too many wait. So a line is held back
+ * here until its causes have passed. A file in causal order streams through, and only its ids are remembered. A cause
+ * that is not in the file may be in the node, so the lines that wait for it are released at the end of the file.
  */
 import type { Claimed } from '#reference/operations/books/claims.ts';
 import type { TextLine } from './text-lines.ts';
@@ -13,21 +14,26 @@ export interface Line extends TextLine {
   readonly claimed: Claimed;
 }
 
-/** Stands for the votes of every certificate. Nobody can tell which of them is the last, so the end of the file brings them. */
+/**
+ * A placeholder for the votes of all certificates. The last vote cannot be recognised, so this cause passes at the end
+ * of the file.
+ */
 const VOTES = 'votes';
 
 export async function* causesFirst(lines: AsyncIterable<Line>): AsyncGenerator<Line> {
   const passed = new Set<string>();
-  /** By one of the causes that each lacks. */
+  /** The lines that are held back, each under one of the causes that it lacks. */
   const held = new Map<string, Line[]>();
   const heldIds = new Set<string | undefined>();
 
-  /** In a file that is in order the votes stand before what names their certificate. */
+  /**
+   * A cause that the line still waits for. In a sorted file, votes come before the records that name their certificate.
+   */
   const lackedBy = ({ claimed: { links, certificate } }: Line): string | undefined =>
     (certificate === undefined ? links : [certificate, ...links]).find((id) => !passed.has(id)) ??
     (certificate !== undefined && held.size > 0 && !passed.has(VOTES) ? VOTES : undefined);
 
-  /** Passes a line on, or holds it back. */
+  /** Whether a line can pass. If it cannot, this holds it back. */
   const passes = (line: Line): boolean => {
     const cause = lackedBy(line);
     if (cause === undefined) heldIds.delete(line.claimed.id);
@@ -40,7 +46,7 @@ export async function* causesFirst(lines: AsyncIterable<Line>): AsyncGenerator<L
     return cause === undefined;
   };
 
-  /** A cause has passed: gives what waited for it, and what waited for that. */
+  /** Marks a cause as passed, and yields the lines that this releases, directly or indirectly. */
   function* arrived(first: string): Generator<Line> {
     const causes = [first];
     for (const cause of causes) {
@@ -64,7 +70,7 @@ export async function* causesFirst(lines: AsyncIterable<Line>): AsyncGenerator<L
     for (const cause of held.keys()) {
       if (!heldIds.has(cause) && cause !== VOTES) yield* arrived(cause);
     }
-    // Only forged records name each other in a circle: then any of them is the first.
+    // Only forged records can name each other in a cycle, and then any of them may go first.
     const [next] = held.has(VOTES) ? [VOTES] : held.keys();
     if (next !== undefined) yield* arrived(next);
   }

@@ -1,4 +1,4 @@
-/** The books at a terminal: `verify`, `export`, `import`. */
+/** The commands `node verify`, `node export` and `node import`, which check, write out and read in a node's records. */
 import { accepted } from '#contracts/outcome.ts';
 import { ask } from '#reference/daemon/ask.ts';
 import type { Home } from '#reference/daemon/home/home.ts';

@@ -1,9 +1,10 @@
 /**
- * What `node import` does: it offers the records of an export, causes first, and says what did not enter.
+ * Runs `node import`: offers the records of an export to the node in causal order, and reports those that were not
+ * stored.
  *
- * Some records enter only when others wait for them: a third child of a fork is kept for what rests on it.
- * A steward is heard once its office is certified. So what did not enter is offered again for as long as
- * something enters, which is hardly ever necessary.
+ * Some records are stored only after others have arrived. A third branch of a fork is kept only for a record that
+ * depends on it, and a steward's records are accepted once a certificate has made it a steward. So the remaining lines
+ * are offered again as long as the previous pass stored something. That is rarely necessary.
  */
 import { createReadStream } from 'node:fs';
 import { Fault } from '#contracts/faults.ts';
@@ -24,26 +25,29 @@ import { show, showJson } from '../subcommand.ts';
 import { causesFirst, type Line } from './causes-first.ts';
 import { textLines, type TextLine } from './text-lines.ts';
 
-/** What one request carries: far below the bound of a body, even with every quote escaped. */
+/** The size limit of one request. It is far below the limit of a request body, even with every quote escaped. */
 const LOT_CHARACTERS_MAX = 4_194_304;
 const LOT_LINES_MAX = 10_000;
-/** Lines that are offered before all others when some are offered again: what they lack may enter then. */
+/**
+ * Each further pass first offers up to this many lines on their own, so that the records which they lack can then be
+ * stored.
+ */
 const FIRST_LOT_LINES_MAX = 500;
 
-/** A line that is not in the books, why, and what it names that the node does not have. */
+/** A line that was not stored, the reason, and the ids that it names and the node lacks. */
 interface Outsider {
   readonly line: Line;
   readonly why: string;
   readonly lacks: readonly string[];
 }
 
-/** The answer to one lot. */
+/** The answer to one lot (a batch of lines). */
 type Offered = ResultOf<'ledger.import'>;
 
 const OLDER_NODE =
   'the running node is older than this command and cannot report which records it stored: stop it, start it again, and import again';
 
-/** Missing records that an answer names. */
+/** The result lists at most this many missing records. */
 const LACKING_MAX = 100;
 
 /** Refusals that another record may undo. */
@@ -54,7 +58,7 @@ const UNDONE_BY_OTHERS = [
   'record_topic_unknown',
 ];
 
-/** Lines in their order, in lots that a request has room for. An empty file is one empty lot. */
+/** Splits the lines, in order, into lots that fit into one request. An empty file is one empty lot. */
 async function* inLots(
   lines: AsyncIterable<Line> | Iterable<Line>,
 ): AsyncGenerator<readonly Line[]> {
@@ -73,7 +77,7 @@ async function* inLots(
   if (isFirst || lot.length > 0) yield lot;
 }
 
-/** undefined for what is no JSON. */
+/** Returns undefined for a text that is not JSON. */
 const parsed = (text: string): Json | undefined => {
   try {
     return JSON.parse(text) as Json;
@@ -101,13 +105,16 @@ const notJson = (file: string, { number, text }: TextLine): Refused<string> =>
     `${file}: line ${number} is not JSON: expected ${AN_EXPORT}${damageOf(text)}`,
   );
 
-/** The records of a file up to the first line that is none. `count` and `fault` are right when they have ended. */
+/**
+ * Reads the records of a file, up to the first line that is not one. `count` and `fault` are final when `lines` has
+ * ended.
+ */
 const readRecords = (file: string) => {
   const source = { count: 0, fault: undefined as Refused<string> | undefined, lines };
   async function* lines(): AsyncGenerator<Line> {
     try {
       for await (const line of textLines(createReadStream(file), RECORD_BYTES_MAX)) {
-        // Its key must not come into the quarantine.
+        // The secret key in a backup must not end up in the quarantine.
         if (line.text.startsWith(BACKUP_BEGIN)) {
           source.fault = refused('usage', `${file} ${BACKUP_MEANT}`);
           return;
@@ -127,7 +134,7 @@ const readRecords = (file: string) => {
   return source;
 };
 
-/** What the whole file came to. */
+/** The result for the whole file. */
 const summarise = (count: number, taken: number, last: Offered, outside: readonly Outsider[]) => {
   const waiting = outside.filter(({ why }) => why === 'ancestors_missing');
   const reasons = outside.map(({ why }) => why).filter((why) => why !== 'ancestors_missing');
@@ -148,7 +155,7 @@ const summarise = (count: number, taken: number, last: Offered, outside: readonl
   };
 };
 
-/** Missing records that a person is told of. */
+/** The printed report names at most this many missing records. */
 const LACKING_SHOWN_MAX = 2;
 
 const printImported = (value: ReturnType<typeof summarise>): readonly string[] => {
@@ -173,7 +180,7 @@ const printImported = (value: ReturnType<typeof summarise>): readonly string[] =
 export const runImport = async (home: Home, args: ParsedArgs): Promise<number> => {
   const source = readRecords(args.rest[0]!);
   const node = openNode(home);
-  /** By the numbers of their lines. */
+  /** The lines that are not stored, by line number. */
   const outside = new Map<number, Outsider>();
   let taken = 0;
   let last: Offered | undefined;

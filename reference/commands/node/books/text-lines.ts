@@ -1,15 +1,15 @@
-/** Lines of a text file as people and their programs save it: with empty lines, and line ends of any system. */
+/** Reads the lines of a text file for `node import`. The file may have empty lines, and the line ends of any system. */
 import { isUtf8 } from 'node:buffer';
 import { plainText } from '#reference/host/plain-text.ts';
 import { readLines } from '#reference/terminal/read-input.ts';
 
 export interface TextLine {
-  /** As an editor counts them. */
+  /** The line number that an editor shows. */
   readonly number: number;
   readonly text: string;
 }
 
-/** Lines that are not blank. Rejects with a sentence about the line that is too long or no text. */
+/** Yields the lines that are not blank. Throws an error that names the line if one is too long or not UTF-8. */
 export async function* textLines(
   input: AsyncIterable<Buffer>,
   bytesMax: number,

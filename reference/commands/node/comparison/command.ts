@@ -1,4 +1,4 @@
-/** `compare` at a terminal. */
+/** The command `node compare`: shows which entries this node or its peers lack, and why. */
 import { ask } from '#reference/daemon/ask.ts';
 import { dataWords } from '#reference/daemon/home/home.ts';
 import { newer } from '#reference/operations/shared/newer.ts';

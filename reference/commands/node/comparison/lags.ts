@@ -4,7 +4,7 @@ import { listed } from '#reference/picture/sentences.ts';
 
 const NAMES_MAX = 4;
 
-/** `8 s`, `3 min`, `5 h`: in the largest unit that fits twice. */
+/** Formats an age in the largest unit that fits twice: `8 s`, `3 min`, `5 h`. */
 export const ageText = (ageMs: number): string => {
   const seconds = Math.floor(ageMs / 1_000);
   if (seconds < 120) return `${seconds} s`;

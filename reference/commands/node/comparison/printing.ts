@@ -1,4 +1,4 @@
-/** A comparison for people: the version vectors of each topic, and below them the findings. */
+/** Formats the answer of `node compare`: the version vectors of each topic, and below them the findings. */
 import chalk from 'chalk';
 import stringWidth from 'string-width';
 import type { ResultOf } from '#reference/operations/methods.ts';
@@ -12,7 +12,7 @@ type TopicVectors = Comparison['topics'][number];
 type Vector = TopicVectors['vectors'][number];
 type Finding = Comparison['findings'][number];
 
-/** Without `all`, no list has more items. */
+/** Without the option `all`, a list shows at most this many items. */
 const ITEMS_MAX = 6;
 
 export interface Layout {
@@ -42,7 +42,7 @@ const padded = (cells: readonly string[]): readonly string[] => {
 const countsOf = ({ clock }: Vector): ReadonlyMap<string, number> =>
   new Map(clock.map(({ name, count }) => [name, count]));
 
-/** All authors, those first whose counters differ, and how many those are. */
+/** All authors, beginning with those whose counters differ, and the number of those. */
 const authorsOf = (vectors: readonly Vector[]): { names: readonly string[]; differing: number } => {
   const counts = vectors.map(countsOf);
   const differs = (name: string): boolean =>
@@ -58,7 +58,10 @@ const authorsOf = (vectors: readonly Vector[]): { names: readonly string[]; diff
   };
 };
 
-/** `author` is shown in any case. If one vector does not fit beside its node, all stand below theirs. */
+/**
+ * The lines of one topic. The counter of `author` is never left out. If one vector does not fit beside its node's name,
+ * each vector goes below the name.
+ */
 const vectorLines = (
   { topic, opener, vectors }: TopicVectors,
   author: string | undefined,
@@ -127,7 +130,7 @@ const entryLine = (
 const isEmpty = ({ vectors }: TopicVectors): boolean =>
   vectors.every(({ clock }) => clock.length === 0);
 
-/** What ends a comparison of all records. */
+/** The closing lines of a comparison of all records. */
 const summaryOf = (
   { topics, findings, unlinked }: Comparison,
   layout: Layout,

@@ -1,6 +1,6 @@
-/** What members can do after one number has got two certificates. */
+/** The advice of `node council status` when the stewards have made two certificates with the same number. */
 
-/** For `council status`. They accuse nobody, because honest stewards can cause this state too. */
+/** The lines accuse nobody, because honest stewards can cause this state too. */
 export const brokenLines = (number: number): readonly string[] => [
   `BROKEN: certificate ${number} exists twice, so the stewards can decide nothing more`,
   '  A restored backup or a reopened number can cause this, even if every steward is honest.',

@@ -1,7 +1,9 @@
 /**
- * A chain of certificates from a file, checked with the founding document alone: every record is opened
- * as if a stranger had brought it, and the council is made of nothing else. What it proves is who decided
- * what; that the roots are those of the entries only a fold of the entries shows (`node verify`).
+ * Verifies a file with a chain of certificates for `node council verify FILE`, using only the founding document. Every
+ * record is verified as untrusted input, and the council's state is built from these records alone.
+ *
+ * This proves who decided what. It does not prove that the Merkle roots in checkpoints match the entries: that takes a
+ * replay of the entries (`node verify`).
  */
 import * as z from 'zod';
 import type { Json } from '#contracts/identifiers.ts';
@@ -27,21 +29,21 @@ export type VerifyStatus = (typeof VERIFY_STATUSES)[number];
 
 /** What a file of certificates proves. */
 export interface Proven {
-  /** In their order. */
+  /** The certificates, in the order of the chain. */
   readonly certificates: readonly {
     readonly number: number;
     readonly id: string;
     readonly kind: string;
-    /** Stewards who voted for it. */
+    /** The number of stewards who voted for it. */
     readonly votes: number;
   }[];
-  /** Who decides after the last of them. */
+  /** The epoch, the stewards and the quorum are those in force after the last certificate. */
   readonly epoch: number;
   readonly stewards: readonly string[];
   readonly quorum: number;
 }
 
-/** Opens every record again, and counts the votes. */
+/** Verifies every record again, and counts the votes. */
 export const verifyCertificates = (
   layers: NodeLayers,
   network: Network,

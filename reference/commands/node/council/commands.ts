@@ -1,4 +1,7 @@
-/** `council` at a terminal: its state, propose, vote, withdraw, reopen; a chain of certificates as a file. */
+/**
+ * The command `node council`, for the decisions of the stewards: shows their state, proposes, votes, withdraws and
+ * reopens, and exports or verifies a file of certificates.
+ */
 import { STEWARDS_MAX } from '#contracts/certificates.ts';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { accepted } from '#contracts/outcome.ts';
@@ -81,7 +84,7 @@ const exportTo = async (home: Home, args: ParsedArgs): Promise<number> => {
   );
 };
 
-/** A file of certificates is at most so long. */
+/** The size limit of a file of certificates. */
 const FILE_BYTES_MAX = 268_435_456;
 
 const printProven = ({ certificates, stewards, quorum }: Proven): readonly string[] => [

@@ -1,4 +1,7 @@
-/** A running node of an earlier version takes 100 and 1000 for missing limits, whatever the founders may owe. */
+/**
+ * Adapts `node council propose` to a running node of an earlier version. Such a node uses 100 and 1000 for credit
+ * limits that a proposal leaves out, whatever limits the founders have.
+ */
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { runningOr } from '#reference/daemon/ask.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
@@ -31,7 +34,10 @@ const hasLowerLimits = async (home: Home): Promise<boolean> => {
   });
 };
 
-/** The wish as the running node takes it. Refuses it if that node would give more credit than the founders have. */
+/**
+ * The proposal in the form that the running node accepts. Refuses it if that node would give more credit than the
+ * founders have.
+ */
 export const forRunningNode = async (
   home: Home,
   wish: Wish,

@@ -1,4 +1,4 @@
-/** `council propose` at a terminal: the words for everything that a council can decide. */
+/** The command `node council propose`: parses the arguments for each kind of decision that the stewards can make. */
 import { Fault } from '#contracts/faults.ts';
 import { ask } from '#reference/daemon/ask.ts';
 import { isFingerprint } from '#reference/operations/joining/fingerprint.ts';
@@ -92,13 +92,13 @@ const limitsOf = ({ values }: ParsedArgs) => ({
   cap: values.get('cap'),
 });
 
-/** The members in a file: a name and a DID a line. */
+/** Reads the members from a file that has a name and a DID in each line. */
 const membersIn = async (file: string) => {
   const { readMembersFile, rowsOf } = await import('#reference/daemon/founding/members.ts');
   return rowsOf(await readMembersFile(file)).map(({ name, did }) => ({ account: did, name }));
 };
 
-/** Throws Fault `usage` for anything else, such as a wished name or "all". */
+/** Parses a list of key fingerprints. Throws Fault `usage` for anything else, such as a requested name or "all". */
 const fingerprintsIn = (text: string): string[] => {
   if (text.startsWith('did:')) throw usage('member WHO');
   const fingerprints = listed(text).filter((each) => each !== '');
@@ -110,7 +110,7 @@ const fingerprintsIn = (text: string): string[] => {
   );
 };
 
-/** What a steward asks for, from the words for it. */
+/** Builds the parameters of the proposal from the command line. */
 const wishOf = async (args: ParsedArgs): Promise<ParamsOf<'council.propose'>> => {
   const {
     values,
@@ -197,7 +197,7 @@ const wishOf = async (args: ParsedArgs): Promise<ParamsOf<'council.propose'>> =>
   }
 };
 
-/** As it is typed. */
+/** The kind of a decision, as it is typed. */
 type Kind = Exclude<ParamsOf<'council.propose'>['kind'], 'newcomers'>;
 
 /** The words that each kind of decision reads. */
@@ -213,8 +213,9 @@ const TERMS: { readonly [kind in Kind]: readonly string[] } = {
 };
 
 /**
- * Refuses a term that the decision would not have: `grant bob amount 500` would raise no limit. A reason changes
- * no decision, and a checkpoint has no terms but its extent, so such words get a warning.
+ * Refuses an option that the decision would ignore: `grant bob amount 500` would raise no limit. Two cases get only a
+ * warning: `reason`, which changes no decision, and a checkpoint's unused options, except `until`, which would seem to
+ * limit what it covers.
  */
 const checkTerms = (kind: Kind, args: ParsedArgs): void => {
   const idle = wordsBesides(args, [...TERMS[kind], 'anyway', 'data', 'json']);

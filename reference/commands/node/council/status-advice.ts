@@ -3,7 +3,9 @@ import type { ResultOf } from '#reference/operations/methods.ts';
 import { short } from '#reference/operations/shared/phrases.ts';
 import type { Older } from '../subcommand.ts';
 
-/** A node that was started before an update lacks these fields, and some inside of them. */
+/**
+ * The answer of `council.status`. A node that was started before an update lacks these fields, and some nested ones.
+ */
 export type Shown = Older<
   ResultOf<'council.status'>,
   | 'replacements'
@@ -23,7 +25,7 @@ export type Shown = Older<
 
 const REOPEN = 'npm run node council reopen';
 
-/** `bob and carol`, `bob or carol`, `2 of bob, carol, dan` */
+/** Formats a choice of names: `bob and carol`, `bob or carol`, `2 of bob, carol, dan`. */
 const someAmong = (names: readonly string[], needed: number): string => {
   if (needed >= names.length) return names.join(' and ');
   return needed <= 1 ? names.join(' or ') : `${needed} of ${names.join(', ')}`;
@@ -125,7 +127,10 @@ export const versionLines = (council: Shown): readonly string[] => {
   ];
 };
 
-/** What to type if binding votes block the next number. A vote that decides it comes before a reopening. */
+/**
+ * What to type if binding votes block the next number. If a vote can still decide it, that is advised, and not a
+ * reopening.
+ */
 const waysOut = ({ next, stewards, undecidable, ordering }: Shown): readonly string[] => {
   if (!ordering?.completable) {
     return undecidable || ordering?.isBlocked
@@ -139,7 +144,7 @@ const waysOut = ({ next, stewards, undecidable, ordering }: Shown): readonly str
         `earlier votes hold up number ${next}. ${someAmong(free, needed)} can decide it with: npm run node council vote ${short(proposal)}`,
     );
   }
-  // A steward who demanded more agreements than there are is still bound by the first vote.
+  // A steward who demanded that more stewards agree to reopen than have done so is still bound by the first vote.
   if (isReopened) {
     return [
       `earlier votes still block number ${next}. Every steward types: ${REOPEN} quorum ${reopenedBy.length}`,
@@ -153,7 +158,10 @@ const waysOut = ({ next, stewards, undecidable, ordering }: Shown): readonly str
   return undecidable ? [wayOut] : [`earlier votes block number ${next}`, wayOut];
 };
 
-/** A direct vote for a withdrawn proposal takes its steward out of this number. */
+/**
+ * Names the stewards who voted for a withdrawn proposal. A direct vote is binding at once, so they can vote for nothing
+ * else in this number.
+ */
 const wastedVotes = ({ next, withdrawn = [], ordering }: Shown): readonly string[] =>
   withdrawn.flatMap(({ id }) => {
     const tied = ordering?.awaited ? [] : (ordering?.tied ?? []);

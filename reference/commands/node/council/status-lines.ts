@@ -1,4 +1,4 @@
-/** `council status` for people. */
+/** Formats the answer of `node council status`: the stewards, their last certificate and the open proposals. */
 import { BY_HAND } from '#reference/operations/council/votes.ts';
 import { obstacleLines } from '#reference/operations/credit/advice.ts';
 import type { ResultOf } from '#reference/operations/methods.ts';
@@ -12,7 +12,7 @@ import { awaitedLines, splitLines, versionLines, type Shown } from './status-adv
 
 type Status = ResultOf<'council.status'>;
 type Proposal = Status['open'][number];
-/** A node of an earlier version does not say what is movable. */
+/** A key replacement. A node of an earlier version does not report `movable`. */
 type Replacement = Older<Status['replacements'][number], 'movable'>;
 
 const isByHand = ({ abstention }: Proposal): boolean =>
@@ -106,7 +106,7 @@ const agendaLines = (council: Shown): readonly string[] => {
 
 export const printStatus = (council: Shown): readonly string[] => {
   const { quorum, last, next, voted, isSteward, broken } = council;
-  // Only direct votes have turns, and one vote for each number.
+  // Only with direct votes (a yes is binding at once) do stewards propose in turn, and have one vote for each number.
   const isDirect = !broken && (council.ordering?.mode ?? 'direct') === 'direct';
   return [
     ...pairs({

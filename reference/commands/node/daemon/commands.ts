@@ -1,4 +1,4 @@
-/** `start` at a terminal: runs a node until it is told to stop, and prints what happens. */
+/** The command `node start`: runs a node until it is stopped, and prints its events. */
 import { fstatSync } from 'node:fs';
 import { COUNCIL_TOPIC, type VoteBody } from '#contracts/certificates.ts';
 import { tagOf } from '#contracts/ordering.ts';
@@ -47,7 +47,7 @@ const startWords: OptionSpec = {
   },
 };
 
-/** Every setting of a node is a word of `start`. */
+/** Every setting of a node is an option of `start`. */
 const settingWords = async (): Promise<OptionSpec> => {
   const { settingsSchema } = await import('#reference/config.ts');
   return Object.fromEntries(
@@ -111,7 +111,7 @@ const printStarted = (
   'Ctrl-C stops it.',
 ];
 
-/** A line with the time, then what to do about it. */
+/** Prints the first line with the time in front, and then the lines of advice. */
 const printAdvice = ([line = '', ...advice]: readonly string[]): void => {
   for (const each of [`${timeNow()} ${line}`, ...advice]) printLine(printable(each));
 };
@@ -120,7 +120,10 @@ const printAdvice = ([line = '', ...advice]: readonly string[]): void => {
 const isOfRounds = ({ body }: SignedRecord): boolean =>
   ['announcement', 'prevote', 'precommit'].includes(tagOf((body as VoteBody).epoch)?.step ?? '');
 
-/** One line an event, on standard output. What to do about other networks follows when it has changed. */
+/**
+ * Prints one line for each event on standard output. The advice about nodes of other networks follows when it has
+ * changed.
+ */
 const createEventPrinter = (
   node: Node,
   home: Home,
@@ -163,14 +166,14 @@ const createEventPrinter = (
 
 /** The layers of a learner. */
 export interface OwnNode extends Pick<DaemonOptions, 'layers' | 'layerReport'> {
-  /** Called when the start is over. */
+  /** Is called when the node has started. */
   readonly onRunning: () => void;
 }
 
 /** Runs a node until it is told to stop; gives the exit code. */
 export const runNode = async (home: Home, args: ParsedArgs, own?: OwnNode): Promise<number> => {
   const { values } = args;
-  // Loaded here: a question to a running node passes through this file and needs none of it.
+  // These modules are loaded late, because every other subcommand imports this file too and needs none of them.
   const { rememberedLinks } = await import('./remembered-links.ts');
   const { sharing, ...links } = rememberedLinks(home, args, 'start');
   const { readSettings, settingsSchema } = await import('#reference/config.ts');
@@ -197,7 +200,7 @@ export const runNode = async (home: Home, args: ParsedArgs, own?: OwnNode): Prom
     },
     process.send !== undefined,
     (daemon) => {
-      // The daemon forgets its node while it closes, and the node has things to say until then.
+      // The daemon drops its reference to the node while it closes, but the node still reports events then.
       const { node } = daemon;
       own?.onRunning();
       if (values.has('alone')) {
@@ -207,17 +210,18 @@ export const runNode = async (home: Home, args: ParsedArgs, own?: OwnNode): Prom
       show(accepted(startedView(daemon, hosts, args)), args, (started) =>
         printStarted(started, search, sharing(), node),
       );
-      // JSON in a pipe is for a program that has started the node, and ends it.
+      // JSON in a pipe goes to a program that has started the node and will end it, so only output to a file gets the
+      // warning.
       if (values.has('json') && mayBeUnderNohup() && fstatSync(1).isFile()) printWarning(HANGUP);
       const calls = createCalls(node);
-      /** Whether there was a new one. */
+      /** Prints the new proposals that wait for this steward's vote. Returns whether there were any. */
       const printCalls = (): boolean => {
         const lines = calls();
         for (const line of lines) printAdvice([line]);
         return lines.length > 0;
       };
       const printEvent = createEventPrinter(node, home, args, printCalls, newsOf);
-      // What happened before anybody listened.
+      // These events happened before the printer was watching.
       for (const { did } of node.peers()) printEvent({ event: 'connected', peer: did });
       for (const foreigner of node.foreigners()) printEvent({ event: 'foreign', foreigner });
       node.watch(printEvent);

@@ -1,4 +1,7 @@
-/** What a running node prints about replaced keys: that its own is one, and each unmoved payment, once. */
+/**
+ * The warnings of `node start` about replaced keys, each printed once: that the node's own key is replaced, and each
+ * unmoved payment (one of an old key that the balance moved to the new key does not include).
+ */
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
 import { keyWarningLines, unmovedLines } from '#reference/operations/credit/advice.ts';

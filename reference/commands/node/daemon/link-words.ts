@@ -1,4 +1,4 @@
-/** The words with which `start` and `sync` say where a node listens, and how it finds peers. */
+/** The options of `node start` and `node sync` that set where a node listens, and how it finds peers. */
 import type { DaemonOptions } from '#reference/daemon/daemon.ts';
 import { checkPeers, TRANSPORTS } from '#reference/daemon/transports.ts';
 import { formatAddress } from '#reference/host/transport/address.ts';

@@ -1,4 +1,7 @@
-/** How `start` and `sync` go on the network: with what was typed, and with what `start.json` remembers. */
+/**
+ * Connects the node of `node start` and `node sync` to the network, with the typed options and with the port and peers
+ * that `start.json` remembers.
+ */
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Node } from '#contracts/node.ts';
 import type { DaemonOptions } from '#reference/daemon/daemon.ts';
@@ -48,7 +51,7 @@ const moveWarning = (before: string, now: string): string | undefined => {
   return hasMoved(before, now) ? `this node had ${what} before. ${AFTER_MOVE}` : undefined;
 };
 
-/** The same for a node that listens at all addresses, if its computer has lost the main one and has another. */
+/** The same warning for a node that listens at all addresses, if the main address of its computer has changed. */
 const hostWarning = async (
   before: string | undefined,
   now: string | undefined,
@@ -57,7 +60,7 @@ const hostWarning = async (
     ? undefined
     : printable(`this node had another address before, ${before}. ${AFTER_MOVE}`);
 
-/** An address may be of the other transport, or be this node's own by now. */
+/** Dials a remembered address, or warns why not: it may be of the other transport, or have become this node's own. */
 const dialRemembered = (node: Node, address: string): void => {
   const obstacle =
     transportOf(address) === transportOf(node.address!)
@@ -74,13 +77,13 @@ const dialRemembered = (node: Node, address: string): void => {
 
 export interface RememberedLinks
   extends ReturnType<typeof linkOptionsOf>, Pick<DaemonOptions, 'addressBook' | 'connect'> {
-  /** Known when `connect` has run. */
+  /** The setting of peer exchange. It is known when `connect` has run. */
   readonly sharing: () => Sharing;
 }
 
 /**
- * The options of a daemon that remembers. Throws Fault `usage`. A `sync` is over in a moment, so its own address does not
- * replace the one that peers know.
+ * The daemon's network options, which read and update `start.json`. Throws Fault `usage`. A `sync` is over in a moment,
+ * so its own address does not replace the one that peers know.
  */
 export const rememberedLinks = (
   home: Home,

@@ -1,4 +1,7 @@
-/** Whether `start` turns on peer exchange, and what it tells the owner about that. The choice holds for later starts. */
+/**
+ * The options `shared` and `unshared` of `node start`, which turn peer exchange on and off, and the lines that inform
+ * the owner. The choice holds for later starts.
+ */
 import { Fault } from '#contracts/faults.ts';
 import type { OptionSpec, ParsedArgs } from '#reference/terminal/words.ts';
 

@@ -1,8 +1,8 @@
 /**
- * `stop` at a terminal: asks the running node to end, and waits until it has.
+ * The command `node stop`: asks the running node to end, and waits until it has.
  *
- * It sends no signal. The number in `control.json` may be another process's by now, and on Windows a signal ends a
- * process without closing anything.
+ * It sends no signal. The process id in `control.json` may belong to another process by then, and on Windows a signal
+ * ends a process without closing anything.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Fault } from '#contracts/faults.ts';
@@ -17,7 +17,7 @@ import { show, subcommand } from '../subcommand.ts';
 
 const POLL_MS = 50;
 const LOCK_POLL_MS = 500;
-/** Far more than a node allows itself for closing. */
+/** This timeout is far longer than the time that a node allows itself for closing. */
 const WAIT_MS_MAX = 30_000;
 
 interface Stopped {
@@ -28,7 +28,7 @@ interface Stopped {
 const killing = (pid: number): string =>
   process.platform === 'win32' ? `taskkill /f /pid ${pid}` : `kill ${pid}`;
 
-/** A program that embeds a node goes on after it, so a free store also counts as the end. */
+/** Waits until the process has ended or the store is unlocked. A program that embeds a node may outlive the node. */
 const untilEnded = async (home: Home, pid: number): Promise<void> => {
   for (let waitedMs = POLL_MS; waitedMs <= WAIT_MS_MAX; waitedMs += POLL_MS) {
     await sleep(POLL_MS);
@@ -48,7 +48,7 @@ const stopRunning = async (home: Home, control: Control): Promise<MethodAnswer<S
   try {
     await requestStop(control);
   } catch (error) {
-    // Without a cause, the server has answered that it knows no such route.
+    // A Fault without a `cause` means that the server has answered that it has no such route.
     if (!(error instanceof Fault) || error.cause !== undefined) throw error;
     return refused(
       'method_unknown',

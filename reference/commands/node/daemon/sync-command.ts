@@ -1,4 +1,7 @@
-/** `sync` at a terminal: asks the running node to exchange records, or runs a node for as long as that takes. */
+/**
+ * The command `node sync`: asks the running node to exchange records with its peers, or runs a node for as long as that
+ * takes.
+ */
 import { Fault } from '#contracts/faults.ts';
 import { runningOr } from '#reference/daemon/ask.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
@@ -21,7 +24,7 @@ const TIMEOUT_SECONDS_MAX = 3_600;
 
 type Answer = MethodAnswer<ResultOf<'network.sync'>>;
 
-/** One call has a limit, so a longer timeout takes several. */
+/** One call waits at most `SYNC_CALL_MS_MAX`, so a longer timeout takes several calls. */
 const callUntil = async (
   timeoutMs: number,
   call: (params: { timeoutMs: number }) => Promise<Answer>,
@@ -49,7 +52,7 @@ const inRunningNode = async (
   return newer(await callUntil(timeoutMs, (params) => callNode(control, 'network.sync', params)));
 };
 
-/** Undefined if a signal has ended the node first. */
+/** Runs a node for one sync. Resolves to undefined if a signal has ended the node first. */
 const inOwnNode = async (
   home: Home,
   args: ParsedArgs,

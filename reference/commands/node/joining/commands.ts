@@ -1,9 +1,9 @@
 /**
- * Joining at a terminal: `invite`, `join` and `council waiting`. The way of a newcomer:
+ * The commands for joining a cooperative: `node invite`, `node join` and `node council waiting`. The steps:
  *
- *   invite.ts                       a member makes an invitation (`daemon/joining/invitation.ts`), the same for everybody
+ *   invite.ts                       a member makes an invitation (`daemon/joining/invitation.ts`), the same for all
  *   join.ts                         the newcomer gets a key, the founding document, and addresses to dial
- *   operations/joining/requests.ts  at its start, the new node publishes the wished name
+ *   operations/joining/requests.ts  at its start, the new node publishes the name that its owner asks for
  *   operations/joining/waiting.ts   a steward sees it, and proposes the key by its fingerprint
  */
 import { Fault } from '#contracts/faults.ts';
@@ -24,7 +24,7 @@ import { waitingLines } from './lines.ts';
 const isWebTransport = (addresses: readonly string[]): boolean =>
   addresses.some((address) => transportOf(address) === 'webtransport');
 
-/** All nodes of a network use one transport. */
+/** The `start` command to suggest, with the transport of these addresses. All nodes of a network use one transport. */
 const starting = (addresses: readonly string[]): string =>
   `npm run node start${isWebTransport(addresses) ? ' transport webtransport' : ''}`;
 
@@ -99,7 +99,10 @@ const joinedLines = (joined: Joined, isRunning: boolean): readonly string[] => {
   ];
 };
 
-/** A chat may have broken an invitation into several words. Any other further word is refused. */
+/**
+ * The invitation or file name. A chat program may have split an invitation into several words, which are joined. Any
+ * other extra word is refused.
+ */
 const sourceIn = (rest: readonly string[]): string => {
   const [, further] = rest;
   const isBroken = /^murmur\d[a-z2-7]+$/i.test(rest.slice(0, -1).join(''));

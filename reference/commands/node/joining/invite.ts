@@ -1,4 +1,4 @@
-/** What `node invite` does: finds out where newcomers can dial this node, and makes the invitation. */
+/** Runs `node invite`: finds out where newcomers can dial this node, and makes the invitation. */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { Fault } from '#contracts/faults.ts';
@@ -20,7 +20,7 @@ import { mainHostOf, ownHosts, reachableAt } from '#reference/operations/network
 const INVITATION = textKind('an invitation', /^murmur\d[a-z2-7]+9?\s*$/);
 
 export interface Invited {
-  /** Null if it is in `file`. */
+  /** The invitation, or null if it was written to `file`. */
   readonly invitation: string | null;
   readonly file: string | null;
   readonly replaced: boolean;
@@ -56,7 +56,7 @@ const placeOfStopped = async (home: Home): Promise<Place> => {
   return { listening, running: false };
 };
 
-/** Over WebTransport, the hash of the certificate is added to each. Throws Fault `usage`. */
+/** Checks the typed addresses. Over WebTransport, it adds the hash of the certificate to each. Throws Fault `usage`. */
 const typedAddresses = (typed: readonly string[], listening: string): readonly string[] => {
   const wrong = typed.find((address) => !isInvitable(address) || address.includes('/'));
   if (wrong !== undefined || typed.length > INVITATION_ADDRESSES_MAX) {

@@ -1,4 +1,4 @@
-/** What `node join` does: makes a key, and takes over an invitation or a `network.json`. */
+/** Runs `node join`: makes a key, and sets up the data directory from an invitation or a `network.json`. */
 import { Fault } from '#contracts/faults.ts';
 import type { Did, NetworkId } from '#contracts/identifiers.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
@@ -26,7 +26,7 @@ export interface Joined {
   readonly created: boolean;
   readonly network: NetworkId;
   readonly name: string;
-  /** The name in `network.json` of the owner of the key; null if there is none. */
+  /** The name that `network.json` has for the key's owner, or null. */
   readonly you: string | null;
   readonly isMember: boolean;
   /** The key was made in another directory, so the node asks a peer before it signs. */
@@ -44,7 +44,7 @@ const checkedName = (typed: string): string => {
   return normalName(typed);
 };
 
-/** Makes a key where none is. Nothing is written unless the source and the name are sound. */
+/** Joins the network, and makes a key if there is none. Nothing is written unless the source and the name are valid. */
 export const join = async (
   home: Home,
   source: string,

@@ -1,4 +1,4 @@
-/** What newcomers and stewards read about an admission. */
+/** The lines that `node` commands print about joining: for a newcomer who waits for admission, and for the stewards. */
 import type { Node } from '#contracts/node.ts';
 import { replaceAdvice } from '#reference/operations/joining/fingerprint.ts';
 import {
@@ -11,7 +11,9 @@ import {
 import type { Flag, WaitingList } from '#reference/operations/joining/waiting.ts';
 import { table } from '#reference/terminal/text.ts';
 
-/** How long a new node waits for a first peer, and then for that peer's records, before it speaks of admission. */
+/**
+ * How long a new node waits for a first peer, and then for that peer's records, before it prints advice on admission.
+ */
 const FIRST_PEER_MS = 3_000;
 const CATCHING_UP_MS = 15_000;
 
@@ -21,7 +23,10 @@ export const newcomerLine = ({ fingerprint }: Newcomer, isUpToDate: boolean): st
     ? `you are not a member yet, as far as this node knows. Tell a steward your fingerprint: ${fingerprint}`
     : `no admission has reached this node so far. If you are not a member yet, tell a steward your fingerprint: ${fingerprint}`;
 
-/** For a node that has just started. It first asks its peers, because a steward may have admitted the key long ago. */
+/**
+ * Prints advice after the start if the node's owner is not a member. It first syncs with the peers, because a steward
+ * may have admitted the key long ago.
+ */
 export const adviseNewcomer = async (node: Node, print: (line: string) => void): Promise<void> => {
   if (!newcomerView(node).newcomer) return;
   // A wait is rejected only if the node has ended.
@@ -37,7 +42,7 @@ export const adviseNewcomer = async (node: Node, print: (line: string) => void):
 export const requestLines = (count: number): readonly string[] =>
   count > 0 ? [`${requestsText(count)} ${TO_LIST}`] : [];
 
-/** For a node that has just started. */
+/** The line about open requests to join, which a steward's node prints at its start. */
 export const stewardLines = (node: Node): readonly string[] =>
   node.council.view().isSteward ? requestLines(openRequestCount(node)) : [];
 
@@ -58,7 +63,10 @@ const howToAdmit = ({ waiting }: WaitingList): readonly string[] => [
     : []),
 ];
 
-/** If several names of members are wished, the advice is about any of them. */
+/**
+ * The advice for a newcomer who asks for a member's name, and may have lost a key. With several such names, it says
+ * `NAME`.
+ */
 const howToReplace = ({ waiting }: WaitingList): readonly string[] => {
   const [member, other] = new Set(waiting.flatMap(({ namesake }) => namesake ?? []));
   if (member === undefined) return [];

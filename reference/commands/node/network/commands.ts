@@ -1,4 +1,7 @@
-/** The network at a terminal: `status`, `peers`, `dial`, `fault`. */
+/**
+ * The commands `node status`, `peers`, `dial` and `fault`: show the state and the connections of a running node, dial
+ * an address, and cut connections for a demonstration.
+ */
 import { ask } from '#reference/daemon/ask.ts';
 import { dataWords, type Home } from '#reference/daemon/home/home.ts';
 import { keyWarningLines, unmovedLines } from '#reference/operations/credit/advice.ts';
@@ -23,7 +26,7 @@ import { choice, question, show, showJson, subcommand, type Older } from '../sub
 import { counterLines } from './counters.ts';
 import { dialLines, joiningLines, SEPARATED } from './link-advice.ts';
 
-/** A node that was started before an update says less. */
+/** A node that was started before an update may lack these fields. */
 type Status = Older<
   ResultOf<'network.status'>,
   | 'addresses'
@@ -37,7 +40,7 @@ type Status = Older<
   | 'lags'
 >;
 
-/** Facts a line each; below them what is wrong, and what was counted, if anything was. */
+/** Prints one line for each fact, and below them any problems and notable counters. */
 const printStatus = ({
   network,
   addresses = [],
@@ -143,11 +146,11 @@ export const peers = subcommand({
   },
 });
 
-/** How long `dial` waits for a result. A dial takes up to 5 s, and its end says most. */
+/** How long `dial` waits for a result. A dial takes up to 5 s, and its final error is the most informative. */
 const DIAL_MS_MAX = 6_000;
 const DIAL_QUESTION_MS = 100;
 
-/** What may be wrong, and how the dial ends. */
+/** Advice after a failed dial: what may be wrong, how to see the result, and how to stop dialling. */
 const adviceOn = (
   address: string,
   reason: string,

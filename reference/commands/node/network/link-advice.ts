@@ -1,16 +1,18 @@
-/** What the owner of a node can do when it does not link: join another network, or dial by hand. */
+/**
+ * The advice that `node` commands print when a node does not connect to others: join another network, or dial by hand.
+ */
 import { existsSync } from 'node:fs';
 import { dataWords, type Home } from '#reference/daemon/home/home.ts';
 import type { ForeignView } from '#reference/operations/network/link-reports.ts';
 import { short } from '#reference/operations/shared/phrases.ts';
 import { quoted } from '#reference/terminal/text.ts';
 
-/** Whether the own network has a name for a node. */
+/** Whether this node's network has a name for the foreign node. */
 const isMember = ({ peer }: ForeignView): boolean => !peer.startsWith('...');
 
 /**
- * The node that decides what to do: members who founded another network by mistake, and nobody else with them; or one of
- * the network with the lowest id.
+ * The foreign node that the advice is about. A network in which only our own members were seen comes first, because
+ * they founded it by mistake. Otherwise it is a node of the network with the lowest id.
  */
 const decisive = (foreign: readonly ForeignView[]): ForeignView | undefined => {
   const others = foreign.filter(({ network }) => network !== null);
@@ -34,10 +36,11 @@ const freeFolder = (): string => {
 const IF_MEANT = '  If these are meant to be two cooperatives, ignore the next lines.';
 
 /**
- * What the owner of this node does about nodes of other networks; nothing if there are none.
+ * The advice about nodes of other networks, or nothing if there are none.
  *
- * The network with the lower id stays, so everybody reads the same decision without a message. There is one exception: a
- * member who is alone in another network comes back. The other side cannot know that, so the two owners tell each other.
+ * The network with the lower id stays, so both sides reach the same decision without a message. There is one exception:
+ * a member who is alone in another network comes back. That member's node cannot know this, so the two owners must tell
+ * each other.
  */
 export const joiningLines = (
   foreign: readonly ForeignView[],

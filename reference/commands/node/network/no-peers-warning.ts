@@ -1,4 +1,4 @@
-/** A running node that finds nobody: its owner reads once what may be wrong. */
+/** The warning that `node start` prints once if the node finds no other node, with the likely causes. */
 import type { Cancel, Host } from '#contracts/host.ts';
 import type { Node } from '#contracts/node.ts';
 import { dataWords, type Home } from '#reference/daemon/home/home.ts';
@@ -13,7 +13,10 @@ export interface NoPeersWarningOptions {
   readonly print: (lines: readonly string[]) => void;
 }
 
-/** Prints after `LONELY_MS`, unless another node was met or mDNS gave a reason before. Gives what ends the wait. */
+/**
+ * Prints after `NO_PEERS_WARNING_MS`, unless another node was found or mDNS has reported a problem. Returns a function
+ * that cancels the wait.
+ */
 export const warnIfNoPeers = ({ node, home, after, print }: NoPeersWarningOptions): Cancel => {
   let isMet = node.peers().length > 0;
   const unwatch = node.watch(({ event }) => {
@@ -21,7 +24,7 @@ export const warnIfNoPeers = ({ node, home, after, print }: NoPeersWarningOption
   });
   const cancel = after(NO_PEERS_WARNING_MS, () => {
     unwatch();
-    // What is wrong was printed already.
+    // Either nothing is wrong, or the problem was printed already.
     if (isMet || node.foreigners().length > 0 || node.search?.reason !== undefined) return;
     print([
       'no other node found yet',

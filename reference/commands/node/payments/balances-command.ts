@@ -1,4 +1,4 @@
-/** `balances` at a terminal. */
+/** The command `node balances`: lists the balance and the credit limit of each account, as text, JSON or CSV. */
 import { ask } from '#reference/daemon/ask.ts';
 import { obstacleLines } from '#reference/operations/credit/advice.ts';
 import type { ResultOf } from '#reference/operations/methods.ts';

@@ -1,4 +1,4 @@
-/** Asks a person at a terminal before a payment that its payee could not spend. */
+/** Lets `node pay` ask the user for confirmation before a payment that its payee could not spend. */
 import { createInterface } from 'node:readline';
 import { refused, type Refused } from '#contracts/outcome.ts';
 import { printWarning } from '#reference/terminal/print.ts';

@@ -1,4 +1,4 @@
-/** `history` at a terminal: who paid whom. */
+/** The command `node history`: lists who paid whom, as text, JSON or CSV. */
 import { Fault } from '#contracts/faults.ts';
 import { ask } from '#reference/daemon/ask.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
@@ -35,7 +35,7 @@ type Entry = Older<
   | 'unconfirmed'
 >;
 
-/** Whom an account has to do with: `from bob`, `to carol, dan`. A node of an earlier version does not say who was paid. */
+/** The other party of an entry: `from bob`, `to carol, dan`. A node of an earlier version does not report the payee. */
 const otherSide = (account: string, { change, author, from = author, to }: Entry): string => {
   const isPaying = change.startsWith('-') || (!change.startsWith('+') && from === account);
   const [word, names] = isPaying ? ['to', to] : ['from', from];
@@ -83,7 +83,7 @@ const finality = (entries: readonly Entry[], way: string): readonly string[] => 
   ];
 };
 
-/** What was typed, for the entries after this one. */
+/** The command for the next page: what was typed, with `after` set to this entry. */
 const nextPage = ({ values, rest }: ParsedArgs, cursor: string): string => {
   const words = [...values].filter(([word]) => word !== 'after').flat();
   const typed = [...rest, ...words].filter((word) => word !== '').map((word) => quoted(word));
@@ -104,7 +104,8 @@ const print = (
   }: History,
   args: ParsedArgs,
 ): readonly string[] => {
-  // A ruling may only move a balance from a replaced key to the new one, and the history is that of both.
+  // This hides rulings that change nothing, as when a balance moves from a replaced key to the new one: the history
+  // covers both keys.
   const entries = args.values.has('all')
     ? all
     : all.filter(({ kind, change }) => kind !== 'ruling' || Number(change) !== 0);
@@ -139,7 +140,7 @@ const print = (
   ];
 };
 
-/** A member may have the name of a word. In capitals it is the name. */
+/** A hint if a typed option is also a member's name. With a capital letter, the word means the member. */
 const hintsAbout = ({ values }: ParsedArgs, { entries }: History): readonly string[] => {
   const names = new Set(entries.flatMap(({ lines = [] }: Entry) => lines.map(({ name }) => name)));
   return [...values.keys()]

@@ -1,4 +1,4 @@
-/** `pay` at a terminal. */
+/** The command `node pay`: makes one payment, or hands a list of payments to `list/commands.ts`. */
 import { Fault } from '#contracts/faults.ts';
 import { ask } from '#reference/daemon/ask.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
@@ -43,7 +43,7 @@ const payConfirmed = async (
     const { keyWarning: _, ...value } = paid.value;
     return { ...paid, value };
   }
-  // A running node of an earlier version cannot check that.
+  // A running node of an earlier version cannot check whether the payee can spend the payment.
   return first.status === 'method_unknown' ? ask(home, 'ledger.pay', payment) : first;
 };
 
@@ -96,7 +96,7 @@ export const pay = subcommand({
       currency,
       memo: values.get('memo'),
       refunds: values.get('refunds'),
-      // Only where it was typed: a node that was started before an update may not know it.
+      // The field is sent only if it was typed, because a node that was started before an update may not know it.
       anyway: values.has('anyway') || undefined,
     };
     const answer = await (canConfirm(args)

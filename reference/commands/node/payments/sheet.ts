@@ -1,4 +1,6 @@
-/** The words for a table in place of lines, and where the table goes. */
+/**
+ * The CSV output of `node balances` and `node history`: its options, and printing the table or writing it to a file.
+ */
 import { Fault } from '#contracts/faults.ts';
 import { accepted } from '#contracts/outcome.ts';
 import { checkOutput, writeOutput } from '#reference/host/output-file.ts';
@@ -17,7 +19,7 @@ export const sheetWords: OptionSpec = {
   file: { value: 'FILE', summary: 'writes the CSV to this file' },
 };
 
-/** Whether a table was asked for. Throws Fault `usage` where JSON was, too, or where the file holds something else. */
+/** Whether CSV was asked for. Throws Fault `usage` if JSON was too, or if the named file holds something else. */
 export const wantsSheet = ({ values }: ParsedArgs, headings: readonly string[]): boolean => {
   const word = Object.keys(sheetWords).find((each) => values.has(each));
   if (word !== undefined && values.has('json')) {

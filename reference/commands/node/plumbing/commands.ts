@@ -1,9 +1,10 @@
 /**
- * Plumbing: the layers on standard input, for scripts, other implementations and tests.
+ * The plumbing commands of `npm run node`: low-level commands that apply the layers to JSON on standard input, for
+ * scripts, other implementations and tests.
  *
- * One JSON value in, one out; with the word `lines`, one value a line in and one answer a line out.
- * An answer is `{"ok":true,...}` or `{"ok":false,"status":...,"reason":...}`; the exit code is 1 if any
- * was refused. `canon` alone prints the canonical bytes themselves.
+ * A command reads one JSON value and prints one. With the option `lines`, it reads and answers one value per line. An
+ * answer is `{"ok":true,...}` or `{"ok":false,"status":...,"reason":...}`, and the exit code is 1 if any input was
+ * refused. Only `canon` prints the canonical bytes themselves.
  */
 import { CONTENT_BYTES_MAX } from '#contracts/content.ts';
 import { Fault, messageOf } from '#contracts/faults.ts';
@@ -31,10 +32,10 @@ const optionSpec: OptionSpec = {
   json: { summary: 'makes "canon" print an object, as the others do' },
 };
 
-/** Loaded when there is something to do: it needs every layer, and the help needs none. */
+/** Loads a command only when it runs, because it needs every layer, and the help needs none. */
 const load = async (name: Name): Promise<Plumb> => (await import('./layers.ts')).plumbs[name];
 
-/** A command on one input; a Fault of the input (a bad genesis) is a refusal here. */
+/** Runs a command on one input. A Fault that the input causes, such as a bad genesis, becomes a refusal. */
 const attempt = (plumb: Plumb, input: Uint8Array): Result => {
   try {
     return plumb(input);
@@ -54,14 +55,14 @@ const answerOne = (plumb: Plumb, input: Uint8Array, bare: boolean): number => {
   return result.ok ? EXIT.ok : EXIT.failed;
 };
 
-/** What a command says if nothing comes: the summary says what it expects. */
+/** The refusal for an empty input. It quotes the command's summary, which says what is expected. */
 const nothingCame = (name: Name): Result =>
   refused(
     'json_malformed',
     `nothing came on standard input; expected one JSON value. ${name}: ${commands[name].summary}`,
   );
 
-/** Each line is answered before the next one is waited for; undefined if there was none. */
+/** Answers each line before it waits for the next. Returns the exit code, or undefined if there was no line. */
 const answerLines = async (plumb: Plumb): Promise<number | undefined> => {
   let code: number | undefined;
   for await (const line of readLines(process.stdin, CONTENT_BYTES_MAX)) {
@@ -74,8 +75,8 @@ const answerLines = async (plumb: Plumb): Promise<number | undefined> => {
 };
 
 /**
- * Runs a plumbing command with its words; gives the exit code. `verify` is also an operator's command:
- * with nothing on standard input it is not ours, and `undefined` says so.
+ * Runs a plumbing command, and returns the exit code. `verify` is also an operator's subcommand: with nothing on
+ * standard input this returns `undefined`, and the caller runs that subcommand.
  */
 const run = async (name: Name, words: readonly string[]): Promise<number | undefined> => {
   const args = readWords(words, optionSpec, 0);

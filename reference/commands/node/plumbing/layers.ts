@@ -1,4 +1,7 @@
-/** The layers as plumbing: each takes the bytes of one JSON value and gives an answer. */
+/**
+ * Implements the plumbing (low-level) commands of `npm run node` with the reference's layers. Each takes the bytes of
+ * one JSON value and returns an answer.
+ */
 import type { Genesis } from '#contracts/genesis.ts';
 import { ledgerTopic, type Did, type Json, type NetworkId } from '#contracts/identifiers.ts';
 import { refused, type Outcome } from '#contracts/outcome.ts';
@@ -19,7 +22,7 @@ const ok = (value: { readonly [name: string]: Json }): Result => ({ ok: true, va
 
 type Fields = { readonly [name: string]: Json };
 
-/** The input as an object; a refusal of content otherwise. */
+/** Parses the input as a JSON object, or refuses it. */
 const fieldsOf = (input: Uint8Array): Outcome<Fields, string> => {
   const parsed = content.parse(input);
   if (!parsed.ok) return parsed;
@@ -59,7 +62,7 @@ const hash = (input: Uint8Array): Result => {
   return ok({ hash: content.hash(text.value), ...(id?.ok ? { id: id.value } : {}) });
 };
 
-/** From a DID, a public key or a seed to the DID and the key. */
+/** Converts a DID, a public key or a seed to the DID and the public key. */
 const did = (input: Uint8Array): Result => {
   const parsed = content.parse(input);
   if (!parsed.ok) return parsed;
@@ -100,7 +103,7 @@ const sign = (input: Uint8Array): Result => {
       ? ok({ did: signer.did, signature: hex(signer.sign(message.value)) })
       : message;
   }
-  const draft = record as unknown as Draft; // Opened again below, which checks every field.
+  const draft = record as unknown as Draft; // `open` checks every field below.
   if (draft?.author !== signer.did) {
     return refused(
       'unauthorised',
@@ -113,7 +116,7 @@ const sign = (input: Uint8Array): Result => {
   return opened.ok ? ok({ record: asJson(signed) }) : opened;
 };
 
-/** `{did | publicKey, message, signature}` in hex, or a whole signed record. */
+/** Verifies `{did | publicKey, message, signature}` in hex, or a whole signed record. */
 const verifySignature = (input: Uint8Array): Result => {
   const fields = fieldsOf(input);
   if (!fields.ok) return fields;
@@ -140,7 +143,7 @@ const verifySignature = (input: Uint8Array): Result => {
     : refused('signature_invalid', 'strict RFC 8032 does not accept this signature');
 };
 
-/** `{genesis, records}`: the verdict of each record in the order given, and the state they fold into. */
+/** Takes `{genesis, records}`. Returns the verdict of each record in the order given, and the resulting state. */
 const validate = (input: Uint8Array): Result => {
   const fields = fieldsOf(input);
   if (!fields.ok) return fields;
@@ -190,7 +193,9 @@ const stateOf = (
   ),
 });
 
-/** `{records: [one, other]}`: whether the two convict their author of signing twice after one record. */
+/**
+ * Takes `{records: [one, other]}`, and checks that they prove a fork: their author signed both after the same record.
+ */
 const conflict = (input: Uint8Array): Result => {
   const fields = fieldsOf(input);
   if (!fields.ok) return fields;

@@ -1,4 +1,7 @@
-/** A running node at a terminal: `watch` prints what happens on it, `page` names the live page. */
+/**
+ * The commands `node watch`, which prints the events of a running node, and `node page`, which prints the address of
+ * its live page.
+ */
 import chalk from 'chalk';
 import { accepted } from '#contracts/outcome.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
@@ -40,13 +43,13 @@ export const page = subcommand({
   },
 });
 
-/** Between the end of a stream and the next try. */
+/** The pause between the end of an event stream and the next attempt. */
 const RESUME_MS = 500;
 
-/** A stream that broke is taken up again where it ended, as long as the node is there. */
+/** Prints the node's events. A stream that broke is resumed where it ended, as long as the node runs. */
 const runWatch = async (home: Home, args: ParsedArgs): Promise<number> => {
   const control = await controlOf(home);
-  // A wrong address is known at once, not after the first event.
+  // This call reports a wrong address at once, without waiting for the first event.
   await warningOfSilence(control, callNode(control, 'network.status'));
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
@@ -63,7 +66,7 @@ const runWatch = async (home: Home, args: ParsedArgs): Promise<number> => {
     await watchNode(control, print, stop.signal, after);
     if (stop.signal.aborted) break;
     await new Promise((resolve) => setTimeout(resolve, RESUME_MS));
-    // Throws where it is gone: there is nothing more to see.
+    // This throws if the node is gone, which ends the command.
     await warningOfSilence(control, callNode(control, 'network.status'));
   }
   return EXIT.ok;

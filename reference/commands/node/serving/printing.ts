@@ -1,11 +1,14 @@
-/** How `start` and `watch` print events for people: one line each, and only what is still true a moment later. */
+/**
+ * Prints the events of `node start` and `node watch` for people, one line each. A disconnection is printed only if it
+ * lasts.
+ */
 import { eventLine, type EventView } from '#reference/operations/events.ts';
 import { allPrintable, timeNow } from '#reference/terminal/text.ts';
 
 /** If a peer is linked again within this time, its owner has only changed the network, and nothing is printed. */
 const LOST_MS = 2_000;
 
-/** A line for an event of a newer node too. */
+/** The line for an event. An unknown event, from a newer node, is shown with its name and fields. */
 const lineOf = (event: EventView): string => {
   const { event: name, ...facts } = event;
   const words = Object.entries(facts).map(
@@ -21,7 +24,7 @@ export const createPrinter = (
   /** Links that have ended just now, by peer. */
   const lost = new Map<string, NodeJS.Timeout>();
   return (event, news) => {
-    // Every record is printed when it is delivered. Of a merge people want to know what went wrong.
+    // Every record is printed when it is delivered, so a merge is printed only if something went wrong.
     if (event.event === 'merged' && !event.hasIssues) return;
     const line = `${timeNow()} ${news ?? lineOf(allPrintable(event))}`;
     if (event.event === 'disconnected') {

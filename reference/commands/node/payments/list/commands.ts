@@ -1,8 +1,9 @@
 /**
- * `pay from FILE`: pays a list. First all of it is checked, and if one line is wrong or doubtful nothing is paid.
+ * `node pay from FILE`: pays a list of payments. The whole list is checked first, and nothing is paid if one line is
+ * wrong or doubtful (a possible duplicate).
  *
- * The same list may be typed again, also after an interruption: a payment that the own history of the last days has
- * is not made twice. A list that is paid every month has more days between.
+ * The command may be repeated, also after an interruption: a payment that is in the payer's history of the last `DAYS`
+ * days is not made twice. That period is shorter than a month, so a monthly list is paid each time.
  */
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
@@ -31,7 +32,7 @@ const ANSWER_WORDS = ['as-new', 'as-paid'];
 
 type Check = ResultOf<'ledger.pay.check'>;
 
-/** What to do about wrong lines, by a part of their reason. */
+/** Advice about wrong lines, each with a part of the reason that it applies to. */
 const ADVICE = [
   ['"anyway"', 'to confirm one line, add a column "anyway" to the file, and write "yes" in that line'],
   ['the payer would be', 'a list pays from your account only: take out the lines of other payers. If that column names no payer, call it "remark"'],
@@ -39,7 +40,7 @@ const ADVICE = [
   ['no earlier payment is left', 'if such a line is new, name it after "as-new". If it is paid, take it out of the list'],
 ] as const; // prettier-ignore
 
-/** One line for each wrong one, so that all can be corrected at once. */
+/** Prints every wrong line with its reason, so that all can be corrected at once. */
 const refuseLines = (
   file: string,
   listed: readonly Listed[],
@@ -80,7 +81,10 @@ const printList = (listed: readonly Listed[], { payments, totals }: Check): read
   ),
 ];
 
-/** Checks the list. `all` answers only the doubts of the first check, because nobody has seen a later one. */
+/**
+ * Makes the function that checks the list. The answer `all` applies only to the doubtful lines of the first check,
+ * because the user has not seen later ones.
+ */
 const createCheck = (
   node: OpenNode,
   { payments, columns, title }: PaymentList,
@@ -135,8 +139,8 @@ const dueIn = (listed: readonly Listed[], { payments }: Check) =>
   });
 
 /**
- * Signs batch after batch, until Ctrl-C. If another command signs meanwhile, the list is checked again. Gives the new
- * entries, and whom the node has told.
+ * Signs batch after batch, until all is paid or Ctrl-C is pressed. If another command signs meanwhile, the list is
+ * checked again. Returns the new entries, and the number of peers that they were sent to.
  */
 const payAll = async (
   node: OpenNode,
@@ -182,7 +186,7 @@ const payAll = async (
   return accepted({ ids, elsewhere: count - ids.length, peers, isRunning });
 };
 
-/** On standard error, so that a script which pays the same list each week does not go on in silence. */
+/** Warns on standard error, so that a script which pays the same list each week does not skip it unnoticed. */
 const warnOfSkipped = (skipped: number, lines: number): void => {
   const what =
     skipped === lines

@@ -1,4 +1,7 @@
-/** Doubtful lines at a terminal: the question, and the words `as-new` and `as-paid` that answer it. */
+/**
+ * Asks the user about the doubtful lines of `node pay from FILE`, which may be paid already, and reads the options
+ * `as-new` and `as-paid` that answer the question.
+ */
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
 import { refused } from '#contracts/outcome.ts';
@@ -18,9 +21,9 @@ import type { PaymentList } from './read.ts';
 type Doubt = ResultOf<'ledger.pay.check'>['doubts'][number];
 
 export interface Answers {
-  /** By the index of the payment. */
+  /** The answers for lines that were named by number, under the index of the payment. */
   readonly named: ReadonlyMap<number, Settled>;
-  /** For all other doubtful lines. */
+  /** The answer for all other doubtful lines. */
   readonly others: Settled | undefined;
 }
 
@@ -69,7 +72,7 @@ export const readAnswers = ({ values }: ParsedArgs, list: PaymentList): Answers 
 
 const memoText = (memo: string | null): string => (memo === null ? 'no memo' : `"${memo}"`);
 
-/** A line of the list above the earlier payments that may have paid it. */
+/** Shows a line of the list, and below it the earlier payments that may have paid it. */
 const printDoubt = ({ payments, columns }: PaymentList, doubt: Doubt): readonly string[] => {
   const { line, unread } = payments[doubt.index]!;
   const cells = unread.flatMap((cell, at) => (cell === '' ? [] : [`${columns[at]}: ${cell}`]));

@@ -1,4 +1,4 @@
-/** A list of payments in a file: which columns it has, and what its amounts mean. */
+/** Reads the CSV file of `node pay from FILE`: checks its columns, and parses amounts with a decimal point or comma. */
 import { messageOf } from '#contracts/faults.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
@@ -26,7 +26,9 @@ export interface Listed {
   readonly cells: { readonly [Column in (typeof COLUMNS)[number]]?: string | true };
   /** Its cells in the columns that are not read. */
   readonly unread: readonly string[];
-  /** The payees of the lines inside its quoted cells that read like payments. */
+  /**
+   * The payees of lines inside its quoted cells that look like payments, as happens if a quotation mark is not closed.
+   */
   readonly inner: readonly string[];
 }
 
@@ -72,7 +74,7 @@ const WITH_FRACTION =
 /** `1.250` and `1,250`: more than a thousand in some countries, and less than two in others. */
 const TWO_WAYS = /^[1-9]\d{0,2}[.,]\d{3}$/;
 
-/** The decimal sign that the amounts of a file show. Undefined if they show both, or if nobody can tell. */
+/** The decimal sign that the amounts of a file use. It is undefined if they use both, or if it cannot be determined. */
 const decimalSignOf = (table: Table): string | undefined => {
   const signs = new Set(
     table.rows
@@ -85,7 +87,7 @@ const decimalSignOf = (table: Table): string | undefined => {
   return signs.size === 1 ? [...signs][0] : undefined;
 };
 
-/** An amount with a decimal point. What is no amount stays as it is, for the node to refuse. */
+/** Rewrites an amount with a decimal point. A cell that is not an amount stays as it is, for the node to refuse. */
 const amountOf = (cell: string, line: number, decimalSign: string | undefined): string => {
   const [, whole, sign, fraction] = WITH_FRACTION.exec(cell) ?? [];
   if (whole === undefined) return cell;
@@ -101,7 +103,7 @@ const checkCommas = (table: Table): void => {
   if (table.separator !== ',') return;
   const at = table.columns.indexOf('amount');
   const pairOf = ({ cells }: Row): string => `${cells[at]},${cells[at + 1] ?? ''}`;
-  // Somebody who writes 2.50 before a number has a column of numbers there, if all lines have one.
+  // If every amount is followed by a number, and one has a decimal point, those numbers are a column of their own.
   const pairs = table.rows.map(pairOf);
   if (pairs.every((pair) => /,\d+$/.test(pair)) && pairs.some((pair) => pair.includes('.'))) return;
   const row = table.rows.find(
