@@ -1,6 +1,6 @@
 /**
- * Many runs with fresh seeds and drawn faults, and every canary until it is caught. Ends early with
- * Ctrl-C, and says what was done so far.
+ * `sim many`: runs the simulator with many seeds and random faults, and then runs each canary (a planted bug) until it
+ * is caught. Ctrl-C ends it early, and it then reports what was done so far.
  */
 import chalk from 'chalk';
 import { canaries } from '#reference/sim/canary/canary.ts';
@@ -21,12 +21,12 @@ export interface ManyOptions extends ChurnOptions, Pick<Trial, 'stewards' | 'sce
   readonly json: boolean;
 }
 
-/** A canary must be caught within so many seeds. */
+/** A canary must be caught within this many seeds. */
 const CANARY_SEEDS_MAX = 200;
-/** Of so many failed runs the plan is made smaller, with so many runs each. */
+/** How many failed runs get their plan shrunk, and how many runs each shrinking may take. */
 const SHRUNK_MAX = 2;
 const SHRINK_RUNS_MAX = 100;
-/** Progress is told this often, in shares of the whole. */
+/** Progress is printed this many times. */
 const PROGRESS_PARTS = 10;
 
 /** What was done so far. */
@@ -35,12 +35,12 @@ interface Tally {
   unknown: number;
   records: number;
   frames: number;
-  /** Virtual time that passed, faults and healing. */
+  /** The simulated time of all runs, with faults and during healing. */
   virtualMs: number;
   readonly failed: TrialOutcome[];
-  /** Canary -> seeds that it took; undefined: never caught. */
+  /** For each canary, the number of seeds that it took to catch it, or undefined if it was not caught. */
   readonly caught: Map<string, number | undefined>;
-  /** The result of an envelope: the lines that `json` prints. Empty without an envelope. */
+  /** The lines that `json` prints, collected as the result of the option `envelope`. Without it, the list is empty. */
   readonly lines: object[];
   interrupted: boolean;
 }
@@ -150,7 +150,7 @@ const runCanaries = async (options: ManyOptions, pool: Pool, tally: Tally): Prom
   await Promise.all(Array.from({ length: pool.workers }, work));
 };
 
-/** Shows of a few failed runs the smallest plan that still fails. */
+/** Shrinks the first few failed runs, and prints the smallest plan found that still fails. */
 const shrinkFailed = async (tally: Tally): Promise<void> => {
   for (const outcome of tally.failed.slice(0, SHRUNK_MAX)) {
     if ('error' in outcome) continue;
@@ -159,7 +159,7 @@ const shrinkFailed = async (tally: Tally): Promise<void> => {
   }
 };
 
-/** The exit code of the worst thing that happened. The envelope gets the reason for it. */
+/** The exit code for the worst outcome. Its reason is passed on for the option `envelope`. */
 const conclude = ({ failed, caught, unknown, held, interrupted }: Tally): number => {
   const defect = failed.find((outcome) => 'error' in outcome);
   if (defect) {
@@ -204,7 +204,7 @@ const printSummary = (options: ManyOptions, tally: Tally, tookMs: number, good: 
   console.log(good ? chalk.green(line) : chalk.red(line));
 };
 
-/** Runs them; gives the exit code. */
+/** Runs the simulations and the canaries, and returns the exit code. */
 export const runMany = async (options: ManyOptions): Promise<number> => {
   const { runs, seed, json } = options;
   if (!json) console.log(`${runs} runs; seeds ${seed}-1 to ${seed}-${runs}`);
@@ -219,7 +219,7 @@ export const runMany = async (options: ManyOptions): Promise<number> => {
     lines: [],
     interrupted: false,
   };
-  // The list is still growing: after a signal, the envelope has the runs that were finished.
+  // The envelope keeps this list while it grows, so after a signal it has the runs that were finished.
   if (isEnvelopeOpen()) printJson(tally.lines);
   const pool = await createPool(options.workers);
   let interrupt: () => void = () => {};

@@ -1,4 +1,6 @@
-/** Pictures of a run: `html`, `text` and `mermaid`. */
+/**
+ * The options `html`, `text` and `mermaid` of `npm run sim`, which show a run as a page, a list of events or a diagram.
+ */
 import { Fault } from '#contracts/faults.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import type { PageContent } from '#reference/picture/drawing.ts';
@@ -21,7 +23,7 @@ export interface Picture {
   readonly to: string | undefined;
 }
 
-/** Words that print something else, or more than one run. */
+/** The options that each picture excludes, because they print something else or more than one run. */
 const OTHERS: { readonly [kind in Picture['as']]: readonly string[] } = {
   html: ['many', 'json', 'envelope', 'text', 'mermaid'],
   text: ['many', 'json', 'envelope', 'mermaid', 'show', 'shrink', 'trace'],
@@ -72,7 +74,7 @@ const titleOf = ({ seed, knobs, canary }: Trial): string =>
     ...(canary ? [`canary ${canary}`] : []),
   ].join(', ');
 
-/** What is wrong with a run in which every law held, although a fault was planted. */
+/** The finding for a run that violated no property, although a bug was planted. */
 const missedOf = ({ canary }: Trial): Found | undefined =>
   canary === undefined
     ? undefined
@@ -105,7 +107,7 @@ export const draw = async (
   }
 };
 
-/** Draws another trial than the one that was run. */
+/** Runs a trial with a recorder and draws it. The command uses this for a shrunk trial. */
 export const drawAgain = async (picture: Picture, trial: Trial): Promise<void> => {
   const recorder = recorderOf(trial);
   await draw(picture, trial, recorder, await runTrial(trial, { recorder }));

@@ -1,7 +1,7 @@
 /**
- * A pool of workers for many runs: as many processes as there are processors, each running one trial at a
- * time. A run is a function of its words, so who runs it makes no difference. With one worker everything
- * stays in this process.
+ * The worker processes of `sim many`, each of which runs one trial (one simulation) at a time. By default there is up
+ * to one for each processor. A run depends only on its options, so it does not matter which worker runs it. With one
+ * worker, everything stays in this process.
  */
 import { fork, type ChildProcess } from 'node:child_process';
 import { messageOf } from '#contracts/faults.ts';
@@ -9,7 +9,7 @@ import type { SimulationReport } from '#reference/sim/simulation.ts';
 import { wordsToRun } from '#start/built.mjs';
 import { runTrial, type Trial } from './trial.ts';
 
-/** A report, or what broke the run. */
+/** The report of a run, or the error that ended it. */
 export type TrialOutcome =
   | { readonly trial: Trial; readonly report: SimulationReport }
   | { readonly trial: Trial; readonly error: string };
@@ -21,7 +21,7 @@ export interface Pool {
   close(): void;
 }
 
-/** Runs a trial; a broken assertion is an outcome too. */
+/** Runs a trial. An error, such as a failed assertion, is an outcome too. */
 export const outcomeOf = async (trial: Trial): Promise<TrialOutcome> => {
   try {
     return { trial, report: await runTrial(trial) };
@@ -33,7 +33,7 @@ export const outcomeOf = async (trial: Trial): Promise<TrialOutcome> => {
   }
 };
 
-/** Everything in this process; whoever waits for a signal gets a turn between two runs. */
+/** A pool that runs everything in this process. It yields before each run, so that signal handlers can run. */
 const createLocalPool = (): Pool => ({
   workers: 1,
   run: async (trial) => {

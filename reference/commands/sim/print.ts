@@ -1,4 +1,4 @@
-/** What a simulated run looks like to people and to programs. */
+/** Formats the report of one run of `npm run sim`, as text and as JSON. */
 import chalk from 'chalk';
 import type { CouncilReport } from '#reference/sim/council/council.ts';
 import type { Turnover } from '#reference/sim/members.ts';
@@ -12,7 +12,7 @@ import { canaryOf, planOfTrial, replayCommand, succeeded, type Trial } from './t
 
 export const seconds = (milliseconds: number): string => `${(milliseconds / 1_000).toFixed(1)} s`;
 
-/** Violations shown of one run. */
+/** At most this many violations of a run are shown. */
 const SHOWN_MAX = 8;
 
 const describe = (report: SimulationReport, tookMs: number): string => {
@@ -87,14 +87,14 @@ export const printRun = (report: SimulationReport, trial: Trial, tookMs: number)
   if (!good && trial.canary !== undefined) printLine(`  ${MISSED_HINT}`);
 };
 
-/** The same for `json`. */
+/** The report of a run, for the option `json`. */
 export const jsonOf = (report: SimulationReport, trial: Trial): object => {
   const { knobs, ...rest } = trial;
   const ok = succeeded(report, trial);
   return { ...knobs, ...rest, ok, replay: replayCommand(trial), ...report };
 };
 
-/** Gives the envelope the reason why this run did not succeed. */
+/** Passes on the reason why this run did not succeed, for the option `envelope`. */
 export const giveReasonOf = (report: SimulationReport, trial: Trial): void => {
   const { verdict, violations, members } = report;
   const [first] = violations;
@@ -109,7 +109,7 @@ export const giveReasonOf = (report: SimulationReport, trial: Trial): void => {
   }
 };
 
-/** Prints what will be done, a line an action. */
+/** Prints the plan of the trial, one line for each action. */
 export const printPlan = (trial: Trial): void => {
   const plan = planOfTrial(trial);
   const liars = plan.liars === 0 ? '' : ` and ${counted(plan.liars, 'liar', 'liars')}`;

@@ -1,4 +1,4 @@
-/** Shows on a terminal how far a long run has come, in one line that is removed at the end. */
+/** Shows the progress of a long run of `npm run sim` on a terminal, in one line that is removed at the end. */
 import type { Progress } from '#reference/sim/simulation.ts';
 import { terminalColumns } from '../../terminal/fitted.ts';
 

@@ -1,4 +1,4 @@
-/** `npm run sim`: a cluster in the deterministic simulator, once or many times. */
+/** `npm run sim`: runs a cluster of nodes in the deterministic simulator, once or many times. */
 import { availableParallelism } from 'node:os';
 import { Fault } from '#contracts/faults.ts';
 import { canaries } from '#reference/sim/canary/canary.ts';
@@ -186,7 +186,7 @@ const readTrial = (args: ParsedArgs): Trial => {
 const printLogged: SimulationOptions['log'] = (node, { timeMs, level, event, fields }) =>
   console.log(`${new Date(timeMs).toISOString()} ${node} ${level} ${event}`, fields);
 
-/** Runs a trial; what a broken assertion throws is told with the words that replay it. */
+/** Runs a trial. If it throws, as after a failed assertion, this prints the command that replays it. */
 const run = async (
   trial: Trial,
   args: ParsedArgs,
@@ -202,7 +202,7 @@ const run = async (
   }
 };
 
-/** If more nodes all dial each other, a run is slow: the number of links grows with their square. */
+/** With more nodes than this, a run in which all dial each other is slow: the connections grow quadratically. */
 const MESH_NODES_MAX = 70;
 
 const warnIfSlow = (trial: Trial): void => {
@@ -213,7 +213,7 @@ const warnIfSlow = (trial: Trial): void => {
   );
 };
 
-/** The most runs that a smaller plan is looked for with. */
+/** Shrinking a plan takes at most this many runs. */
 const SHRINK_RUNS_MAX = 500;
 
 const runOne = async (
@@ -259,7 +259,7 @@ const showSmaller = async (trial: Trial, report: SimulationReport): Promise<Tria
   return smaller.trial;
 };
 
-/** Workers pay for their start from about here. */
+/** A worker is worth its start-up time from about this many runs. */
 const RUNS_PER_WORKER_MIN = 10;
 
 /** Runs the command; gives its exit code. */

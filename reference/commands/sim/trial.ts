@@ -1,4 +1,6 @@
-/** A trial: one run as words say it, and what became of it. */
+/**
+ * A trial is one run of `npm run sim`, as its options describe it. This file plans, runs, judges and shrinks a trial.
+ */
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { canaries, type Canary } from '#reference/sim/canary/canary.ts';
 import { drawCouncil } from '#reference/sim/council/draw.ts';
@@ -15,23 +17,23 @@ import {
 } from '#reference/sim/simulation.ts';
 import { quoted } from '../../terminal/text.ts';
 
-/** What decides a run. Everything is in the words that replay it. */
+/** Everything that determines a run. The replay command contains all of it. */
 export interface Trial extends ChurnOptions {
   readonly seed: string;
-  /** Faults chosen by hand; undefined: a mixture drawn from the seed. */
+  /** The faults that were chosen by hand. If undefined, the seed chooses them at random (a mixture). */
   readonly knobs: Omit<Knobs, 'seed' | 'nemeses'> | undefined;
-  /** If defined, the mixture is a run of the council with so many stewards. */
+  /** If defined, the mixture is a run of the council with this many stewards. */
   readonly stewards?: number | undefined;
   /** The name of what else happens to that council. */
   readonly scenario?: string | undefined;
-  /** Nemeses that take part whatever is drawn. */
+  /** The nemeses (fault injectors) that take part in addition to those that the seed chooses. */
   readonly nemeses: readonly string[];
   readonly canary: string | undefined;
-  /** Numbers of the actions that are kept; undefined: all. */
+  /** The numbers of the plan's actions that are kept. If undefined, all are. */
   readonly kept: readonly number[] | undefined;
 }
 
-/** Every action of the trial, those left out included. */
+/** The plan with every action of the trial, including those that `kept` leaves out. */
 export const fullPlanOf = (trial: Trial): Plan => {
   const { seed, knobs, nemeses, canary, churn, peers } = trial;
   const forced = [...new Set([...nemeses, ...(canaryOf(canary)?.nemeses ?? [])])];
@@ -53,7 +55,7 @@ export const planOfTrial = (trial: Trial): Plan =>
 export const canaryOf = (name: string | undefined): Canary | undefined =>
   name !== undefined && Object.hasOwn(canaries, name) ? canaries[name] : undefined;
 
-/** The words that run the very same again. */
+/** The command that repeats exactly this run. */
 export const replayCommand = ({
   seed,
   knobs,
@@ -83,14 +85,14 @@ export const replayCommand = ({
     ...(kept === undefined ? [] : [`keep ${numbersText(kept)}`]),
   ].join(' ');
 
-/** Who watches a run: what the nodes log, everything that a picture needs, and the progress. */
+/** The observers of a run: they receive the nodes' logs, everything that a picture needs, and the progress. */
 export interface TrialObservers {
   readonly log?: SimulationOptions['log'] | undefined;
   readonly recorder?: Recorder | undefined;
   readonly progressed?: SimulationOptions['progressed'];
 }
 
-/** Runs a trial. Rejects with what a broken assertion threw. */
+/** Runs a trial. Rejects with the error of a failed assertion. */
 export const runTrial = (
   trial: Trial,
   { log, recorder, progressed }: TrialObservers = {},
@@ -115,19 +117,19 @@ export const runTrial = (
   });
 };
 
-/** Whether a planted fault was caught, as the law that it breaks. */
+/** Whether a planted bug was caught: the run violated one of the properties that the canary is expected to break. */
 const isCaught = ({ violations, verdict }: SimulationReport, canary: Canary): boolean =>
   canary.laws.some((wanted) =>
     wanted === 'stalled' ? verdict === 'stalled' : violations.some(({ law }) => law === wanted),
   );
 
-/** Whether a run came out as it should: every law held, or the planted fault was caught. */
+/** Whether a run ended as it should: every property held, or the planted bug was caught. */
 export const succeeded = (report: SimulationReport, { canary }: Trial): boolean => {
   const planted = canaryOf(canary);
   return planted === undefined ? report.verdict === 'held' : isCaught(report, planted);
 };
 
-/** A smaller trial that goes wrong in the same way; of at most so many runs. */
+/** Looks for a smaller trial that fails in the same way, with at most `runsMax` runs. */
 export const shrinkTrial = async (
   trial: Trial,
   report: SimulationReport,

@@ -1,4 +1,7 @@
-/** The words of `npm run sim`, apart from what they do: `dashes.ts` reads them, and must not load a simulator. */
+/**
+ * The options of `npm run sim`. They have their own file, because `dashes.ts` reads them and must not load the
+ * simulator.
+ */
 import { randomInt } from 'node:crypto';
 import { envelope } from '../../terminal/envelope.ts';
 import type { OptionSpec } from '../../terminal/words.ts';

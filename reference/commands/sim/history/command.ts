@@ -77,7 +77,10 @@ const readHistory = async (file: string, args: ParsedArgs): Promise<JepsenHistor
   return read;
 };
 
-/** It waits between the turns, so that an envelope can answer to Ctrl-C. */
+/**
+ * Runs the checker. It yields to the event loop between turns, so that the option `envelope` can print its JSON after
+ * Ctrl-C.
+ */
 const check = async ({ model, keys }: JepsenHistory, stepsMax: number): Promise<Verdict> => {
   const turns = takeTurns(model, keys, stepsMax);
   for (;;) {

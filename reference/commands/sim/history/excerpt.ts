@@ -1,4 +1,7 @@
-/** The few operations that are shown of a history, and their labels. */
+/**
+ * Chooses the few operations that `sim history` shows to explain why a history is not linearizable, and makes their
+ * labels.
+ */
 import {
   isRead,
   type JepsenOperation,
@@ -6,15 +9,15 @@ import {
 } from '#reference/sim/linearizability/jepsen/operations.ts';
 import { printableInLine } from '#reference/terminal/printable.ts';
 
-/** More lanes do not fit on a phone. */
+/** At most this many operations are shown, because more lanes of the timeline do not fit on a phone. */
 export const SHOWN_MAX = 6;
 const CHARACTERS_MAX = 36;
 
-/** A key, client or value of the file. A long one loses its beginning, because appends change the end. */
+/** Shortens a key, client or value of the file. A long one loses its beginning, because appends change the end. */
 export const shortened = (text: string): string =>
   printableInLine(text.length > CHARACTERS_MAX ? `...${text.slice(3 - CHARACTERS_MAX)}` : text);
 
-/** `write 1`, `cas 1 2`, `read -> 2`. */
+/** Formats an operation: `write 1`, `cas 1 2`, `read -> 2`. */
 export const callText = ({ input, response }: JepsenOperation): string => {
   const bare = (value: JepsenValue): string => shortened(String(value ?? 'nil'));
   const quoted = (value: JepsenValue): string => `"${bare(value)}"`;
@@ -31,9 +34,9 @@ export const seenBy = ({ input, response }: JepsenOperation): JepsenValue | unde
 const lastEventOf = ({ invokedAt, response }: JepsenOperation): number => response?.at ?? invokedAt;
 
 /**
- * The operations of a witness that help most to understand its culprit, in the order of their invocations. They are
- * the last write that ended before it began, the last read between the two, the writes whose values these have seen, and
- * the latest others.
+ * The operations of a witness (a prefix of the history that is not linearizable) that best explain its culprit (the
+ * operation whose response ends it), in the order of their invocations. They are the culprit, the last write that ended
+ * before it began, the last read between the two, the writes whose values these have seen, and the latest others.
  */
 export const excerptOf = (
   witness: readonly JepsenOperation[],

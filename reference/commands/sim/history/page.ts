@@ -1,4 +1,7 @@
-/** The verdict on a file as a page: a timeline with a lane for each client, and a bar for each operation. */
+/**
+ * The page of `sim history FILE html`: the verdict on linearizability, and a timeline with a lane for each client and a
+ * bar for each operation.
+ */
 import type { Chip, Illustration, Timeline, TimelineRow } from '#reference/picture/drawing.ts';
 import type { JepsenHistory } from '#reference/sim/linearizability/jepsen/jepsen.ts';
 import { lineOf, type JepsenOperation } from '#reference/sim/linearizability/jepsen/operations.ts';
@@ -12,7 +15,10 @@ const BAR_CHARACTERS_MAX = 11;
 
 const nameOf = (client: string | number): string => `client ${shortened(String(client))}`;
 
-/** A long value stays in its row. The page joins equal texts into one bar, so each gets its own number of spaces. */
+/**
+ * The label of a bar. A long value is left out, because the text of its row shows it. The page joins equal labels into
+ * one bar, so each gets a different number of trailing spaces.
+ */
 const barText = (operation: JepsenOperation, index: number): string => {
   const call = callText(operation).replace(' -> ', ' ');
   return (call.length <= BAR_CHARACTERS_MAX ? call : operation.input.kind) + ' '.repeat(index);

@@ -1,4 +1,4 @@
-/** The verdict on a file, as lines for the terminal and as JSON. */
+/** Formats the verdict of `sim history` on whether a history is linearizable, as lines for the terminal and as JSON. */
 import chalk from 'chalk';
 import { timeBars } from '#reference/sim/linearizability/bars.ts';
 import type { JepsenHistory } from '#reference/sim/linearizability/jepsen/jepsen.ts';
@@ -47,7 +47,10 @@ export const headlineOf = (result: Verdict): string => {
   return `undecided${onKey(first)}${more}: the search has used up its budget`;
 };
 
-/** The file does not say how its register begins, or what a read of nil means. Names the word that may matter here. */
+/**
+ * Suggests the option `initial` or `nil` if it may explain the violation. The file does not say how its register
+ * begins, or what a read of nil means.
+ */
 export const hintOf = (
   { model }: JepsenHistory,
   { witness, culprit }: Violation,

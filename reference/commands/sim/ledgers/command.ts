@@ -44,7 +44,7 @@ const help = (): readonly string[] => [
 ];
 
 interface Options extends StoryOptions {
-  /** What the quorum ledger is built for. */
+  /** The kind of fault that the quorum ledger tolerates. */
   readonly faults: 'crash' | 'byzantine';
 }
 
@@ -81,7 +81,7 @@ const runOwnRaft = async (options: StoryOptions): Promise<LedgerReport> => {
         `Your Raft floods the network: ${IN_FLIGHT_MAX} messages are on their way at once. Type "npm run lab 15"`,
       );
     }
-    // The course is another bundle, with another class `Fault`.
+    // The code of `labs/` is a separate bundle with its own class `Fault`, so the error is made again with this one.
     const { name, code, message } = error as Fault;
     throw name === 'Fault' ? new Fault(code, message) : error;
   } finally {
@@ -89,7 +89,7 @@ const runOwnRaft = async (options: StoryOptions): Promise<LedgerReport> => {
   }
 };
 
-/** The exit code. A broken law comes before a stalled run. */
+/** The exit code. A violated property takes precedence over a stalled run. */
 const exitOf = (reports: readonly LedgerReport[]): number => {
   const failed = ['broken', 'stalled'].flatMap((each) =>
     reports.filter(({ verdict }) => verdict === each),

@@ -1,4 +1,4 @@
-/** The reports of the three ledgers as one table: a column for each, a row for each payment, and then the totals. */
+/** The table of `sim ledgers`: a column for each of the three ledgers, a row for each payment, and then the totals. */
 import chalk from 'chalk';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
