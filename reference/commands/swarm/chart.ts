@@ -1,4 +1,4 @@
-/** The informed share per round as a picture: bars for a terminal, SVG for a page. */
+/** The chart of `npm run swarm`: the share of informed agents after each round, as bars for a terminal or as SVG. */
 import type { SwarmPlayed } from './play.ts';
 import { escapeXml, svgDocument, type Frame } from './svg.ts';
 
@@ -11,11 +11,11 @@ export const barOf = (share: number, width = BAR_WIDTH): string => {
   return '█'.repeat(Math.floor(eighths / 8)) + EIGHTHS[eighths % 8]!;
 };
 
-/** With spaces between thousands. */
+/** Formats a count with spaces between thousands. */
 export const grouped = (count: number): string =>
   String(Math.round(count)).replace(/\B(?=(\d{3})+$)/g, ' ');
 
-/** What is not everybody does not read as 100 %, and what is not nobody not as 0. */
+/** Formats a share as a percentage. Only a share of exactly 1 is shown as 100 %, and only exactly 0 as 0 %. */
 export const percent = (share: number): string => {
   if (share === 0 || share === 1) return `${share * 100} %`;
   const digits = share > 0.999 || share < 0.001 ? 4 : 1;
@@ -23,10 +23,13 @@ export const percent = (share: number): string => {
   return Number(text) === 0 ? '< 0.0001 %' : `${text} %`;
 };
 
-/** Rounds in a row that show the same, beyond which they are one line. */
+/** After this many repetitions of the same figure, further rounds are collapsed into one line. */
 const SAME_MAX = 2;
 
-/** A line a round; where a mean field is known, what it expected. Rounds that change nothing are told at once. */
+/**
+ * One line for each round, with the share that the mean-field model expects if that is known. A long series of rounds
+ * without a change becomes one line.
+ */
 export const textChart = ({ rounds, correct, expected }: SwarmPlayed): string[] => {
   const lines: string[] = [];
   let same = 0;

@@ -1,4 +1,7 @@
-/** A form of `npm run swarm`: one kind of run, with the words that it accepts. */
+/**
+ * The type of a form of `npm run swarm`: one kind of run, such as `compare` or `audit`, with the options that it
+ * accepts.
+ */
 import type { ParsedArgs, OptionSpec } from '../../terminal/words.ts';
 
 export interface SwarmForm {
@@ -18,9 +21,9 @@ export interface SwarmForm {
 
 /** What a word adds to the output of a run. */
 export interface Addition {
-  /** For people, after the run. */
+  /** The lines that are printed for people after the run. */
   readonly lines: readonly string[];
-  /** For `json`. */
+  /** The fields that are added to the output of `json`. */
   readonly fields: object;
   /** The files that the word has replaced. */
   readonly replaced?: readonly string[];

@@ -1,4 +1,7 @@
-/** The words of `npm run swarm` that write a file, and how an earlier file of each word is recognized. */
+/**
+ * Writes the output files of `npm run swarm`. For each option that names a file, it has a test that recognises an
+ * earlier output of that option.
+ */
 import { resolve } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import {
@@ -67,7 +70,7 @@ export const writeNamedFile = (
 
 /** What a run still has to write and to report at its end. */
 export interface Ending {
-  /** For `json`. */
+  /** The object that `json` prints. */
   readonly result: object;
   /** Draws the chart for `svg`; undefined if the run has none. */
   readonly chart?: (() => string) | undefined;

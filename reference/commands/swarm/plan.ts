@@ -1,4 +1,7 @@
-/** What `npm run swarm` is asked for: words made into a plan, and impossible ones refused with the reason. */
+/**
+ * Parses the options of a gossip run of `npm run swarm` into a `Plan`, and refuses impossible ones with the reason. A
+ * "liar" is a Byzantine agent.
+ */
 import { randomInt } from 'node:crypto';
 import { Fault } from '#contracts/faults.ts';
 import { AMBASSADORS_DEFAULT } from '#contracts/hierarchy.ts';
@@ -24,7 +27,7 @@ import { telemetryWords } from './telemetry/words.ts';
 export const ENGINES = ['bulk', 'messages', 'skipping'] as const;
 export type Engine = (typeof ENGINES)[number];
 
-/** The words of the default form. */
+/** The options of `npm run swarm` if no other form (kind of run) is chosen. */
 export const optionSpec: OptionSpec = {
   fanout: { value: 'K', summary: 'agents that each agent contacts in a round', byDefault: '1' },
   engine: {
@@ -67,14 +70,14 @@ export interface Plan {
   readonly agents: number;
   readonly fanOut: number;
   readonly engine: Engine;
-  /** Undefined: what spreads is certified already, so liars can only withhold it. */
+  /** If undefined, the state that spreads is certified already, so Byzantine agents can only withhold it. */
   readonly rule: AcceptanceRule | undefined;
   readonly lie: SwarmLie;
   readonly liars: number;
-  /** More lie than the rule survives, and it was asked for. */
+  /** Whether there are more Byzantine agents than the rule tolerates, which takes the option `anyway`. */
   readonly isBeyond: boolean;
   readonly groups: { readonly size: number; readonly ambassadors: number } | undefined;
-  /** Members, where a committee decides. */
+  /** The size of the committee, if one decides. */
   readonly committee: number | undefined;
   readonly verify: boolean;
   readonly seed: number;
@@ -83,12 +86,15 @@ export interface Plan {
 const refuse = (reason: string): Fault => new Fault('usage', reason);
 
 export const AGENTS_DEFAULT = 1_000;
-/** The largest number that a word may be; memory bounds it before. */
+/** The largest value of a numeric option. The number of agents reaches the memory limit first. */
 const NUMBER_MAX = 2 ** 31 - 1;
-/** What a run may hold at once: a machine on which a course runs has it to spare. */
+/** The memory limit of a run. A computer that is used for a course can spare this much. */
 const MEMORY_BYTES_MAX = 1 << 30;
 
-/** Bytes for an agent: its stamp and three bits, its number among the liars, its hash and place where groups or a committee are drawn. */
+/**
+ * The memory for each agent, in bytes: the round in which it learned the state and three bits, its entry in the list of
+ * liars, and its hash and position if groups or a committee are drawn.
+ */
 const bytesPerAgent = (plan: Plan): number => {
   const liar = plan.liars > 0 ? 4 : 0;
   const group = plan.groups ? 40 : 0;
@@ -191,7 +197,7 @@ const choiceIn = (args: ParsedArgs, agents: number, liars: number): Choice => {
 /** Rules with a bound on liars that they are proven to survive. */
 const BOUNDED: readonly AcceptanceRule[] = ['direct-votes', 'relayed-votes'];
 
-/** Whether the plan goes beyond what its rule survives; refused unless it was asked for. */
+/** Whether the plan has more Byzantine agents than its rule tolerates. Without `anyway`, that throws Fault `usage`. */
 const goesBeyond = (args: ParsedArgs, { rule }: Choice, agents: number, liars: number): boolean => {
   if (rule === undefined || !BOUNDED.includes(rule)) return false;
   const { faultsMax } = quorumOf(agents);
@@ -214,7 +220,7 @@ const committeeOf = (rule: Plan['rule'], agents: number, liars: number): number 
   return Math.max(sized.value, Math.min(agents, COMMITTEE_MIN));
 };
 
-/** With no liars one member would do: it is drawn no smaller than this, so that there is a vote to see. */
+/** The smallest committee. Without Byzantine agents one member would do, but then there would be no vote to see. */
 const COMMITTEE_MIN = 4;
 
 /** Reads a plan. Throws Fault `usage` with the reason. */

@@ -1,4 +1,7 @@
-/** Plays a plan: one engine, or the committee's messages and then an engine that spreads its certificate. */
+/**
+ * Runs the plan of a gossip run of `npm run swarm`. Either one engine simulates all agents, or a committee votes with
+ * real messages and an engine then spreads its certificate.
+ */
 import { setImmediate as turn } from 'node:timers/promises';
 import type { Overlay } from '#contracts/hierarchy.ts';
 import type { AcceptanceRule, AgentNumber, Standing } from '#contracts/swarm.ts';
@@ -38,36 +41,39 @@ export interface PlayedRound {
 
 export interface SwarmPlayed {
   readonly rounds: readonly PlayedRound[];
-  /** Agents that do not lie. */
+  /** The number of agents that are not Byzantine. */
   readonly correct: number;
   readonly informed: number;
-  /** The informed share that the mean field expects after each round; none where a rule decides. */
+  /**
+   * The informed share that the mean-field model expects after each round. It is undefined with groups, and if the
+   * rounds are those of a vote.
+   */
   readonly expected: readonly number[] | undefined;
   readonly traceHash: string;
-  /** Of the rounds alone. */
+  /** The time that the rounds took, without the setup. */
   readonly playMs: number;
-  /** What the decision was: by everybody, or by the committee. */
+  /** The result of the vote, among all agents or in the committee. */
   readonly decision: SwarmRun | undefined;
-  /** Of the committee: who, and how many of them lie. */
+  /** The size of the committee, and the number of its Byzantine members. */
   readonly committee: { readonly members: number; readonly liars: number } | undefined;
   readonly crossGroupShare: number | undefined;
   readonly interrupted: boolean;
-  /** The state that an agent holds at the end. Not for an interrupted run. */
+  /** The state that an agent holds at the end. It must not be called for an interrupted run. */
   heldBy(agent: AgentNumber): Standing;
 }
 
 /** How far a run is. */
 export interface SwarmProgress {
   readonly round: number;
-  /** About how many it will be; undefined: nobody knows. */
+  /** The expected number of rounds, or undefined if it is unknown. */
   readonly of: number | undefined;
-  /** Of the correct agents, those that know. */
+  /** The share of the correct agents that are informed. */
   readonly share: number;
 }
 
 export interface SwarmObservers {
   progressed(progress: SwarmProgress): void;
-  /** Whether somebody wants it to end. */
+  /** Whether the run should stop, as after Ctrl-C. */
   isEnding(): boolean;
 }
 
@@ -78,9 +84,9 @@ interface Observers extends SwarmObservers {
 
 /** A digest: version, id, framing. */
 const DIGEST_BYTES = 40;
-/** A signed state with a short value, where no certificate comes along. */
+/** The size of a signed state with a short value, without a certificate. */
 const BODY_BYTES = 200;
-/** The state that every agent hashes where it was asked to verify. */
+/** The size of the state that every agent hashes with the option `verify`. */
 const VERIFIED_BYTES = 64;
 
 /** What every agent holds before a run. */
@@ -102,14 +108,20 @@ const spreadingOf = ({ agents, fanOut, liars }: Plan) => ({
   silentShare: liars / agents,
 });
 
-/** A check that does what it says: the hash of the state is formed anew and compared with its id. */
+/**
+ * Makes the check of the option `verify`, which does real work: it hashes the state again and compares that with its
+ * id.
+ */
 const verifier = (): (() => boolean) => {
   const state = new Uint8Array(VERIFIED_BYTES).fill(7);
   const id = blake3(state);
   return () => sameHash(blake3(state), id);
 };
 
-/** Groups take about twice as many rounds; where somebody cannot be reached, this ends it. */
+/**
+ * The limit that ends a run in which some agent cannot be reached. It is higher with groups, which take about twice as
+ * many rounds.
+ */
 const roundsMaxOf = (plan: Plan): number =>
   Math.min(
     ROUNDS_MAX,
@@ -173,7 +185,7 @@ const spread = async (
     });
     report(rounds.at(-1)!);
     watching.progressed({ round, of: about, share: informed / run.correct });
-    await turn(); // A signal is heard between rounds alone.
+    await turn(); // A signal can be handled only here, between rounds.
     interrupted = watching.isEnding();
     if (interrupted) break;
   }
@@ -194,7 +206,7 @@ const spread = async (
   };
 };
 
-/** Direct votes collect coupons: every voter must be met. */
+/** With direct votes, an agent must meet the voters one by one, as in the coupon collector's problem. */
 const DIRECT_ROUNDS_PER_AGENT = 12;
 const MESSAGE_ROUNDS_MAX = 60;
 
@@ -239,7 +251,7 @@ const decide = async (
   }
 };
 
-/** The liars: the writer is one of them where it must be. */
+/** The Byzantine agents. The writer, agent 0, is one of them if the chosen `lie` needs that. */
 const liarsOf = ({ agents, lie, liars, seed }: Plan): Uint32Array =>
   hasLyingWriter(lie)
     ? Uint32Array.of(0, ...chosenAgents(agents, liars - 1, seed))
@@ -278,7 +290,7 @@ const playedOf = (plan: Plan, { run, rounds, playMs, interrupted }: Deciding): S
   heldBy: (agent) => run!.held[agent]!,
 });
 
-/** The committee decides among itself by relayed votes; what it certified, the swarm spreads. */
+/** The committee decides by relayed votes, and then the swarm spreads its certificate. */
 const playCommittee = async (plan: Plan, watching: Observers): Promise<SwarmPlayed> => {
   const { agents, seed, lie } = plan;
   const members = committeeOf(agents, plan.committee!, { seed, epoch: 1 });
@@ -330,9 +342,9 @@ export const play = (plan: Plan, watching: Observers): Promise<SwarmPlayed> => {
 };
 
 /**
- * The calibration loop: what no engine that plays contact by contact can leave out. As many contacts
- * between as many agents, drawn the same way, and for each of them one byte of the one that was drawn is
- * read, changed and written. Nobody is asked what he knows, and nothing is counted.
+ * The calibration loop: the least work that an engine must do if it simulates every contact. It makes the same number
+ * of contacts among the same number of agents, drawn in the same way, and for each it reads, changes and writes one
+ * byte of the drawn agent. It does not look at what an agent knows, and counts nothing.
  */
 export const bareLoop = (agents: number, contacts: number): void => {
   const bytes = new Uint8Array(agents);

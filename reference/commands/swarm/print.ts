@@ -1,4 +1,4 @@
-/** What a run of the swarm looks like to people and to programs. */
+/** Formats the result of a gossip run of `npm run swarm`, as text and as JSON. */
 import chalk from 'chalk';
 import { COMMITTEE_CHANCE_MAX } from '#reference/swarm/sizing/committee.ts';
 import { closedFormRounds } from '#reference/swarm/sizing/oracle.ts';
@@ -48,7 +48,7 @@ const committeeLines = ({ committee, decision }: SwarmPlayed): string[] => {
   ];
 };
 
-/** What is over sooner than the compiler is tells nothing of the engine. */
+/** With fewer contacts, a run ends before the JIT compiler has finished, so its time says nothing about the engine. */
 const CONTACTS_TIMED_MIN = 1_000_000;
 
 const figureRows = (
@@ -148,7 +148,7 @@ const evidenceLines = ({ decision }: SwarmPlayed): string[] => {
   ];
 };
 
-/** The same for `json`. */
+/** The result of a run, for the option `json`. */
 export const jsonOf = (plan: Plan, played: SwarmPlayed, bareMs: number | undefined): object => {
   const { rounds, correct, informed, expected, traceHash, playMs, decision, committee } = played;
   const verdict = verdictOf(plan, played);

@@ -1,4 +1,7 @@
-/** The form `advise`: the algorithm that the strategy chooses, the reasons, and the command that runs it. */
+/**
+ * `swarm advise`: prints which consensus algorithm suits a number of agents, a time limit and a fault model, the
+ * reasons, and the command that runs it.
+ */
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
 import { CATALOG, type AlgorithmName } from '#reference/swarm/consensus/catalog.ts';
@@ -42,7 +45,7 @@ const demandIn = (args: ParsedArgs): Demand => {
   };
 };
 
-/** Rounded up, so that a time above the limit never reads like the limit. */
+/** Formats a time, rounded up, so that a time above the limit never reads like the limit. */
 const ms = (milliseconds: number): string => `${grouped(Math.ceil(milliseconds))} ms`;
 
 const VERBS = { crash: 'crash', byzantine: 'lie' } as const;
@@ -177,7 +180,9 @@ const voteStep = (algorithm: AlgorithmName, voters: number): Step => {
   return { command, expected: agents < 4 ? 'To run it:' : `Expect ${figures} for the vote:` };
 };
 
-/** Only gossip's committee has a run that plays both the vote and the spread. */
+/**
+ * The commands to suggest. Only gossip with a committee has one command that simulates both the vote and the spread.
+ */
 const stepsOf = ({ algorithm, committee }: Strategy, { agents, faults }: Demand): Step[] => {
   if (algorithm === 'gossip' && faults === 'crash') return [spreadStep(agents)];
   if (committee === null) return [voteStep(algorithm, agents)];

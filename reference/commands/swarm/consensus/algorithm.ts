@@ -1,4 +1,4 @@
-/** The form `algorithm NAME`: one decision by Raft, PBFT, HotStuff or gossip, round by round. */
+/** `swarm algorithm NAME`: simulates one decision by Raft, PBFT, HotStuff or gossip, round by round. */
 import { Fault } from '#contracts/faults.ts';
 import { ALGORITHMS, CANARIES, CATALOG } from '#reference/swarm/consensus/catalog.ts';
 import { TIMEOUT_ROUNDS_DEFAULT } from '#reference/swarm/consensus/run.ts';

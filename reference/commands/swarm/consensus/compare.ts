@@ -1,4 +1,4 @@
-/** The form `compare`: plays the same faults with all four algorithms, and prints one table. */
+/** `swarm compare`: runs Raft, PBFT, HotStuff and gossip with the same faults, and prints one table. */
 import wrapAnsi from 'wrap-ansi';
 import { Fault } from '#contracts/faults.ts';
 import { ALGORITHMS, CATALOG } from '#reference/swarm/consensus/catalog.ts';

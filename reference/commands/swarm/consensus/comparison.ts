@@ -1,4 +1,4 @@
-/** The runs that `compare` plays with each algorithm, and the table of their results. */
+/** The runs that `swarm compare` makes with each consensus algorithm, and the table of their results. */
 import { ALGORITHMS, CATALOG, type AlgorithmName } from '#reference/swarm/consensus/catalog.ts';
 import type { ConsensusRun } from '#reference/swarm/consensus/run.ts';
 import { workMsOf } from '#reference/swarm/sizing/strategy.ts';
@@ -77,7 +77,7 @@ const shortSize = (bytes: number): string => sizeText(bytes).replace(/(?<=\d{4})
 const lawOf = ({ violation }: ConsensusRun): ComparisonCell =>
   violation ? { text: violation.law, isBroken: true } : { text: 'none' };
 
-/** The four columns do not promise the same, so both tables begin with the difference. */
+/** The four algorithms do not promise the same, so the tables of `compare` and `advise` begin with the difference. */
 export const PROMISES: Section = {
   heading: 'the promise',
   rows: [
@@ -110,7 +110,10 @@ const COSTS = {
 } satisfies Record<string, [(run: ConsensusRun) => number, (figure: number) => string]>;
 type CostLabel = keyof typeof COSTS;
 
-/** A run that broke a law has no cost of a decision. An undefined run has no cells at all. */
+/**
+ * The rows for one run of each algorithm. A run that violated a property shows no costs, and an undefined run shows
+ * nothing.
+ */
 const decisionRows = (
   runs: readonly (ConsensusRun | undefined)[],
   labels: readonly CostLabel[] = ['rounds to last', 'messages'],
@@ -139,7 +142,7 @@ export const sectionsOf = (columns: readonly Column[]): readonly Section[] => {
     rowOf('with one more', runsOf(beyond).map(lawOf)),
   ];
 
-  // Gossip goes on without a change of leader, so its figures would look like a cheap one.
+  // Gossip never changes its leader, so its figures would look like a cheap change of leader.
   const changes = columns.map(({ algorithm, trials }) =>
     CATALOG[algorithm].replacesLeader ? trials.leaderChange.run : undefined,
   );

@@ -1,4 +1,4 @@
-/** The tables of `compare` and `advise`, with a bar for each figure: as lines for a terminal, and as SVG. */
+/** Draws the tables of `swarm compare` and `swarm advise`, with a bar for each figure, for a terminal or as SVG. */
 import chalk from 'chalk';
 import { terminalColumns } from '../../../terminal/fitted.ts';
 import { barOf, grouped } from '../chart.ts';

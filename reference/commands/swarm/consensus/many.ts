@@ -1,6 +1,7 @@
 /**
- * `many RUNS`: plays one mixture of faults for each seed, and stops at the first law that breaks against a promise. If
- * none breaks, it plays the same seeds again with liars that tamper.
+ * `swarm algorithm NAME many RUNS`: runs a consensus algorithm with one random mixture of faults for each seed, and
+ * stops at the first violation of a property that the algorithm promises. If there is none, and the algorithm tolerates
+ * Byzantine agents, it runs the same seeds again with Byzantine agents that tamper with messages.
  */
 import chalk from 'chalk';
 import { CATALOG } from '#reference/swarm/consensus/catalog.ts';
@@ -19,9 +20,9 @@ import { commandOf, optionsOf, survivesLiars, type Setup } from './setup.ts';
 
 interface Search {
   runs: number;
-  /** Runs in which a correct agent gave up a leader. */
+  /** The number of runs in which a correct agent gave up a leader. */
   viewChanges: number;
-  /** Runs of gossip that had a faulty writer, and no decision. */
+  /** The number of gossip runs that had a faulty writer, and no decision. */
   excused: number;
   found?: { readonly again: string; readonly reason: readonly string[]; readonly exit: number };
 }
@@ -57,7 +58,7 @@ const summaryOf = ({ canary }: Setup, { runs, excused }: Search): readonly strin
   ];
 };
 
-/** The verdict if no law broke. `second` is the search with liars that tamper. */
+/** The verdict if no property was violated. `second` is the search with Byzantine agents that tamper. */
 const summariesOf = (setup: Setup, first: Search, second?: Search): readonly string[] => {
   if (!second || setup.canary) return summaryOf(setup, first);
   const [verdict, ...rest] = summaryOf(setup, second);

@@ -1,4 +1,4 @@
-/** Plays a run of a consensus algorithm, so that Ctrl-C can stop it between two rounds. */
+/** Runs a consensus algorithm for `npm run swarm` round by round, so that Ctrl-C can stop it between two rounds. */
 import { setImmediate as turn } from 'node:timers/promises';
 import { playConsensus } from '#reference/swarm/consensus/engine.ts';
 import type { ConsensusRun, RunOptions } from '#reference/swarm/consensus/run.ts';

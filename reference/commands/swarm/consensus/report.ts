@@ -1,4 +1,4 @@
-/** The result of one run of a consensus algorithm: its exit code, and what people and programs read. */
+/** Reports the result of one run of a consensus algorithm in `npm run swarm`: the exit code, the text and the JSON. */
 import chalk from 'chalk';
 import { CANARIES, CATALOG } from '#reference/swarm/consensus/catalog.ts';
 import { SLOW_ROUNDS, type Faults } from '#reference/swarm/consensus/faults.ts';
@@ -25,7 +25,7 @@ export const exitOfRun = (options: RunOptions, run: ConsensusRun): number => {
   return run.violation.law === 'progress' ? EXIT.stalled : EXIT.failed;
 };
 
-/** Why a law was broken, if the settings of the run explain it. */
+/** Why a property was violated, if the settings of the run explain it. */
 const causeOf = (options: RunOptions): string | undefined => {
   const { algorithm, agents, faults, timeoutRounds } = options;
   const { title, bounds } = CATALOG[algorithm];
@@ -47,7 +47,10 @@ const causeOf = (options: RunOptions): string | undefined => {
   }
 };
 
-/** Liars that tamper do so at random. So a run in which they broke no law says nothing about the algorithm's bound. */
+/**
+ * Byzantine agents tamper at random. So a run with too many of them that violated no property says nothing about the
+ * algorithm's bound.
+ */
 const luckOf = (options: RunOptions): string | undefined =>
   options.faults.liars[0]?.lie === 'tamper' && excuseOf(options) === 'too-many-liars'
     ? `that was luck: ${causeOf(options)}; try other seeds`

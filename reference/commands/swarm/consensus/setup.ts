@@ -1,4 +1,7 @@
-/** The words of a run of a consensus algorithm: reads them, makes the options of the engine, and writes them again. */
+/**
+ * The settings of a consensus run of `npm run swarm`: parses them from the command line, makes the options of the
+ * engine from them, and writes them as a replay command.
+ */
 import { Fault } from '#contracts/faults.ts';
 import {
   CANARIES,
@@ -40,7 +43,7 @@ export interface Setup extends DisturbanceCounts {
   readonly liars: number;
   readonly timeoutRounds: number;
   readonly fanOut: number;
-  /** The seed draws all faults. It also draws the lie, unless that is `tamper`. */
+  /** Whether the seed chooses all faults. It also chooses the Byzantine behaviour (`lie`), unless that is `tamper`. */
   readonly isMixture: boolean;
   readonly canary: CanaryName | undefined;
   readonly seed: number;
@@ -52,7 +55,7 @@ const ROUNDS_MAX = 1_000;
 const FAULTS_MAX = 100;
 const FAN_OUT_MAX = 20;
 
-/** The words that disturb the network or the agents until the calm. */
+/** The options for faults that disturb the network or the agents until the round `calm`. */
 export const DISTURBANCE_WORDS: OptionSpec = {
   loss: { value: 'SHARE', summary: 'share of messages that are lost', byDefault: '0' },
   delay: { value: 'ROUNDS', summary: 'the largest extra delay of a message', byDefault: '0' },
@@ -105,11 +108,14 @@ const canaryIn = (args: ParsedArgs, algorithm: AlgorithmName): CanaryName | unde
       .map(([name]) => name),
   );
 
-/** Whether a mixture may have liars that do more than stay silent. */
+/** Whether a mixture may have Byzantine agents that do more than stay silent. */
 export const survivesLiars = ({ algorithm, agents }: Setup): boolean =>
   CATALOG[algorithm].bounds(agents).liarsMax > 0;
 
-/** The words without the faults that a mixture draws by itself. It tampers only if that is asked for. */
+/**
+ * Removes the options for faults that a mixture chooses by itself. `lie tamper` stays, because a mixture tampers only
+ * on request.
+ */
 const withoutDrawn = (args: ParsedArgs): ParsedArgs => {
   const lie = args.values.get('lie') === 'tamper' ? [] : ['lie'];
   const drawn = ['leader', ...lie, 'liars', ...Object.keys(DISTURBANCE_WORDS)];

@@ -1,4 +1,7 @@
-/** A run as lines: the messages of each round, and what happened in it. Rounds without anything new share a line. */
+/**
+ * Formats a run of `swarm algorithm` as lines: the messages and events of each round. Rounds without anything new share
+ * a line.
+ */
 import type { AgentNumber } from '#contracts/swarm.ts';
 import type { ConsensusHappening, RunRound } from '#reference/swarm/consensus/run.ts';
 import { explained } from '../../../terminal/fitted.ts';
