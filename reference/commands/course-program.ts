@@ -1,4 +1,7 @@
-/** The course loads a learner's code. It is a program of its own, so that other commands build and need none of it. */
+/**
+ * Loads code of `labs/` for a command that runs a learner's layers. That code is built as a separate program, so that
+ * the other commands neither build nor need it.
+ */
 import { pathToFileURL } from 'node:url';
 
 /** Builds the file if that is needed, and imports it. `file` is a path from the root of the kit. */

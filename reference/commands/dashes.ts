@@ -1,8 +1,8 @@
 /**
- * Flags with dashes, and what npm makes of them.
+ * Handles flags with dashes for the kit's commands, and detects a flag that npm has taken for itself.
  *
- * `npm run sim --seed 7` starts us with `sim 7`: npm keeps the flag for itself, as `npm_config_seed`, and
- * leaves its value behind among the words. What was meant is put together again here.
+ * `npm run sim --seed 7` starts the program with `sim 7`: npm keeps the flag as the variable `npm_config_seed`, and
+ * leaves its value among the arguments. This file reconstructs the command that was meant.
  */
 import { Fault } from '#contracts/faults.ts';
 import { kitVersion } from '#start/version.mjs';
@@ -14,9 +14,9 @@ type Environment = { readonly [name: string]: string | undefined };
 const VARIABLE = 'npm_config_';
 
 /**
- * Variables that npm gives every script, and some that people set for good in their `.npmrc`. They are never taken for
- * words of ours, although `audit` and `key` are such words.
- * A variable that is missing here makes every start load all commands, which doubles its time.
+ * Variables that npm gives every script, and some that people set permanently in their `.npmrc`. They are never read as
+ * options of the kit, although the kit has the options `audit` and `key`. A variable that is missing here makes every
+ * start load all commands, which doubles its time.
  */
 const NO_TRACE: ReadonlySet<string> = new Set(
   `
@@ -31,7 +31,7 @@ const NO_TRACE: ReadonlySet<string> = new Set(
     .split(/\s+/),
 );
 
-/** Whether npm may have made this variable of a word of ours. The setting of a scope, `@name:registry`, is none. */
+/** Whether npm may have made this variable from a flag of the kit. A scope's setting, `@name:registry`, is no flag. */
 export const mayBeFlag = (variable: string): boolean =>
   variable.startsWith(VARIABLE) &&
   /^\w+$/.test(variable) &&
@@ -59,10 +59,10 @@ export const answerFlags = async (
 export const refuseDashes = async (
   typed: readonly string[],
   environment: Environment,
-  /** Of a command that is none of `reference/`. */
+  /** The options of a command that is not in `reference/`. */
   ownWords: OptionSpec = {},
 ): Promise<void> => {
-  // To know every word of every command takes a while, and most commands are typed without dashes.
+  // Loading the options of every command takes a while, and most commands are typed without dashes.
   if (!Object.keys(environment).some(mayBeFlag)) return;
   const words = wordsMeant(typed, environment, [...(await vocabularies()), ownWords]);
   if (words === undefined) return;
@@ -72,7 +72,7 @@ export const refuseDashes = async (
   );
 };
 
-/** The words of every command: people mistake one for another, and npm takes the flags of all. */
+/** The options of every command. All are needed, because people confuse the commands, and npm takes any flag. */
 export const vocabularies = async (): Promise<readonly OptionSpec[]> => {
   const [demo, sim, swarm, { subcommands }, { plumbing }] = await Promise.all([
     import('./demo.ts'),
@@ -99,16 +99,19 @@ export const vocabularies = async (): Promise<readonly OptionSpec[]> => {
 /** npm takes `--of` for the beginning of an option of its own. */
 const TAKEN_FOR: { readonly [flag: string]: string } = { of: 'offline' };
 
-/** npm takes `--dry` for the beginning of `--dry-run`, which means nothing else to us: nobody may sign by it. */
+/**
+ * npm reads `--dry` as the beginning of `--dry-run`, so that variable counts as `dry`. Otherwise a command that was
+ * meant as a dry run would sign.
+ */
 const NPM_NAMES: { readonly [flag: string]: string } = { dry: 'dry-run' };
 
-/** npm makes itself talk when it reads `--verbose`, and that may be what was meant. */
+/** npm raises its own log level when it reads `--verbose`, and that may be what was meant. */
 const NPMS_OWN = 'verbose';
 
 /**
- * The words that were meant, if npm took some for itself. The value that a flag left behind is the last
- * word that no other word explains. Where several flags left theirs nobody can tell whose is whose: then
- * VALUE stands in their places.
+ * The arguments that were meant, or undefined if npm took no flag. The value that a flag left behind is the last word
+ * that is neither part of the command's name, nor an option, nor an option's value. If several flags left a value, the
+ * values cannot be matched to them, and VALUE stands in their places.
  */
 export const wordsMeant = (
   typed: readonly string[],
@@ -123,7 +126,7 @@ export const wordsMeant = (
     flags.flatMap(([flag, { value }]) => (value === undefined ? [] : flag)),
   );
 
-  /** Where the value of a flag was left behind; -1: nowhere. The command explains itself. */
+  /** The index of the value that a flag left behind, or -1. The words that name the command are skipped. */
   const lastUnexplained = (words: readonly string[], flag: string): number =>
     words.findLastIndex(
       (word, index) =>
@@ -131,7 +134,10 @@ export const wordsMeant = (
     );
   const variableOf = (name: string): string | undefined =>
     environment[`${VARIABLE}${name.toLowerCase().replaceAll('-', '_')}`];
-  /** Whether npm made another option of this flag. That may also be meant, so a word must have been left behind. */
+  /**
+   * Whether npm read this flag as one of its own options. The user may have meant that option, so this is true only if
+   * a value was left behind.
+   */
   const isTakenForOther = (flag: string): boolean =>
     flag in TAKEN_FOR &&
     typed[0] === 'lab' &&
@@ -164,6 +170,9 @@ export const wordsMeant = (
   return [...words, ...whole.flatMap((flag) => (isBare(flag) ? [flag] : [flag, valueOf(flag)!]))];
 };
 
-/** The subcommand of `node` explains itself, and the lab of `lab`; a replay alone needs no lab. */
+/**
+ * The number of leading words that name the command: 2 with the subcommand of `node` or the lab of `lab`, otherwise 1.
+ * With `replay`, `lab` needs no lab.
+ */
 const explained = ([command]: readonly string[], flag: string): number =>
   command === 'node' || (command === 'lab' && flag !== 'replay') ? 2 : 1;

@@ -41,7 +41,7 @@ const actShape = (names: readonly string[]) =>
     z.object({ act: z.literal('heal') }),
   ]);
 
-/** A visitor may have stopped a node. Then the others are still shown. */
+/** Collects the page's data from all nodes. If a visitor has stopped a node, the others are still shown. */
 const sceneOfAll = async (controls: Controls, wish: Wish, timeoutMs: number): Promise<Scene> => {
   const answers = await Promise.allSettled(
     [...controls.values()].map((it) => sceneOf(it, wish, timeoutMs)),
@@ -52,7 +52,7 @@ const sceneOfAll = async (controls: Controls, wish: Wish, timeoutMs: number): Pr
 };
 
 const perform = async (controls: Controls, act: Act): Promise<Acted> => {
-  /** Undefined if the node does not answer. */
+  /** Calls a method of a node. Resolves to undefined if the node does not answer. */
   const ask = (name: string, method: string, params: Json) =>
     callNode(controls.get(name)!, method, params).catch(() => undefined);
   if (act.act === 'pay') {
@@ -61,7 +61,8 @@ const perform = async (controls: Controls, act: Act): Promise<Acted> => {
     const reason = paid ? `refuses: ${paid.reason}` : 'does not answer';
     return { ok: false, reason: `the node of ${act.from} ${reason}` };
   }
-  // A stopped node has no links to cut or to heal, and the next scene shows the result. So nobody waits for answers.
+  // The answers are not awaited: a stopped node has no connections to cut or heal, and the page's next update shows the
+  // result.
   const names = [...controls.keys()];
   if (act.act === 'heal') {
     for (const name of names) void ask(name, 'network.fault', { heal: true });

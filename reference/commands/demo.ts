@@ -1,10 +1,10 @@
 /**
- * `npm run demo`: three nodes, three processes, real QUIC, one ledger. With `webtransport`, and on a computer
- * without QUIC, it tells the same story over WebTransport.
+ * `npm run demo`: runs three nodes in three processes, which keep one ledger over real QUIC. With `webtransport`, and
+ * on a computer without QUIC, they use WebTransport.
  *
- * A story in four acts, told while it happens: they find each other and trade; one is cut off and both
- * sides trade on; it heals; one is killed and comes back from its store. Every wait has a deadline
- * that names what it waited for; nothing is left behind, however it ends.
+ * The demo prints each step as it happens: the nodes find each other and trade; one is cut off and both sides keep
+ * trading; the partition heals; one is killed and restarts from its store. Every wait has a deadline, whose error names
+ * what was awaited. The demo stops its processes and removes its files, however it ends.
  */
 import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -37,7 +37,7 @@ import { commandsHere } from '../terminal/commands-here.ts';
 import { printLine } from '../terminal/print.ts';
 import { describeWords, readWords, type OptionSpec } from '../terminal/words.ts';
 
-/** Every word of the command. */
+/** The options of the command. */
 export const optionSpec: OptionSpec = {
   webtransport: { summary: 'the nodes connect over WebTransport instead of QUIC' },
   stay: { summary: 'keeps the three running until Ctrl-C, and opens their live page' },
@@ -49,7 +49,7 @@ Read the chapter "The Kit Itself":
 modules/01-environment.md
 Type: npm run lab 01`;
 
-/** mDNS answers within milliseconds where multicast works; beyond this addresses are handed over. */
+/** mDNS answers within milliseconds where multicast works. After this time, the demo gives the nodes the addresses. */
 const MULTICAST_MS = 1_500;
 
 interface Cast extends LocalCluster {
@@ -59,8 +59,8 @@ interface Cast extends LocalCluster {
 }
 
 /**
- * Waits until everybody is linked with everybody: by mDNS where the machine has multicast, by addresses
- * handed over where it has not.
+ * Waits until all nodes are connected to each other. They use mDNS if the machine has multicast, and are otherwise
+ * given each other's addresses.
  */
 const findEachOther = async ({ actors }: LocalCluster): Promise<'mDNS' | 'addresses'> => {
   try {
@@ -140,7 +140,7 @@ const epilogue = async (
   await page.close();
 };
 
-/** Makes three keys, one genesis that names them, and a home for each. */
+/** Makes three keys, one genesis that names them, and a data directory for each. */
 const rehearse = async (
   directory: string,
   transport: TransportKind,
@@ -195,7 +195,7 @@ export const demo = async (typed: readonly string[]): Promise<number> => {
     actors = cast.actors;
     say('starting three nodes, whose owners pay each other in hours of work');
     const told = play(cast).then(() => true);
-    told.catch(() => {}); // What it says after an interruption concerns nobody.
+    told.catch(() => {}); // An error after an interruption does not matter.
     if (!(await Promise.race([told, interrupted.then(() => false)]))) {
       say('interrupted');
       return EXIT.interrupted;

@@ -15,7 +15,7 @@ import { nodeName } from './node-name.ts';
 import { within, type Actor } from './node-process.ts';
 import { table } from '../terminal/text.ts';
 
-/** Longest time to agree over loopback, with a mile to spare: the measured one is below a second. */
+/** The timeout for agreement over loopback. It has a wide margin: the measured time is below a second. */
 const AGREE_MS = 10_000;
 
 /** Balances by name, and their `sum`. */
@@ -27,8 +27,8 @@ export interface LocalCluster {
 }
 
 /**
- * The transport for a cluster on this computer: the wanted one, or WebTransport if QUIC does not load, which it then
- * tells. Rejects with a Fault if the store does not load, because then no node can start.
+ * The transport for a cluster on this computer: the wanted one, or WebTransport if QUIC does not load, which is
+ * reported through `tell`. Rejects with a Fault if the store does not load, because then no node can start.
  */
 export const chooseTransport = async (
   tell: (message: string) => void,
@@ -41,7 +41,7 @@ export const chooseTransport = async (
   return 'webtransport';
 };
 
-/** Seconds since now, before each line. */
+/** Makes a function that prints a line, with the seconds since this call in front. */
 export const createTeller = (): LocalCluster['say'] => {
   const beganAt = performance.now();
   return (line) => {
@@ -50,7 +50,7 @@ export const createTeller = (): LocalCluster['say'] => {
   };
 };
 
-/** Says what a node takes in that others wrote; for `createActor`. */
+/** Makes the `heard` callback of `createActor`: it prints each entry that a node receives from another author. */
 export const tellOfDeliveries =
   (say: LocalCluster['say']) =>
   (name: string, event: { readonly [name: string]: Json }): void => {
@@ -63,10 +63,10 @@ export const tellOfDeliveries =
     );
   };
 
-/** A name in its column. */
+/** Pads a node's name to the width of its column. */
 export const pad = (name: string): string => nodeName(name).padEnd(9);
 
-/** One genesis that names them all, in the home of each; the first one founds. */
+/** Writes one genesis that names all nodes into the data directory of each. The first node is the founder. */
 export const foundTogether = async (actors: readonly Actor[], title: string): Promise<void> => {
   const [founder, ...others] = actors as [Actor, ...Actor[]];
   const words = new Map([
@@ -82,7 +82,7 @@ export const balancesOf = async (actor: Actor): Promise<Sums> => {
   return { ...Object.fromEntries(accounts.map(({ name, balance }) => [name, balance])), sum };
 };
 
-/** `alice +7.00, sum 0.00`. */
+/** Formats balances as in `alice +7.00, sum 0.00`. */
 const sumsText = (sums: Sums): string =>
   Object.entries(sums)
     .map(([name, sum]) => `${name} ${sum}`)
@@ -93,7 +93,7 @@ const same = (left: Sums, right: Sums): boolean => {
   return [...names].every((name) => left[name] === right[name]);
 };
 
-/** `payer` acknowledges that `provider` worked for so many hours. */
+/** `payer` pays `provider` for this number of hours of work. */
 export const pay = async (
   { say }: LocalCluster,
   payer: Actor,
@@ -154,7 +154,7 @@ export const allLinked = async (actors: readonly Actor[], timeoutMs = AGREE_MS):
 export const addressOf = async (actor: Actor): Promise<string> =>
   (await actor.ask('network.status')).address!;
 
-/** Hands everybody everybody's address, and waits until all are linked. */
+/** Gives each node the addresses of all others, and waits until all are connected. */
 export const introduce = async (actors: readonly Actor[]): Promise<void> => {
   for (const actor of actors) {
     const address = await addressOf(actor);

@@ -1,4 +1,7 @@
-/** An `Actor` is one node in its own operating-system process, which is called through its control server. */
+/**
+ * Starts, calls and stops real nodes for the demo and other scripted runs. An `Actor` is one node in its own
+ * operating-system process, which is called through its control server.
+ */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
@@ -21,8 +24,8 @@ const LOG_LINES_MAX = 12;
 const POLL_MS = 20;
 
 /**
- * Waits until `ready` gives something; a Fault that names what was waited for when time is up. Time is counted
- * by the pauses between two looks: on a busy machine both take longer, and so may what is waited for.
+ * Polls `ready` until it returns a value. After the timeout, it throws a Fault that names what was awaited. Only the
+ * pauses between polls count as time, so the wait is longer on a busy machine, where the awaited work is slower too.
  */
 export const within = async <Value>(
   what: string,
@@ -37,7 +40,7 @@ export const within = async <Value>(
   throw new Fault('deadline_exceeded', `waited ${timeoutMs / 1_000} s for ${what}`);
 };
 
-/** Waits for an answer; a Fault that names what was waited for when time is up. */
+/** Waits for an answer. After the timeout, it throws a Fault that names what was awaited. */
 export const withinTime = async <Value>(
   what: string,
   timeoutMs: number,
@@ -59,33 +62,36 @@ export const withinTime = async <Value>(
 
 /** What an actor's process runs: something that starts a node and understands `data DIR host ADDRESS [transport KIND]`. */
 export interface Program {
-  /** From the root of the project. */
+  /** The path of the program, from the root of the project. */
   readonly file: string;
-  /** Before the others. */
+  /** The arguments that come before `data`, `host` and `transport`. */
   readonly words: readonly string[];
-  /** For Node.js itself. */
+  /** The flags for Node.js itself. */
   readonly flags?: readonly string[];
 }
 
-/** A node that finds others by mDNS on loopback. It has no peer exchange, which would add links to a story. */
+/**
+ * A node that finds others by mDNS on loopback. Peer exchange is off, because it would add connections that the script
+ * of the run does not expect.
+ */
 const NODE: Program = {
   file: 'reference/main.ts',
   words: ['node', 'start', 'unshared', 'interface', '127.0.0.1'],
 };
 
-/** The same without mDNS: whom it should meet it is told. */
+/** The same node without mDNS. It must be given the addresses of its peers. */
 export const NODE_ALONE: Program = { ...NODE, words: ['node', 'start', 'unshared', 'alone'] };
 
 export interface ActorOptions {
   readonly name: string;
-  /** Its home. */
+  /** The node's data directory. */
   readonly directory: string;
   readonly program?: Program;
-  /** `quic` unless told. */
+  /** The default is `quic`. */
   readonly transport?: TransportKind;
-  /** Told what happens on it. */
+  /** Receives each event of the node. */
   heard(name: string, event: { readonly [name: string]: Json }): void;
-  /** Told every line that its process logs. */
+  /** Receives each line that the node's process logs. */
   logged?(line: string): void;
 }
 
@@ -93,32 +99,32 @@ export interface Actor {
   readonly name: string;
   readonly did: Did;
   readonly home: Home;
-  /** What it links over, for people. */
+  /** The name of its transport, as it is shown to people. */
   readonly transport: (typeof TRANSPORT_NAMES)[TransportKind];
   readonly pid: number | undefined;
   /** How its process ended, if it has: `exit code 0`, `SIGKILL`. */
   readonly ended: string | undefined;
   /** Starts the process; resolves when it can be asked. */
   start(): Promise<void>;
-  /** Asks it; a refusal is a Fault here, because the story has no place for one. */
+  /** Calls a method of the node. A refusal becomes a Fault, because a scripted run expects none. */
   ask<Name extends string>(method: Name, params?: ParamsOf<Name>): Promise<ResultOf<Name>>;
-  /** Sends a message over the IPC channel, and gives the next one from there. For a program that answers. */
+  /** Sends a message over the IPC channel, and resolves to the next message from there. The program must answer. */
   askProgram(message: string): Promise<unknown>;
-  /** SIGKILL: no goodbye, no flush. */
+  /** Sends SIGKILL, so the node sends no goodbye and flushes nothing. */
   kill(): Promise<void>;
-  /** SIGTERM, and SIGKILL for whoever has not listened after a while. For good: it is not started again. */
+  /** Sends SIGTERM, and SIGKILL if the process still runs after `patienceMs`. The node cannot be started again. */
   stop(patienceMs?: number): Promise<void>;
   /** The last lines it logged. */
   lastWords(): readonly string[];
 }
 
 const STOP_MS = 6_000;
-/** For a start that hangs: one that fails ends its process, and is told at once. */
+/** The timeout for a start that hangs. A start that fails ends its process, which is reported at once. */
 const START_MS = 60_000;
-/** For a node that hangs: the longest answer, to verify the store of a story, takes a fraction of it. */
+/** The timeout for a node that hangs. The slowest call, which verifies the store of a run, takes a fraction of it. */
 const ANSWER_MS = 60_000;
 
-/** A node with its home in `directory`; nothing runs yet. */
+/** Makes a node with its data in `directory`, without starting it. */
 export const createActor = async (options: ActorOptions): Promise<Actor> => {
   const { name, directory, program = NODE, transport = 'quic', heard, logged } = options;
   const home = homeAt(directory);
@@ -136,7 +142,7 @@ export const createActor = async (options: ActorOptions): Promise<Actor> => {
     const started = spawn(
       process.execPath,
       [...(program.flags ?? []), ...run, ...words],
-      // The channel tells the node when its parent is gone, however that went.
+      // Through the IPC channel, the node detects that its parent has ended, for whatever reason.
       { stdio: ['ignore', 'ignore', 'pipe', 'ipc'] },
     );
     createInterface({ input: started.stderr! }).on('line', (line) => {
@@ -186,7 +192,7 @@ export const createActor = async (options: ActorOptions): Promise<Actor> => {
       return howEnded();
     },
     async start() {
-      // A story that was interrupted goes on for a sentence or two.
+      // The script of an interrupted run continues for a step or two, and must not restart a node.
       if (over) throw new Fault('node_not_running', `${name} has left`);
       child = await launch();
       stream = new AbortController();
