@@ -1,4 +1,7 @@
-/** The reference of lab 00: a rumor that is repeated by all who know it, and replaced only by a newer one. */
+/**
+ * The reference solution of lab 00 (rumor): each node that knows a rumor sends it to the others again and again, and
+ * replaces it only with a newer one.
+ */
 import type { RumorNode } from './given.ts';
 
 export const node: RumorNode = (host) => {

@@ -1,4 +1,7 @@
-/** The checkpoint of lab 01: one canonical form for a value, one hash for a record, and what to refuse. */
+/**
+ * Lists the checks of lab 01 (content addressing): the canonical form of a value, the hash of a record, the inputs that
+ * must be refused, and two questions.
+ */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { canonicalChecks } from './checks/canonical.ts';
 import { explainCheck } from './checks/explain.ts';

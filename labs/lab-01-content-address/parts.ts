@@ -1,8 +1,11 @@
-/** The functions that a learner writes in this lab, as checks and the adapter call them. */
+/**
+ * The types of the functions that a learner writes in lab 01 (content addressing), as the checks and the adapter call
+ * them, and a description of their results.
+ */
 import type { Parts } from '#checkpoint';
 import { literalOf } from '#labs/harness/world/value-text.ts';
 
-/** Anything may come back: nobody has checked it. */
+/** The learner's functions. Their results are `unknown`, because nothing has validated them. */
 export type Content = {
   readonly canonical: (value: unknown) => unknown;
   readonly nameOf: (record: object, sha256: (text: string) => string) => unknown;
@@ -11,7 +14,7 @@ export type Content = {
 
 export const contentOf = ({ content }: Parts): Content => content as unknown as Content;
 
-/** What a function gave, as it crosses a process boundary. */
+/** The result of a function, in a form that can be sent to another process. */
 export interface Given {
   readonly kind: string;
   /** The result, if it is a string. */

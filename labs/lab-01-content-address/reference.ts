@@ -1,4 +1,4 @@
-/** The reference's content layer behind the learner's interface. */
+/** The functions of lab 01 (content addressing), implemented with the reference node's content layer. */
 import type { Json } from '#contracts/identifiers.ts';
 import type { Outcome } from '#contracts/outcome.ts';
 import { create } from '#reference/layers/content/content.ts';
@@ -12,10 +12,10 @@ const valueOf = <Value>(outcome: Outcome<Value, string>): Value | undefined =>
 export const canonical = (value: unknown): string | undefined =>
   valueOf(content.canonicalize(value));
 
-/** It hashes with SHA-256 itself. */
+/** Takes no `sha256` argument, because the content layer hashes with SHA-256 itself. */
 export const nameOf = (record: { readonly [key: string]: unknown }): string | undefined =>
   valueOf(content.id(record));
 
-/** The node reads bytes, and a string with a lone surrogate has none. */
+/** The content layer parses bytes, so a string with a lone surrogate is refused here: it has no UTF-8 encoding. */
 export const read = (text: string): Json | undefined =>
   isWholeText(text) ? valueOf(content.parse(new TextEncoder().encode(text))) : undefined;

@@ -1,7 +1,9 @@
 /**
- * The story of the graft: two nodes hold one record with its keys in different orders, and must compute one id.
+ * The scenario for the graft of lab 01 (content addressing), which runs the learner's code in a real node, `yours`. Two
+ * nodes get one record with its keys in different orders, and must compute the same id.
  *
- * The nodes connect only afterwards. A node with a wrong canonical form cannot connect, and that would explain nothing.
+ * The nodes connect only afterwards. A node with a wrong canonical form cannot connect, and a failed connection would
+ * not show the learner what is wrong.
  */
 import chalk from 'chalk';
 import type { Place } from '#checkpoint';
@@ -33,7 +35,10 @@ const reordered = (value: unknown): unknown => {
   return Object.fromEntries(entries.map(([key, each]) => [key, reordered(each)]));
 };
 
-/** Why yours has computed another id: the first difference in the canonical form, if there is one. */
+/**
+ * Explains why the learner's node computed a different id, with the first difference in the canonical form if there is
+ * one.
+ */
 const faultOf = ({ id: _id, signature: _signature, ...content }: SignedRecord, form: string): LayerFault => {
   const right = createContent().canonicalize(content);
   if (!right.ok || right.value === form) {
@@ -69,7 +74,10 @@ const naming = async ({ yours, ann, say }: Cast, record: SignedRecord): Promise<
   }
 };
 
-/** A `nameOf` that believes the id in a record also gets the id of ann. Only a changed record shows the difference. */
+/**
+ * Offers a record whose content was changed. A `nameOf` that just returns the record's `id` field also agrees with ann,
+ * so only a changed record exposes it.
+ */
 const tampering = async ({ yours, ben, absent, say }: Cast, record: SignedRecord): Promise<void> => {
   say(chalk.bold(`${pad('ben')} changes dora's next payment from 1 h to 50 h, and keeps its id`));
   await offer(yours, { ...record, body: { ...record.body, accounts: payment(absent[0]!, ben, 50) } });
@@ -90,7 +98,7 @@ export const story: Story = {
     await starting(cast);
     const sign = await createChain(cast, dora);
     await naming(cast, sign({ accounts: payment(dora, ben, 5), memo: 'roof of the "Café"' }));
-    // A new record, because a node does not open one whose id it already has.
+    // This step needs a new record, because a node does not verify a record whose id it already has.
     await tampering(cast, sign({ accounts: payment(dora, ben, 1) }));
     say(chalk.bold('the same id means the same payment: dora must owe 5 h, not 10 h'));
     await connecting(cast);

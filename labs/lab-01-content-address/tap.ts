@@ -1,4 +1,7 @@
-/** The tap of the graft: what the learner's `nameOf` makes of the records that yours opens. */
+/**
+ * Records what the learner's `nameOf` computes for the signed records that their node verifies. This tap runs inside
+ * the real node of lab 01's graft, and reports to `story.ts`.
+ */
 import type { Tap } from '../harness/graft/tap.ts';
 import { contentOf } from './parts.ts';
 

@@ -1,4 +1,4 @@
-/** 01.1 to 01.4: the canonical form of JSON values. */
+/** Checks 01.1 to 01.4 (content addressing): the learner's `canonical` gives each JSON value its canonical form. */
 import { check, type Check, type Finding, type Parts, type TraceLine } from '#checkpoint';
 import type { Json } from '#contracts/identifiers.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -39,14 +39,14 @@ const observePair = (parts: Parts, [left, right]: Pair): Texts => [
   named('value 2', () => canonicalOf(parts, JSON.parse(right))),
 ];
 
-/** What is wrong if one of the two has no canonical form. */
+/** Returns a finding if `canonical` gave no string for one of the two values. */
 const judgeBoth = (pair: Pair, texts: Texts): Finding | undefined => {
   const index = texts.findIndex(({ text }) => text === undefined);
   if (index < 0) return undefined;
   return { ...judgeNoText(pair[index]!, texts[index]!)!, call: `value ${index + 1}` };
 };
 
-/** For a replay: the strings as they are, and as they should be. */
+/** Returns the lines of a replay: the learner's string for each value, and the correct one. */
 const describePair = (pair: Pair, texts: Texts): readonly TraceLine[] =>
   pair.flatMap((typed, index) => [
     { text: `canonical of ${shown(typed)}` },
@@ -107,7 +107,7 @@ const DIFFERENT: readonly Pair[] = [
   ['[[1],2]', '[1,[2]]'],
 ];
 
-/** The same value with another leaf somewhere. */
+/** Returns a copy of the value in which one random leaf is changed. */
 const changed = (random: Random, value: Json): Json => {
   if (typeof value !== 'object' || value === null || Object.keys(value).length === 0) {
     return value === 5 ? 500 : 5;
@@ -184,7 +184,7 @@ const KEY_ORDERS: readonly string[] = [
   '{"z":1,"\u00e9":2}',
   '{"hours":5,"hour":4,"":3}',
   '{"to-do":1,"to":2,"to_do":3}',
-  // Entries that are sorted as they are, are compared as "to,1" and "to do,2".
+  // Code that sorts whole entries, and not keys, compares "to,1" with "to do,2".
   '{"to":1,"to do":2}',
   // UTF-16 code units: the emoji begins with 0xd83d, which is below 0xfb33.
   '{"\ufb33":1,"\u{1f600}":2}',
@@ -197,7 +197,10 @@ const drawKeyOrder = (random: Random): string => {
   return JSON.stringify(random.next() < 0.5 ? object : { body: [object] });
 };
 
-/** An odd value that is refused or changed shows no order, and breaks the law of 01.4. */
+/**
+ * Checks the order of the keys. If an unusual value is refused or changed, the result shows no order, and 01.4 reports
+ * that mistake.
+ */
 const keysCheck = check<string, Given>({
   id: '01.3',
   law: 'Keys stand in the order of their UTF-16 code units, at every depth',
@@ -232,11 +235,11 @@ const EXACT: readonly string[] = [
   '{"memo":"Jos\u00e9"}',
   '{"memo":"Jose\u0301"}',
   '{"memo":"caf\u00e9 \u{1f600}"}',
-  // Names that every object of JavaScript knows already.
+  // These keys have a special meaning in JavaScript.
   '{"__proto__":{"hours":5}}',
   '{"constructor":1,"hasOwnProperty":2,"length":3,"toJSON":4}',
   ...SHARED_LISTS,
-  // Long enough to show who takes an index for a depth.
+  // This list is long enough to expose code that mistakes an index for a depth.
   JSON.stringify(Array.from({ length: 40 }, () => 5)),
   '[]',
   '{}',
@@ -280,7 +283,7 @@ const CHARACTERS = [
 const drawString = (random: Random): string =>
   JSON.stringify(Array.from({ length: 4 }, () => random.pick(CHARACTERS)).join(''));
 
-/** It judges everything except the order of the keys. */
+/** Checks everything about a canonical form except the order of the keys. */
 const exactCheck = check<string, Given>({
   id: '01.4',
   law: 'A canonical form is spelled as in RFC 8785, and parses to its value',

@@ -1,4 +1,7 @@
-/** One record that its owner edits between calls. A result depends on the argument alone, never on an earlier call. */
+/**
+ * Tests that the results of `canonical` and `nameOf` in lab 01 (content addressing) depend only on the argument, and
+ * not on earlier calls. It passes the same record several times, and edits it between the calls.
+ */
 import type { Finding, Parts } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
@@ -8,7 +11,7 @@ import { givenBy, shownGiven } from './texts.ts';
 
 const { hash: sha256 } = create();
 
-/** The input that stands for these calls of one function. */
+/** The input that selects this test, and the function to call. */
 export interface Edits {
   readonly symbol: 'canonical' | 'nameOf';
 }
@@ -42,7 +45,7 @@ const editsText = (count: number): string =>
 
 export const EDITS_TEXT = editsText(STEPS.length);
 
-/** The result after each edit, and that of a fresh copy of the code. */
+/** For each edit, the result (`saw`) and the result from a fresh copy of the code (`alone`). */
 export type Calls = readonly { readonly saw: string; readonly alone: string }[];
 
 export const observeEdits = (load: () => Parts, { symbol }: Edits): Calls => {

@@ -1,4 +1,7 @@
-/** 01.9: for each of two wrong ways to serialize a value, two values that show what is wrong. Any such values count. */
+/**
+ * Check 01.9 (content addressing), a question: for each of two faulty serializations, the learner gives two values that
+ * expose the fault. Any pair that meets the conditions of the question is accepted.
+ */
 import type { Check } from '#checkpoint';
 import type { Json } from '#contracts/identifiers.ts';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
@@ -14,7 +17,7 @@ interface Fault {
 const isObject = (value: Json): value is { readonly [key: string]: Json } =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** An object with sorted keys, whose strings and parts are written in a way of their own. */
+/** Serializes an object with sorted keys. `string` writes each key, and `part` each value. */
 const object = (
   value: { readonly [key: string]: Json },
   string: (text: string) => string,
@@ -54,7 +57,7 @@ const hasExactly = (value: Json, keys: Keys): boolean =>
 
 const WANTED = 'two values that differ and share one serialization, or that are equal and have two';
 
-/** Whether two values show a fault, in words. */
+/** Judges whether the learner's two values expose a fault, and words the feedback. */
 const partOf = (name: string, keys: Keys, answer: unknown): Part => {
   if (!Array.isArray(answer) || answer.length !== 2) {
     return {

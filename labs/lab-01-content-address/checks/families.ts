@@ -1,4 +1,7 @@
-/** Texts that nobody would think of: all short ones over a few signs, and all that one typo makes of a longer one. */
+/**
+ * Generates families of inputs for `read` in check 01.7 (content addressing). They cover cases that nobody would write
+ * by hand, such as all short strings over a few symbols, and all variants of a longer text with one typo.
+ */
 import { BEYOND } from '#labs/harness/checks/awkward.ts';
 import { CHARACTERS } from './values.ts';
 
@@ -18,19 +21,19 @@ const typosIn = (text: string, signs: readonly string[]): readonly string[] =>
     ...signs.map((sign) => text.slice(0, at) + sign + text.slice(at)),
   ]);
 
-/** The contents of strings in JSON, made of the signs by which a scanner finds its way. */
+/** Contents for JSON strings, made of the characters that a scanner uses to find the structure. */
 const CONTENTS = [
   '',
   ...sequencesOf(['\\\\', '\\"', ':', ',', '{', '}', ']', ' ', '\\u0061', 'a'], 2),
 ];
 
-/** So many members, and then one more with the key of this index. */
+/** Returns a JSON object with `count` members. With `again`, one more member repeats the key at that index. */
 const membersWith = (count: number, again?: number): string => {
   const indexes = [...Array(count).keys(), ...(again === undefined ? [] : [again])];
   return `{${indexes.map((index, at) => `"a${10_000 + index}":${at}`).join(',')}}`;
 };
 
-/** The node allows 32 levels. */
+/** Wraps a text in lists and objects until it is at this depth. The node allows 32 levels. */
 const atDepth = (depth: number, text: string): string =>
   depth === 1 ? text : atDepth(depth - 1, depth % 2 === 0 ? `{"to":${text}}` : `[${text}]`);
 

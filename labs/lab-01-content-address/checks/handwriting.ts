@@ -1,8 +1,9 @@
 /**
- * JSON as people and other programs write them, and what different parsers get from them.
+ * Models JSON texts as people and other programs write them, and the values that different parsers read from them.
+ * Check 01.7 (content addressing) uses this to recognise ambiguous inputs.
  *
- * RFC 8259 leaves open what a parser does with equal keys (section 4), with numbers that are too large for it
- * (section 6) and with a lone surrogate (section 8.2). So parsers that are all correct can get several values.
+ * RFC 8259 leaves open what a parser does with equal keys (section 4), with numbers that are too large for it (section
+ * 6) and with a lone surrogate (section 8.2). So correct parsers can read different values from one text.
  */
 import type { Random } from '#reference/sim/random.ts';
 import { halvesOf, shorterStrings } from './values.ts';
@@ -45,7 +46,7 @@ const readLiteral = (literal: string, { isExact, isRepaired }: Parser): string =
   return isExact && isRounded ? literal : String(value);
 };
 
-/** What a parser gets, with its keys sorted: equal strings are equal values. */
+/** Returns the value that a parser reads, as a string with sorted keys, so that equal strings mean equal values. */
 const readBy = (writing: Writing, parser: Parser): string => {
   if (typeof writing === 'string') return readLiteral(writing, parser);
   if ('items' in writing) return `[${writing.items.map((item) => readBy(item, parser)).join(',')}]`;
@@ -109,7 +110,7 @@ export const writingOf = (json: string): Writing => {
   return from(next());
 };
 
-/** Half of a long list, then the list without each item. */
+/** Returns shorter lists: each half of a long list, and then the list with one item removed, for each item. */
 const fewer = <Item>(items: readonly Item[]): readonly (readonly Item[])[] => [
   ...halvesOf(items),
   ...items.map((_, index) => items.toSpliced(index, 1)),
@@ -147,7 +148,7 @@ const LITERALS = [
   'true',
   'null',
 ];
-/** The first is the largest integer that all parsers agree on. */
+/** Large integers. The first is the largest one that all parsers agree on. */
 const LARGE = ['9007199254740991', '9007199254740992', '9007199254740993', '-9007199254740995'];
 
 /** A small object that may have equal keys and large integers in it. */
@@ -160,7 +161,7 @@ export const drawWriting = (random: Random, depth = 2): Writing => {
     .map((key) => [key, part()] as const);
   const [again] = members;
   const isTwice = random.next() < 0.35;
-  // The same key, spelled with an escape: a search for the letters does not find it.
+  // The repeated key may be spelled with an escape, so that a search for its letters does not find it.
   const spelled = random.next() < 0.3 ? again![0].replace('o', String.raw`\u006f`) : again![0];
   const all = isTwice ? [...members, [spelled, part()] as const] : members;
   return random.next() < 0.15 ? { items: [{ members: all }] } : { members: all };

@@ -1,4 +1,7 @@
-/** The fixed inputs of 01.7. In each list, the mistakes that are most frequent come first. */
+/**
+ * The fixed inputs for the learner's `read` in check 01.7 (content addressing). In each list, the inputs for the most
+ * frequent mistakes come first.
+ */
 
 export const PLAIN_JSON: readonly string[] = [
   '{"hours":5,"to":"ben"}',
@@ -16,7 +19,7 @@ export const PLAIN_JSON: readonly string[] = [
   String.raw`{"hours":5,"memo":"\"hours\":5"}`,
   '{"account":"89370400440532013000"}',
   '{"hours":0.30000000000000004}',
-  // Escapes that turn into the signs which somebody counts to find a duplicate key.
+  // These escapes decode to characters that some code counts in order to find a duplicate key.
   ...[
     String.raw`"\u003a"`,
     String.raw`"\u0022\u0022"`,
@@ -25,12 +28,12 @@ export const PLAIN_JSON: readonly string[] = [
   ].flatMap((memo) => [`{"memo":1,"memo":${memo}}`, `{"memo":${memo},"memo":"roof"}`]),
   '{"hours":1e400}',
   String.raw`{"memo":"roof \ud83d"}`,
-  // JavaScript moves such keys, and a canonical form does not.
+  // JavaScript puts integer keys in numeric order, and a canonical form does not.
   '{"10":5,"9":500}',
   'null',
   '"ben"',
   '[]',
-  // A count of the depth must go down after an empty part too.
+  // A depth counter must also go down after an empty list or object.
   ...['[]', '{}'].map((empty) => `[${Array.from({ length: 1_100 }, () => empty).join()}]`),
 ];
 

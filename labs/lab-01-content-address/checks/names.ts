@@ -1,4 +1,7 @@
-/** 01.6: what the hash of a record covers. */
+/**
+ * Check 01.6 (content addressing): the learner's `nameOf` hashes everything in a record except its own `id` and
+ * `signature`.
+ */
 import { inspect } from 'node:util';
 import { check, type Check, type Finding, type TraceLine } from '#checkpoint';
 import { EMPTY_VALUES, INHERITED_NAMES } from '#labs/harness/checks/awkward.ts';
@@ -20,7 +23,9 @@ type Fields = { readonly [key: string]: unknown };
 /** A record as JSON, or a record with a value that JSON cannot hold. */
 type Source = string | { readonly odd: Odd; readonly nesting?: Nesting };
 
-/** A cache of hashes must not forget that `sha256` is an argument too. */
+/**
+ * A record that `nameOf` first gets with another `sha256`, because a cache of hashes must depend on that argument too.
+ */
 const HASHED_BEFORE = '{"hours":7}';
 
 const recordOf = (source: Source): Fields =>
@@ -36,11 +41,11 @@ const sourceText = (source: Source): string =>
 
 interface Hashed {
   readonly hash: Given;
-  /** What was handed to sha256 last. */
+  /** The last argument that was passed to `sha256`. */
   readonly hashed: Given;
-  /** The learner's own form of the record without its `id` and `signature`. */
+  /** The result of the learner's `canonical` for the record without its `id` and `signature`. */
   readonly form: Given;
-  /** The check whose law that form breaks. */
+  /** The id of the check that reports the mistake in `form`, if it has one. */
   readonly cause: string | undefined;
   /** The record after the call, if the call has changed it. */
   readonly changed?: string;
@@ -112,7 +117,7 @@ const LOST_IN_A_COPY: readonly Odd[] = [
   '5n',
 ];
 
-/** Unlike JSON, this shows a key whose value is `undefined`. */
+/** Prints a record. Unlike JSON, the text also shows a key whose value is `undefined`. */
 const printedAs = (record: Fields): string =>
   inspect(record, { depth: null, sorted: true, breakLength: Infinity });
 
@@ -207,7 +212,7 @@ const judgeHash = (
   };
 };
 
-/** For a replay: the string that was hashed, beside that of other nodes. */
+/** Returns the lines of a replay: the string that was hashed, and the one that other nodes hash. */
 const describeHash = (source: Source, { hashed }: Hashed): readonly TraceLine[] => [
   { text: `nameOf gets ${sourceText(source)}` },
   { text: `  hashes ${shown(hashed.text ?? 'no string')}` },
@@ -236,7 +241,7 @@ export const nameCheck: Check = check<Source | Edits, Hashed | Calls>({
   causes(failed) {
     const { input } = failed;
     const seen = failed.observation as Hashed | undefined;
-    // The hash must be right for the learner's own form.
+    // The failure belongs to this check unless the hash is correct for the result of the learner's own `canonical`.
     const isOwn = isEdits(input) || (seen ? judgeHash(input, seen) : input === ORDINARY.record);
     return isOwn ? [] : causesOf(failed, seen?.cause);
   },
@@ -260,7 +265,7 @@ export const nameCheck: Check = check<Source | Edits, Hashed | Calls>({
           : 'nameOf fails for the same record with another sha256',
     },
   ],
-  // A short record says more if it is whole.
+  // A short record is not shrunk, because it is more informative as a whole.
   smaller: (input) =>
     typeof input === 'string' && input.length > 40
       ? smallerThan(input).filter((each) => each.startsWith('{'))

@@ -1,6 +1,9 @@
-/** Values that have no canonical form. They cannot cross to the learner's process, so an input names their code. */
+/**
+ * Values that have no canonical form, for the checks of lab 01 (content addressing). They cannot be sent to the
+ * learner's process as JSON, so an input identifies each value by the source code that makes it.
+ */
 
-/** As code, because a terminal cannot show them. */
+/** A lone surrogate. It is written as source code, because a terminal cannot show it. */
 export const HALF_EMOJI = '"\\u{1f600}".slice(0, 1)';
 const OTHER_HALF = '"a" + "\\u{1f600}".slice(1) + "b"';
 
@@ -10,7 +13,7 @@ const ROUNDED =
 const HALF = 'a lone surrogate has no encoding in UTF-8: parsers refuse it or replace it';
 const HALVES = 'each key and each string stands alone, so both surrogates are lone ones';
 
-/** Values by the code that makes them, and why they have no canonical form. */
+/** Maps the source code of each value to a function that makes it, and to the reason why it has no canonical form. */
 const ODD = {
   undefined: [() => undefined, 'JSON has no undefined: it is left out, or becomes null'],
   NaN: [() => Number.NaN, 'JSON has no NaN: it becomes null'],
@@ -60,7 +63,7 @@ const ODD = {
 
 export type Odd = keyof typeof ODD;
 
-/** Where such a value is, in code and as a value. */
+/** The ways to nest such a value in another one. Each has a function for the source code, and one for the value. */
 const NESTINGS = {
   alone: [(code: string) => code, (value: unknown): unknown => value],
   member: [(code: string) => `{ note: ${code} }`, (value: unknown): unknown => ({ note: value })],

@@ -1,4 +1,7 @@
-/** 01.7: which inputs are accepted, and what it costs to refuse the others. */
+/**
+ * Check 01.7 (content addressing): the learner's `read` accepts canonical forms, and refuses inputs that are ambiguous
+ * or invalid. The check also counts how many harmless inputs it refuses.
+ */
 import { check, type Check, type Finding, type Parts, type TraceLine } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { passesQuietly, quietly } from '#labs/harness/checks/quietly.ts';
@@ -24,7 +27,7 @@ import { AWKWARD_VALUES, drawRecord } from './values.ts';
 
 interface Input {
   readonly text: string;
-  /** What parsers get. Without it, the input is not JSON. */
+  /** The values that parsers read from the text. It is absent if the text is not JSON. */
   readonly reading?: Reading;
   /** The input is read twice, and the caller changes the first result in between. */
   readonly isRepeated?: boolean;
@@ -32,9 +35,9 @@ interface Input {
 
 interface Read {
   readonly isRefused: boolean;
-  /** What came, as JSON. */
+  /** The result of `read`, as JSON. */
   readonly value?: string;
-  /** The same as a literal, if JSON has changed it. */
+  /** The result as a JavaScript literal, if that differs from its JSON. */
   readonly literal?: string;
   /** The check that reports the same mistake in `canonical`. */
   readonly cause?: string | undefined;
@@ -52,7 +55,7 @@ const HANDS: readonly Hand[] = ['tight', 'spaced', 'indented'];
 const DRAWN = 400;
 const CANONICAL = 30;
 
-/** What other nodes write. */
+/** Makes an input from the canonical form of a value, as other nodes send it. */
 const canonicalInput = (value: unknown): Input => {
   const text = reference.canonical(value)!;
   return { text, reading: { value: text } };
@@ -68,7 +71,7 @@ const isReadInFiles = ({ text }: Input): boolean => reference.read(text) !== und
 const isCanonical = ({ text, reading }: Input): boolean =>
   reading !== undefined && reference.canonical(JSON.parse(text)) === text;
 
-/** Whether all parsers get the same. */
+/** Whether all parsers read the same value, and that value has a canonical form. */
 const isClear = (input: Input): boolean =>
   input.reading !== undefined && !input.reading.other && !isNameless(input);
 const isAmbiguous = ({ reading }: Input): boolean => reading?.other !== undefined;
@@ -77,7 +80,7 @@ const isAmbiguous = ({ reading }: Input): boolean => reading?.other !== undefine
 const isNameless = ({ text, reading }: Input): boolean =>
   reading !== undefined && reference.canonical(JSON.parse(text)) === undefined;
 
-/** A value as the parsers show theirs: with sorted keys. */
+/** Returns a copy of a value with sorted keys, for comparison with the value that the parsers read. */
 const sorted = (value: unknown): unknown => {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(sorted);
@@ -152,7 +155,7 @@ const judge = (input: Input, read: Read): Finding | undefined => {
   };
 };
 
-/** For a replay: the result of `read`, and that of a parser which differs from JavaScript's. */
+/** Returns the lines of a replay: the result of `read`, and that of a parser which differs from JavaScript's. */
 const describeRead = (input: Input, { value, literal = value }: Read): readonly TraceLine[] => {
   const other = input.reading?.other;
   return [
@@ -202,7 +205,7 @@ const isCanonicalText = (text: string): boolean =>
 const causeOf = (parts: Parts, text: string, { isRefused }: Read): string | undefined => {
   const { canonical, read } = contentOf(parts);
   const form = givenBy(() => canonical(parsed(text)));
-  // A value that has kept its content must be accepted in that form, so code that refuses everything fails.
+  // If the learner's form preserves the value, `read` must accept that form. So code that refuses everything fails.
   const isDue = isRefused && (text === PLAIN_JSON[0] || !judgeValue(text, form));
   const isAccepted = (): boolean => form.text !== undefined && read(form.text) !== undefined;
   if (isDue && !passesQuietly(isAccepted)) return undefined;
@@ -218,7 +221,10 @@ const observe = (parts: Parts, input: Input, load: () => Parts): Read => {
   return isSuspect ? { ...read, cause: quietly(() => causeOf(load(), text, read)) } : read;
 };
 
-/** The first text of a family for which `read` is wrong. One with a cause in `canonical` comes last. */
+/**
+ * The first text of a family for which `read` is wrong. A text whose failure is caused by `canonical` is chosen only if
+ * no other text fails.
+ */
 interface Slip {
   readonly index: number;
   readonly read: Read;
@@ -237,7 +243,10 @@ const attempt = (parts: Parts, text: string, load: () => Parts): Read => {
   }
 };
 
-/** A family is judged where it is read, because so many texts would take long to cross to the grader. */
+/**
+ * Finds the failing text of a family. This runs in the learner's process, because sending all texts to the grader would
+ * be slow.
+ */
 const findSlip = (load: () => Parts, family: Family): Slip | null => {
   const parts = load();
   let inherited: Slip | null = null;
@@ -267,7 +276,7 @@ const judgeSlip = (family: Family, slip: Slip | null): Finding | undefined => {
   };
 };
 
-/** An input for each text, or one for a whole family. */
+/** An input of the check: a single text, or the name of a whole family. */
 type Tried = Input | Family;
 
 const isText = (tried: Tried): tried is Input => typeof tried !== 'string';

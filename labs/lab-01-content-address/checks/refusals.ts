@@ -1,4 +1,4 @@
-/** 01.5: values that parsing would not restore. */
+/** Check 01.5 (content addressing): the learner's `canonical` refuses values that parsing would not restore. */
 import { check, type Check, type Finding } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
@@ -25,7 +25,7 @@ interface Refusals {
 
 interface Observed {
   readonly results: readonly Given[];
-  /** After a failure: all values that get a string in the same nesting. */
+  /** All values that wrongly get a string in the same nesting. It is set only after a failure. */
   readonly accepted?: readonly Odd[];
 }
 
@@ -67,7 +67,7 @@ const judgeRefusals = (
   };
 };
 
-/** Each value alone, then each after the one before it. */
+/** Returns smaller inputs: each value alone, and then each two consecutive values. */
 const fewer = ({ odds, nesting }: Refusals): readonly Refusals[] =>
   [1, 2]
     .filter((count) => count < odds.length)

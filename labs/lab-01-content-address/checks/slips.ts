@@ -1,4 +1,7 @@
-/** `nameOf` and `read` rely on `canonical`, whose slips cost points only in 01.1 to 01.5. */
+/**
+ * Keeps a slip (a small mistake) in `canonical` from costing points twice in lab 01 (content addressing). `nameOf` and
+ * `read` rely on `canonical`, but its slips cost points only in checks 01.1 to 01.5.
+ */
 import type { Cause, FailedInput, Replaceable } from '#checkpoint';
 import { contentOf, given, type Given } from '../parts.ts';
 import * as reference from '../reference.ts';
@@ -6,7 +9,11 @@ import { judgeOrder, judgeValue } from './texts.ts';
 
 const CHECKS = ['01.1', '01.2', '01.3', '01.4', '01.5'];
 
-/** A function that does not name `canonical` may share a helper with it. No stand-in reaches that, so `causesOf` applies. */
+/**
+ * Declares that `caller` uses `canonical`, so that the grader can replace it with a stand-in (the reference's
+ * function). A caller that does not mention `canonical` may share a helper with it. No stand-in replaces that helper,
+ * so `causesOf` handles this case.
+ */
 export const canonicalIn = (caller: 'nameOf' | 'read'): Replaceable => ({
   file: 'content.ts',
   symbols: ['canonical'],
@@ -20,7 +27,7 @@ export const canonicalIn = (caller: 'nameOf' | 'read'): Replaceable => ({
   },
 });
 
-/** The check whose law this form of a value breaks. */
+/** Returns the id of the check that reports this wrong form of a value, or undefined if the form is correct. */
 export const checkOfForm = (value: unknown, form: Given): string | undefined => {
   const right = reference.canonical(value);
   if (right === undefined) return form.kind === 'undefined' ? undefined : '01.5';
@@ -28,7 +35,10 @@ export const checkOfForm = (value: unknown, form: Given): string | undefined => 
   return !judgeValue(right, form) && judgeOrder(right, form) ? '01.3' : '01.4';
 };
 
-/** The check that the observation names, or one in which the same line throws. */
+/**
+ * Returns the possible causes of a failure: the `named` check or, after an exception, any check of `canonical` in which
+ * the same line throws.
+ */
 export const causesOf = ({ thrownAt }: FailedInput, named?: string): readonly Cause<never>[] => {
   if (!thrownAt) return named ? [{ check: named }] : [];
   const isSame = (theirs: FailedInput): boolean => theirs.thrownAt === thrownAt;

@@ -1,9 +1,14 @@
-/** What canonical gave: shown to people, and compared with the form that RFC 8785 prescribes. */
+/**
+ * Formats the results of the learner's `canonical` for feedback, and compares them with the form that RFC 8785
+ * prescribes. The checks of lab 01 (content addressing) share these helpers.
+ */
 import type { Finding } from '#checkpoint';
 import { given, type Given } from '../parts.ts';
 import * as reference from '../reference.ts';
 
-/** What a call gives, with the kind `error` if it throws. It is for calls whose errors another check reports. */
+/**
+ * Returns the result of a call, with the kind `error` if it throws. It is for calls whose errors another check reports.
+ */
 export const givenBy = (call: () => unknown): Given => {
   try {
     return given(call());
@@ -14,13 +19,16 @@ export const givenBy = (call: () => unknown): Given => {
 
 const SHOWN_MAX = 300;
 
-/** Of a long string, its beginning and its end. */
+/** Shortens a long string to its beginning and its end. */
 const abridged = (text: string): string =>
   text.length > SHOWN_MAX
     ? `${text.slice(0, 24)} ... ${text.slice(-24)} (${text.length} characters)`
     : text;
 
-/** A string for any terminal. Characters beyond ASCII stand as numbers, because some look alike or are invisible. */
+/**
+ * Formats a string for any terminal. Characters other than printable ASCII become code points, because some look alike
+ * or are invisible.
+ */
 export const shown = (text: string): string =>
   abridged(text).replaceAll(/[^ -~]/gu, (character) => {
     const number = character.codePointAt(0)!.toString(16).toUpperCase();
@@ -60,7 +68,7 @@ const compared = (typed: string, saw: Given): Pick<Finding, 'input' | 'saw' | 'e
   expected: shown(textOf(typed)),
 });
 
-/** What is wrong if canonical gave no string for a value that has a canonical form. */
+/** Returns a finding if `canonical` gave no string for a value that has a canonical form. */
 export const judgeNoText = (typed: string, saw: Given): Finding | undefined => {
   if (saw.text !== undefined) return undefined;
   return {
@@ -71,7 +79,7 @@ export const judgeNoText = (typed: string, saw: Given): Finding | undefined => {
   };
 };
 
-/** What is wrong if parsing the result does not give the value back. */
+/** Returns a finding if parsing the result does not give the value back. */
 export const judgeValue = (typed: string, saw: Given): Finding | undefined => {
   if (saw.text === undefined) return judgeNoText(typed, saw);
   const back = parsed(saw.text);
@@ -92,7 +100,7 @@ export const judgeValue = (typed: string, saw: Given): Finding | undefined => {
   };
 };
 
-/** What is wrong with the order of the keys, in a result that `judgeValue` accepts. */
+/** Returns a finding if the keys are in the wrong order. `judgeValue` must have accepted the result. */
 export const judgeOrder = (typed: string, saw: Given): Finding | undefined => {
   const [keys, right] = [keysIn(saw.text!), keysIn(textOf(typed))];
   const place = keys.findIndex((key, index) => JSON.parse(key) !== JSON.parse(right[index] ?? key));
@@ -107,7 +115,7 @@ export const judgeOrder = (typed: string, saw: Given): Finding | undefined => {
 
 const charactersOf = (text: string): string => text.split('').sort().join('');
 
-/** What is wrong with the spelling, in a result that `judgeValue` accepts. Its keys may have any order. */
+/** Returns a finding if the spelling is wrong, in any order of the keys. `judgeValue` must have accepted the result. */
 export const judgeSpelling = (typed: string, saw: Given): Finding | undefined => {
   const expected = textOf(typed);
   if (saw.text === expected) return undefined;

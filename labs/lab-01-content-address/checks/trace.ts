@@ -1,4 +1,4 @@
-/** 01.8: which pairs of records share a hash. */
+/** Check 01.8 (content addressing), a question: the learner says which pairs of records have the same hash. */
 import type { Check } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { comparing, printed } from '#labs/harness/checks/answering.ts';
@@ -77,7 +77,7 @@ export const traceCheck: Check = comparing<readonly Pair[]>({
       return {
         isRight: isSame === isChosen,
         diagnosis: isSame ? 'two-names-for-one-record' : 'one-name-for-two-records',
-        // As the question has them: their letters are visible.
+        // The records are printed as in the question, where non-ASCII letters stay readable.
         headline: `Pair ${letter} has a wrong answer: ${left} and ${right}`,
         saw: `${printed(Object.values(answer))}: ${says(isChosen)}`,
         expected: says(isSame),

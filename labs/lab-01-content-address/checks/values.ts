@@ -1,4 +1,7 @@
-/** JSON values: awkward ones, random ones, and smaller ones of the same kind. */
+/**
+ * Provides JSON values for the checks of lab 01 (content addressing): edge cases, random values, and smaller versions
+ * of a failing value.
+ */
 import type { Json } from '#contracts/identifiers.ts';
 import {
   AWKWARD_STRINGS,
@@ -34,7 +37,7 @@ export const CHARACTERS: readonly string[] = [
   ...'\u0085 \u00A0 \u2028 \u2029 \uFEFF \uFFFF'.split(' '),
 ];
 
-/** With the numbers inside, these are the 32 levels that the node allows. */
+/** The depth of the deepest test object. Its leaves add one level, which makes the 32 that the node allows. */
 const DEPTH = 31;
 
 const nested = (depth: number): Json =>
@@ -79,13 +82,13 @@ export const AWKWARD_VALUES: readonly Json[] = [
   [-1e-7, 1.5e-10, 1e-6, -0.5, 100, -(2 ** 31) - 1],
 ];
 
-/** They are too large to be tried by every check. */
+/** Edge cases that are too large to be tried by every check. */
 export const LARGE_VALUES: readonly Json[] = [
   Object.fromEntries([...Array(1_025).keys()].map((index) => [`a${2_000 - index}`, index])),
   [...Array(1_025).keys()],
-  // A count of the depth must go down after an empty part too.
+  // A depth counter must also go down after an empty list or object.
   ...[[], {}].map((empty) => Array<Json>(1_100).fill(empty)),
-  // An emoji lies across the border of any block.
+  // Code that splits this string into blocks is likely to cut an emoji in two.
   'a\u{1F426}'.repeat(22_000),
 ];
 
@@ -99,7 +102,7 @@ export const drawFlat = (random: Random): { readonly [key: string]: Json } =>
       .map((key) => [key, drawPlain(random)]),
   );
 
-/** A value whose arrays and objects are up to so deep. */
+/** Draws a value whose arrays and objects are nested up to `depth` levels. */
 export const drawValue = (random: Random, depth: number, leaves = PLAIN): Json => {
   if (depth === 0 || random.next() < 0.2) return random.pick(leaves);
   const parts = Array.from({ length: 1 + random.integer(3) }, () =>
@@ -148,7 +151,10 @@ const isLeaf = (value: Json): boolean => typeof value !== 'object' || value === 
 export const halvesOf = <Item>(items: readonly Item[]): readonly (readonly Item[])[] =>
   items.length > 10 ? [items.slice(0, items.length / 2), items.slice(items.length / 2)] : [];
 
-/** Shorter strings: with a letter for each word, then without one character. Three characters are few enough. */
+/**
+ * Returns shorter strings: first with one letter for each word, then with one character removed. A very long string is
+ * halved, and one of at most three characters is not shortened.
+ */
 export const shorterStrings = (text: string): readonly string[] => {
   const characters = Array.from(text);
   if (characters.length <= 3) return [];

@@ -1,4 +1,7 @@
-/** What your content layer and the reference must show alike: canonical forms, hashes, and what they parse. */
+/**
+ * Defines what `npm run lab 01 versus` compares between the learner's content layer and the reference: canonical forms,
+ * hashes and parsed values.
+ */
 import { comparison } from '#checkpoint';
 import { literalOf } from '#labs/harness/world/value-text.ts';
 import { create } from '#reference/layers/content/content.ts';
