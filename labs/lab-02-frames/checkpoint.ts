@@ -1,4 +1,4 @@
-/** The checkpoint of lab 02, frames: writing a frame, finding frames in any chunks, and two questions. */
+/** Lists the checks of lab 02 (frames): writing a frame, finding frames in any chunks, and two questions. */
 import { comparison, withHints, type Checkpoint } from '#checkpoint';
 import { decodingChecks } from './checks/decoding.ts';
 import { endingCheck } from './checks/ending.ts';

@@ -1,4 +1,7 @@
-/** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
+/**
+ * The hints of lab 02 (frames). Each check has three: how to think about the problem, the idea, and the steps. They do
+ * not give the solution's code.
+ */
 import type { Hints, HintsByDiagnosis } from '#checkpoint';
 
 export const hints: Hints = {
@@ -54,7 +57,7 @@ export const hints: Hints = {
   ],
 };
 
-/** For a failure whose cause the check has recognised. */
+/** Hints for mistakes that a check has recognised, by diagnosis. They replace the check's own hints. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
   'length-in-body': [
     'The body begins 4 bytes after its frame. Return only the bytes from there on.',

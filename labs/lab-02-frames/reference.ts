@@ -1,17 +1,20 @@
-/** The reference behind the learner's interface: its decoder without the messages in the bodies. */
+/**
+ * The functions of lab 02 (frames), implemented with the reference node's framing code. The bodies stay plain bytes,
+ * and are not parsed as messages.
+ */
 import type { Message } from '#contracts/messages.ts';
 import { accepted } from '#contracts/outcome.ts';
 import { createDecoder as createReference, frameFor, LENGTH_BYTES } from '#reference/layers/frames/decoder.ts';
 import type { Decoder, Found } from './given.ts';
 
-/** `encode` of the reference fills the same frame with the text of a message. */
+/** Makes a frame as the reference's `encode` does, but with any bytes in place of the text of a message. */
 export const frame = (body: Uint8Array): Uint8Array => {
   const bytes = frameFor(body.length);
   bytes.set(body, LENGTH_BYTES);
   return bytes;
 };
 
-/** In the node a body is read at once. Here it stays, so it is copied. */
+/** Wraps the reference's decoder. The node parses each body at once, but here the caller keeps it, so it is copied. */
 export const createDecoder = (bodyBytesMax: number): Decoder => {
   const decoder = createReference({
     frameBytesMax: bodyBytesMax,

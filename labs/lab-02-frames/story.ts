@@ -1,8 +1,9 @@
 /**
- * The story of the graft: dora sends frames to yours in chunks that end at awkward places.
+ * The scenario for the graft of lab 02 (frames), which runs the learner's code in a real node, `yours`. dora sends
+ * frames to that node in chunks that end at awkward places.
  *
  * She sends a chunk only when the one before has reached the decoder, so the transport cannot join two of them. The
- * adapter compares each result of `push` with the reference's, and ends the node at the first difference.
+ * adapter compares each result of `push` with the reference's, and stops the node at the first difference.
  */
 import chalk from 'chalk';
 import type { Json } from '#contracts/identifiers.ts';
@@ -20,7 +21,7 @@ const PINGS = 3;
 
 const newPing = (): Uint8Array => frameOf({ type: 'ping', nonce: newNonce() });
 
-/** Sends one chunk, and says what the learner's `push` made of it. */
+/** Sends one chunk, and prints how many bodies the learner's `push` returned for it. */
 const sendChunk = async ({ yours, say }: Cast, { link }: Connection, chunk: Uint8Array): Promise<void> => {
   const before = (await askTap<Report>(yours)).length;
   const hasArrived = (all: Report): boolean =>

@@ -1,4 +1,7 @@
-/** The tap of the graft: the chunks that the learner's decoder gets on the first connection of yours. */
+/**
+ * Records the chunks that the learner's decoder gets on the first connection of their node. This tap runs inside the
+ * real node of lab 02's graft, and reports to `story.ts`.
+ */
 import type { Tap } from '../harness/graft/tap.ts';
 import type { Decoder } from './given.ts';
 

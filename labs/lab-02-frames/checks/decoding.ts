@@ -1,4 +1,7 @@
-/** 02.1 and 02.3 to 02.5: the bodies that a decoder finds, however the stream is cut. */
+/**
+ * Checks 02.1 and 02.3 to 02.5 (frames): the learner's decoder finds the body of each frame, however the stream is cut
+ * into chunks, and shares no memory with other code.
+ */
 import { check, type Check, type Finding, type Probe } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import {
@@ -38,7 +41,7 @@ interface Decoding extends Pick<
   Check<Stream, Observed>,
   'id' | 'law' | 'points' | 'after' | 'causes' | 'proves'
 > {
-  /** What else is judged, where all that was found is right. */
+  /** A further test, which runs only if each chunk gave the right bodies. */
   readonly judgeLater?: (stream: Stream, observed: Observed) => Finding | undefined;
   readonly probes?: readonly Probe<Stream, Observed>[];
   readonly streams: (random: Random) => readonly Stream[];
@@ -84,7 +87,7 @@ const oneFrame = ({ found: [body], completed: [sent = ''] }: Wrong): Mistake => 
   };
 };
 
-/** The second body has the length of the first, and should have another. */
+/** Whether the second body wrongly has the length of the first. */
 const isFirstLengthAgain = ({ found, completed }: Wrong): boolean => {
   const [first, second, saw] = [completed[0], completed[1], found[1]].map(
     (body = '') => bytesIn(body).length,
@@ -123,7 +126,10 @@ const severalFrames = (wrong: Wrong): Mistake => {
 /** Bytes of a body can look like a length. */
 const LIKE_A_LENGTH = '00 00 00 01';
 
-/** A chunk looks like one whole frame. It is a body, the middle of a body, or begins with the last byte of a length. */
+/**
+ * Streams in which a chunk looks like one whole frame. In fact it is a body, or the middle of a body, or it begins with
+ * the last byte of a length prefix.
+ */
 const LIKE_A_FRAME: readonly Stream[] = [
   { bodies: [`${LIKE_A_LENGTH} a1`], cuts: [4] },
   { bodies: [`a1 ${LIKE_A_LENGTH} a2`], cuts: [5] },
@@ -131,7 +137,7 @@ const LIKE_A_FRAME: readonly Stream[] = [
   { bodies: [`00 00 01 ${bodyOf(0, 253)}`], cuts: [3, 8] },
 ].map((stream) => streamOf([], stream));
 
-/** Bodies that look like no bytes at all, and two that are equal. */
+/** A stream with zero bytes that code could mistake for empty space, and with two equal bodies. */
 const ZEROS: Stream = { ...streamOf([]), bodies: ['00 00', 'ff 00', 'ff 00'] };
 
 // --- 02.4, 02.5: any cuts ------------------------------------------------------------------------------
@@ -180,11 +186,11 @@ const anyCuts = ({ stream }: Wrong): Mistake => {
   };
 };
 
-/** Every single cut. */
+/** Returns one stream for each possible single cut. */
 const eachCut = (stream: Stream): readonly Stream[] =>
   byteByByte(stream).cuts.map((cut) => ({ ...stream, cuts: [cut] }));
 
-/** Every single cut, then every pair of cuts. */
+/** Returns one stream for each possible single cut, and then one for each pair of cuts. */
 const allCuts = (stream: Stream): readonly Stream[] => {
   const places = Array.from({ length: bytesOf(stream).length - 1 }, (_, index) => index + 1);
   const pairs = places.flatMap((first) => places.slice(first).map((second) => [first, second]));
@@ -197,7 +203,7 @@ const cutEverywhere = (random: Random, more: Partial<Stream>): readonly Stream[]
   return [...allCuts(two), ...allCuts(three), byteByByte(three)];
 };
 
-/** Bodies, or lists of them, that were right, and are not any more. */
+/** Returns a finding if a body, or a list of bodies, has changed after `push` returned it. */
 const judgeChanged = (
   stream: Stream,
   { fed }: Observed,
@@ -315,7 +321,7 @@ export const decodingChecks = {
       judgeChanged(stream, observed, 'later') ?? judgeBeside(stream, observed),
     causes: ({ input, observation }) =>
       observation?.isWrongAlone ? [{ check: input.wrongLength ? '02.6' : '02.4' }] : [],
-    // The adapter passes no Buffer, and reads each list at once.
+    // These cases cost no points, because the adapter passes no Buffer, and reads each list at once.
     probes: [
       {
         name: 'chunk-in-a-buffer',

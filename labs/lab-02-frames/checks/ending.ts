@@ -1,4 +1,4 @@
-/** 02.7: where a stream may end. */
+/** Check 02.7 (frames): the decoder's `end` returns true between frames, and false inside a frame. */
 import { check, type Check, type Finding } from '#checkpoint';
 import { around } from '#labs/harness/checks/awkward.ts';
 import { named } from '#labs/harness/checks/calling.ts';
@@ -18,7 +18,7 @@ import {
   type Stream,
 } from './streams.ts';
 
-/** A stream that ends after so many of its bytes. */
+/** A stream that ends after its first `bytes` bytes. */
 export interface Ending {
   readonly stream: Stream;
   readonly bytes: number;
@@ -67,7 +67,7 @@ const judgeEnd = (ending: Ending, saw: string): Finding | undefined => {
   };
 };
 
-/** The stream ends after each of its bytes, and before the first. */
+/** Returns every possible ending of the stream: before its first byte, and after each byte. */
 const everyEnd = (stream: Stream): readonly Ending[] =>
   Array.from({ length: bytesOf(stream).length + 1 }, (_, bytes) => ({ stream, bytes }));
 
@@ -86,7 +86,7 @@ export const endingCheck: Check = check<Ending, string>({
       ...[3, 4, 259, 260].map((bytes) => ({ stream: streamOf([256], { cuts: [100] }), bytes })),
       // The last chunk begins anywhere in the first frame, and ends anywhere in the second.
       ...[1, 4, 5, 6].flatMap((cut) => everyEnd(streamOf([2, 2], { cuts: [cut] })).slice(6)),
-      // A body is as long as a length, so a count of missing bytes does not say which of them is being read.
+      // A body is about as long as a length prefix, so a count of missing bytes does not show which is being read.
       ...around(LENGTH_BYTES).flatMap((length) => everyEnd(streamOf([length]))),
     ];
   },

@@ -1,4 +1,7 @@
-/** 02.10: cuts with which one wrong decoder loses a frame, and neither a correct one nor the other wrong one. */
+/**
+ * Check 02.10 (frames), a question: the learner cuts a stream so that one faulty decoder loses a frame, while a correct
+ * decoder and the other faulty one lose none.
+ */
 import type { Check, Finding } from '#checkpoint';
 import { printed, witnessing, type Played } from '#labs/harness/checks/answering.ts';
 import type { Cuts, Fault } from '../given.ts';

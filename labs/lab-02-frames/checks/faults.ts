@@ -1,4 +1,4 @@
-/** Two wrong decoders, for the question in which the learner shows what they get wrong. */
+/** Two faulty frame decoders for question 02.10, in which the learner cuts a stream to expose each fault. */
 import type { Decoder, Fault, Found } from '../given.ts';
 import { createDecoder } from '../reference.ts';
 import { LENGTH_BYTES } from './streams.ts';
@@ -46,7 +46,7 @@ const lengthInOnePiece = (): Decoder => {
   };
 };
 
-/** What each one does, as the question says it. */
+/** The faulty decoders, each with its description for the question. */
 export const FAULTS: {
   readonly [fault in Fault]: { readonly does: string; readonly create: () => Decoder };
 } = {

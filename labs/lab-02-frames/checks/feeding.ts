@@ -1,4 +1,7 @@
-/** Hands the chunks of a stream to a decoder, and says what it gives for each, in words. */
+/**
+ * Passes the chunks of a stream to a decoder, and records the result for each chunk as text. The checks of lab 02
+ * (frames) share these helpers.
+ */
 import type { Parts, TraceLine } from '#checkpoint';
 import { handOver } from '#labs/harness/checks/awkward.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
@@ -12,7 +15,7 @@ import { bytesOf, cutAt, listText, shownBytes, type Bytes, type Stream } from '.
 export interface Fed {
   /** Bodies in hex, and statuses. */
   readonly found: readonly string[];
-  /** What came back, if that is no list of bodies and statuses. */
+  /** A description of the result, if it is not a list of bodies and statuses. */
   readonly strange?: string;
   /** The same bodies after the last chunk, if they have changed. */
   readonly later?: readonly string[];
@@ -23,7 +26,7 @@ export interface Fed {
 
 export const EMPTY_BODY = 'an empty body';
 
-/** Any bytes for people, also very many. */
+/** Formats bytes in hex for feedback, and shortens a long sequence. */
 export const hexOf = (bytes: Uint8Array): string => {
   const first = Array.from(bytes.subarray(0, 99), (byte) => byte.toString(16).padStart(2, '0'));
   return shownBytes(first, bytes.length) || EMPTY_BODY;
@@ -32,7 +35,7 @@ export const hexOf = (bytes: Uint8Array): string => {
 export const isKnown = (item: unknown): boolean =>
   item === 'frame_empty' || item === 'frame_too_large';
 
-/** What a call of `push` gave, in words. */
+/** Converts the result of one call of `push` to text. */
 const wordsOf = (returned: unknown): Fed => {
   if (returned instanceof Uint8Array) return { found: [], strange: 'one Uint8Array, and no list' };
   if (!Array.isArray(returned)) return { found: [], strange: valueText(returned) };
@@ -43,7 +46,7 @@ const wordsOf = (returned: unknown): Fed => {
   return { found };
 };
 
-/** Where the limit does not matter. */
+/** The limit on the length of a body, for streams in which the limit does not matter. */
 const HIGH_LIMIT = 1_000;
 
 export const decoderOf = (parts: Parts, bodyBytesMax = HIGH_LIMIT): Decoder =>
@@ -76,10 +79,12 @@ export const feed = (decoder: Decoder, { form }: Stream, pieces: readonly Bytes[
   });
 };
 
-/** The decoder for a stream. If the stream has a neighbour, a second decoder works after each chunk. */
+/**
+ * Creates the decoder for a stream. If the stream has a `neighbour`, a new decoder gets those bytes after each chunk.
+ */
 export const decoderFor = (parts: Parts, { bodyBytesMax, neighbour }: Stream): Decoder => {
   if (!neighbour) return decoderOf(parts, bodyBytesMax);
-  // The first decoder that is made must not set anything for later ones either.
+  // This earlier decoder exposes code in which the first decoder sets something for all later ones.
   attempt(() => decoderOf(parts));
   const decoder = decoderOf(parts, bodyBytesMax);
   return {
@@ -95,7 +100,7 @@ export const decoderFor = (parts: Parts, { bodyBytesMax, neighbour }: Stream): D
   };
 };
 
-/** Makes an experiment whose prints and errors are not shown. Undefined if it throws. */
+/** Runs `act` without showing its output or errors. Returns undefined if it throws. */
 export const attempt = <Value>(act: () => Value): Value | undefined => {
   try {
     return quietly(act);

@@ -1,4 +1,4 @@
-/** 02.2: a body gets 4 bytes in front that say how long it is. */
+/** Check 02.2 (frames): the learner's `frame` puts a length prefix of 4 bytes in front of a body. */
 import { check, type Check, type Finding } from '#checkpoint';
 import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
 import {
@@ -17,22 +17,22 @@ import { LENGTH_BYTES, thousands } from './streams.ts';
 interface Body {
   readonly bytes: number;
   readonly form: ByteForm;
-  /** So many other bodies of this length get a frame afterwards. */
+  /** The number of later calls of `frame` with another body of this length. */
   readonly laterCalls?: number;
   /** The same array got a frame before, with another byte in its middle. */
   readonly isRefilled?: true;
 }
 
-/** What `frame` gave for a body of so many bytes. */
+/** The observed result of `frame` for one body. */
 interface Framed {
-  /** undefined: no Uint8Array came back. */
+  /** The length prefix in hex, or undefined if the result is not a Uint8Array. */
   readonly length?: string;
   readonly bytes?: number;
   /** What came back in place of a Uint8Array. */
   readonly strange?: string;
   /** The first bytes behind the length that differ from the body, and their offset in it. */
   readonly other?: { readonly at: number; readonly bytes: string };
-  /** The frame is another one after the next call. */
+  /** Whether a later call has changed the frame. */
   readonly hasChanged?: boolean;
 }
 
@@ -45,7 +45,7 @@ const textOf = ({ bytes, form, laterCalls, isRefilled }: Body): string =>
   (laterCalls ? `, and then ${thousands(laterCalls)} other bodies of this length` : '') +
   (isRefilled ? ', in an array that frame got before with another byte in its middle' : '');
 
-/** The 4 bytes that say a length, as `frame` should write them. */
+/** Returns the correct length prefix, in hex. */
 const lengthText = (length: number): string =>
   length
     .toString(16)
@@ -155,7 +155,8 @@ export const framingCheck: Check = check<Body, Framed>({
       ...[128, 1_024, 4_096, 8_192].flatMap(around),
       FRAME_BYTES_MAX,
     ].map((bytes) => ({ bytes, form: 'plain' as const })),
-  // The adapter passes each body in a new array of its own, and a transport copies a frame when it queues it.
+  // These cases cost no points, because the adapter passes each body in a new array of its own, and a transport copies
+  // a frame when it queues it.
   probes: [
     {
       name: 'body-in-shared-memory',
@@ -191,7 +192,7 @@ export const framingCheck: Check = check<Body, Framed>({
     });
     if (!(framed instanceof Uint8Array)) return { strange: valueText(framed) };
     const before = Buffer.from(framed);
-    // A cache may be for all frames, or for those of one length.
+    // Code may reuse one buffer for all frames, or one for each length, so the later calls try both.
     const other = new Uint8Array(Math.min(bytes, 70_000)).fill(FILLER);
     for (let call = 0; call < laterCalls; call++) quietly(() => frame(other));
     quietly(() => frame(Uint8Array.of(FILLER, FILLER)));

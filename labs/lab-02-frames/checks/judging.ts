@@ -1,4 +1,7 @@
-/** What is wrong with what a decoder found: the first chunk that differs, and the mistake that the run shows. */
+/**
+ * Judges the results of a decoder in lab 02 (frames): finds the first chunk with a wrong result, and diagnoses the
+ * mistake. A neighbour is a second decoder that runs between the chunks, to expose shared state.
+ */
 import type { Cause, FailedInput, Finding, Parts } from '#checkpoint';
 import { passesQuietly } from '#labs/harness/checks/quietly.ts';
 import { literalOf } from '#labs/harness/world/value-text.ts';
@@ -21,19 +24,19 @@ export type Mistake = Pick<Finding, 'diagnosis' | 'headline' | 'because' | 'plac
 
 export interface Observed {
   readonly fed: readonly Fed[];
-  /** After a failure: the same chunks are decoded correctly as plain arrays, and without a neighbour. */
+  /** Whether the same chunks are decoded correctly as plain arrays and without a neighbour. It explains a failure. */
   readonly isRightAlone?: boolean;
-  /** After a failure: the wrong body is right if the stream ends with it. */
+  /** Whether the first wrong body is correct if the stream ends with it. It is set only after a failure. */
   readonly isOverwritten?: boolean;
-  /** After a failure: the result is right if the 4 bytes of each length are reversed. */
+  /** Whether the result is correct if the 4 bytes of each length are reversed. It is set only after a failure. */
   readonly isLittleEndian?: boolean;
-  /** With a neighbour: nothing was fed, because the code is wrong without the neighbour too. */
+  /** Whether a stream with a neighbour was not fed, because the code is wrong without the neighbour too. */
   readonly isWrongAlone?: boolean;
-  /** With a neighbour: what `end` gives, if it gives something else without the neighbour. */
+  /** The results of `end` with and without the neighbour, if they differ. */
   readonly otherEnd?: { readonly saw: string; readonly alone: string };
 }
 
-/** The first chunk for which something else was found than it completes. */
+/** The first chunk whose result (`found`) differs from the frames that it completes. */
 export interface Wrong {
   readonly stream: Stream;
   /** How many bytes of the stream have come with this chunk and before it. */
@@ -131,7 +134,7 @@ export const SHARED_STATE: Mistake = {
   place: { file: 'frames.ts', symbol: 'createDecoder' },
 };
 
-/** The mistake of a decoder that is right with plain arrays, and without a neighbour. */
+/** Diagnoses a decoder that is correct for plain arrays and without a neighbour, but wrong for this stream. */
 const circumstantialMistake = ({ form, neighbour }: Stream): Mistake => {
   if (neighbour) return SHARED_STATE;
   if (isReused({ form })) {
@@ -148,7 +151,7 @@ const circumstantialMistake = ({ form, neighbour }: Stream): Mistake => {
   };
 };
 
-/** What makes a view of a chunk in this form. */
+/** Names the method that returns a view of a chunk in this form, for feedback. */
 export const viewsOf = (form: Stream['form']): string =>
   form === 'buffer' || form === 'reusedBuffer' ? 'a `slice` of a Buffer' : 'a `subarray`';
 
@@ -159,7 +162,7 @@ export const OVERWRITTEN: Mistake = {
     'the body is correct if no bytes follow it; each body needs its own memory, which push never reuses',
 };
 
-/** What becomes of a body that was right is the subject of 02.5. */
+/** Names 02.5 as the cause if a correct body was overwritten later, because 02.5 tests for that mistake. */
 export const causesOfOverwriting = ({ finding }: FailedInput): readonly Cause<never>[] =>
   finding?.diagnosis === OVERWRITTEN.diagnosis ? [{ check: '02.5' }] : [];
 

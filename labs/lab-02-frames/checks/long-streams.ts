@@ -1,4 +1,7 @@
-/** Streams that are too long to be shown byte by byte. An input gives their sizes, and `observe` builds them. */
+/**
+ * Builds, runs and judges the streams of lab 02 (frames) that are too long to show byte by byte. An input gives only
+ * their sizes, and `observe` builds them.
+ */
 import type { Check, Finding, Parts } from '#checkpoint';
 import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
 import { FILLER, handOver, type ByteForm } from '#labs/harness/checks/awkward.ts';
@@ -16,11 +19,11 @@ export interface LongStream {
   /** The chunks have these lengths, in turn. Without it, the stream comes in one chunk. */
   readonly chunkBytes?: readonly number[] | undefined;
   readonly form: ByteForm;
-  /** Where the limit matters. */
+  /** The longest body that is accepted. It is set only if the limit matters. */
   readonly bodyBytesMax?: number;
   /** After each chunk, a second decoder gets the same chunk with other bytes in the bodies. */
   readonly hasTwin?: boolean;
-  /** The stream ends so many bytes too early, and `end` is called. */
+  /** The number of bytes that are cut off the end of the stream. If it is set, `end` is called. */
   readonly missingBytes?: number;
   /** A body of the right length passes, whatever its bytes are. */
   readonly ignoresBytes?: boolean;
@@ -32,11 +35,11 @@ export const isLong = (input: unknown): input is LongStream => 'frames' in (inpu
 interface Difference {
   /** `bytes`: a body has the right length only. `later`: a body was right when `push` returned it. */
   readonly kind: 'items' | 'bytes' | 'later' | 'end';
-  /** Such as `push 2`. */
+  /** The call with the wrong result, such as `push 2`. */
   readonly call: string;
   readonly saw: string;
   readonly expected: string;
-  /** Of a body with other bytes: its index. */
+  /** The index of the body, if its bytes are wrong. */
   readonly index?: number;
   /** That body is right if the stream ends with it. */
   readonly isOverwritten?: boolean;
@@ -44,7 +47,7 @@ interface Difference {
 
 const inTurn = (sizes: readonly number[], index: number): number => sizes[index % sizes.length]!;
 
-/** It has a prime period, so a shifted copy differs. */
+/** The bytes that fill the bodies. Their period is a prime, so a shifted copy differs. */
 const PATTERN = Uint8Array.from({ length: 251 }, (_, index) => index);
 
 /** All frames, one after the other, and the offset at which each of them ends. */
@@ -123,7 +126,7 @@ const decode = (parts: Parts, long: LongStream): Difference | null => {
     if (saw !== expected)
       return { kind: 'end', call: 'end', saw: literalOf(saw), expected: `${expected}` };
   }
-  // Only 02.5 asks what becomes of a body afterwards, and only it overwrites its chunks.
+  // Only 02.5 tests whether a body changes later, and only that check overwrites its chunks.
   if (!isReused(long)) return null;
   const changed = found.map((_, index) => differenceAt(index)).find(Boolean);
   return changed ? { ...changed, kind: 'later' } : null;
@@ -132,12 +135,12 @@ const decode = (parts: Parts, long: LongStream): Difference | null => {
 /** More frames in one chunk would time out a correct decoder that copies the rest of the chunk for each frame. */
 export const FRAMES_TRIED_MAX = 4_000;
 
-/** So many arguments fill three quarters of the stack. */
+/** The number of dummy arguments that fill three quarters of the stack. */
 const BALLAST = 95_000;
 
 /**
- * Very many frames are there to find a recursion for each frame. A smaller number on a small stack finds it too, so
- * only code that overflows that stack gets all of the frames.
+ * Decodes a long stream. Inputs with very many frames exist to expose code that recurses for each frame. Fewer frames
+ * on a nearly full stack expose it too, so only code that overflows that stack gets all of the frames.
  */
 const decodeOnStack = (parts: Parts, long: LongStream): Difference | null => {
   if (long.frames <= FRAMES_TRIED_MAX) return decode(parts, long);
@@ -150,7 +153,10 @@ const decodeOnStack = (parts: Parts, long: LongStream): Difference | null => {
   }
 };
 
-/** What is wrong with a fresh copy of the code. A body that later bytes overwrite hides no other mistake. */
+/**
+ * Decodes a long stream with a fresh copy of the code, and returns the first difference. If a body is only overwritten
+ * by later bytes, any other mistake is reported first.
+ */
 export const observeLong = (load: () => Parts, long: LongStream): Difference | null => {
   const difference = decodeOnStack(load(), long);
   if (difference?.kind !== 'bytes') return difference;
@@ -183,7 +189,7 @@ const judgeLong = (long: LongStream, difference: Difference | null): Finding | u
   if (!difference) return undefined;
   const { kind, call, saw, expected } = difference;
   const common = { input: longText(long), saw: `${call} gives ${saw}`, expected, call };
-  // The same stream without a twin came first, and was right.
+  // The same stream was decoded correctly before, without a second decoder.
   if (long.hasTwin) return { ...common, ...SHARED_STATE };
   if (difference.isOverwritten) return { ...common, ...OVERWRITTEN };
   if (kind === 'later') {
@@ -239,7 +245,7 @@ const shorterThan = (long: LongStream): readonly LongStream[] => {
   ].filter((each) => each.bodyBytes[0]! >= missingBytes);
 };
 
-/** The check, with long streams behind its own inputs. */
+/** Extends a check with long streams, which run after its own inputs. */
 export const withLongStreams = (own: Check, streams: readonly (LongStream | Stream)[]): Check => ({
   ...own,
   inputs: (draw) => [...own.inputs(draw), ...streams],

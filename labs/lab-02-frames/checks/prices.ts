@@ -1,10 +1,13 @@
 /**
- * 02.8: what slow chunks cost, next to the reference in the same process.
+ * Check 02.8 (frames): measures the memory that the learner's decoder needs when frames arrive in small chunks, and
+ * compares it with the reference in the same process. There are four cases:
  *
- *   copying    a long frame in small chunks: how much memory is allocated until it is complete
- *   waiting    a frame that comes byte by byte, and its last byte is missing: how much is held
- *   idle       long frames, and all of them are complete: how much is still held
- *   announced  a length of 1 MiB and one byte of the body: how much is held. This one is the goal.
+ *   copying    a long frame in small chunks: the memory that is allocated until it is complete
+ *   waiting    a frame that arrives byte by byte, without its last byte: the memory that is held
+ *   idle       long frames that are all complete: the memory that is still held
+ *   announced  a length of 1 MiB and one byte of the body: the memory that is held
+ *
+ * The last case is the check's goal, which gives no points.
  */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
@@ -20,32 +23,36 @@ type Case = 'copying' | 'waiting' | 'idle' | 'announced';
 
 interface Slow {
   readonly case: Case;
-  /** The length that each frame says. */
+  /** The value of each frame's length prefix. */
   readonly bodyBytes: number;
   /** How many bytes of the stream come, and how many in a chunk. */
   readonly bytes: number;
   readonly pieceBytes: number;
-  /** A pass does not show this price, so that of the reference is not measured. */
+  /** Whether the message of a pass omits this case. The reference is then not measured. */
   readonly isHidden?: true;
 }
 
-/** In bytes. */
+/** The measured memory of the learner's decoder and of the reference, both in bytes. */
 interface Price {
   readonly yours: number;
   readonly reference: number;
-  /** Whether the learner's decoder gave the body, where all of it came. */
+  /** Whether the learner's decoder returned the body. Only the case `copying` tests this. */
   readonly isFound: boolean;
 }
 
 /**
- * Bytes of memory that one byte of the stream may cost. Correct decoders allocate 2 to 45, and hold 1 to 12, which is
- * a list of numbers. A longer array for each of 2 048 chunks allocates 1 000; an object for each byte holds 200. Of 8
- * frames that are complete, a decoder may hold the room for two, and one that keeps them all holds 1 for each byte.
+ * The bytes of memory that one byte of the stream may cost. Correct decoders allocate 2 to 45, and hold 1 to 12 (12
+ * with a list of numbers). A decoder that makes a longer array for each of 2 048 chunks allocates 1 000, and one that
+ * keeps an object for each byte holds 200. After 8 complete frames, a decoder may hold the room for two, whereas one
+ * that keeps them all holds 1 for each byte.
  */
 const MOST = { copying: 200, waiting: 50, idle: 0.5 } as const;
 
 const PIECES = 2_048;
-/** To measure a step takes longer than a push. In a much longer step, a collection would hide too much. */
+/**
+ * The pushes in one measured step. A measurement takes longer than a push, but in a much longer step a garbage
+ * collection would hide too much.
+ */
 const PUSHES_IN_A_STEP = 4;
 const FRAMES = 8;
 const FRAME_BYTES = 65_536;
@@ -53,7 +60,10 @@ const DECODERS = 4;
 const MIB = 1_048_576;
 /** What 1 000 peers that announce a frame and then stop may cost, to meet the goal. */
 const GOAL_BYTES = 128 * MIB;
-/** Allocated bytes vary with what the engine has optimised, so the figure is rounded up to one of these. */
+/**
+ * Allocated bytes vary with what the engine has optimised, so the figure (the number that a learner tries to improve)
+ * is rounded up to one of these.
+ */
 const STEPS_MIB = [2, 6, 20, 60];
 /** The figure of the reference. A test measures it. */
 const REFERENCE_MIB = 6;
@@ -66,7 +76,10 @@ const streamOf = ({ bodyBytes, bytes }: Slow): Uint8Array => {
   return stream;
 };
 
-/** The calls of `push`, a few in each step. The chunks are made before their step; `hear` gets what they give. */
+/**
+ * Yields steps that each call `push` a few times. The chunks are made before their step, and `hear` receives the
+ * results.
+ */
 function* pushes(decoder: Decoder, slow: Slow, hear: (found: Found) => void = () => {}) {
   const stream = streamOf(slow);
   for (let at = 0; at < stream.length;) {
@@ -82,14 +95,17 @@ function* pushes(decoder: Decoder, slow: Slow, hear: (found: Found) => void = ()
 
 const allocatedFor = (parts: Parts, slow: Slow) => {
   let isFound = false;
-  // A body at the limit belongs to 02.6.
+  // The limit is above the length of the body, because 02.6 tests a body at the limit.
   const decoder = decoderOf(parts, Math.min(slow.bodyBytes + 2 * LENGTH_BYTES, FRAME_BYTES_MAX));
   const steps = pushes(decoder, slow, ({ length }) => (isFound = length === slow.bodyBytes));
-  // Above twice the limit nothing more is to be learned, and it takes long.
+  // Measuring stops at twice the limit, because going on would be slow and could not change the verdict.
   return { bytes: allocatedBy(steps, 2 * MOST.copying * slow.bytes), isFound };
 };
 
-/** What one decoder of each program holds. A measurement is slow, so the one after a program is also before the next. */
+/**
+ * Returns the bytes that one decoder of each program holds. A measurement is slow, so the one after a program also
+ * serves as the one before the next.
+ */
 const heldFor = (programs: readonly Parts[], slow: Slow): readonly number[] => {
   const groups = programs.map((parts) =>
     Array.from({ length: DECODERS }, () => {
@@ -148,7 +164,7 @@ const observe = (parts: Parts, slow: Slow, _others: unknown, load = () => parts)
   }
 };
 
-/** With the largest unit of which there is about one: `1.4 MiB`. */
+/** Formats a size in the largest unit of which there is about one or more: `1.4 MiB`. */
 const sizeText = (bytes: number): string => {
   const power = Math.min(3, Math.max(1, Math.floor(Math.log(bytes * 1.05) / Math.log(1024))));
   const size = bytes / 1024 ** power;
@@ -175,7 +191,7 @@ const inputText = (slow: Slow): string =>
     ? `${FRAMES} frames of ${sizeText(slow.bodyBytes)}, all complete`
     : `one frame: ${caseText(slow)}`;
 
-/** What is wrong with a price that is too high. */
+/** Returns the finding for a memory cost that is too high. */
 const tooMuch = ({ case: name, bytes }: Slow, yours: number): Omit<Finding, 'input'> => {
   switch (name) {
     case 'copying':
@@ -191,7 +207,7 @@ const tooMuch = ({ case: name, bytes }: Slow, yours: number): Omit<Finding, 'inp
       return {
         diagnosis: 'an-object-for-each-piece',
         headline: 'Each buffered byte takes too much memory',
-        // One digit is the same in every run.
+        // The number is rounded to one digit, so that it is the same in every run.
         saw: `about ${Number((yours / bytes).toPrecision(1))} bytes of memory for each buffered byte`,
         expected: `at most ${MOST.waiting}`,
         because:
@@ -224,7 +240,7 @@ const judge = (slow: Slow, price: Price | null): Finding | undefined => {
   };
 };
 
-/** This price can be measured for a decoder that loses long frames. */
+/** An input whose cost can be measured even for a decoder that loses long frames. */
 const SHORT_FRAMES: Slow = { case: 'idle', bodyBytes: 60, bytes: MIB / 2, pieceBytes: 64 };
 
 export const priceCheck: Check = check<Slow, Price | null>({
@@ -267,7 +283,7 @@ export const priceCheck: Check = check<Slow, Price | null>({
   judge,
   causes({ input, observation, finding }) {
     if (observation === null) return [{ check: '02.4', control: SHORT_FRAMES }];
-    // The hidden frame is next to the highest limit.
+    // The frame with `isHidden` is close to the highest limit, and 02.6 tests the limits.
     const isAtLimit = input.isHidden && finding?.diagnosis === 'long-frame-lost';
     return isAtLimit ? [{ check: '02.6' }] : [];
   },

@@ -1,4 +1,4 @@
-/** 02.6: lengths that no frame may have. */
+/** Check 02.6 (frames): the learner's decoder refuses a length of 0 or above the limit, and accepts all others. */
 import { check, type Check } from '#checkpoint';
 import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
 import { BEYOND } from '#labs/harness/checks/awkward.ts';
@@ -28,7 +28,7 @@ import {
   type Stream,
 } from './streams.ts';
 
-/** What was fed, or what was thrown meanwhile. */
+/** The observed results, or the message of the error that the decoder threw. */
 interface Attempt extends Observed {
   readonly threw?: string;
 }
@@ -52,7 +52,7 @@ const wrongLength = ({ stream, pushedBytes, found, completed }: Wrong): Mistake 
         'every length from 1 to bodyBytesMax is accepted, for each body by itself and without its prefix',
     };
   }
-  // Smaller lengths come first, and were understood.
+  // Smaller lengths are tried first and were handled correctly, so the sign is the likely cause.
   if (length >= 2 ** 31 && wanted >= 0 && !found.includes('frame_too_large')) {
     return {
       diagnosis: 'length-with-a-sign',

@@ -1,4 +1,7 @@
-/** Code that is right only for small sizes fails 02.4. The other checks that need large inputs do not charge it again. */
+/**
+ * Makes a mistake with large sizes cost points only once in lab 02 (frames). A decoder that is correct only for small
+ * sizes fails check 02.4, and the other checks with large inputs name 02.4 as the cause.
+ */
 import type { Check, Finding, Parts } from '#checkpoint';
 import { BEYOND } from '#labs/harness/checks/awkward.ts';
 import { passesQuietly } from '#labs/harness/checks/quietly.ts';
@@ -28,7 +31,10 @@ export const failsBySize = (load: () => Parts, plain: LongStream): boolean => {
   return fails(plain) && MANY_CHUNKS.some(fails);
 };
 
-/** The same sizes without a limit, an end or shared memory. A short stream has them if a length exceeds 7 bits. */
+/**
+ * Returns a plain stream with the sizes of this input, but without its limit, early end or shared memory. For a short
+ * stream, returns undefined unless one of its lengths needs more than 7 bits.
+ */
 const plainOf = (input: LongStream | Stream | Ending): LongStream | undefined => {
   if (isLong(input)) {
     const { frames, bodyBytes, chunkBytes } = input;
@@ -41,7 +47,10 @@ const plainOf = (input: LongStream | Stream | Ending): LongStream | undefined =>
   return { frames: 1, bodyBytes: [Math.min(longest, BEYOND.spread)], chunkBytes, form: 'plain' };
 };
 
-/** The check, which names 02.4 as the cause if a large input also fails as a plain stream, or as `control`. */
+/**
+ * Extends a check, so that it names 02.4 as the cause if a large input also fails as a plain stream. If `control` is
+ * given, it is tried in place of that plain stream.
+ */
 export const withSizeOnce = (own: Check, control?: LongStream): Check => ({
   ...own,
   observe(parts, input: LongStream | Stream | Ending, others, load = () => parts) {

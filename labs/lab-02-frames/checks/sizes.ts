@@ -1,4 +1,7 @@
-/** The long streams of each check. Their sizes lie at the borders that a buffer or a fast path is likely to have. */
+/**
+ * The long streams for the checks of lab 02 (frames). Their sizes lie at the boundaries that a buffer or a fast path is
+ * likely to have.
+ */
 import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
 import { BEYOND, type ByteForm } from '#labs/harness/checks/awkward.ts';
 import type { LongStream } from './long-streams.ts';
@@ -17,7 +20,10 @@ const byParts: Cutting = (bodyBytes) => bodyBytes.flatMap((bytes) => [LENGTH_BYT
 const evenly: Cutting = (_, border) => [border];
 const unevenly: Cutting = (_, border) => [3, (border >> 1) + 3, 2 * border - 1];
 
-/** For each border: bodies and whole frames at it and beside it, with short ones between them. */
+/**
+ * Returns a stream for each boundary. It has bodies and whole frames of that size, bodies one byte longer and shorter,
+ * and short bodies between them.
+ */
 const atBorders = (cutting: Cutting, form: ByteForm): readonly LongStream[] =>
   BORDERS.map((border) => {
     const bodyBytes = [border, 3, border - LENGTH_BYTES, border + 1, 2, border - 1];
@@ -27,17 +33,17 @@ const atBorders = (cutting: Cutting, form: ByteForm): readonly LongStream[] =>
 const MANY_FRAMES = { frames: 700, bodyBytes: [100], chunkBytes: [997] };
 const TWO_LONG_FRAMES = { frames: 2, bodyBytes: [BEYOND.bits16], chunkBytes: [40_000] };
 
-/** 02.3 */
+/** The streams of 02.3, each with several frames in one chunk. */
 export const ONE_CHUNK: readonly (LongStream | Stream)[] = [
   { frames: BEYOND.recursion, bodyBytes: [2], form: 'plain' },
   // Equal bodies can be judged even if they overwrite each other.
   streamOf([], { bodies: ['a1 a2', 'a1 a2', 'a1 a2'] }),
 ];
 
-/** A chunk of that size, with fewer frames. */
+/** The control for `ONE_CHUNK`: a single chunk that is at least as large, but has fewer frames. */
 export const FEWER_FRAMES: LongStream = { frames: 1_600, bodyBytes: [121], form: 'plain' };
 
-/** 02.4 Whatever buffer a decoder has, it must grow, and be used again. */
+/** The streams of 02.4. They force a decoder to grow its buffer, and to use it again. */
 export const MANY_CHUNKS: readonly LongStream[] = [
   { frames: 2, bodyBytes: [255], form: 'plain' },
   { frames: 1, bodyBytes: [BEYOND.spread], form: 'plain' },
@@ -49,7 +55,7 @@ export const MANY_CHUNKS: readonly LongStream[] = [
   { frames: 2, bodyBytes: [BEYOND.spread], chunkBytes: [5, BEYOND.spread], form: 'plain' },
 ];
 
-/** 02.5 */
+/** The streams of 02.5. Their chunks are overwritten after each call, or a second decoder runs beside the first. */
 export const REUSED_CHUNKS: readonly LongStream[] = [
   { frames: 3, bodyBytes: [BEYOND.bits16], chunkBytes: [100_000], form: 'reused' },
   { ...MANY_FRAMES, form: 'reused' },
@@ -63,7 +69,7 @@ export const REUSED_CHUNKS: readonly LongStream[] = [
   { ...MANY_FRAMES, form: 'plain', hasTwin: true },
 ];
 
-/** 02.6 The longest body that a limit allows. */
+/** The streams of 02.6, with the longest body that a limit allows. */
 export const AT_THE_LIMIT: readonly LongStream[] = [
   ...[255, 1_000, 65_536, FRAME_BYTES_MAX].map((bodyBytesMax) => ({
     frames: 2,
@@ -80,7 +86,7 @@ export const AT_THE_LIMIT: readonly LongStream[] = [
   })),
 ].map((sizes) => ({ ...sizes, form: 'plain' }));
 
-/** 02.7 The stream ends after a long frame, in its body, or in the short frame behind it. */
+/** The streams of 02.7. Each ends after a long frame, in its body, or in the short frame that follows it. */
 export const LATE_ENDS: readonly LongStream[] = [256, 4_096, BEYOND.bits16].flatMap((bytes) =>
   [0, 1, 2, 4, 6, 7].map((missingBytes) => ({
     frames: 2,

@@ -1,6 +1,6 @@
 /**
- * Streams for the checks: frames whose bodies can be told apart at a glance (`a1 a2`, `b1`), cut into chunks,
- * and what each chunk completes.
+ * Builds the short byte streams for the checks of lab 02 (frames), cuts them into chunks, and computes which frames
+ * each chunk completes. The bodies are easy to tell apart in feedback: `a1 a2`, `b1`.
  */
 import { BYTE_FORMS, type ByteForm } from '#labs/harness/checks/awkward.ts';
 import type { Random } from '#reference/sim/random.ts';
@@ -13,13 +13,13 @@ export const LENGTH_BYTES = 4;
 export interface Stream {
   /** The bodies in hex: `a1 a2`. */
   readonly bodies: readonly string[];
-  /** A length that no frame may have. It follows the frames, and one more frame follows it. */
+  /** An invalid length. It follows the frames, and `afterOf` gives the bytes that follow it. */
   readonly wrongLength?: number;
-  /** In hex: what follows that length, if it is not a frame. */
+  /** The bytes after `wrongLength`, in hex, in place of the default. */
   readonly after?: string;
   /** The longest body that is accepted, where that matters. */
   readonly bodyBytesMax?: number;
-  /** Each is the number of bytes before the cut, in rising order. */
+  /** The offsets at which the stream is cut, in ascending order. */
   readonly cuts: readonly number[];
   /** How each chunk is handed over. */
   readonly form: ByteForm;
@@ -33,7 +33,7 @@ export const NEIGHBOUR = ['00 00 00 02 77 77 00 00 01', '02 77 77'];
 /** Bytes that are shown of a body or a chunk. */
 const SHOWN_MAX = 32;
 
-/** Bytes for people: `a1 a2`; of many the first ones, and how many there are. */
+/** Formats bytes for feedback: `a1 a2`. A long sequence shows only its first bytes and its length. */
 export const shownBytes = (bytes: Bytes, count = bytes.length): string =>
   count <= SHOWN_MAX
     ? bytes.join(' ')
@@ -54,7 +54,7 @@ export const bodyOf = (place: number, length: number): string =>
     ' ',
   );
 
-/** Frames with bodies of such lengths, in one chunk. */
+/** Makes a stream in one chunk, whose bodies have these lengths. */
 export const streamOf = (lengths: readonly number[], more: Partial<Stream> = {}): Stream => ({
   bodies: lengths.map((length, place) => bodyOf(place, length)),
   cuts: [],
@@ -65,7 +65,7 @@ export const streamOf = (lengths: readonly number[], more: Partial<Stream> = {})
 export const drawLengths = (random: Random, frames: number, bytesMax: number): readonly number[] =>
   Array.from({ length: frames }, () => 1 + random.integer(bytesMax));
 
-/** Lengths from 2 on. The shortest possible body is a border, which belongs to 02.6. */
+/** Draws lengths of at least 2. The shortest possible body is an edge case, which 02.6 tests. */
 export const drawOrdinary = (random: Random, frames: number, bytesMax: number): readonly number[] =>
   drawLengths(random, frames, bytesMax - 1).map((length) => length + 1);
 
@@ -103,7 +103,7 @@ export const statusOf = (length: number): string =>
 export const isStatus = (found: string | undefined): boolean =>
   found?.startsWith('frame_') === true;
 
-/** What each chunk completes, for people. */
+/** Returns the correct result for each chunk, as text: the bodies that it completes, and any status. */
 export const completedIn = (stream: Stream): readonly (readonly string[])[] => {
   const { bodies, wrongLength, cuts } = stream;
   const edges = edgesOf(bodies);
@@ -131,7 +131,7 @@ export const circumstancesOf = ({ form, neighbour }: Pick<Stream, 'form' | 'neig
   (form === 'plain' ? '' : `; each chunk is ${BYTE_FORMS[form]}`) +
   (neighbour ? `; after each chunk, a new decoder gets ${neighbour.join(' ')}` : '');
 
-/** `(00 00 00 02 a1 a2) (00 00 00 01 b1), cut after byte 3`. */
+/** Describes a stream for feedback: `(00 00 00 02 a1 a2) (00 00 00 01 b1), cut after byte 3`. */
 export const streamText = (stream: Stream): string => {
   const { bodies, wrongLength, cuts, bodyBytesMax } = stream;
   const frames = bodies.map((body) => `(${shownBytes(frameOf(body))})`);
@@ -150,7 +150,7 @@ export const streamText = (stream: Stream): string => {
 export const smallerThan = (stream: Stream): readonly Stream[] => {
   const { bodies, cuts } = stream;
   const edges = edgesOf(bodies);
-  /** Without the bytes from one offset to another. */
+  /** Returns the stream with the `changed` bodies, which lack the bytes between two offsets. The cuts move to match. */
   const without = (changed: readonly string[], from: number, to: number): Stream => {
     const moved = cuts.map((cut) => (cut <= from ? cut : Math.max(from, cut - (to - from))));
     const end = bytesOf({ ...stream, bodies: changed }).length;

@@ -1,4 +1,7 @@
-/** 02.9: 20 bytes in three chunks, and which bodies each chunk completes. */
+/**
+ * Check 02.9 (frames), a question: 20 bytes arrive in three chunks, and the learner says which bodies each chunk
+ * completes.
+ */
 import type { Check } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
@@ -15,13 +18,16 @@ import {
   type Stream,
 } from './streams.ts';
 
-/** With their lengths, 20 bytes. The longest has room for something that looks like a length. */
+/**
+ * The possible lengths of the three bodies. With their prefixes they make 20 bytes. The longest body has room for bytes
+ * that look like a length prefix.
+ */
 const LENGTHS = [
   [1, 2, 5],
   [1, 1, 6],
 ] as const;
 const LIKE_A_LENGTH = '00 00 00 01';
-/** As many bytes have room in a line of 40 columns. */
+/** The number of bytes that fit in a line of 40 columns. */
 const PIECE_BYTES_MAX = 9;
 
 const hexByte = (random: Random): string => (16 + random.integer(240)).toString(16);
@@ -33,7 +39,7 @@ const drawBody = (random: Random, length: number): string => {
     : random4.join(' ');
 };
 
-/** Two cuts, one of them inside a length, so that the chunks complete none, one and two of the bodies. */
+/** Whether a cut lies inside a length prefix, and the three chunks complete none, one and two of the bodies. */
 const isInteresting = (stream: Stream): boolean => {
   const edges = [0, ...edgesOf(stream.bodies)];
   const places = stream.cuts.map((cut) => cut - edges.findLast((edge) => edge <= cut)!);
@@ -63,7 +69,10 @@ const drawStream = (random: Random): Stream => {
 
 const numberText = (number: number): string => String(number).padStart(2, '0');
 
-/** A chunk with its numbers above, which stay in line without two spaces in a row. */
+/**
+ * Draws a chunk with the position of each byte above it. Positions have two digits, so the columns align without
+ * repeated spaces.
+ */
 const drawingOf = (piece: Bytes, index: number, before: number): readonly string[] => [
   `chunk ${index + 1}`,
   `  place ${piece.map((_, place) => numberText(before + place + 1)).join(' ')}`,
@@ -72,7 +81,9 @@ const drawingOf = (piece: Bytes, index: number, before: number): readonly string
 
 const piecesIn = (stream: Stream): readonly Bytes[] => cutAt(bytesOf(stream), stream.cuts);
 
-/** Bodies as they were answered: any case, with or without spaces, one alone without a list. */
+/**
+ * Parses the bodies of an answer. It accepts any letter case, hex with or without spaces, and one body without a list.
+ */
 const readBodies = (answer: unknown): readonly string[] =>
   (Array.isArray(answer) ? (answer as readonly unknown[]) : [answer ?? []].flat()).map((body) =>
     (
@@ -94,13 +105,13 @@ const placeText = (stream: Stream, frame: number): string => {
   return `frame ${frame + 1} begins at byte ${numberText(begin)} and has the length ${length}, so its last byte is ${numberText(end)}, in chunk ${piece}`;
 };
 
-/** One chunk of an answer, held against what the chunk completes. */
+/** Compares the answer for one chunk with the bodies that the chunk completes. */
 const partOf = (stream: Stream, answer: unknown, index: number): Part => {
   const completed = completedIn(stream)[index]!;
   const bodies = readBodies(answer);
   const isRight = bodies.join() === completed.join();
   const wrong = completed.findIndex((body, place) => body !== bodies[place]);
-  /** The first frame about which the answer is wrong: it is missing, or it comes too early. */
+  /** `frame` is the first frame about which the answer is wrong: it is missing, or it comes too early. */
   const before = completedIn(stream).slice(0, index).flat().length;
   const frame = Math.min(before + (wrong < 0 ? completed.length : wrong), stream.bodies.length - 1);
   const withLength = bodies.some((body) =>
