@@ -1,4 +1,7 @@
-/** The checkpoint of lab 03, mailbox: a queue that decides who waits and who is told, and two questions. */
+/**
+ * Lists the checks of lab 03 (mailbox): a bounded queue that decides which messages wait and which answer each caller
+ * gets, and two questions.
+ */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { create } from '#reference/layers/mailbox/core.ts';
 import { overloadCheck } from './checks/overload.ts';

@@ -1,4 +1,7 @@
-/** Three hints for each check: the way of thinking, the idea, the steps; never the code. */
+/**
+ * The hints of lab 03 (mailbox). Each check has three: how to think about the problem, the idea, and the steps. They do
+ * not give the solution's code.
+ */
 import type { Hints, HintsByDiagnosis } from '#checkpoint';
 
 export const hints: Hints = {
@@ -49,7 +52,7 @@ export const hints: Hints = {
   ],
 };
 
-/** For a failure whose cause the check has recognised. */
+/** Hints for mistakes that a check has recognised, by diagnosis. They replace the check's own hints. */
 export const hintsByDiagnosis: HintsByDiagnosis = {
   'begins-twice': [
     'next can be called at any time. Take a message out of the queue in the call that begins it, and return each effect only once.',

@@ -1,8 +1,9 @@
 /**
- * The story of the graft: your node's handler stalls, and more callers come than the learner's mailbox has slots.
+ * The scenario for the graft of lab 03 (mailbox), which runs the learner's code in a real node, `yours`. The node's
+ * handler stalls, and more callers arrive than the mailbox has slots.
  *
- * Which load it sheds is the learner's decision. So the story demands only a bounded queue, an answer for each caller,
- * and one payment in the ledger for each caller who was told that it is done.
+ * The learner decides which load to shed. So the scenario demands only a bounded queue, an answer for each caller, and
+ * one payment in the ledger for each caller that got a successful answer.
  */
 import chalk from 'chalk';
 import type { Place } from '#checkpoint';
@@ -20,7 +21,10 @@ const CALLERS = 50;
 
 const postsIn = ({ posts }: Report): number => Object.values(posts).reduce((sum, count) => sum + count, 0);
 
-/** Waits for requests to yours. Rejects as soon as the mailbox has lost one, whose caller would wait for a minute. */
+/**
+ * Waits for requests to the learner's node. Rejects as soon as the mailbox has lost one, whose caller would otherwise
+ * wait for a minute.
+ */
 const answered = async <Value>({ yours }: Cast, requests: Promise<Value>): Promise<Value> => {
   let isSettled = false;
   void Promise.allSettled([requests]).then(() => (isSettled = true));

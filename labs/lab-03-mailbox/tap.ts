@@ -1,20 +1,21 @@
 /**
- * The tap of the graft: it counts what happens in the mailbox for the requests of the node's owner. Between the commands
- * `stall` and `resume` the handler waits, so the mailbox fills up on a computer of any speed.
+ * Counts what happens in the mailbox for the requests of the node's owner. This tap runs inside the real node of lab
+ * 03's graft, and reports to `story.ts`. Between the commands `stall` and `resume` the handler waits, so the mailbox
+ * fills up on a computer of any speed.
  */
 import type { CreateMailbox } from '#contracts/mailbox.ts';
 import { CHANGES_WAITING_MAX } from '#reference/daemon/serving/changes.ts';
 import type { Tap } from '../harness/graft/tap.ts';
 
-/** Numbers of messages. */
+/** Counts of the mailbox's messages. */
 export interface Report {
   /** How often `post` gave each answer, since the last `stall`. */
   readonly posts: { readonly [status: string]: number };
-  /** Accepted, and without an answer. */
+  /** The number of accepted messages without an answer. */
   readonly open: number;
-  /** Accepted, and not begun. */
+  /** The number of accepted messages that wait in the queue. */
   readonly waiting: number;
-  /** In the handler. */
+  /** The number of messages in the handler. */
   readonly running: number;
 }
 

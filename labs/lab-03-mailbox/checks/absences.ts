@@ -1,6 +1,6 @@
 /**
- * The properties of a mailbox that are broken by doing nothing: a begin or an answer is missing, or came too late.
- * They are judged for each accepted message at the end of a story.
+ * The properties of a mailbox (lab 03) that are violated by doing nothing: a message begins or gets its answer too
+ * late, or not at all. They are checked for each accepted message at the end of a story (a test scenario).
  */
 import { ms, type Breach, type LocatedBreach } from './breach.ts';
 import type { Message, Model } from './model.ts';
@@ -9,7 +9,10 @@ import type { Event, Story } from './play.ts';
 type Absence = Required<Breach>;
 type Law = (number: number, message: Message, model: Model, story: Story) => Absence | undefined;
 
-/** What happened last before the free handler got no message, and the function that was told of it. */
+/**
+ * Diagnoses why a free handler got no message. It returns the earlier event that explains this, and the function that
+ * had to react to it.
+ */
 const whyIgnored = (
   sinceMs: number,
   { accepted, closedAtMs, patienceMs }: Model,
@@ -97,7 +100,7 @@ const noAnswerAtClose: Law = (number, { postedAtMs, end }, { patienceMs }, story
 
 const LAWS: readonly Law[] = [neverBegins, noAnswerAfterWork, noAnswerByDeadline, noAnswerAtClose];
 
-/** Returns what is missing in the events. The model is the one after the last of them. */
+/** Returns the violations that consist of a missing event. `model` must be the state after the last event. */
 export const absencesIn = (
   story: Story,
   events: readonly Event[],

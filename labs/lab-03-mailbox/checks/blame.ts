@@ -1,7 +1,8 @@
 /**
- * Which check a breach belongs to. A story about close also has posts and deadlines, and a mistake in those must not
- * cost points twice. So a check also plays controls: the story without the subject of the check. If a control goes
- * wrong too, and another check reports that, the story is left out.
+ * Decides which check of lab 03 (mailbox) a breach (a violated property) belongs to. A story (a test scenario) about
+ * `close` also has posts and deadlines, and a mistake in those must not cost points twice. So a check also runs
+ * controls: the same story without the feature that the check tests. If a control fails too, and another check reports
+ * that, the story is left out.
  */
 import type { Cause, FailedInput, Finding, Parts } from '#checkpoint';
 import { quietly } from '#labs/harness/checks/quietly.ts';
@@ -11,7 +12,9 @@ import { breachesIn } from './laws.ts';
 import { createOf, play, type Event, type Story } from './play.ts';
 import { LONG_MS } from './stories.ts';
 
-/** The breaches that always count in each check. A cause lies only in a check that is listed before. */
+/**
+ * The kinds of breach that always count in each check. Only a check earlier in this list can be the cause of a failure.
+ */
 const OWN: { readonly [id: string]: readonly BreachKind[] } = {
   '03.1': ['no-effects', 'begins-unaccepted', 'never-begins', 'refuses-when-idle'],
   '03.2': ['never-begins', 'begins-while-busy', 'out-of-order'],
@@ -22,15 +25,18 @@ const OWN: { readonly [id: string]: readonly BreachKind[] } = {
   '03.7': ['refuses-when-idle'],
 };
 
-/** After these the mailbox goes on as usual, so they explain no breach of another kind. */
+/** After these breaches the mailbox goes on as usual, so they explain no breach of another kind. */
 const CONTAINED: readonly BreachKind[] = ['no-effects', 'out-of-order', 'another-answer'];
 
-/** What a check is about. */
+/** The feature that a check tests, and how to tell its breaches from those of other checks. */
 export interface Subject {
   readonly id: string;
-  /** One of these counts unless a control shows it, or the first control shows one that can lead to it. */
+  /**
+   * Further kinds of breach. Each counts unless a control shows it too, or the first control shows a breach that can
+   * lead to it.
+   */
   readonly borrowed: readonly BreachKind[];
-  /** The story without the subject, and then any fixed stories of other checks. */
+  /** Returns the controls: first the story without the tested feature, and then any fixed stories of other checks. */
   readonly controls: (story: Story) => readonly Story[];
 }
 
@@ -63,14 +69,20 @@ const shownBy = ({ controls }: Subject, story: Story, played: Played): readonly 
     breachesIn(each, played.controls[index]!).map(({ diagnosis }) => diagnosis),
   );
 
-/** Such a mailbox would keep most laws without being tried. Few slots are a border of 03.3. */
+/**
+ * Whether the mailbox refuses every post. It would then satisfy most properties without being tested. Stories with few
+ * slots are exempt, because they are an edge case of 03.3.
+ */
 const acceptsNothing = ({ placesMax }: Story, { events, controls }: Played): boolean =>
   placesMax >= 4 &&
   [events, ...controls].every((run) =>
     run.every((event) => event.on === 'post' && event.answer !== 'accepted'),
   );
 
-/** The breaches that belong to this subject. Beside a second mailbox, that is any which does not show alone. */
+/**
+ * Returns the kinds of breach that count for this check. With a second mailbox, these are all kinds that do not occur
+ * without it.
+ */
 export const chargedKinds = (
   subject: Subject,
   story: Story,
@@ -105,7 +117,7 @@ export const causesOf = (
   const ids = Object.keys(OWN);
   return ids.slice(0, ids.indexOf(subject.id)).map((check) => ({
     check,
-    // A slip can show in every story. The check's own law has still held in each.
+    // A small mistake can show in every story. This control confirms that the check's own property still holds.
     control: { ...input, isLenient: true },
     isSame: (theirs) =>
       shown.some((kind) => kind === theirs.finding?.diagnosis || OWN[check]!.includes(kind)),

@@ -1,4 +1,4 @@
-/** What can be wrong with a mailbox, and the form in which a law reports it. */
+/** The types of a breach, which is a violation of a property of the mailbox in lab 03, and the list of its kinds. */
 import type { Finding } from '#checkpoint';
 
 /** The kinds of breach, by subject. Each check looks at some of them. */
@@ -16,13 +16,13 @@ export const KINDS = {
   ],
   deadlines: ['too-late', 'gives-up-too-early', 'begins-after-the-answer'],
   close: ['accepts-after-close', 'begins-after-giving-up', 'drops-at-close', 'silent-at-close'],
-  /** Only probes look at these. */
+  /** Only probes (extra tests without points) look at these kinds. */
   practice: ['begins-after-the-deadline', 'sheds-while-busy'],
 } as const;
 
 export type BreachKind = (typeof KINDS)[keyof typeof KINDS][number];
 
-/** A broken law, in the words of a finding. */
+/** A violated property, with the texts for its finding. */
 export interface Breach extends Pick<Finding, 'headline' | 'saw' | 'expected' | 'because'> {
   readonly diagnosis: BreachKind;
   /** The function of the mailbox to look at. */
@@ -33,7 +33,7 @@ export interface Breach extends Pick<Finding, 'headline' | 'saw' | 'expected' | 
 
 /** A breach with its position in the list of events. */
 export interface LocatedBreach extends Breach {
-  /** The event that breaks the law. For something missing, it is the first event after the time when that was due. */
+  /** The index of the event that violates the property. For a missing event, it is the first one after the due time. */
   readonly index: number;
   /** The message for which something is missing. */
   readonly message?: number;

@@ -1,6 +1,7 @@
 /**
- * Stories in which all times are small multiples of one tick, so that posts, deadlines, closes and the ends of work
- * coincide in many ways. Their seed is fixed, so no verdict depends on the seed of a run.
+ * Generates stories (test scenarios) for lab 03 (mailbox) in which all times are small multiples of one tick, so that
+ * posts, deadlines, closes and the ends of work coincide in many ways. Their seed is fixed, so no verdict depends on
+ * the seed of a run.
  */
 import { combinations } from '#labs/harness/checks/awkward.ts';
 import { createRandom } from '#reference/sim/random.ts';

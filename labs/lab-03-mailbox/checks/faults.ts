@@ -1,4 +1,4 @@
-/** Mailboxes with one fault each, for the questions. */
+/** Mailboxes with one fault each for question 03.9, in which the learner writes steps that expose each fault. */
 import type { CreateQueue, Effect } from '#given/lab-03-mailbox';
 
 export const FAULTS = {
@@ -20,7 +20,7 @@ export const faulty =
   (_placesMax, patienceMs) => {
     const isFromBegin = fault === 'counts-from-the-begin';
     let waiting: Waiting[] = [];
-    /** Messages that the handler has; more than one only by the fault. */
+    /** The messages that the handler is working on. Only the fault `begins-too-early` allows more than one. */
     const underWay: Waiting[] = [];
     let effects: Effect[] = [];
     const end = (each: Waiting, as: 'handled' | 'failed' | 'deadline_exceeded'): void => {

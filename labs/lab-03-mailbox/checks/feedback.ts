@@ -1,4 +1,7 @@
-/** What a learner is told of a story: the story in a sentence, its time line, and the first breach of a law. */
+/**
+ * Writes the feedback of lab 03 (mailbox) for a story (a test scenario): a summary in one sentence, its timeline, and
+ * the first violation of a property.
+ */
 import { TOP, type Finding, type TraceLine } from '#checkpoint';
 import type { BreachKind } from './breach.ts';
 import { breachesIn } from './laws.ts';
@@ -71,7 +74,7 @@ const BESIDE = {
   always: 'if another one is called before each call of next',
 } as const;
 
-/** The same story did not show this breach without another mailbox. */
+/** Returns the finding for a breach that the same story does not show without a second mailbox. */
 const sharing = (story: Story, trace: readonly TraceLine[]): Finding => ({
   diagnosis: 'state-outside-create',
   headline: 'Two mailboxes of one program share their state',
@@ -83,7 +86,7 @@ const sharing = (story: Story, trace: readonly TraceLine[]): Finding => ({
   place: { file: 'mailbox.ts', symbol: TOP },
 });
 
-/** What a learner is told of the first breach of these kinds, or else of the `others`. */
+/** Makes a judge that reports the first breach of one of the `kinds`, or else of one of the `others`. */
 export const judgeBy =
   (kinds: readonly BreachKind[], others: readonly BreachKind[] = []) =>
   (story: Story, events: readonly Event[]): Finding | undefined => {

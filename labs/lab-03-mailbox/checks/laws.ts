@@ -1,6 +1,7 @@
 /**
- * The safety laws of a mailbox, one function each. A law gets an event and the model as it was before that event.
- * It returns its breach, or undefined if it holds. The laws about what never happened are in `absences.ts`.
+ * The safety properties ("laws") of the mailbox in lab 03, one function each. A law gets an event and the model as it
+ * was before that event. It returns a breach (a violation), or undefined if it holds. The laws about missing events are
+ * in `absences.ts`.
  */
 import { absencesIn } from './absences.ts';
 import { KINDS, ms, type Breach, type LocatedBreach } from './breach.ts';
@@ -182,7 +183,9 @@ const beginsWhileBusy: Law<'begin'> = ({ message }, { busyWith }) => {
   };
 };
 
-/** A message is not overtaken if its caller is told at the same moment, so `next` may list that after the begin. */
+/**
+ * A message is not overtaken if it gets its answer at the same moment, so `next` may list that answer after the begin.
+ */
 const beginsOutOfOrder = (
   { message, atMs }: EventOf<'begin'>,
   { waiting }: Model,
@@ -203,7 +206,7 @@ const beginsOutOfOrder = (
   };
 };
 
-// The laws of an answer. The last two are asked only about the first answer to an accepted message.
+// The laws of an answer. The last two apply only to the first answer to an accepted message.
 
 /** The function that had to prevent a second answer. */
 const sourceOf = (first: string, second: string, isAtDone: boolean): Breach['symbol'] => {
@@ -276,7 +279,7 @@ const wrongAnswer: Law<'end'> = ({ message, as, atMs }, model) => {
   };
 };
 
-/** A caller may be told before its deadline only to shed load: while its message waits for a slow handler. */
+/** A caller may get a timeout before its deadline only to shed load, while its message waits for a slow handler. */
 const timesOutEarly: Law<'end'> = ({ message, as, atMs }, model) => {
   const { accepted, patienceMs, busyWith, isFast } = model;
   const { postedAtMs, begunAtMs } = accepted.get(message)!;

@@ -1,4 +1,7 @@
-/** Long loads for 03.7: how many callers a mailbox serves in time, and what became of the others. */
+/**
+ * Runs and judges the long loads of check 03.7 (mailbox under overload): counts the callers that are served in time,
+ * and what happens to the others.
+ */
 import type { Finding, TraceLine } from '#checkpoint';
 import type { CreateQueue } from '#given/lab-03-mailbox';
 import { createRandom } from '#reference/sim/random.ts';
@@ -11,18 +14,18 @@ export interface Load {
   readonly placesMax: number;
   readonly patienceMs: number;
   readonly everyMs: number;
-  /** One of these for each message, drawn by the seed. */
+  /** The possible work times. The seed chooses one for each message. */
   readonly worksMs: readonly number[];
   readonly seed: string;
-  /** One message near the beginning takes so long. */
+  /** The work time of one slow message near the beginning. */
   readonly slowMs?: number;
-  /** So many messages come `apartMs` apart, then nothing until the next `everyMs`. */
+  /** The number of messages in a burst. They arrive `apartMs` apart, and a new burst begins every `everyMs`. */
   readonly burst?: number;
   /** The default is 1. */
   readonly apartMs?: number;
-  /** Nobody posts until it is done and every deadline has passed. */
+  /** Whether posting pauses after the slow message, until that message is done and every deadline has passed. */
   readonly hasPause?: boolean;
-  /** The first of the messages come at another pace, and take another time. */
+  /** An opening phase, whose messages have their own interval and work time. */
   readonly opening?: {
     readonly messages: number;
     readonly everyMs: number;
@@ -30,7 +33,7 @@ export interface Load {
   };
   /** What `now` is at 0 ms. */
   readonly startMs?: number;
-  /** For a picture: the result has all events. */
+  /** Whether the result includes all events, which a picture needs. */
   readonly isDetailed?: boolean;
 }
 
@@ -61,7 +64,9 @@ export const storyOf = (load: Load): Story => {
 const sum = (numbers: readonly number[]): number =>
   numbers.reduce((total, each) => total + each, 0);
 
-/** How many messages the handler can do in this time, without those that take longer than the timeout. */
+/**
+ * Returns how many messages the handler can process during the story, without those that take longer than the timeout.
+ */
 const couldServe = ({ calls, patienceMs }: Story): number => {
   const works = calls.map(({ workMs }) => workMs!);
   const worth = works.filter((workMs) => workMs <= patienceMs);
@@ -74,7 +79,7 @@ export interface Served {
   readonly served: number;
   /** How many the handler could serve. */
   readonly could: number;
-  /** From the post to the answer, on average, of those who were not served. */
+  /** The average time from the post to the answer, for callers that were not served. */
   readonly toldAfterMs: number;
   /** Callers that were refused at once. */
   readonly turnedAway: number;
@@ -82,19 +87,19 @@ export interface Served {
   readonly firstRefused?: number;
   /** Callers whose message was begun, and not done in time. */
   readonly tooLate: number;
-  /** Callers whose message was done in time, and who were not told so. */
+  /** Callers whose message was done in time, but who did not get the answer `handled` in time. */
   readonly untold: number;
-  /** The last post that was refused, and what was before it. */
+  /** The last refused post, with the events just before it. */
   readonly last?: readonly Event[];
   /** What happened to the first message that was begun too late. */
   readonly wasted?: readonly Event[];
   /** Callers whose message was ended before its deadline, in place of being begun. */
   readonly dropped: number;
-  /** The last of these endings, and what was before it. */
+  /** The last of these early endings, with the events just before it. */
   readonly drop?: readonly Event[];
-  /** What was in front of the first message that was begun too late. */
+  /** A text that says how many messages were ahead of the first message that was begun too late. */
   readonly inFront?: string;
-  /** Only of a detailed load. */
+  /** All events. They are included only if the load has `isDetailed`. */
   readonly events?: readonly Event[];
 }
 
@@ -224,7 +229,7 @@ export const judgeLoad = (load: Load, found: Served): Finding | undefined => {
       place: { file: 'mailbox.ts', symbol: 'done' },
     };
   }
-  // The handler has either had too little to do, or has worked for callers who had gone.
+  // The handler has either had too little to do, or has worked for callers that had already timed out.
   const wasIdle = served + untold + tooLate < could / 2;
   if (wasIdle && dropped > turnedAway) {
     return {

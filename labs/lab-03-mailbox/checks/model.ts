@@ -1,4 +1,7 @@
-/** A model of the mailbox under test, built from its events. The laws judge each event against this model. */
+/**
+ * A model of the mailbox under test in lab 03, built from its events. The properties in `laws.ts` judge each event
+ * against this model.
+ */
 import type { Event, Story } from './play.ts';
 
 export type EventOf<On extends Event['on']> = Extract<Event, { readonly on: On }>;
@@ -11,14 +14,14 @@ export interface Message {
   isFailed?: boolean;
   /** The answer that its caller got. */
   end?: { readonly as: string; readonly atMs: number };
-  /** It waited from this time on, although the handler was free. */
+  /** The time from which the message waited although the handler was free. */
   ignoredSinceMs?: number;
 }
 
 export interface Model {
   readonly placesMax: number;
   readonly patienceMs: number;
-  /** A full queue takes the handler less than a tenth of the timeout, so there is no load to shed. */
+  /** Whether the handler needs less than a tenth of the timeout for a full queue, so that there is no load to shed. */
   readonly isFast: boolean;
   /** The accepted messages by number, in the order of their posts. */
   readonly accepted: Map<number, Message>;

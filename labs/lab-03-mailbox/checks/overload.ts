@@ -1,4 +1,7 @@
-/** 03.7: more messages than the handler can do. Which load to shed is the learner's decision. */
+/**
+ * Check 03.7 (mailbox): when more messages arrive than the handler can process, the mailbox must still serve enough
+ * callers in time. The learner decides which load to shed.
+ */
 import { check, type Check, type FailedInput } from '#checkpoint';
 import { remembering } from '#labs/harness/checks/remembering.ts';
 import { create as referenceCreate } from '#reference/layers/mailbox/core.ts';
@@ -62,7 +65,7 @@ const LOADS: readonly Omit<Load, 'seed'>[] = [
   },
 ];
 
-/** Between a tenth and three times too much. */
+/** Draws an overload. The interval between messages is the work time divided by 1.1 to 3.1, rounded down. */
 const drawLoad = (random: Random): Omit<Load, 'seed'> => {
   const workMs = 5 + random.integer(16);
   const everyMs = Math.max(1, Math.floor(workMs / (1.1 + 2 * random.next())));
@@ -110,7 +113,7 @@ const VARIANTS: readonly Omit<Load, 'seed'>[] = [
   { ...LOADS[6]!, name: '10 ms, and once 190 ms', messages: 300, slowMs: 190 },
 ];
 
-/** The short stories are about what `post` says during and after an overload. */
+/** The short stories of this check test what `post` returns during and after an overload. */
 const POSTS: Subject = {
   id: '03.7',
   borrowed: ['more-than-the-places', 'stopped-when-open'],
@@ -123,7 +126,10 @@ type Observation = Served | Played;
 export const isLoad = (input: Input): input is Load => 'messages' in input;
 const servedByReference = remembering((load: Load) => serve(referenceCreate, load));
 
-/** The loads of the figure: twice too many messages, and a handler that hangs once. */
+/**
+ * The loads for the figure (the number that a learner tries to improve): twice as many messages as the handler can
+ * process, and a handler that hangs once.
+ */
 const PRICED: readonly Load[] = [LOADS[1]!, LOADS[3]!].map((load) => ({ ...load, seed: 'figure' }));
 
 const servedIn = (runs: readonly Served[]): number =>
@@ -147,7 +153,7 @@ export const overloadCheck: Check = check<Input, Observation>({
   place: { file: 'mailbox.ts', symbol: 'post' },
   after: ['03.2', '03.4', '03.5'],
   inputs: ({ random }) => [
-    // A single slot is a border of 03.3.
+    // A single slot is an edge case, which 03.3 tests.
     ...[...OVERLOADS, ...denseStories('overloads')]
       .filter(({ placesMax }) => placesMax > 1)
       .map(afterZero),

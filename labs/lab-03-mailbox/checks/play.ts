@@ -1,6 +1,7 @@
 /**
- * Plays a day of a mailbox in virtual time: callers post, a handler works, and the mailbox under test decides.
- * It calls `next` when the shell of the reference does. What happened comes back as a list of events.
+ * Runs a story (a test scenario) of lab 03 in virtual time, and returns its events: callers post, a handler works, and
+ * the mailbox under test decides. `next` is called at the same points as in the shell, the code that drives a mailbox
+ * in the reference node.
  */
 import type { Parts } from '#checkpoint';
 import type { CreateQueue, Effect, Queue } from '#given/lab-03-mailbox';
@@ -10,10 +11,10 @@ import { createScheduler } from '#reference/sim/scheduler.ts';
 
 /** What the handler does with a message. */
 export interface Work {
-  /** `null`: it never comes back. */
+  /** The work time, or `null` if the handler never returns. */
   readonly workMs: number | null;
   readonly isFailing?: boolean;
-  /** After `workMs` it posts this message to its own mailbox, and comes back when that one is answered. */
+  /** A message that the handler posts to its own mailbox after `workMs`. It returns when that message is answered. */
   readonly asks?: Work;
 }
 
@@ -24,7 +25,7 @@ export interface Call extends Work {
 export interface Story {
   readonly placesMax: number;
   readonly patienceMs: number;
-  /** In the order of their times. They are the messages 1, 2, 3 ... */
+  /** The posts, in the order of their times. They are the messages 1, 2, 3 and so on. */
   readonly calls: readonly Call[];
   readonly closes?: readonly { readonly atMs: number; readonly how: 'finish' | 'give up' }[];
   /** What `now` is at 0 ms of the story. The default is 0. */
@@ -32,13 +33,13 @@ export interface Story {
   /** The story is played only up to this time, so answers may be missing at its end. */
   readonly untilMs?: number;
   /**
-   * Another mailbox of the same program gets this call before the story, or takes turns with this one. With `always`
-   * it works even between `done` and `next`, where the shell lets nothing else run.
+   * How a second mailbox of the same program is used: it gets this call before the story, or takes turns with the
+   * mailbox under test. With `always` it runs even between `done` and `next`, where the shell lets nothing else run.
    */
   readonly beside?: 'post' | 'begin' | 'close' | 'turns' | 'always';
   /** Messages with the same deadline share one call of `next`. The shell has a timer for each. */
   readonly sharesTimers?: boolean;
-  /** For the judge: only the breaches count that no control explains. */
+  /** Whether the judge ignores the breaches that a control explains (see `blame.ts`). */
   readonly isLenient?: boolean;
 }
 
@@ -69,7 +70,7 @@ export type Event = { readonly atMs: number } & (
 /** The function under test. */
 export const createOf = (parts: Parts): CreateQueue => parts['mailbox']!['create'] as CreateQueue;
 
-/** A word as it is; anything else as a literal. */
+/** Returns a string unchanged, and any other value as a literal. */
 const wordOf = (value: unknown): string => (typeof value === 'string' ? value : literalOf(value));
 
 const isBegin = (effect: unknown): effect is Extract<Effect, { readonly begin: number }> =>
@@ -79,8 +80,9 @@ const OTHER_TIMEOUT_MS = 7;
 const OTHER_WORK_MS = 100_000;
 
 /**
- * Another mailbox, with a slow handler and a clock of its own. In each turn one message comes and times out. Its
- * messages have the same numbers as those of the mailbox under test. It may shed them, and then gets no `done`.
+ * Creates a second mailbox, with a slow handler and a clock of its own, and returns a function that runs one turn of
+ * it. In each turn one message arrives and times out. Its messages have the same numbers as those of the mailbox under
+ * test. It may shed them, and then gets no `done`.
  */
 const createTurns = (create: CreateQueue): (() => void) => {
   const other = create(1, OTHER_TIMEOUT_MS);
@@ -104,7 +106,9 @@ const createTurns = (create: CreateQueue): (() => void) => {
   };
 };
 
-/** Another mailbox, which gets two messages. The mailbox under test gets no message 2. */
+/**
+ * Uses a second mailbox before the story begins. It gets two messages, and the mailbox under test gets no message 2.
+ */
 const disturb = (other: Queue, beside: Story['beside']): void => {
   other.post(0, 1);
   other.post(0, 2);
@@ -121,7 +125,10 @@ const disturb = (other: Queue, beside: Story['beside']): void => {
 /** The name of a call, for the lines that it prints: `post 2 at 10 ms`. */
 export const callText = (call: string, atMs: number): string => `${call} at ${atMs} ms`;
 
-/** `isFromBegin`: for a mailbox that counts the timeout from the begin, `next` is called then too. */
+/**
+ * Runs a story, and returns its events. Set `isFromBegin` for a mailbox that counts the timeout from the begin of a
+ * message, so that `next` is also called at that deadline.
+ */
 export const play = (create: CreateQueue, story: Story, isFromBegin = false): readonly Event[] => {
   const {
     placesMax,
@@ -137,7 +144,7 @@ export const play = (create: CreateQueue, story: Story, isFromBegin = false): re
   const takeTurn = beside === 'turns' || beside === 'always' ? createTurns(create) : undefined;
   if (beside && !takeTurn) disturb(create(placesMax, patienceMs), beside);
   const events: Event[] = [];
-  /** Works that were accepted and not begun, by message. */
+  /** The work of each message that was accepted and has not begun. */
   const open = new Map<number, Work>();
   /** Handlers that wait for the answer to a message. */
   const asking = new Map<number, () => void>();
@@ -189,7 +196,7 @@ export const play = (create: CreateQueue, story: Story, isFromBegin = false): re
     });
   };
 
-  /** Whether it was accepted. */
+  /** Posts a message, and returns whether it was accepted. */
   const post = (message: number, work: Work, answered?: () => void): boolean => {
     const answer = wordOf(call(`post ${message}`, (now) => queue.post(now, message)));
     events.push({ atMs: clock.now(), on: 'post', message, answer });
@@ -218,7 +225,7 @@ export const play = (create: CreateQueue, story: Story, isFromBegin = false): re
       look();
     });
   }
-  // A mailbox that begins the same message again and again has no end.
+  // The limit stops a mailbox that begins the same message again and again.
   const eventsMax = 20 * (calls.length + 5);
   while (events.length < eventsMax && clock.now() < untilMs && clock.step());
   return events;

@@ -1,4 +1,7 @@
-/** 03.8 and 03.9: who is told what when a handler waits for itself, and schedules that show two faults. */
+/**
+ * The two questions of lab 03 (mailbox). In 03.8 the learner predicts each caller's answer when a handler waits for its
+ * own mailbox. In 03.9 the learner writes schedules that expose two faults.
+ */
 import type { Check } from '#checkpoint';
 import {
   comparing,
@@ -104,7 +107,7 @@ const traceCheck: Check = comparing<Asked>({
 
 export interface Shown {
   readonly fault: Fault;
-  /** The message that must be harmed. */
+  /** The message on which the fault must show. */
   readonly message: number;
   /** How long its caller must wait, if the fault makes it wait. */
   readonly waitsMs?: number;
@@ -145,7 +148,7 @@ export const playWith = (fault: string | undefined, steps: readonly string[]): r
     fault === 'counts-from-the-begin',
   );
 
-/** The harm that is asked for. */
+/** Describes the violation that the learner's steps must cause. */
 const harmText = ({ message, waitsMs }: Shown): string =>
   waitsMs === undefined
     ? `message ${message} begins while the handler has another message`

@@ -1,4 +1,7 @@
-/** 03.1 to 03.6: stories of a few messages, and the laws that each check looks at. */
+/**
+ * Checks 03.1 to 03.6 (mailbox): order, capacity, answers, deadlines and closing. Each check runs stories (test
+ * scenarios), most with only a few messages, and looks at some of the properties.
+ */
 import { check, type Check, type Draw, type Probe } from '#checkpoint';
 import type { Random } from '#reference/sim/random.ts';
 import {
@@ -54,12 +57,10 @@ const drawCalls = (
   });
 };
 
-/** A longer story only loses its end, because each attempt plays all of it. */
+/** A story with more calls than this is shrunk only by cutting off its end, because each attempt runs all of it. */
 const CALLS_MAX = 40;
 
-/**
- * Without some of the messages, with fewer closes, or with a plainer handler or clock.
- */
+/** Returns smaller stories: with fewer messages, with fewer closes, or with a simpler handler or clock. */
 export const smaller = (story: Story): readonly Story[] => {
   const { calls, closes = [], startMs } = story;
   if (calls.length > CALLS_MAX) {
@@ -74,7 +75,10 @@ export const smaller = (story: Story): readonly Story[] => {
   ].filter((each) => each.calls.length > 0);
 };
 
-/** The clock of a node never shows 0, so only a probe begins there. */
+/**
+ * Starts the clock at 1 unless the story has a `startMs`. A node's clock never shows 0, so only a probe (a test without
+ * points) starts there.
+ */
 export const afterZero = (story: Story): Story => ({ startMs: 1, ...story });
 
 interface Task extends Pick<Check, 'id' | 'law' | 'points'> {
@@ -131,7 +135,7 @@ export const queueChecks: readonly Check[] = [
       const stories = [1, 2, 3, 3].map((count) => ({
         placesMax: 4,
         patienceMs: LONG_MS,
-        // Each is done before the next one comes.
+        // Each message is done before the next one arrives.
         calls: Array.from({ length: count }, (_, index) => ({
           atMs: 100 * index,
           workMs: between(random, 1, 50),
@@ -192,7 +196,7 @@ export const queueChecks: readonly Check[] = [
     stories: ({ random }) => [
       ...many(10, (index) => {
         const placesMax = index === 0 ? 1 : between(random, 1, 8);
-        // Half of the time the handler is busy when they come.
+        // In half of the stories, the handler is busy when the burst arrives.
         const first = index % 2 === 0 ? [{ atMs: 0, workMs: 10 }] : [];
         const burst = Array.from({ length: placesMax + between(random, 1, 3) }, () => ({
           atMs: 5,
@@ -292,7 +296,7 @@ export const queueChecks: readonly Check[] = [
           { atMs: 70, workMs: 5 },
         ],
       },
-      // The second has waited for most of its timeout when the handler is free.
+      // The second message has waited for most of its timeout when the handler becomes free.
       {
         placesMax: 4,
         patienceMs: 100,
@@ -302,7 +306,7 @@ export const queueChecks: readonly Check[] = [
           { atMs: 30, workMs: 10 },
         ],
       },
-      // The first is done in the last moment.
+      // The first message is done at the last moment.
       {
         placesMax: 4,
         patienceMs: 100,

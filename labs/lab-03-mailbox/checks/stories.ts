@@ -1,11 +1,14 @@
-/** The stories that no seed draws: borders, coincidences, large numbers, and a second mailbox. */
+/**
+ * The fixed stories (test scenarios) of lab 03 (mailbox), for cases that random ones miss: boundaries, events at the
+ * same moment, large numbers, and a second mailbox.
+ */
 import { around, BEYOND, WALL_CLOCK_MS } from '#labs/harness/checks/awkward.ts';
 import type { Call, Story } from './play.ts';
 
-/** So long that no caller times out. */
+/** A timeout that is so long that no caller times out. */
 export const LONG_MS = 60_000;
 
-/** More than the round numbers that a program might have in place of the capacity. */
+/** A capacity above the round numbers that a program might hard-code. */
 const SLOTS_MAX = 1_025;
 
 type Close = NonNullable<Story['closes']>[number];
@@ -23,7 +26,7 @@ const story = (placesMax: number, patienceMs: number, ...calls: readonly Call[])
   calls,
 });
 
-/** As strings, 10 comes before 9. */
+/** Twelve messages. If their numbers are sorted as strings, 10 comes before 9. */
 export const TWELVE = story(12, LONG_MS, ...posts(12, 0, 1));
 
 /** A refused message does not begin, and gets no other answer. */
@@ -72,7 +75,7 @@ export const DEADLINES: readonly Story[] = [
   story(BEYOND.bits8, 100, post(0, null), ...posts(BEYOND.bits8, 10, 10)),
 ];
 
-/** The handler comes back after its caller was told. */
+/** The handler returns after its caller has timed out. */
 export const LATE_HANDLER = story(4, 100, post(0, 150));
 
 /** Times that the clock and the settings of a node do not have. */
@@ -104,22 +107,25 @@ export const GIVEN_UP: Story = { ...BUSY, closes: [giveUp(10)] };
 
 export const CLOSES: readonly Story[] = [
   ...[finish, giveUp].flatMap((close) => [
-    // Before the first post, between a post and its call of next, and when everything is done.
+    // The close comes before the first post, between a post and its call of `next`, or when everything is done.
     { ...story(4, 100, post(10, 10)), closes: [close(0)] },
     { ...story(4, 100, ...posts(2, 0, 10)), closes: [close(0)] },
     { ...BUSY, closes: [close(200)] },
-    // After some callers have timed out, and at the moment of a deadline.
+    // The close comes after some callers have timed out, at the moment of a deadline, or before the first deadline.
     { ...LATE, closes: [close(120)] },
     { ...LATE, closes: [close(100)] },
     { ...LATE, closes: [close(20)] },
     ...[finish, giveUp].map((again) => ({ ...BUSY, closes: [close(10), again(20)] })),
   ]),
-  // A mailbox that would shed the message says stopped all the same.
+  // A closed mailbox returns `stopped`, even for a message that it would otherwise shed.
   { ...story(4, 100, post(0, 90), post(80, 50), post(85, 10), post(95, 10)), closes: [finish(92)] },
   { ...story(BEYOND.bits8, 100, ...posts(BEYOND.bits8, 0, 10)), closes: [giveUp(5)] },
 ];
 
-/** Three times a full queue, which takes the handler almost a tenth of the timeout. The last comes after a long pause. */
+/**
+ * Makes a story that fills the queue three times, the last time after a long pause. The handler needs almost a tenth of
+ * the timeout for a full queue.
+ */
 const barelyFast = (placesMax: number, workMs: number): Story => {
   const timeoutMs = 10 * (placesMax + 2) * workMs;
   const bursts = [0, timeoutMs / 8, 5 * timeoutMs].map((atMs) => posts(placesMax, atMs, workMs));
@@ -137,12 +143,13 @@ export const OVERLOADS: readonly Story[] = [
   story(32, 200, ...posts(20, 0, 10, 12), post(240, 5_000), ...posts(5, 5_500, 10, 12)),
 ];
 
-/** There is no load to shed in these. */
+/** Stories whose handler is so fast that there is no load to shed. */
 export const FAST_HANDLERS: readonly Story[] = [
   // A fast handler is not taken for a slow one after a pause.
   story(4, LONG_MS, post(0, 10), ...posts(4, 10 * LONG_MS, 10), ...posts(4, 11 * LONG_MS, 10)),
   { ...story(4, LONG_MS, post(0, 10), ...posts(4, 20, 10)), startMs: 10 * LONG_MS },
-  // Nor because its messages have waited, are short or long by some constant, or have failed.
+  // A fast handler is not taken for a slow one because its messages have waited, are short or long compared with some
+  // constant, or have failed.
   barelyFast(3, 0.125),
   barelyFast(3, 2_000),
   barelyFast(48, 1),
@@ -152,9 +159,9 @@ export const FAST_HANDLERS: readonly Story[] = [
     100,
     ...[0, 10, 500, 510].flatMap((atMs) => [fail(atMs, 1), fail(atMs, 0), fail(atMs, 1)]),
   ),
-  // Nor because it is idle before each message, so that no average hides the pauses.
+  // The handler is idle before each message, so an average that includes the pauses makes it look slow.
   story(4, 1_000, ...posts(8, 0, 1, 2_000), ...posts(4, 16_000, 1)),
-  // Nor because it is never idle for many timeouts.
+  // The handler is busy without a pause for several timeouts, and is still fast.
   story(3, 100, ...posts(2, 0, 2), ...posts(150, 1, 2, 2)),
   { ...story(SLOTS_MAX, LONG_MS, post(0, 1), ...posts(SLOTS_MAX + 1, 5, 1)), untilMs: 40 },
 ];

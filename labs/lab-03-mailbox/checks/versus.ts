@@ -1,11 +1,14 @@
-/** What two correct mailboxes do alike: who gets which answer, and when, as long as no caller times out. */
+/**
+ * Defines what `npm run lab 03 versus` compares between the learner's mailbox and the reference: which caller gets
+ * which answer, and when. Correct mailboxes agree on this as long as no caller times out.
+ */
 import { comparison, type Comparison, type Point } from '#checkpoint';
 import { storyText, timeLine } from './feedback.ts';
 import { createOf, play, type Event, type Story } from './play.ts';
 
 /**
- * Effects that follow each other at one moment, in one order: answers by number, then what begins. No law asks for an
- * order of answers.
+ * Sorts consecutive effects of one moment into a fixed order: answers by message number, and then begins. No property
+ * requires an order of answers.
  */
 const inOneOrder = (events: readonly Event[]): readonly Event[] => {
   const rank = ({ on }: Event): number => (on === 'end' ? 1 : on === 'begin' ? 2 : 0);

@@ -1,4 +1,7 @@
-/** Draws a long load of 03.7: its goodput over time, and the messages around one caller that is not served. */
+/**
+ * Draws a long load of check 03.7 (mailbox under overload): its goodput over time, and the messages around one caller
+ * that is not served.
+ */
 import type { Finding } from '#checkpoint';
 import type { Timeline, TimelineRow } from '#reference/picture/drawing.ts';
 import { ms } from '../checks/breach.ts';
@@ -59,7 +62,7 @@ const drawGoodput = (story: Story, { events = [], served, could }: Served): Time
   };
 };
 
-/** The event that stands for the many lost callers of a load, and its mark. */
+/** Returns one event as an example of the many callers that were not served, and the text that marks it. */
 const lossOf = (seen: Served, { diagnosis }: Finding): readonly [Event | undefined, string] => {
   if (diagnosis === 'drops-when-free')
     return [

@@ -1,4 +1,4 @@
-/** Draws a run of the mailbox, with a lane for each of a few messages. */
+/** Draws a run of the mailbox of lab 03 as a timeline, with a lane for each of a few messages. */
 import type { Finding } from '#checkpoint';
 import type { Chip, Timeline, TimelineRow } from '#reference/picture/drawing.ts';
 import { chargedKinds, type Played } from '../checks/blame.ts';
@@ -40,7 +40,7 @@ const stateOf = ({ accepted, refused }: Model, number: number, isSubject: boolea
   return { text: isFailed ? 'threw' : 'done' };
 };
 
-/** What a wrong effect does. The model ignores some of them, such as a second answer. */
+/** Returns the state to show for a wrong effect, because the model ignores some of them, such as a second answer. */
 const effectOf = (event?: Event): Chip | undefined => {
   if (event?.on === 'begin') return { text: 'runs', tone: 'active' };
   return event?.on === 'end' ? { text: event.as.slice(0, 20) } : undefined;

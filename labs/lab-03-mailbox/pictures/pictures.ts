@@ -1,4 +1,6 @@
-/** The pictures of lab 03: a run of the mailbox as a timeline, with a lane for each message. */
+/**
+ * Chooses the picture for each check of lab 03 (mailbox). Most show a run as a timeline, with a lane for each message.
+ */
 import type { Picture, Pictures } from '#labs/pictures.ts';
 import type { Played } from '../checks/blame.ts';
 import { FAULTS } from '../checks/faults.ts';
