@@ -1,4 +1,7 @@
-/** The checkpoint of lab 04, trust gate: classes, topics, a limit for each key and for all keys, and two questions. */
+/**
+ * Lists the checks of lab 04 (trust gate): trust classes, access to topics, a rate limit for each key and for all keys
+ * together, and two questions.
+ */
 import { withHints, type Checkpoint } from '#checkpoint';
 import { classCheck } from './checks/classes.ts';
 import { crowdCheck } from './checks/crowd.ts';

@@ -1,7 +1,7 @@
 /**
- * How many tokens a peer has, as far as the properties say. Two numbers, the
- * least and the most, because correct limiters differ a little: in the last digit of a fraction, and after the clock
- * was set.
+ * Models a peer's token bucket for the checks of lab 04 (rate limiting). An account tracks a lower and an upper bound
+ * for the tokens, because correct limiters differ a little: in the last digit of a fraction, and after the clock was
+ * set.
  */
 import { RATES, type TrustClass } from '#given/lab-04-trust-gate';
 import { NO_SLACK } from './story.ts';
@@ -12,11 +12,11 @@ export const ROUNDING = 1e-6;
 export interface Account {
   /** Whether a message at this time must be admitted. undefined: both answers are right. */
   expects(now: number): boolean | undefined;
-  /** The message was admitted, or dropped. */
+  /** Records whether the message was admitted or dropped. */
   note(isHeard: boolean): void;
 }
 
-/** `isOld`: the peer has sent something before, and nobody knows how much. */
+/** Creates the account of a peer. `isOld` means that the peer has sent an unknown number of messages before. */
 export const createAccount = (
   trust: TrustClass,
   isOld = false,
@@ -36,7 +36,8 @@ export const createAccount = (
         least = isFull ? burst - fewer : least + refill - ROUNDING;
         most = Math.min(burst + more, most + refill + ROUNDING);
       }
-      // Nobody knows how long ago the last message came: to begin with nothing is right, and so is a whole burst.
+      // The clock was set back, so the time since the last message is unknown. An empty bucket is correct, and so is a
+      // full one.
       if (passedMs < 0) [least, most] = [0, burst + more];
       if (least >= 1) return true;
       return most < 1 ? false : undefined;

@@ -1,4 +1,7 @@
-/** 04.6: one peer whose class changes. */
+/**
+ * Check 04.6 (rate limiting): when a peer's trust class changes, the limiter gives it no more than the higher class
+ * allows, and does not lock it out.
+ */
 import type { Check, Finding } from '#checkpoint';
 import { RATES, TRUST_CLASSES, type TrustClass } from '#given/lab-04-trust-gate';
 import { changingStories } from './dense.ts';
@@ -12,7 +15,7 @@ const PAIRS = TRUST_CLASSES.flatMap((lower, rank) =>
   TRUST_CLASSES.slice(rank + 1).map((better) => [lower, better] as const),
 );
 
-/** Two messages each time: slower than the rate of the lowest class. */
+/** The pause between pairs of messages that keeps a peer below the rate of the lowest class. */
 const MODEST_MS = 260;
 
 /** Judges a story with plenty of free memory, in which classes change. */
@@ -69,7 +72,7 @@ export const classCheck: Check = storyCheck({
         many(10, () => 2),
       ),
     ),
-    // A whole burst, a new class, a pause, and then as much as the new class allows.
+    // ann sends a whole burst, changes her class, pauses, and then sends one message more than the new burst.
     ...TRUST_CLASSES.flatMap((before) =>
       TRUST_CLASSES.filter((after) => after !== before).map((after) =>
         storyOf(
@@ -93,7 +96,7 @@ export const classCheck: Check = storyCheck({
         sends('ann', 'Isolated', [3_000, 4_100, 4_100, 4_100]),
       ),
     ),
-    // One peer takes what it can get, and one keeps to the lower rate.
+    // For each pair of classes, the peer sends as much as it can in one story, and keeps to the lower rate in another.
     ...PAIRS.flatMap(([lower, better]) =>
       [false, true].map((isModest): Story => {
         const pauseMs = isModest ? MODEST_MS : 2;
@@ -106,7 +109,7 @@ export const classCheck: Check = storyCheck({
         );
       }),
     ),
-    // A bucket that is almost full, a new class, a pause, and then more than its burst and its rate.
+    // ann changes her class with an almost full bucket, pauses, and then exceeds the new burst and rate.
     ...PAIRS.flatMap((pair) => [pair, [pair[1], pair[0]] as const]).map(([before, after]) => {
       const burst = every(0, RATES[after].burst + 1, 1_200);
       return storyOf(

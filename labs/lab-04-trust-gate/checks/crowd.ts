@@ -1,4 +1,8 @@
-/** 04.7: one person with many keys. The learner decides whom the limiter evicts. */
+/**
+ * Check 04.7 (rate limiting): tests the limiter under a Sybil attack, in which one person, Zoe, has many keys. The
+ * learner decides which peers the limiter evicts. A stranger is a peer of the class Isolated, and any other peer is a
+ * friend.
+ */
 import { check, type Check, type Finding, type Probe, type Rule } from '#checkpoint';
 import { TRUST_CLASSES, type CreateLimiter } from '#given/lab-04-trust-gate';
 import { remembering } from '#labs/harness/checks/remembering.ts';
@@ -13,7 +17,7 @@ import { judgeLimits, type LimitName } from './limits.ts';
 import { createOf, play, smaller, storyText, timeLine, type Answers, type Story } from './story.ts';
 import { judgingTwice, slackOf, type Played } from './story-check.ts';
 
-/** A story, and the limits that it is about. */
+/** A story (a test scenario), and the limits that it tests. */
 interface Told extends Story {
   readonly kind: 'story';
   readonly limits: readonly LimitName[];
@@ -25,7 +29,7 @@ type Seen = number | Answers | Heard;
 const told = (all: readonly Story[], ...limits: readonly LimitName[]): readonly Told[] =>
   all.map((story) => ({ ...story, kind: 'story', limits }));
 
-/** The goal: so many messages of newcomers are admitted in the first flood. */
+/** The number of messages from newcomers that must be admitted in the first flood, to meet the check's goal. */
 const NEWCOMERS_GOAL = NEWCOMERS / 2;
 
 const drawRing = (random: Random): Story => {
@@ -59,7 +63,10 @@ const drawCrowds = (random: Random): readonly Crowd[] => [
 
 const EVERY_LIMIT = ['strangersShareALimit', 'friendsGetThrough', 'friendsGetNoNewTokens'] as const;
 
-/** What a good eviction policy does beyond the law, and inputs that the node cannot bring. */
+/**
+ * Tests without points: what a good eviction policy does beyond the check's property, and inputs that cannot occur in
+ * the node.
+ */
 const probes: readonly Probe<Crowd, Played<Seen>>[] = [
   {
     name: 'dropped-when-full',
@@ -157,7 +164,7 @@ const heardByReference = remembering((flood: Flood) =>
   totalsOf(flood, playFlood(referenceCreate, flood)),
 );
 
-/** The first flood is the same under every seed. */
+/** Returns the results of the first flood, which is the same under every seed. */
 const firstFlood = (observations: readonly Played<Seen>[], crowds: readonly Crowd[]) => {
   const at = crowds.findIndex(({ kind }) => kind === 'flood');
   const flood = crowds[at] as Flood;

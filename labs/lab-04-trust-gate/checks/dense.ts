@@ -1,6 +1,6 @@
 /**
- * Short stories, drawn from a few awkward pauses and amounts, so that borders meet in many ways. Their seeds are fixed,
- * so no verdict depends on the seed of a run.
+ * Generates short stories (test scenarios) for lab 04 (rate limiting) from a few awkward pauses and message counts, so
+ * that edge cases combine in many ways. Their seeds are fixed, so no verdict depends on the seed of a run.
  */
 import { RATES, TRUST_CLASSES, type Peer, type TrustClass } from '#given/lab-04-trust-gate';
 import { combinations } from '#labs/harness/checks/awkward.ts';
@@ -9,7 +9,10 @@ import type { Message, Story } from './story.ts';
 import { every, many, sends, storyOf } from './story-check.ts';
 
 const TURNS = 10;
-/** Around the time of one token, of a whole burst, of a change of class, and of a quiet time. */
+/**
+ * Pauses near the times that matter: the refill of one token and of a whole burst, the second after a change of class,
+ * and the 2 s after which a peer is idle.
+ */
 const PAUSES_MS = [0, 0, 0, 0, 1, 11, 45, 110, 195, 245, 255, 255, 600, 1_001, 2_000];
 const NAMES = ['ann', 'ben', 'cleo', 'dora', 'emil', 'fay', 'gus', 'hana', 'ivo'];
 const FRIENDLY = TRUST_CLASSES.slice(1);
@@ -23,11 +26,14 @@ const drawTurns = (
   return many(TURNS, (index) => turn((atMs += index && random.pick(PAUSES_MS)))).flat();
 };
 
-/** One message, two, or one more than the burst. */
+/** Draws one message, two messages, or one more than the burst. */
 const drawBurst = (random: Random, peer: Peer, trust: TrustClass, atMs: number) =>
   sends(peer, trust, every(0, random.pick([1, 1, 2, RATES[trust].burst + 1]), atMs));
 
-/** These peers have plenty of memory, and change their classes. With `isSetBack`, the clock jumps back twice. */
+/**
+ * Draws stories in which peers change their classes, and the limiter has plenty of memory. With `isSetBack`, the clock
+ * jumps back twice.
+ */
 export const changingStories = (
   count: number,
   peers: number,
@@ -54,7 +60,7 @@ const CROWDS = combinations({
   draw: [1, 2],
 });
 
-/** Friends and Zoe's keys compete for a small memory. */
+/** Draws a story in which friends and the keys of the attacker Zoe compete for a small memory. */
 const drawCrowd = (random: Random, crowd: (typeof CROWDS)[number]): Story => {
   const { peersMax, friendsShare, isChanging } = crowd;
   const friends = Math.min(peersMax + 1, Math.floor(friendsShare * peersMax)) || 1;

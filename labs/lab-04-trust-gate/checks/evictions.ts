@@ -1,4 +1,8 @@
-/** Stories that bring a small memory to the point where one wrong eviction shows. */
+/**
+ * The fixed stories (test scenarios) of check 04.7 (rate limiting). Each fills a limiter's small memory so that one
+ * wrong eviction shows in its answers. Zoe is the attacker with many keys, a stranger is a peer of the class Isolated,
+ * and any other peer is a friend.
+ */
 import { RATES, TRUST_CLASSES, type Peer, type TrustClass } from '#given/lab-04-trust-gate';
 import { combinations } from '#labs/harness/checks/awkward.ts';
 import { QUIET_MS } from './limits.ts';
@@ -15,19 +19,19 @@ const within = (peersMax: number, ...messages: readonly (readonly Message[])[]):
 const burst = (peer: Peer, trust: TrustClass, atMs: number, more = 0) =>
   sends(peer, trust, every(0, RATES[trust].burst + more, atMs));
 
-/** So many keys send a burst each. */
+/** Makes the messages of `keys` keys of Zoe, which send one burst each. */
 const zoe = (keys: number, atMs: number, firstKey = 1) =>
   many(keys, (key) => burst(`zoe-${firstKey + key}`, 'Isolated', atMs)).flat();
 
-/** So many friends send one message each. */
+/** Makes the messages of `count` friends, which send one message each. */
 const friends = (count: number, trust: TrustClass, atMs: number, first = 1) =>
   many(count, (index) => sends(`friend-${first + index}`, trust, [atMs])).flat();
 
-/** So many keys send one message each, one after the other. */
+/** Makes the messages of `keys` keys of Zoe, which send one message each, one after the other. */
 const inTurn = (keys: number, fromMs: number, everyMs = 0) =>
   many(keys, (key) => sends(`zoe-${1 + key}`, 'Isolated', [fromMs + key * everyMs])).flat();
 
-/** Zoe goes through her keys five times at one moment. Before each round, so many friends send. */
+/** Zoe goes through her keys five times at one moment. Before each round, `friendCount` friends send. */
 const attack = (keys: number, atMs: number, friendCount = 0) =>
   many(5, () => [...friends(friendCount, 'Known', atMs), ...inTurn(keys, atMs)]).flat();
 
@@ -66,7 +70,10 @@ export const FRIEND_COMES: readonly Story[] = [
   ...FRIENDLY.map((trust) => within(2, zoe(2, 0), sends('ann', trust, [0]))),
 ];
 
-/** A friend empties its bucket, strangers come, and it sends again. It was a stranger, comes first, or comes last. */
+/**
+ * A friend empties its bucket, strangers come, and the friend sends again. In the three stories, the friend was a
+ * stranger before, comes first, or comes last.
+ */
 export const FRIEND_STAYS: readonly Story[] = [
   within(
     2,
@@ -107,7 +114,7 @@ export const ROOM_FOR_A_FRIEND: readonly Story[] = [
   within(2, friends(2, 'Known', 0), zoe(3, 200), burst('ann', 'Known', 260)),
 ];
 
-/** A friend of any class looks as if it did not need its bucket. */
+/** Stories for each class in which a friend looks idle, although the limiter still needs its bucket. */
 export const ALMOST_IDLE = FRIENDLY.flatMap((trust) => {
   const tokenMs = 1_000 / RATES[trust].perSecond;
   const almostMs = (RATES[trust].burst - 0.2) * tokenMs;

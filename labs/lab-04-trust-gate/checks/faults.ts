@@ -1,4 +1,7 @@
-/** Limiters with one fault each, for the question, and a correct one with memory for everybody. */
+/**
+ * The rate limiters for question 04.9: two with one fault each, which the learner must expose, and a correct one that
+ * remembers every peer.
+ */
 import { RATES, type CreateLimiter, type Peer, type TrustClass } from '#given/lab-04-trust-gate';
 
 export const FAULTS = {
@@ -15,7 +18,7 @@ interface Bucket {
   readonly trust: TrustClass;
 }
 
-/** Without a fault: the correct one. */
+/** Makes the limiter with this fault, or the correct one if no fault is given. */
 export const limiterWith =
   (fault?: Fault): CreateLimiter =>
   () => {

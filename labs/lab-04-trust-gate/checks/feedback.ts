@@ -1,4 +1,7 @@
-/** The feedback for a story in which a peer was admitted too often, or dropped for no reason. */
+/**
+ * Writes the feedback of lab 04 (rate limiting) for a story (a test scenario) in which a peer was admitted too often,
+ * or dropped for no reason.
+ */
 import type { Finding, TraceLine } from '#checkpoint';
 import { RATES, type TrustClass } from '#given/lab-04-trust-gate';
 import type { Breach } from './model.ts';
@@ -14,7 +17,10 @@ export const upTo = (story: Story, index: number): Story => ({
 export const traceTo = (story: Story, answers: Answers, index: number, mark: string): TraceLine[] =>
   endOf(timeLine(upTo(story, index), answers), mark);
 
-/** The interval that shows best how often a peer is admitted, with this message. */
+/**
+ * Returns the interval, ending with this message, in which the peer's admitted messages come closest to the limit or
+ * exceed it most.
+ */
 const stretchOf = (story: Story, answers: Answers, index: number, trust: TrustClass) => {
   const { peer, atMs } = story.messages[index]!;
   const { perSecond, burst } = RATES[trust];
@@ -53,7 +59,7 @@ export const timesText = (
   return `${times} times ${within(ms)}, where ${Math.floor(allowed)} are allowed`;
 };
 
-/** The same with the word: `3 messages within 40 ms, and 4 are allowed`. */
+/** Like `timesText`, but counts messages: `3 messages within 40 ms, and 4 are allowed`. */
 export const messagesText = (
   story: Story,
   answers: Answers,
@@ -99,7 +105,10 @@ export const findingOf = (story: Story, answers: Answers, breach: Breach): Findi
   };
 };
 
-/** The limiter returned something else than an answer. One that has slack has failed 04.3 already. */
+/**
+ * Returns a finding if the limiter returned something other than a boolean. A limiter with `slack` is exempt, because
+ * it has already failed 04.3.
+ */
 export const noAnswer = (story: Story, answers: Answers): Finding | undefined => {
   const index = answers.findIndex((answer) => typeof answer !== 'boolean');
   if (index === -1 || story.slack) return undefined;

@@ -1,4 +1,7 @@
-/** Half a minute in which one person with many keys sends without a pause, while friends and newcomers send as well. */
+/**
+ * Runs and judges the floods of check 04.7 (rate limiting): for half a minute, an attacker with many keys sends without
+ * a pause, while friends (trusted peers) and honest newcomers send as well.
+ */
 import type { Finding } from '#checkpoint';
 import { RATES, type CreateLimiter, type TrustClass } from '#given/lab-04-trust-gate';
 import { remembering } from '#labs/harness/checks/remembering.ts';
@@ -10,13 +13,13 @@ export interface Flood {
   readonly kind: 'flood';
   readonly peersMax: number;
   readonly keys: number;
-  /** Messages with each key, before it is the turn of the next one. */
+  /** The number of messages that the attacker sends with one key before using the next. */
   readonly atOnce: number;
 }
 
-/** In this time, one message a millisecond. */
+/** The duration of a flood. The attacker sends one message per millisecond on average. */
 export const FLOOD_MS = 30_000;
-/** Not in step with anybody else. */
+/** The interval between newcomers, chosen so that they are not in step with any other sender. */
 const NEWCOMER_EVERY_MS = 97;
 export const NEWCOMERS = Math.ceil(FLOOD_MS / NEWCOMER_EVERY_MS);
 
@@ -30,7 +33,7 @@ interface Friend {
 const FRIENDS: readonly Friend[] = [
   { name: 'ann', trust: 'Partner', everyMs: 20, fromMs: 0 },
   { name: 'ben', trust: 'Known', everyMs: 1_000, fromMs: 0 },
-  // She comes when the memory is full.
+  // cleo first sends when the memory is already full.
   { name: 'cleo', trust: 'Federated', everyMs: 50, fromMs: 10_000 },
 ];
 
@@ -81,7 +84,7 @@ const traceToFirstDrop = (run: Run, name: string) => {
 };
 
 const sentBy = ({ everyMs, fromMs }: Friend): number => (FLOOD_MS - fromMs) / everyMs;
-/** Of the messages of each friend. */
+/** The share of each friend's messages that must be admitted. */
 const FRIENDS_HEARD_MIN = 0.9;
 
 /** A flood in a sentence. */
@@ -96,7 +99,7 @@ const strangersShareALimit = (run: Run): Finding | undefined => {
   const allowed = peersMax * (burst + slack.more + (FLOOD_MS / 1_000) * perSecond);
   const admitted = admittedFrom(run, 'zoe') + admittedFrom(run, 'new');
   if (admitted <= allowed) return undefined;
-  // If the total is too high, one message was the first too many.
+  // If the total is too high, some message was the first to exceed the limit, so there is a finding.
   const { headline, trace = [] } = judgeLimits(run, answers, ['strangersShareALimit'])!;
   return {
     diagnosis: 'crowd-without-limit',

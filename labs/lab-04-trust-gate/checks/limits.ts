@@ -1,6 +1,7 @@
 /**
- * The limits of a limiter whose memory is full. Whom it remembers cannot be seen, so each limit is applied only where
- * every policy that keeps it must give the same answer.
+ * The properties ("limits") that check 04.7 requires of a rate limiter whose memory is full. The check cannot see which
+ * peers the limiter remembers, so it applies each limit only where every eviction policy that satisfies it must give
+ * the same answer. A stranger is a peer of the class Isolated, and any other peer is a friend.
  */
 import type { Finding } from '#checkpoint';
 import {
@@ -16,16 +17,16 @@ import { SETTLED_MS } from './model.ts';
 import { callText, nameOf, NO_SLACK, storyText } from './story.ts';
 import type { Answers, Message, Story } from './story.ts';
 
-/** After so long without a message, the bucket of any class is full. */
+/** The time without a message after which the bucket of any class is full. */
 const BUSY_MS = 250;
-/** After so long without any message, a limiter has room again. */
+/** The time without any message after which a limiter must have room again. It is called a quiet time below. */
 export const QUIET_MS = 2_000;
 
 /** Why a new peer must be admitted if nobody else has sent anything for a while. */
 export const WHY_OPEN =
   'a peer that has been idle for 2 s must make room, and the new peer gets a full bucket in its place';
 
-/** A message with its answer, and with what the earlier messages say about it. */
+/** A message with its answer, and with facts derived from the earlier messages. */
 interface Step extends Message {
   readonly isHeard: boolean;
   /** The class of its peer has changed within the last second. */
@@ -57,7 +58,7 @@ const withOneMore = (interval: Interval | undefined, atMs: number, rate: Rate): 
     ? { ...interval, count: interval.count + 1 }
     : { fromMs: atMs, count: 1 };
 
-/** `5 times within 40 ms, where 4 are allowed`; undefined if they are not too many. */
+/** Returns a text such as `5 times within 40 ms, where 4 are allowed`, or undefined if the count is within the rate. */
 const excessOf = (interval: Interval, atMs: number, rate: Rate): string | undefined => {
   const allowed = Math.floor(rate.burst + refillOf(interval, atMs, rate) + ROUNDING);
   if (interval.count <= allowed) return undefined;
@@ -113,7 +114,10 @@ const friendsGetThrough: Limit = ({ peersMax, slack }) => {
   };
 };
 
-/** The bucket of a friend. Unless the friend has surely got memory of its own, it is known for one moment only. */
+/**
+ * The known state of a friend's bucket. `isSure` means that the limiter certainly remembers this friend. Otherwise the
+ * state is valid only at the moment when its interval began.
+ */
 interface Kept {
   readonly interval: Interval | undefined;
   readonly isSure: boolean;
@@ -123,7 +127,7 @@ const friendsGetNoNewTokens: Limit = ({ peersMax, messages, slack = NO_SLACK }) 
   const friends = new Set(
     messages.filter(({ trust }) => trust !== 'Isolated').map(({ peer }) => peer),
   );
-  // Among more friends, a limiter may remember no stranger, or evict one friend for another.
+  // With more friends, a correct limiter may remember no stranger, or evict one friend for another.
   if (friends.size > peersMax / 2) return () => undefined;
   const seen = new Set<Peer>();
   const buckets = new Map<Peer, Kept>();
@@ -157,7 +161,10 @@ const friendsGetNoNewTokens: Limit = ({ peersMax, messages, slack = NO_SLACK }) 
   };
 };
 
-/** After a quiet time a peer gets in. Unless `isAtOnce`, it may be dropped first, and gets in after the next one. */
+/**
+ * Makes the limit that a peer is admitted after a quiet time. Unless `isAtOnce` is set, the peer may be dropped at
+ * first, and must be admitted after the next quiet time.
+ */
 const comingIn =
   (isAtOnce: boolean): Limit =>
   ({ jumps = [], slack = NO_SLACK }) => {
@@ -221,7 +228,7 @@ export const judgeLimits = (
       if (!breach) continue;
       return {
         ...breach,
-        // The reason of a limit is about evictions, and none was needed yet.
+        // A limit's own explanation is about evictions, so it is replaced if no eviction was needed yet.
         ...(classes.size <= story.peersMax && {
           because: `${rateText(trust)}, and memory has room for all peers of this run`,
         }),

@@ -1,4 +1,7 @@
-/** How many peers a limiter remembers. The heap is measured, because what a limiter reports of itself proves nothing. */
+/**
+ * Measures how many peers a rate limiter remembers, for check 04.7. It measures the heap, because what a limiter
+ * reports about itself proves nothing.
+ */
 import { Buffer } from 'node:buffer';
 import type { Finding } from '#checkpoint';
 import type { CreateLimiter, Limiter, TrustClass } from '#given/lab-04-trust-gate';
@@ -6,7 +9,7 @@ import { heldBytes } from '#labs/harness/checks/memory.ts';
 import { STARTED_MS } from './story.ts';
 import { many } from './story-check.ts';
 
-/** In several waves, so many keys of each class come at one moment. */
+/** An input of the measurement. In each of several waves, `keys` keys send as each of the `classes` at one moment. */
 export interface Memory {
   readonly kind: 'memory';
   readonly classes: readonly TrustClass[];
@@ -16,11 +19,14 @@ export interface Memory {
   readonly hasEmptyKey?: boolean;
 }
 
-/** Keys so long that each one is seen among everything else on the heap. Node.js keeps longer ones outside of it. */
+/**
+ * The size of a key. It is so large that each key stands out from everything else on the heap. Node.js keeps longer
+ * strings outside the heap.
+ */
 const KEY_BYTES = 2 ** 17;
 /**
- * The engine keeps a few keys by itself, for example while it compiles a function that has seen them. Divided among so
- * many limiters, these are less than one key.
+ * The number of limiters that are measured together. The engine itself keeps a few keys, for example while it compiles
+ * a function that has seen them. Divided among these limiters, that is less than one key each.
  */
 const LIMITERS = 10;
 const WAVES = 2;
@@ -30,7 +36,7 @@ const MESSAGES = 3;
 
 /** The keys are made here, so that only the limiter has them afterwards. */
 const sendWaves = (isHeard: Limiter, { classes, keys, hasEmptyKey }: Memory): void => {
-  // A string of its own: one that is put together would share its memory with the others.
+  // Each key gets its own memory. A concatenated string would share its memory with the others.
   const peers = many(keys, (key) => Buffer.alloc(KEY_BYTES, `${key} `).toString('latin1')).slice();
   for (let wave = 0; wave < WAVES; wave++) {
     const now = STARTED_MS + wave * PAUSE_MS;
@@ -61,11 +67,11 @@ export const playMemory = (create: CreateLimiter, memory: Memory): number => {
   for (const isHeard of limiters) sendWaves(isHeard, memory);
   const keys = (heldBytes() - before) / KEY_BYTES / LIMITERS;
   measured.splice(0, LIMITERS, ...limiters);
-  // Up to 0.8 keys too many are the engine's, and up to 0.2 too few are what it freed meanwhile.
+  // The rounding allows for up to 0.8 keys that the engine holds, and up to 0.2 that it has freed meanwhile.
   return Math.floor(keys + 0.2);
 };
 
-/** With one class fewer. */
+/** Returns smaller inputs, each with one class fewer. */
 export const smallerMemory = (memory: Memory): readonly Memory[] =>
   memory.classes.length > 1
     ? memory.classes.map((_, index) => ({ ...memory, classes: memory.classes.toSpliced(index, 1) }))

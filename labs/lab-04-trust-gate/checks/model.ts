@@ -1,12 +1,13 @@
 /**
- * What 04.3 to 04.6 allow a limiter with plenty of free memory: for any peers, changes of class and jumps of the
- * clock. The model follows the answers of the limiter, and finds the first one that no correct limiter gives.
+ * A model of what checks 04.3 to 04.6 allow a rate limiter with plenty of free memory, for any peers, changes of class
+ * and jumps of the clock. The model follows the answers of the limiter, and finds the first one that no correct limiter
+ * gives.
  */
 import { TRUST_CLASSES, type Peer, type TrustClass } from '#given/lab-04-trust-gate';
 import { createAccount, type Account } from './accounts.ts';
 import { clockAt, NO_SLACK, type Answers, type Slack, type Story } from './story.ts';
 
-/** After so long in one class, whatever was before makes no difference. */
+/** The time after a change of class from which the earlier class no longer matters. */
 export const SETTLED_MS = 1_000;
 
 /** A message that had to be admitted, or had to be dropped. */
@@ -33,14 +34,14 @@ interface History {
   rank: number;
   lastAt: number;
   changedAt: number;
-  /** The best class since only one counted, and the lowest since the last pause. */
+  /** `better` is the highest class that still counts for the peer, and `lower` the lowest since its last pause. */
   better: number;
   lower: number;
   /** The bucket of its present class. */
   only: Count;
   /** For each class, the admitted messages. */
   admitted: readonly Count[];
-  /** For each class, all messages since the last pause; undefined once they have exceeded it. */
+  /** For each class, a count of all messages since the last pause, or undefined once they have exceeded its rate. */
   sent: readonly (Count | undefined)[];
 }
 
@@ -103,7 +104,7 @@ const count = (history: History, now: number, index: number, isHeard: boolean) =
     each.account.note(true);
     return each;
   });
-  // What the better class has allowed is no debt in a lower one.
+  // Messages that a higher class allowed are not counted against a lower class.
   history.admitted = history.admitted.map((each, at) =>
     at < better ? countOf(at, index + 1, slack) : each,
   );
@@ -115,7 +116,7 @@ const count = (history: History, now: number, index: number, isHeard: boolean) =
     only.account.note(isHeard);
     return isWrong ? ({ role: 'only', rank, from: only.from } as const) : undefined;
   }
-  // Nobody knows how much is left when the second is over.
+  // The number of tokens at the end of the second after a change of class is unknown.
   history.only = countOf(rank, index + 1, slack, true);
   history.only.account.expects(now);
   if (isHeard && isTooMuch) {

@@ -1,4 +1,7 @@
-/** 04.8 and 04.9: which messages are admitted, and schedules that show two faults. */
+/**
+ * The two questions of lab 04 (rate limiting). In 04.8 the learner predicts which messages are admitted. In 04.9 the
+ * learner writes schedules that expose two faulty limiters.
+ */
 import type { Check } from '#checkpoint';
 import { TRUST_CLASSES, type Peer, type TrustClass } from '#given/lab-04-trust-gate';
 import { comparing, printed, witnessing, type Part } from '#labs/harness/checks/answering.ts';
@@ -29,7 +32,7 @@ const heardOf = ({ trust, sentAtMs }: Asked): readonly boolean[] | undefined => 
   return heard;
 };
 
-/** Three at once after a pause, somewhere among messages that come one by one. */
+/** Draws eight messages. Three of them arrive together after a pause, somewhere among the others. */
 const drawAsked = (random: Random): Asked => {
   const trust = 'Isolated';
   for (;;) {
@@ -38,7 +41,7 @@ const drawAsked = (random: Random): Asked => {
     const sentAtMs = [0];
     for (const gap of gaps) sentAtMs.push(sentAtMs.at(-1)! + 10 * gap);
     const heard = heardOf({ trust, sentAtMs });
-    // It is admitted because the dropped message before it cost nothing.
+    // The question needs a message that is admitted only because the dropped message before it cost no token.
     const isCheap = (isHeard: boolean, index: number): boolean =>
       isHeard && heard![index - 1] === false && sentAtMs[index]! - sentAtMs[index - 2]! < 200;
     if (heard?.some(isCheap)) return { trust, sentAtMs };
@@ -127,7 +130,7 @@ const storyOf = (steps: readonly string[]): Story => {
 const isStep = (step: unknown): step is string =>
   typeof step === 'string' && [SENDS, IS, WAIT].some((form) => form.test(step));
 
-/** Each peer that is admitted more often than the best class that it has allows. */
+/** Describes each peer that is admitted more often than its highest class allows. */
 const harmsIn = ({ messages }: Story, answers: readonly boolean[]): readonly string[] =>
   NAMES.flatMap((peer) => {
     const own = messages.flatMap((each, index) =>

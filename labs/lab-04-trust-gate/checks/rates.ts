@@ -1,4 +1,7 @@
-/** 04.3 to 04.5: a few peers that all have room in memory, and the rate of each. */
+/**
+ * Checks 04.3 to 04.5 (rate limiting): each peer gets the rate of its trust class, whatever other peers send and even
+ * if the clock jumps. In these checks the limiter has enough memory for all peers.
+ */
 import { TOP, type Check, type Finding } from '#checkpoint';
 import { RATES, TRUST_CLASSES, type Peer, type TrustClass } from '#given/lab-04-trust-gate';
 import {
@@ -15,7 +18,7 @@ import { findingOf, noAnswer, rateText } from './feedback.ts';
 
 const HOUR_MS = 3_600_000;
 
-/** Now and then several messages at once, and pauses of all lengths. */
+/** Draws the times of messages. Some arrive together, and the pauses have all lengths. */
 const drawTimes = (random: Random, count: number, pauseMsMax: number): readonly number[] => {
   let atMs = 0;
   return many(count, () => {
@@ -47,7 +50,7 @@ const rateCheck = storyCheck({
   points: 16,
   stories: ({ random }) => [
     LAST_TOKEN,
-    // After a pause there is one burst, however long it was.
+    // After a pause there is one burst, however long the pause was.
     storyOf(sends('ann', 'Isolated', [0, 0, 5_000, 5_000, 5_000])),
     // Around the end of a second, nothing special happens.
     storyOf(sends('ann', 'Isolated', [0, 990, 990, 1_010, 1_010])),
@@ -56,7 +59,7 @@ const rateCheck = storyCheck({
       sends(
         'ann',
         'Isolated',
-        // So long that a limiter which looks back only a second is found out.
+        // The story is long enough to expose a limiter that looks back only one second.
         many(2_000, (index) => 5 * index),
       ),
     ),
@@ -122,7 +125,7 @@ const ODD_PEERS: readonly (readonly Peer[])[] = [
   ['1', '01', '1.0'],
 ];
 
-/** More than the round numbers that a program might have in place of `peersMax`. */
+/** A number of peers above the round numbers that a program might hard-code in place of `peersMax`. */
 const MANY_PEERS = 1_025;
 
 /** ann empties her bucket, many others send one message each, and her bucket is still empty. */
@@ -246,7 +249,10 @@ const drawSilence = (random: Random, trust: TrustClass): Story => {
   };
 };
 
-/** The clock is set twice. Before, between and after, ann sends a burst too many, and then at her rate. */
+/**
+ * The clock is set twice. Before, between and after the jumps, ann sends more than two bursts, and then keeps to her
+ * rate.
+ */
 const setTwice = (trust: TrustClass, firstMs: number, secondMs: number): Story => {
   const times = [0, 1_000, 2_000].flatMap((fromMs) => [
     ...every(0, 2 * RATES[trust].burst + 1, fromMs),
@@ -276,14 +282,14 @@ const clockCheck = storyCheck({
     ...[
       -HOUR_MS,
       HOUR_MS,
-      // Clocks are also put right by a little.
+      // Clocks are also corrected by small amounts.
       -1_000,
       ...many(3, () => -1_000 * between(random, 2, 59)),
       ...many(6, (index) => (index % 2 ? 1 : -1) * 60_000 * between(random, 1, 500)),
     ].map((byMs, index) => {
       const trust = TRUST_CLASSES[index % 3]!;
       const before = many(30, (at) => 5 * at);
-      // At its rate, then all at once.
+      // After the jump, ann first keeps to her rate, and then sends many messages at once.
       const after = [...many(6, (at) => 400 + 120 * at), ...many(60, () => 1_500)];
       return {
         ...storyOf(sends('ann', trust, [...before, ...after])),

@@ -1,4 +1,7 @@
-/** 04.1 and 04.2: the class of a score, and who may take part in a topic. */
+/**
+ * Checks 04.1 and 04.2 (access control): `classOf` maps a trust score to its class, and `mayEnter` decides who may take
+ * part in a topic.
+ */
 import { check, type Check, type Finding } from '#checkpoint';
 import { TRUST_CLASSES, type Peer, type Rule, type TrustClass } from '#given/lab-04-trust-gate';
 import {
@@ -65,7 +68,7 @@ interface Guest {
   readonly trust: TrustClass;
 }
 
-/** A rule that only a newer version would write. */
+/** Casts an unknown rule, such as a newer version might write, to the type `Rule`. */
 const later = (rule: object): Rule => rule as Rule;
 
 const RULES: readonly (Rule | undefined)[] = [
@@ -78,7 +81,7 @@ const RULES: readonly (Rule | undefined)[] = [
   { access: 'Private', allowed: ['zoe', 'dora', 'cleo'] },
 ];
 
-/** Unknown rules that look like known ones. The node validates its rules, so these never reach the gate. */
+/** Unknown rules that look like known ones. The node validates its rules, so these never reach `mayEnter` there. */
 const ODD_RULES: readonly Rule[] = [
   ...['Steward', '', 'known', 'Know', 'KnownWell', '0', 'length', ...INHERITED_NAMES].map(
     (minTrust) => ({ access: 'TrustGated', minTrust }),
@@ -99,7 +102,7 @@ const guestOf = (peer: Peer, ...allowed: readonly Peer[]): Guest => ({
 
 const MEMBERS = Array.from({ length: BEYOND.bits8 }, (_, index) => `member-${index + 1}`);
 
-/** In the node, every name is a DID, and all DIDs have the same length. */
+/** Peers with unusual names. They cannot occur in the node, where every name is a DID and all DIDs have one length. */
 const ODD_GUESTS: readonly Guest[] = [
   ...AWKWARD_STRINGS.flatMap((peer): readonly Guest[] => [
     guestOf(peer, peer),
@@ -107,7 +110,7 @@ const ODD_GUESTS: readonly Guest[] = [
     { rule: { access: 'Public' }, peer, trust: 'Isolated' },
     { rule: { access: 'TrustGated', minTrust: 'Known' }, peer, trust: 'Known' },
   ]),
-  // One key is not another, and not a list of keys.
+  // A key must not be confused with a similar key, or with a list of keys.
   ...[...Object.values(CONFUSABLE), ['ann', ' ann'], ['1', '01'], ['ann', 'a.n']].flatMap(
     ([first, second]) => [
       guestOf(first, second),

@@ -1,4 +1,7 @@
-/** Shared by the checks of the limiter: how a story is drawn, and how it is played. */
+/**
+ * Helpers that the checks of the rate limiter in lab 04 share. They build stories (test scenarios of timed messages),
+ * and make a check that runs and judges them.
+ */
 import { check, type Check, type Draw, type Finding, type Parts, type Probe } from '#checkpoint';
 import { RATES, type Peer, type TrustClass } from '#given/lab-04-trust-gate';
 import { quietly } from '#labs/harness/checks/quietly.ts';
@@ -6,11 +9,11 @@ import type { Random } from '#reference/sim/random.ts';
 import { createOf, PEERS_MAX, play, smaller, storyText, timeLine } from './story.ts';
 import type { Answers, Message, Slack, Story } from './story.ts';
 
-/** A whole number, both ends included. */
+/** Draws an integer from `least` to `most`, both included. */
 export const between = (random: Random, least: number, most: number): number =>
   least + random.integer(most - least + 1);
 
-/** So many of them. */
+/** Returns `count` values, each made by `draw`. */
 export const many = <Value>(count: number, draw: (index: number) => Value): readonly Value[] =>
   Array.from({ length: count }, (_, index) => draw(index));
 
@@ -27,16 +30,17 @@ export const storyOf = (...messages: readonly (readonly Message[])[]): Story => 
   messages: messages.flat().sort((left, right) => left.atMs - right.atMs),
 });
 
-/** `count` times, the first at `fromMs`. */
+/** Returns `count` points in time, `pauseMs` apart, the first at `fromMs`. */
 export const every = (pauseMs: number, count: number, fromMs = 0): readonly number[] =>
   many(count, (index) => fromMs + index * pauseMs);
 
-/** A stranger sends with two tokens, with one, with none, and with a half. */
+/** A story in which a stranger sends while its bucket holds two tokens, one, none, and half a token. */
 export const LAST_TOKEN = storyOf(sends('ann', 'Isolated', [0, 0, 0, 50]));
 
 /**
- * The direction in which a limiter gets `LAST_TOKEN` wrong, if it does. Few stories can avoid the last token of a
- * bucket, so the later checks leave out a run that is right with one token of slack, and only 04.3 charges for the slip.
+ * Returns the direction in which a limiter gets `LAST_TOKEN` wrong, if it does. Few stories can avoid the last token of
+ * a bucket. So the later checks leave out a run that is correct with a slack (a tolerance) of one token, and this
+ * mistake costs points only in 04.3.
  */
 export const slackOf = (parts: Parts): Slack | undefined => {
   const answers = quietly(() => play(createOf(parts), LAST_TOKEN));
@@ -52,7 +56,7 @@ export interface Played<Seen = Answers> {
   readonly slack?: Slack | undefined;
 }
 
-/** Judges with slack first, and then without. 04.3 is the cause of what only the second finds. */
+/** Judges with slack first, and then without. If only the second judgement fails, 04.3 is named as the cause. */
 export const judgingTwice = <Input, Seen>(
   judge: (input: Input, played: Played<Seen>) => Finding | undefined,
 ): Pick<Check<Input, Played<Seen>>, 'judge' | 'causes'> => ({
