@@ -1,15 +1,18 @@
-/** A bar on the terminal, if there is one; and Ctrl-C, heard between two rounds. */
+/**
+ * Shows the progress of `npm run swarm` as a bar, if standard error is a terminal. It also notes Ctrl-C, so that the
+ * run can stop between two rounds.
+ */
 import { percent } from './chart.ts';
 import type { SwarmProgress, SwarmObservers } from './play.ts';
 
-/** Nobody wants a bar that is gone before it is seen. */
+/** The bar appears only after this time, so that it does not flash in a short run. */
 const AFTER_MS = 300;
 const BAR_WIDTH_MAX = 30;
-/** Below that a bar says nothing that the number beside it does not. */
+/** A narrower bar would show no more than the number beside it. */
 const BAR_WIDTH_MIN = 8;
 const COLUMNS_DEFAULT = 80;
 
-/** The line, never as wide as the terminal: one that wraps cannot be wiped. */
+/** The progress line. It is narrower than the terminal, because a line that wraps cannot be erased. */
 export const progressLine = ({ round, of, share }: SwarmProgress, columns: number): string => {
   const last = of === undefined ? undefined : Math.max(round, of);
   const text = `round ${round}${last === undefined ? '' : ` of about ${last}`}, ${percent(share)} know`;
@@ -27,7 +30,7 @@ export interface Watcher extends SwarmObservers {
   end(): void;
 }
 
-/** Watches a run on standard error. To be ended. */
+/** Shows the progress of a run on standard error. The caller must call `end`. */
 export const createWatching = (): Watcher => {
   const beganMs = performance.now();
   const terminal = process.stderr;
@@ -43,7 +46,7 @@ export const createWatching = (): Watcher => {
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, interrupt);
   const draw = (lineOf: (columns: number) => string): void => {
     if (!terminal.isTTY || performance.now() - beganMs < AFTER_MS) return;
-    // A terminal that does not know its width says 0.
+    // A terminal that does not know its width reports 0.
     const line = lineOf(terminal.columns || COLUMNS_DEFAULT);
     if (line !== drawn) terminal.write(`\r\u001B[2K${line}`);
     drawn = line;

@@ -1,4 +1,7 @@
-/** The default form of `npm run swarm`: how many agents come to hold one state, and what liars can do about it. */
+/**
+ * The default form of `npm run swarm`: simulates how many agents come to hold the same state, and how Byzantine agents
+ * (`liars`) can interfere.
+ */
 import { noSwarmTelemetry } from '#reference/swarm/telemetry/signals.ts';
 import { giveReason, wantsJson } from '../../terminal/envelope.ts';
 import { EXIT } from '../../terminal/exit.ts';
@@ -27,10 +30,10 @@ const EXAMPLES = {
     'a writer that signs twice: the swarm splits',
 };
 
-/** Contacts that the calibration loop repeats at most: a second of them. */
+/** The most contacts that the calibration loop makes. They take about a second. */
 const BARE_CONTACTS_MAX = 2e7;
 
-/** What a bare loop of as many contacts takes; scaled up where that would be long. */
+/** The time in ms that a bare loop needs for the contacts of a run. For a long run, it is extrapolated. */
 const calibrate = (
   { agents, engine }: Plan,
   { rounds, interrupted }: SwarmPlayed,
@@ -43,7 +46,7 @@ const calibrate = (
   return (performance.now() - beganMs) * (contacts / measured);
 };
 
-/** Plays a plan, prints it with the addition for its end, and returns the exit code. */
+/** Runs a plan, prints the result and the output of `additionTo`, and returns the exit code. */
 export const runPlan = async (
   args: ParsedArgs,
   plan: Plan,

@@ -1,6 +1,9 @@
-/** What the pictures of the swarm share. Each is self-contained: no script, no font, nothing fetched. */
+/**
+ * The frame and the style that the SVG pictures of `npm run swarm` share. Each picture is self-contained: it has no
+ * script, and loads no font or other file.
+ */
 
-/** Colours by role, in light and in dark: a page that shows the picture says which. */
+/** The colours by role, for a light and a dark theme. The page that shows the picture selects the theme. */
 const STYLE = `
     svg { --ground: #ffffff; --ink: #1f2328; --faint: #d0d7de; --line: #0969da; --dash: #9a6700; }
     @media (prefers-color-scheme: dark) {
@@ -12,7 +15,7 @@ const STYLE = `
     .dot { fill: var(--line); }
     .oracle { fill: none; stroke: var(--dash); stroke-width: 2; stroke-dasharray: 6 4; }`;
 
-/** Text as it stands in an element of SVG or HTML. Quotes stay as they are. */
+/** Escapes text for the content of an SVG or HTML element. Quotes stay as they are. */
 export const escapeXml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 
@@ -24,7 +27,7 @@ export interface Frame {
   readonly attributes?: string;
   /** More rules of CSS, each after a line break. */
   readonly style?: string;
-  /** What stands before each element. */
+  /** The indentation of each element. */
   readonly indent?: string;
 }
 

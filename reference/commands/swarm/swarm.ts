@@ -1,4 +1,4 @@
-/** `npm run swarm`: reads the words, and runs the form of the command that they select. */
+/** The entry point of `npm run swarm`: parses the arguments, and runs the form (the kind of run) that they select. */
 import { Fault } from '#contracts/faults.ts';
 import { ALGORITHMS } from '#reference/swarm/consensus/catalog.ts';
 import { EXIT } from '../../terminal/exit.ts';
@@ -19,7 +19,7 @@ import { checkNamedFiles } from './outputs.ts';
 import { spreading } from './spreading.ts';
 import { world } from './world/world.ts';
 
-/** In the order of the help. If the words of two forms are typed, the later form is selected. */
+/** The forms, in the order of the help. If the words of two forms are typed, the later form is selected. */
 const FORMS: readonly SwarmForm[] = [
   spreading,
   world,

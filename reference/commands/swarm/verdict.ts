@@ -1,4 +1,7 @@
-/** What came of a run, said plainly: safety (no two states) and liveness (everybody, in the end) apart. */
+/**
+ * Judges a run of `npm run swarm`, and explains the verdict. It distinguishes violations of safety (a second or a
+ * forged state was accepted) from those of liveness (not all correct agents accepted in the end).
+ */
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { hasLyingWriter } from '#reference/swarm/agents/adversaries.ts';
 import type { SwarmRun } from '#reference/swarm/engines/run.ts';
@@ -11,7 +14,7 @@ export const VERDICTS = [
   'converged',
   /** Correct agents accepted different states of one version. */
   'split',
-  /** Correct agents accepted what the writer never wrote. */
+  /** Correct agents accepted a state that the writer never wrote. */
   'felled',
   /** Nobody accepted anything. */
   'undecided',
@@ -52,7 +55,7 @@ const EXITS: Readonly<Record<SwarmVerdict, number>> = {
 
 export const exitOfVerdict = (verdict: SwarmVerdict): number => EXITS[verdict];
 
-/** How many accepted what, the most first. */
+/** The number of agents that accepted each state, the largest number first. */
 const countsOf = ({ accepted }: SwarmRun): string =>
   [...accepted]
     .sort(([, left], [, right]) => right - left)
@@ -113,7 +116,7 @@ export const explain = (
     case 'partial':
       return [
         `NOT EVERYBODY: ${grouped(informed)} of ${grouped(correct)} correct agents, ${percent(informed / correct)}, after ${rounds.length} rounds`,
-        // A committee's decision stands; what did not reach everybody is its certificate.
+        // With a committee, the decision was made, and only its certificate did not reach all agents.
         ...(decision && !committee
           ? [
               whyNot(plan, voters, verdict),

@@ -1,4 +1,4 @@
-/** Plays and records one run of a consensus algorithm. */
+/** Runs a consensus algorithm once for `npm run swarm`, and records the telemetry of the run. */
 import { CATALOG } from '#reference/swarm/consensus/catalog.ts';
 import type { ConsensusRun, RunOptions } from '#reference/swarm/consensus/run.ts';
 import { consensusReporter } from '#reference/swarm/telemetry/consensus.ts';

@@ -1,4 +1,4 @@
-/** Writes the recording of a run to the files that the user named, with the encoders of the node. */
+/** Writes the telemetry of a swarm run to the files that the user named. It uses the same encoders as the node. */
 import { omittedOf, STORED_MAX, type Recorder } from '#reference/swarm/telemetry/recorder.ts';
 import { exposeMetrics } from '#reference/host/telemetry/exposition.ts';
 import { otlpOf } from '#reference/host/telemetry/otlp.ts';

@@ -1,4 +1,4 @@
-/** The recording of a run as one HTML page. The page has no script, and loads no other file. */
+/** Renders the telemetry of a swarm run as one HTML page. The page has no script, and loads no other file. */
 import type { Distribution } from '#contracts/telemetry.ts';
 import type {
   RecordedEvent,
@@ -19,7 +19,7 @@ export interface Heading {
   readonly command: string;
 }
 
-/** Events of one name that the page lists. */
+/** The most events of one name that the page lists. */
 const LISTED_MAX = 12;
 
 const STYLE = `

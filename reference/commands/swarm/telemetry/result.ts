@@ -1,4 +1,4 @@
-/** The signals that are known only at the end of a run of gossip. */
+/** Reports the metrics and events that are known only at the end of a gossip run of `npm run swarm`. */
 import { reportBrokenLaw } from '#reference/swarm/telemetry/reports.ts';
 import type { SwarmTelemetry } from '#reference/swarm/telemetry/signals.ts';
 import type { Plan } from '../plan.ts';

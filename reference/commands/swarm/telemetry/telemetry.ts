@@ -1,4 +1,4 @@
-/** Starts the recording of a run, only if `metrics`, `otlp` or `page` is typed. */
+/** Starts to record the telemetry of a swarm run, only if `metrics`, `otlp` or `page` is typed. */
 import type { SwarmTelemetry } from '#reference/swarm/telemetry/signals.ts';
 import type { ParsedArgs } from '../../../terminal/words.ts';
 import type { Addition } from '../form.ts';

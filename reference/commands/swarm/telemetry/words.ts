@@ -1,4 +1,4 @@
-/** The words that record a run. */
+/** The options of `npm run swarm` that write the telemetry of a run to a file. */
 import type { OptionSpec } from '../../../terminal/words.ts';
 
 export const telemetryWords: OptionSpec = {

@@ -1,4 +1,7 @@
-/** A hierarchy that follows the regions: groups inside each region, their ambassadors, and the ambassadors of the regions. */
+/**
+ * Builds the hierarchy for `npm run swarm world`. It follows the regions: groups inside each region, then a group of
+ * their super-peers (`ambassadors`), and at the top a group of the super-peers of all regions.
+ */
 import type { AgentNumber } from '#contracts/swarm.ts';
 import { firstBy, membersOf, rankBy, startsOf } from '#reference/layers/hierarchy/hierarchy.ts';
 import { blake3 } from '#reference/layers/swarm/blake3.ts';

@@ -1,4 +1,4 @@
-/** The words of `npm run swarm world`, and the plan that they describe. */
+/** Parses the options of `npm run swarm world` into the plan of a run. */
 import { Fault } from '#contracts/faults.ts';
 import { PEER_CHOICES, type PeerChoice } from '#reference/swarm/worlds/peers.ts';
 import { WORLDS, type WorldName } from '#reference/swarm/worlds/worlds.ts';
@@ -62,13 +62,13 @@ export const optionSpec: OptionSpec = {
 
 export interface WorldPlan extends Pick<Plan, 'agents' | 'fanOut' | 'liars' | 'groups' | 'seed'> {
   readonly world: WorldName;
-  /** Undefined on the plane. */
+  /** The number of regions, or undefined on the plane. */
   readonly regions: number | undefined;
   readonly delayMs: number;
   readonly peers: PeerChoice;
   readonly unreliable: number;
   readonly churn: number;
-  /** Always false with uniform peers. */
+  /** Whether agents learn which near peers answer. It is always false with uniform peers. */
   readonly learning: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** Plays a plan in its world, and then the baseline: the same world and faults with uniform peers and without groups. */
+/**
+ * Runs the plan of `npm run swarm world`, and then its baseline: the same world and faults, with uniform peers and
+ * without groups.
+ */
 import { setImmediate as turn } from 'node:timers/promises';
 import { blake3, toHex } from '#reference/layers/swarm/hash.ts';
 import {
@@ -24,13 +27,13 @@ export interface Figures {
   readonly waitMs: number;
   readonly contacts: number;
   readonly unansweredShare: number;
-  /** Undefined on the plane. */
+  /** The share of the contacts that go between regions, or undefined on the plane. */
   readonly crossRegionShare: number | undefined;
 }
 
 interface Run {
   readonly figures: Figures;
-  /** From time 0 on, one for each round. Empty if the run was stopped in the warm-up. */
+  /** One moment for each round, from time 0 on. The list is empty if the run was stopped in the warm-up. */
   readonly moments: readonly Moment[];
   readonly receivedMs: Float64Array;
 }
@@ -38,7 +41,7 @@ interface Run {
 export interface WorldPlayed extends Run {
   readonly world: SwarmWorld;
   readonly members: Members;
-  /** Undefined if the plan is its own baseline, or if the command was stopped. */
+  /** The figures of the baseline. Undefined if the plan is its own baseline, or if the command was stopped. */
   readonly baseline: Figures | undefined;
   /** Whether a group or a region has no present ambassador when the churn is over. */
   readonly isCutOff: boolean;

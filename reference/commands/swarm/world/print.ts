@@ -1,4 +1,4 @@
-/** A run in a world as lines for people, and as JSON for programs. */
+/** Formats a run of `npm run swarm world` as lines for people, and as JSON for programs. */
 import chalk from 'chalk';
 import { commandsHere } from '../../../terminal/commands-here.ts';
 import { fitted, terminalColumns } from '../../../terminal/fitted.ts';

@@ -1,11 +1,14 @@
-/** Where the state is, as SVG: a curve over time for each region, or a map of the plane with the times of arrival. */
+/**
+ * Draws as SVG how the state spreads in `npm run swarm world`: a curve over time for each region, or a map of the plane
+ * with the times of arrival.
+ */
 import wrapAnsi from 'wrap-ansi';
 import type { Point } from '#reference/swarm/worlds/nearest.ts';
 import { grouped, percent } from '../chart.ts';
 import { escapeXml, svgDocument } from '../svg.ts';
 import type { WorldPlayed } from './play.ts';
 
-/** Narrow enough that the text can be read on a phone. */
+/** The picture is narrow enough that its text can be read on a phone. */
 const WIDTH = 420;
 const MARGIN = 16;
 const LINE = 18;
@@ -64,9 +67,9 @@ const curves = ({ moments }: WorldPlayed): Part[] => {
   ];
 };
 
-/** Places are random, so the first agents of a larger swarm are a fair sample. */
+/** Positions are random, so the first agents of a larger swarm are a fair sample. */
 const DOTS_MAX = 3_000;
-/** One for each span of time, the earliest first. */
+/** The opacity of the dots for each span of time, the earliest first. */
 const OPACITIES = [1, 0.7, 0.45, 0.25];
 
 const map = (played: WorldPlayed, places: readonly Point[]): Part[] => {

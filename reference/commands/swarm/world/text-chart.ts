@@ -1,4 +1,7 @@
-/** Where the state is, for a terminal: a strip over time for each region, or maps of the plane. It uses no colour. */
+/**
+ * Draws as text how the state spreads in `npm run swarm world`: a strip over time for each region, or maps of the
+ * plane. It uses no colour.
+ */
 import type { Moment } from '#reference/swarm/worlds/spread.ts';
 import { fitted } from '../../../terminal/fitted.ts';
 import { grouped, percent } from '../chart.ts';

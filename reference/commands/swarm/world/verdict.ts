@@ -1,4 +1,6 @@
-/** The verdict of a run in a world: whether all agents received the state, and if not, why and which word helps. */
+/**
+ * The verdict of `npm run swarm world`: whether all agents received the state, and if not, why and which option helps.
+ */
 import { QUIET_MS } from '#reference/swarm/worlds/spread.ts';
 import { grouped, percent } from '../chart.ts';
 import type { SwarmVerdict } from '../verdict.ts';

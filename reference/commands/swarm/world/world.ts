@@ -1,4 +1,7 @@
-/** The form `npm run swarm world`: how one state travels if some agents are near and others are far. */
+/**
+ * The command `npm run swarm world`: simulates how one state spreads by gossip if some agents are near each other and
+ * others are far apart.
+ */
 import { giveReason, wantsJson } from '../../../terminal/envelope.ts';
 import type { ParsedArgs } from '../../../terminal/words.ts';
 import type { SwarmForm } from '../form.ts';
