@@ -1,4 +1,4 @@
-/** What `node backup` does: a copy of a home in one file, also while its node runs. */
+/** Implements `node backup`: copies a data directory (`Home`) into one file, also while its node runs. */
 import { existsSync, statSync } from 'node:fs';
 import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -30,7 +30,7 @@ import {
   type Header,
 } from './format.ts';
 
-/** The store of a home, and whose it is as far as it says so. */
+/** The lines of a store, with its network and its owner if they are known. */
 interface Source {
   readonly network?: string;
   readonly owner?: string;
@@ -44,7 +44,7 @@ const OLDER_NODE =
 const sourceOfRunning = async (control: Control): Promise<Source> => {
   const status = await callNode(control, 'network.status');
   const lines = await readStore(control).catch((error: unknown) => {
-    // It has just answered.
+    // The node has just answered, so it does run, but lacks the route for backups.
     const isOlder = error instanceof Fault && error.code === 'node_not_running';
     throw isOlder ? new Fault('node_unreachable', OLDER_NODE) : error;
   });
@@ -78,11 +78,11 @@ const readFiles = async ({ directory }: Home) => {
 /** Where a backup goes. */
 interface Target {
   readonly path: string;
-  /** Of the older backup that it replaces. */
+  /** The header of the older backup that the new one replaces. */
   readonly older: Header | undefined;
 }
 
-/** A new file, or one with an older backup. A device or a pipe would hand the key to whoever reads there. */
+/** The target must be a new file, or one with an older backup. A device or a pipe would pass the key to its reader. */
 const targetOf = async (file: string): Promise<Target> => {
   const isFolder = existsSync(file) && statSync(file).isDirectory();
   const path = isFolder ? undefined : checkOutput(file, BACKUP);
@@ -114,7 +114,10 @@ const doubtAbout = async (home: Home, isSealed: boolean): Promise<string | undef
   }
 };
 
-/** What would be lost if the backup in `newer` replaced the one in `older`; undefined if nothing. */
+/**
+ * Describes what would be lost if the backup in `newer` replaced the one in `older`. Returns undefined if nothing
+ * would.
+ */
 const lossBy = async (
   older: string,
   newer: string,
@@ -168,8 +171,9 @@ export interface Made extends Header {
 }
 
 /**
- * Copies a home into a file; undefined where Ctrl-C came first. With `sealed` the copy of the key has a passphrase. A
- * sealed key keeps its own. A wrong one is only warned of, because a nightly job must still make its backup.
+ * Copies a data directory into a file. Returns undefined if Ctrl-C stopped it. With `sealed`, the copy of the key is
+ * encrypted with a passphrase. A key that is sealed already keeps its passphrase. A wrong passphrase causes only a
+ * warning, because a nightly job must still make its backup.
  */
 export const backup = async (
   home: Home,
@@ -180,7 +184,7 @@ export const backup = async (
   const target = await targetOf(file);
   const doubt = target.older && (await doubtAbout(home, seed === undefined));
   if (doubt) throw new Fault('usage', `${file} ${doubt}`);
-  // Before the store: what was acknowledged by then is in it.
+  // The files are read before the store, so that the copy of the store has all records that they acknowledge.
   const files = await readFiles(home);
   const startFile = await readIfThere(join(home.directory, START_FILE));
   const isSealed = seed === undefined || sealed;
@@ -190,7 +194,7 @@ export const backup = async (
   }
   const tried: Tried = seed ? { seed } : await tryPassphrase(home);
   const source = await runningOr(home, sourceOfRunning, () => sourceOfStopped(home));
-  // Ctrl-C must not leave a half of the file: the key is in its first lines. A second one ends the process.
+  // Ctrl-C must not leave a partial file, because the key is in its first lines. A second Ctrl-C ends the process.
   const stop = new AbortController();
   const interrupt = (): void => stop.abort();
   process.once('SIGINT', interrupt);
@@ -216,9 +220,10 @@ export const backup = async (
       stop.signal.throwIfAborted();
     };
     const replaced = hasContent(path);
-    // Not the mode or owner of an earlier file: that one may have held a sealed key, or no key at all.
+    // The file does not inherit the mode or owner of an earlier one, which may have held a sealed key, or no key at
+    // all.
     await writeFileDurably(path, unlessStopped(bytes, stop.signal), 0o600, { beforeNamed });
-    // Halves that a power cut or kill -9 left have the key in them.
+    // Partial files that a power cut or kill -9 left behind contain the key.
     for (const half of await leftOvers(path).catch(() => [])) await rm(half, { force: true });
     const { size } = await stat(path);
     warnOfPassphrase(isSealed, tried);

@@ -1,13 +1,15 @@
 /**
- * A backup: one file with everything that a home needs, compressed by gzip, a line for each thing.
+ * Writes and reads the format of a backup: one file with everything that a data directory needs. It has a line of JSON
+ * for each item, and is compressed by gzip.
  *
  *   {"kind":"murmuration/backup/1","network":ID,"owner":DID,"createdAt":TIME}
- *   {"file":"key.json","base64":BYTES}      the small files of the home
+ *   {"file":"key.json","base64":BYTES}      the small files of the directory
  *   ["record/ID","{...}"]                   every key and value of the store
- *   {"lines":COUNT,"sha256":HEX}            of all lines above, their ends included
+ *   {"lines":COUNT,"sha256":HEX}            of all lines above, with their line ends
  *
- * It is a logical copy: a running node gives it as well as a stopped one, and another version of the store's
- * own files can take it. Which files there may be is a closed list, so no backup writes outside of a home.
+ * It is a logical copy, so it can be made from a running node as well as a stopped one, and restored into a store with
+ * another file format. The names of the files come from a fixed list, so a restore cannot write outside of the data
+ * directory.
  */
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
@@ -27,7 +29,10 @@ const VERSION = 1;
 /** The first characters of every backup. */
 export const BACKUP_BEGIN = `{"kind":"${KIND}`;
 
-/** The small files of a home with their modes, in the order in which they are read: what was acknowledged comes first. */
+/**
+ * The small files of a data directory with their modes, in the order in which they are read. `acknowledged.json` comes
+ * first.
+ */
 export const FILES = {
   'acknowledged.json': 0o600,
   'key.json': 0o600,
@@ -58,7 +63,7 @@ export type Item = z.infer<typeof fileSchema> | z.infer<typeof entrySchema>;
 
 const lineOf = (value: object): Buffer => Buffer.from(`${JSON.stringify(value)}\n`);
 
-/** The bytes of a backup. What goes wrong while the store is read comes out of the loop that reads them. */
+/** The bytes of a backup. An error in reading the store is thrown in the caller's loop over these bytes. */
 export const packBackup = (
   header: Header,
   files: readonly (readonly [FileName, Uint8Array])[],
@@ -104,7 +109,7 @@ const parse = (path: string, line: Buffer): unknown => {
   }
 };
 
-/** The first line of a backup; undefined of any other text. */
+/** Parses the first line of a backup. Returns undefined for any other text. */
 const parseHeader = (line: Buffer | string): z.infer<typeof headerSchema> | undefined => {
   try {
     return headerSchema.safeParse(JSON.parse(line.toString())).data;
@@ -146,7 +151,7 @@ export const BACKUP: OutputKind = {
   matches: (begin) => parseHeader(unpacked(begin).toString().split('\n')[0]!) !== undefined,
 };
 
-/** What a backup has that must not get lost. */
+/** The contents of a backup that must not get lost. */
 export interface Inventory {
   /** The line with the key file. */
   readonly key: string | undefined;
@@ -162,14 +167,16 @@ export interface Inventory {
 const LISTED = /^\["(?:added\/)?(record|forgotten|own)\/([^"]+)",/;
 const KEY_BYTES_MAX = 256;
 
-/** Lists a backup. Of a damaged one it lists the part that can be read, because a person could still rescue that. */
+/**
+ * Lists the contents of a backup. If it is damaged, lists the readable part, because a person could still rescue that.
+ */
 export const inventoryOf = async (path: string): Promise<Inventory> => {
   let key: string | undefined;
   const records = new Map<string, string>();
   const [forgotten, ownTopics] = [new Set<string>(), new Set<string>()];
   try {
     for await (const line of readLines(plainText(createReadStream(path)), LINE_BYTES_MAX)) {
-      // A name keeps the string alive from which it was cut, so that string is short.
+      // A substring keeps its whole source string in memory, so only the beginning of the line is decoded.
       const begin = line.toString('utf8', 0, KEY_BYTES_MAX);
       const [found = '', prefix, name = ''] = LISTED.exec(begin) ?? [];
       if (prefix === 'record') {
@@ -188,21 +195,21 @@ export const inventoryOf = async (path: string): Promise<Inventory> => {
   return { key, records, forgotten, ownTopics };
 };
 
-/** What the backup in a file says of itself; undefined where the file is something else. */
+/** The header of the backup in a file, or undefined if the file is no backup. */
 export const headerOf = async (path: string): Promise<Header | undefined> => {
   try {
     for await (const line of readLines(plainText(createReadStream(path)), LINE_BYTES_MAX)) {
       return parseHeader(line);
     }
   } catch {
-    // It is something else.
+    // The file is no backup.
   }
   return undefined;
 };
 
 /**
- * Reads a backup: calls `take` for each thing in it, and gives its header when the checksum was right. Rejects
- * with `backup_damaged` or `backup_newer`; what was taken by then counts for nothing.
+ * Reads a backup: calls `take` for each item, and returns the header if the checksum is right. Rejects with
+ * `backup_damaged` or `backup_newer`. The caller must then discard the items that it has received.
  */
 export const readBackup = async (
   path: string,
@@ -235,7 +242,7 @@ export const readBackup = async (
     }
   } catch (error) {
     if (error instanceof Fault) throw error;
-    // Of the file system, and not of what is in the file.
+    // Such an error comes from the file system, and not from the content of the file.
     const isUnreadable = error instanceof Error && 'syscall' in error;
     if (!isUnreadable) throw damaged(path, messageOf(error), error);
     throw new Fault(

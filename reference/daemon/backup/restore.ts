@@ -1,8 +1,8 @@
 /**
- * What `node restore` does: a home from a backup, in a new directory.
+ * Implements `node restore`: makes a new data directory (`Home`) from a backup.
  *
- * The whole file is checked before anything is written. Then a mark says that the directory is no home yet; the
- * key comes last. Where that was interrupted the same command begins again.
+ * The whole file is checked before anything is written. Then the file `restoring` marks the directory as incomplete,
+ * and the key is written last. After an interruption, the same command begins again.
  */
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -25,7 +25,7 @@ import { START_FILE } from '../home/start-file.ts';
 import { tryPassphrase, warnIfUnsealed } from '../home/unused-passphrase.ts';
 import { FILES, readBackup, type FileName, type Header } from './format.ts';
 
-/** Entries of one commit. */
+/** The most writes in one commit. */
 const WRITES_MAX = 1_000;
 
 const unwritable =
@@ -35,18 +35,18 @@ const unwritable =
     throw new Fault('store_failed', reason, { cause: error });
   };
 
-/** What a restore writes, and its halves that a crash left. */
+/** Whether a restore writes a file of this name. That includes the temporary files that a crash leaves. */
 const isOurs = (name: string): boolean =>
   name === 'store' ||
   name.startsWith(START_FILE) ||
   Object.hasOwn(FILES, name.replace(/\.[0-9a-f]{12}\.tmp$/, ''));
 
-/** Makes room in a new directory, or in one that an interrupted restore left. Refuses any other. */
+/** Prepares a new directory, or clears one that an interrupted restore left. Refuses any other. */
 const prepare = async (home: Home): Promise<void> => {
   const { directory, restoringPath } = home;
   await makeDirectory(home);
   const names = (await readdir(directory)).filter((name) => name !== GIT_IGNORE);
-  // A home in which a node has run may only have lost its key.
+  // A directory with `home-mark` was in use, and may only have lost its key. It must not be cleared.
   const isUnfinished =
     names.includes('restoring') && !names.includes('key.json') && !names.includes('home-mark');
   if (names.length > 0 && !isUnfinished) {
@@ -67,7 +67,7 @@ const commit = (store: DurableStore, writes: readonly Write[]): Promise<void> =>
     store.commit(writes, (error) => (error ? reject(error) : resolve()));
   });
 
-/** Writes everything into a directory that is prepared, the key at last. */
+/** Writes everything into a prepared directory. The key comes last. */
 const unpack = async (file: string, home: Home): Promise<Header> => {
   const write = (name: FileName, base64: string): Promise<void> =>
     writeFileDurably(join(home.directory, name), Buffer.from(base64, 'base64'), FILES[name]).catch(
@@ -75,7 +75,8 @@ const unpack = async (file: string, home: Home): Promise<Header> => {
     );
   const writeStartFile = (text: string): Promise<void> =>
     writeFileDurably(join(home.directory, START_FILE), text, 0o600).catch(unwritable(home));
-  // A home that had noted nothing yet may have signed since: a note that says nothing makes this one ask a peer.
+  // The backup may lack this file, and its node may have signed records since. An empty file makes the restored node
+  // ask a peer before it signs.
   await write('acknowledged.json', '');
   let key = '';
   let writes: Write[] = [];
@@ -101,7 +102,7 @@ const unpack = async (file: string, home: Home): Promise<Header> => {
   return header;
 };
 
-/** A node refuses a plain key that others may read, so this one would never start. */
+/** Refuses to restore a plain key where others could read it, because a node would not start with such a key. */
 const refuseOpenKey = async (file: string, { directory, restoringPath }: Home): Promise<void> => {
   if (!(await isOpenToOthers(restoringPath))) return;
   await rm(restoringPath);
@@ -137,7 +138,7 @@ export const restore = async (home: Home, file: string): Promise<Restored> => {
   return { ...header, directory: home.directory };
 };
 
-/** Undefined if the key is sealed, because a restore asks for no passphrase. */
+/** The status of the restored node. Undefined if the key is sealed, because a restore asks for no passphrase. */
 const viewOf = async (home: Home): Promise<HomeView | undefined> => {
   if (!isPlainKey(await readFile(home.keyPath, 'utf8'))) return undefined;
   const node = await openOffline(home, referenceLayers, readSettings());
@@ -146,7 +147,10 @@ const viewOf = async (home: Home): Promise<HomeView | undefined> => {
   return view;
 };
 
-/** Whom a restored home waits for. If the node cannot be opened, the next command reports why. */
+/**
+ * The lines that say whose answers a restored node waits for. If the node cannot be opened, the next command reports
+ * why.
+ */
 export const waitLines = async (home: Home): Promise<readonly string[]> => {
   const view = await viewOf(home).catch(() => undefined);
   if (view) {
