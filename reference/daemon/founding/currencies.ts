@@ -1,4 +1,7 @@
-/** The currencies that a cooperative is founded with, and what its members may owe in each. */
+/**
+ * Parses the options of `node init` that give the currencies of a new cooperative, and the credit of its members in
+ * each.
+ */
 import type { PromisedCredit } from '#contracts/certificates.ts';
 import { Fault } from '#contracts/faults.ts';
 import type { Currency } from '#contracts/genesis.ts';

@@ -1,4 +1,4 @@
-/** Founding a cooperative from the words of `node init`. */
+/** Builds the founding document (genesis) of a new cooperative from the options of `node init`. */
 import { COUNCIL_GRANTS_MAX, STEWARDS_MAX } from '#contracts/certificates.ts';
 import { Fault } from '#contracts/faults.ts';
 import type { Genesis } from '#contracts/genesis.ts';
@@ -14,7 +14,10 @@ import { readCurrencies } from './currencies.ts';
 import { readMembers } from './members.ts';
 import { listed } from '#reference/terminal/words.ts';
 
-/** Stewards by name, and a quorum that two certificates of one number cannot both have. */
+/**
+ * Reads the stewards by name, and the quorum. The quorum must be so large that two certificates cannot get the same
+ * number.
+ */
 const readOffice = (
   words: ReadonlyMap<string, string>,
   members: ReadonlyMap<string, Did>,
@@ -46,8 +49,8 @@ const readOffice = (
 };
 
 /**
- * The genesis that the words describe, with names and currencies as people write them; `spelling.ts` gives the form of
- * `network.json`. Throws Fault `usage` naming the word that does not fit.
+ * The genesis that the words describe, with names and currencies as people write them. `spelling.ts` converts it to the
+ * form of `network.json`. Throws Fault `usage`, which names the invalid word.
  */
 export const foundNetwork = (
   founder: Did,

@@ -1,6 +1,7 @@
 /**
- * The members a cooperative is founded with: `name=did,name=did` as typed, or the text of a file with a
- * member a line, as `name=did`, as a name and a DID, or as a table whose heading has these two columns.
+ * Parses the founding members of a cooperative for `node init`. They are typed as `name=did,name=did`, or listed in a
+ * file with one member in each line: as `name=did`, as a name and a DID, or as a table whose heading has these two
+ * columns.
  */
 import { existsSync } from 'node:fs';
 import { Fault, messageOf } from '#contracts/faults.ts';
@@ -24,9 +25,9 @@ import {
   type TableKind,
 } from '#reference/terminal/read-table.ts';
 
-/** What the founder is called if nobody says it. */
+/** The default name of the founder. */
 const FOUNDER_NAME = 'founder';
-/** Of a wrong line in a message. */
+/** The most characters of an invalid line that a message shows. */
 const SHOWN_LENGTH_MAX = 160;
 
 const MEMBERS: TableKind = {
@@ -34,7 +35,7 @@ const MEMBERS: TableKind = {
   isRow: (cellIn) => cellIn('did').startsWith('did:'),
 };
 
-/** The text of a file that lists somebody. Warns of its further columns. Throws Fault `usage`. */
+/** Reads a file of members, which must list at least one. Warns of columns that are ignored. Throws Fault `usage`. */
 export const readMembersFile = async (file: string): Promise<string> => {
   const text = await readTableText(file).catch((error: unknown) => {
     throw new Fault('usage', `members: the file ${file} cannot be read: ${messageOf(error)}`);
@@ -64,11 +65,11 @@ export const membersText = async (word: string): Promise<string> => {
 interface Row {
   readonly name: string;
   readonly did: string;
-  /** Where it stands, for a message. */
+  /** The prefix of an error message about this row, with its line number if it has one. */
   readonly where: string;
 }
 
-/** Cells of a line without the spaces and quotes around them; empty ones say nothing. */
+/** The cells of a line, without the spaces and quotes around them. Empty cells are dropped. */
 const cellsOf = (line: string): string[] =>
   line
     .split(/[,;\t]/)
@@ -117,8 +118,8 @@ export const rowsOf = (text: string): Row[] => {
 };
 
 /**
- * Everybody by name, the founder first. One name and one DID each, and no two names that people would confuse. A list
- * may name the founder too. Throws Fault `usage` naming the line.
+ * All members by name, the founder first. Each has one name and one DID, and no two names may be easy to confuse. The
+ * list may include the founder. Throws Fault `usage` naming the line.
  */
 export const readMembers = (
   text: string,

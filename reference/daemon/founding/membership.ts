@@ -1,4 +1,4 @@
-/** A key, and a cooperative to use it in: what `node init` does. */
+/** Implements `node init`: creates a key, and founds a cooperative if the options name a network. */
 import type { Spellings } from '#contracts/certificates.ts';
 import { Fault } from '#contracts/faults.ts';
 import type { Did, NetworkId } from '#contracts/identifiers.ts';
@@ -23,7 +23,7 @@ export interface Founded {
   /** Whether the key is new. */
   readonly created: boolean;
   readonly directory: string;
-  /** Where one was founded. */
+  /** The id of the network, if one was founded. */
   readonly network?: NetworkId;
   readonly networkFile?: string;
   /** Names and currencies that `network.json` cannot spell. */
@@ -42,9 +42,9 @@ const typedKey: Records['publicKey'] = (did) => {
     : key;
 };
 
-/** Signs how names are written. If the home signs nothing for now, throws a Fault that says how to go on. */
+/** Signs how names are written. If the node may not sign at the moment, throws a Fault that says how to go on. */
 const spell = async (home: Home, spellings: Spellings): Promise<void> => {
-  // Loaded only here: most homes are made without opening a store.
+  // The module is loaded only here, because `init` usually opens no store.
   const { spellFounding } = await import('./spell-founding.ts');
   await spellFounding(home, spellings).catch(async (error: unknown) => {
     if (!(error instanceof Fault && error.code === 'usage')) throw error;
@@ -62,7 +62,7 @@ export const isOnlySteward = async (home: Home, { did, network }: Founded): Prom
   network !== undefined &&
   (await readHomeNetwork(home)).genesis.stewards.every((steward) => steward === did);
 
-/** Makes a key where none is, and founds a cooperative if the words name a network. */
+/** Makes a key if there is none, and founds a cooperative if the words name a network. */
 export const init = async (home: Home, words: ReadonlyMap<string, string>): Promise<Founded> => {
   const members = await membersText(words.get('members') ?? '');
   const identity = await ensureIdentity(home, { sealed: words.has('sealed') });

@@ -1,4 +1,7 @@
-/** The founder of a network says how names and currencies are written that `network.json` cannot spell. */
+/**
+ * A step of `node init`: the founder signs the real spelling of the names and currencies that `network.json` cannot
+ * spell.
+ */
 import type { Spellings } from '#contracts/certificates.ts';
 import { Fault } from '#contracts/faults.ts';
 import { readSettings } from '#reference/config.ts';
@@ -6,7 +9,9 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import { openOffline } from '../daemon.ts';
 import type { Home } from '../home/home.ts';
 
-/** Signs that in the store of a home, unless it was signed before. Throws Fault `usage` if a name cannot be given. */
+/**
+ * Signs the spellings and stores them, unless they were signed before. Throws Fault `usage` if a name cannot be given.
+ */
 export const spellFounding = async (home: Home, spellings: Spellings): Promise<void> => {
   const node = await openOffline(home, referenceLayers, readSettings());
   try {

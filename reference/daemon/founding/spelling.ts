@@ -1,15 +1,15 @@
 /**
- * Names and currencies as people write them, and as `network.json` has them.
+ * Converts names and currencies from the spelling that people use to the spelling in `network.json`.
  *
  * Released versions read only names of the letters A to Z there. So the file says `Jorg` and `eur`, and has no name for
- * 李. What it cannot say is a decision of the stewards, which the founder proposes.
+ * 李. The missing spellings become a decision of the stewards, which the founder proposes.
  */
 import type { Spellings } from '#contracts/certificates.ts';
 import type { Genesis } from '#contracts/genesis.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { plainName } from '#reference/layers/shared/names/names.ts';
 
-/** The form of `network.json`, and what is missing in it. */
+/** The genesis in the form of `network.json`, and the spellings that this form lacks. */
 export const spelledPlainly = (
   genesis: Genesis,
 ): { readonly genesis: Genesis; readonly spellings: Spellings } => {

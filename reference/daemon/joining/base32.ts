@@ -1,4 +1,4 @@
-/** Base32 of RFC 4648, in small letters and without padding. */
+/** Encodes and decodes the base32 of RFC 4648, in lower case and without padding. Invitations use it. */
 
 const DIGITS = 'abcdefghijklmnopqrstuvwxyz234567';
 
@@ -24,7 +24,7 @@ export const toBase32 = (bytes: Uint8Array): string =>
     .map((value) => DIGITS[value])
     .join('');
 
-/** Undefined for a text that `toBase32` never gives. */
+/** Decodes a text. Returns undefined if `toBase32` cannot produce that text. */
 export const fromBase32 = (text: string): Buffer | undefined => {
   const values = Array.from(text, (digit) => DIGITS.indexOf(digit));
   const bytes = Buffer.from(regroup(values, 5, 8)).subarray(0, Math.floor((text.length * 5) / 8));

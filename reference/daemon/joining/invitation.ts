@@ -1,11 +1,11 @@
 /**
- * An invitation: the founding document and the addresses of one node, as one word of small letters and digits. No shell
- * and no chat gives these a meaning, and a double click selects them all.
+ * Encodes and decodes an invitation: the founding document and the addresses of one node, as one word of lower-case
+ * letters and digits. These have no special meaning in a shell or a chat, and a double click selects them all.
  *
  *   murmur1   base32( deflate(addresses, a line end, the document)   checksum )   9
  *
- * The last digit is no digit of base32, so the invitation can be found in a longer text. The checksum detects damage. It
- * does not prove who made the invitation.
+ * The last digit is no digit of base32, so the invitation can be found in a longer text. The checksum detects damage.
+ * It does not prove who made the invitation.
  */
 import { createHash } from 'node:crypto';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
@@ -17,7 +17,7 @@ import { fromBase32, toBase32 } from './base32.ts';
 
 /** A longer invitation goes into a file, because chats limit the length of a message. */
 export const LINE_LENGTH_MAX = 1_500;
-/** The newcomer's node dials each address for good, so an invitation may name only a few. */
+/** The newcomer's node keeps dialling each address, so an invitation may name only a few. */
 export const INVITATION_ADDRESSES_MAX = 8;
 
 const VERSION = '1';
@@ -41,7 +41,9 @@ export const encodeInvitation = (genesis: Genesis, addresses: readonly string[])
   return `murmur${VERSION}${toBase32(Buffer.concat([packed, checksumOf(VERSION, packed)]))}9`;
 };
 
-/** Without what chats and mail programs add to a long word: line ends, hyphens, quotation marks, invisible characters. */
+/**
+ * Removes what chats and mail programs add to a long word: line ends, hyphens, quote markers and invisible characters.
+ */
 const unwrapped = (text: string): string => text.toLowerCase().replace(/[\s>=\p{Pd}\p{Cf}]/gu, '');
 
 /** Whether a text is meant as an invitation, even if it has lost its beginning or its end. */

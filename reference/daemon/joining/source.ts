@@ -1,4 +1,4 @@
-/** Reads what a newcomer was given: an invitation, the file of one, or a `network.json`. */
+/** Reads what a newcomer joins a network with: an invitation, a file with an invitation, or a `network.json`. */
 import { existsSync } from 'node:fs';
 import { CONTENT_BYTES_MAX } from '#contracts/content.ts';
 import { Fault, messageOf } from '#contracts/faults.ts';
