@@ -1,17 +1,17 @@
 /**
- * A node's home: one directory with everything that is its own.
+ * The paths in a node's data directory, which the code calls its home. It holds all files of the node.
  *
- *   key.json       the private key, mode 0600, sealed if a passphrase was given
+ *   key.json       the private key, mode 0600, sealed (encrypted) if a passphrase was given
  *   network.json   the founding document of its cooperative
- *   store/         records and what follows from them
+ *   store/         the records, and the data derived from them
  *   acknowledged.json, home-mark
- *                  how much the store has to hold, and where this directory stands
+ *                  how many records the store must hold, and a mark that reveals a copied directory
  *   snapshot       topics, subscriptions and clocks; snapshot.previous is the generation before
- *   start.json     for the next start: its port, the addresses to dial, and the name that a newcomer wishes
- *   .gitignore     keeps git from taking any of it
- *   restoring      while a backup is being restored into it: then it is no home yet
- *   control.json   while it runs: where and with which token it may be asked, mode 0600
- *   control.token  while it runs: the token alone, for Prometheus, mode 0600
+ *   start.json     for the next start: its port, the addresses to dial, and the name that a newcomer asks for
+ *   .gitignore     makes git ignore the whole directory
+ *   restoring      exists while a backup is being restored, and marks the directory as incomplete
+ *   control.json   while the node runs: the address and the token of its control server, mode 0600
+ *   control.token  while the node runs: the token alone, for Prometheus, mode 0600
  */
 import { existsSync } from 'node:fs';
 import { mkdir, stat } from 'node:fs/promises';
@@ -35,7 +35,10 @@ export interface Home {
   readonly restoringPath: string;
   /** The passphrase of the key, if a program gives it; '' for a plain key. By default, the environment or a person gives it. */
   readonly passphrase?: string;
-  /** Called for each answer of this home's node, with its loss, and whether the answer itself names that loss. */
+  /**
+   * Is called for each successful answer of the node, with the loss of records, if any, and whether the answer itself
+   * reports that loss.
+   */
   readonly onLoss?: (loss: Loss | undefined, isNamed: boolean) => void;
 }
 
@@ -43,9 +46,9 @@ export interface Home {
 export const directoryNamed = (asked: string | undefined): string =>
   typedPath(asked ?? (process.env['MURMURATION_DATA'] || '.murmuration'));
 
-/** The home in that directory, which counts from the working folder. */
+/** The home in that directory. A relative path starts at the working directory. */
 export const homeAt = (asked: string | undefined): Home => {
-  // An empty text would be the directory we happen to stand in.
+  // An empty path would resolve to the working directory.
   if (asked === '') throw new Fault('usage', 'data: expected a directory, got an empty text');
   const directory = resolve(directoryNamed(asked));
   return {
@@ -60,13 +63,16 @@ export const homeAt = (asked: string | undefined): Home => {
   };
 };
 
-/** The words that choose a home, unless it is the usual one and the environment names no other. */
+/**
+ * The words ` data DIR` that select this home in a command. They are empty for the default home, unless the environment
+ * names another.
+ */
 export const dataWords = ({ directory }: Home): string =>
   ['.murmuration', undefined].every((usual) => homeAt(usual).directory === directory)
     ? ''
     : ` data ${quoted(directory)}`;
 
-/** That nobody can be asked, and what to type next. */
+/** The Fault that says that no node runs here, and what to type next. */
 export const notRunning = ({ directory }: Home): Fault =>
   new Fault(
     'node_not_running',
@@ -76,16 +82,19 @@ export const notRunning = ({ directory }: Home): Fault =>
 const isFolder = async (path: string): Promise<boolean> =>
   (await stat(path).catch(() => undefined))?.isDirectory() ?? false;
 
-/** Not `recursive`: Node 20 then never answers where a folder exists and takes no children (/proc/1). */
+/**
+ * Makes a folder and its parents. It avoids `recursive`, with which Node 20 hangs if a folder exists but accepts no
+ * children (/proc/1).
+ */
 const makeFolder = async (path: string): Promise<void> => {
   if (await isFolder(path)) return;
   await makeFolder(dirname(path));
   await mkdir(path, { mode: 0o700 }).catch(async (error: unknown) => {
-    if (!(await isFolder(path))) throw error; // Else somebody else has made it since.
+    if (!(await isFolder(path))) throw error; // Another process may have made it meanwhile.
   });
 };
 
-/** Makes the home's directory. Throws `store_failed` where none can be. */
+/** Makes the home's directory. Throws `store_failed` if that is impossible. */
 export const makeDirectory = async ({ directory }: Home): Promise<void> => {
   await makeFolder(directory).catch((error: unknown) => {
     throw new Fault(
@@ -98,8 +107,8 @@ export const makeDirectory = async ({ directory }: Home): Promise<void> => {
 export const GIT_IGNORE = '.gitignore';
 
 /**
- * Keeps the key out of git: `git add` skips a directory with this file. One that is there stays as it is. A home works
- * without it, so a disk that refuses it ends no command.
+ * Writes a `.gitignore`, so that `git add` skips the directory with its key. An existing file stays as it is. A failure
+ * to write is ignored, because the node works without the file.
  */
 export const hideFromGit = async ({ directory }: Home): Promise<void> => {
   const path = join(directory, GIT_IGNORE);

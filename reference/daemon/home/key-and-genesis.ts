@@ -1,4 +1,7 @@
-/** Reads and writes the key of a home's owner, and the genesis: the founding document of its network. */
+/**
+ * Reads and writes two files of a data directory (`Home`): the key of its owner, and the genesis, which is the founding
+ * document of its network.
+ */
 import { isUtf8 } from 'node:buffer';
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -38,7 +41,7 @@ const hintFor = ({ directory }: Home): string => {
   return `Join one with "npm run node join INVITATION name NAME ${data}", with an invitation from a member, or its network.json. Or found one with "npm run node init ${data} network NAME"`;
 };
 
-/** Content and DIDs without a network: for reading a key or a genesis. */
+/** The content layer, for reading a key or a genesis before there is a network. */
 export const contentLayer = (): Content => createContent();
 export const publicKeyOf: Records['publicKey'] = decodeDid;
 
@@ -48,7 +51,10 @@ const unfinished = ({ directory }: Home): Fault =>
     `a backup was not restored to its end in ${directory}: type the same "npm run node restore FILE" again`,
   );
 
-/** The seed of a sealed key, with what a person types; refuses where nobody can be asked. */
+/**
+ * Asks at the terminal for the passphrase of a sealed key, and returns the seed. Throws `passphrase_wrong` if none is
+ * typed.
+ */
 const readSealed = async (home: Home): Promise<Uint8Array> => {
   const typed = await askSecret(`passphrase of the key in ${home.keyPath}: `);
   if (typed !== undefined) return readKeyFile(home.keyPath, { passphrase: typed });
@@ -60,9 +66,8 @@ const readSealed = async (home: Home): Promise<Uint8Array> => {
 };
 
 /**
- * The home's key and its seed, for the transport. A sealed key takes its passphrase from the
- * environment, a file, or whoever sits at the terminal. Throws `key_missing`, `passphrase_wrong`,
- * `key_unreadable`.
+ * The signer of the home's key, and its seed, which the transport needs. The passphrase of a sealed key comes from the
+ * environment, a file or the terminal. Throws `key_missing`, `passphrase_wrong` or `key_unreadable`.
  */
 export const readIdentity = async (home: Home): Promise<{ seed: Uint8Array; signer: Signer }> => {
   const secrets = await passphrases(home);
@@ -74,7 +79,7 @@ export const readIdentity = async (home: Home): Promise<{ seed: Uint8Array; sign
     if (code !== 'passphrase_wrong' || !isAsked) throw error;
     return readSealed(home);
   });
-  // Released versions made homes without it.
+  // Released versions made homes without a `.gitignore`.
   await hideFromGit(home);
   return { seed, signer: createSigner(seed) };
 };
@@ -88,8 +93,8 @@ export const unwritable = (path: string, cause: unknown): Fault =>
   );
 
 /**
- * Notes the key that was just made in a home. With null, it notes that none was, unless the home has a note. From now
- * on a copy of the home is noticed, also if no node ever ran in it.
+ * Notes in `acknowledged.json` which key was just made in this home. With null, it notes that none was made here,
+ * unless the home has a note already. After that, a copy of the home is detected, even if no node ever ran in it.
  */
 const noteKey = async ({ directory }: Home, madeHere: Did | null): Promise<void> => {
   const notes = await openAcknowledged(directory);
@@ -123,11 +128,14 @@ export const peekNotes = async ({ directory }: Home): Promise<HomeNotes> => {
   return isKeyAlone ? { ...notes, found: noteWithKey(undefined, null) } : notes;
 };
 
-/** Whether the key of a home was made elsewhere, and meets no store here. Its node will ask a peer before it signs. */
+/** Whether the key was made elsewhere, and this home has no store. Its node will ask a peer before it signs. */
 export const isOldKey = async (home: Home, did: Did): Promise<boolean> =>
   !(await hasStore(home.storePath)) && isKeyCopiedIn(await peekNotes(home), did);
 
-/** Makes a key where none is; gives its DID, and whether it is new. Throws `key_missing` beside the data of a lost key. */
+/**
+ * Makes a key if there is none. Returns its DID, and whether it is new. Throws `key_missing` if the home has the data
+ * of a lost key.
+ */
 export const ensureIdentity = async (
   home: Home,
   { sealed }: { readonly sealed: boolean },
@@ -159,7 +167,10 @@ export const ensureIdentity = async (
   return { did, created: true };
 };
 
-/** Why a text is no JSON, with the place; undefined if it is. Mail programs change texts, and cut them. */
+/**
+ * Why a text is not valid JSON, with the position, or undefined if it is valid. Mail programs can change or truncate a
+ * text.
+ */
 const faultOfJson = (text: string): string | undefined => {
   if (text.trim() === '') return 'the file is empty';
   try {
@@ -172,7 +183,7 @@ const faultOfJson = (text: string): string | undefined => {
 
 /** The network in these bytes of a file. Throws `network_invalid` naming the file; prints nothing. */
 export const parseNetwork = (path: string, bytes: Uint8Array): Network => {
-  // A byte that is no UTF-8 is named below.
+  // `readNetwork` reports invalid UTF-8 below.
   const fault = isUtf8(bytes) ? faultOfJson(Buffer.from(bytes).toString()) : undefined;
   if (fault !== undefined) {
     throw new Fault(
@@ -195,7 +206,7 @@ export const networkIn = (path: string, bytes: Uint8Array): Network => {
   return network;
 };
 
-/** The home's network. Throws `network_missing` with the command that mends it, or `network_invalid`. */
+/** The home's network. Throws `network_missing` with the command that fixes it, or `network_invalid`. */
 export const readHomeNetwork = async (home: Home): Promise<Network> => {
   const bytes = await readRegular(home.networkPath, CONTENT_BYTES_MAX).catch(
     (error: NodeJS.ErrnoException) => {
@@ -216,8 +227,8 @@ export const readHomeNetwork = async (home: Home): Promise<Network> => {
 };
 
 /**
- * Writes a network into a home that has none. Refuses to put another in the place of one, and writes
- * nothing that could not be read again.
+ * Writes `network.json` into a home that has none. Refuses to replace a different network, and writes nothing that
+ * could not be read again.
  */
 export const writeNetwork = async (home: Home, genesis: Genesis): Promise<Network> => {
   const text = networkText(genesis);

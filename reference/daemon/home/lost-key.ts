@@ -1,4 +1,7 @@
-/** A home without a key file: whether it has data of a lost key, and what its owner can do then. */
+/**
+ * Handles a data directory (`Home`) without a key file: checks whether it has the data of a lost key, and says what its
+ * owner can do then.
+ */
 import { existsSync } from 'node:fs';
 import { Fault } from '#contracts/faults.ts';
 import { openAcknowledged } from '#reference/host/acknowledged-file.ts';
@@ -7,7 +10,10 @@ import { talliesIn } from '#reference/node/durable/acknowledging.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import type { Home } from './home.ts';
 
-/** How many records of ledgers and stewards the store must hold; 0 if the home has no such note. */
+/**
+ * How many records of the ledgers and the stewards the store must hold, according to `acknowledged.json`. It is 0
+ * without such a note.
+ */
 export const acknowledgedCount = async ({ directory }: Home): Promise<number> => {
   const notes = await openAcknowledged(directory);
   const tallies = talliesIn(notes);
@@ -23,7 +29,7 @@ export const hasDataOfKey = async (home: Home): Promise<boolean> => {
   return (await acknowledgedCount(home)) > 0;
 };
 
-/** The refusal for such a home. `join` goes on with the command that a steward types. */
+/** The Fault for a home that has data but no key. The `join` that it suggests prints the command for a steward. */
 export const lostKey = ({ keyPath, networkPath }: Home): Fault => {
   const network = existsSync(networkPath) ? quoted(networkPath) : 'FILE';
   const sentences = [

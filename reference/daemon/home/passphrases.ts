@@ -1,4 +1,7 @@
-/** The passphrases that a person gives: in a variable, in a file that a variable names, or at the terminal. */
+/**
+ * Reads the passphrase that seals (encrypts) a node's key: from an environment variable, from a file that a variable
+ * names, or at the terminal.
+ */
 import { isUtf8 } from 'node:buffer';
 import { existsSync } from 'node:fs';
 import { Fault, messageOf } from '#contracts/faults.ts';
@@ -10,7 +13,7 @@ import { fromRoot } from '#start/working-folder.mjs';
 import type { Home } from './home.ts';
 import { askSecret, canAsk } from './prompt.ts';
 
-/** More than anybody types. */
+/** The limit for a passphrase file. It is far more than anybody types. */
 const PASSPHRASE_BYTES_MAX = 65_536;
 
 /**
@@ -40,13 +43,13 @@ export const passphrases = async (home?: Home): Promise<readonly string[]> => {
   return [...new Set(await ofEnvironment())];
 };
 
-/** The first of them, which seals a new key. */
+/** The first result of `passphrases`. It seals a new key. */
 export const passphrase = async (home?: Home): Promise<string | undefined> =>
   (await passphrases(home))[0];
 
 /**
  * The new passphrase that the environment gives. For a plain key, the usual variables may give it, as they do for
- * `init`. Of a file it takes the cleaned text, which a person can also type.
+ * `init`. From a file it takes the cleaned text, which a person can also type.
  */
 export const nextPassphrase = async (wasSealed: boolean): Promise<string | undefined> => {
   const given = await passphrasesIn(
@@ -56,7 +59,7 @@ export const nextPassphrase = async (wasSealed: boolean): Promise<string | undef
   return (given.length > 0 || wasSealed ? given : await ofEnvironment()).at(-1);
 };
 
-/** Asks twice, because a typing mistake must not seal a key for good. Gives undefined without a terminal. */
+/** Asks twice, because a typing mistake would lock the key permanently. Returns undefined without a terminal. */
 export const askTwice = async (question: string): Promise<string | undefined> => {
   if (!canAsk()) return undefined;
   const first = await askSecret(question);

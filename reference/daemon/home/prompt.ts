@@ -1,4 +1,4 @@
-/** Asks a person at the terminal for a secret: what is typed is not shown. */
+/** Asks at the terminal for a secret, such as a passphrase, without showing what is typed. */
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
 import { EXIT } from '#reference/terminal/exit.ts';
@@ -6,7 +6,7 @@ import { EXIT } from '#reference/terminal/exit.ts';
 /** Whether a person sits at a terminal. */
 export const canAsk = (): boolean => process.stdin.isTTY && process.stderr.isTTY;
 
-/** What was typed; undefined where nobody sits at a terminal, or nothing was typed. Ctrl-C ends the process. */
+/** Returns the typed text, or undefined if there is no terminal or nothing was typed. Ctrl-C ends the process. */
 export const askSecret = async (question: string): Promise<string | undefined> => {
   if (!canAsk()) return undefined;
   const nowhere = new Writable({ write: (_chunk, _encoding, done) => done() });

@@ -1,6 +1,6 @@
 /**
- * What a home remembers of its coordination with others: `snapshot` and the generation before it. Read
- * before the node is made, while the lock of the store keeps every other saver away.
+ * Loads a node's coordination state (topics, subscriptions and clocks) from the file `snapshot` or the generation
+ * before it. That happens before the node is made, while the lock of the store keeps other processes from saving.
  */
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { LogLevel } from '#contracts/host.ts';
@@ -10,7 +10,7 @@ import type { CoordinationState, SnapshotStore } from '#contracts/snapshot.ts';
 import { createSnapshotFile, otherFault } from '#reference/host/snapshot-file.ts';
 import type { Home } from './home.ts';
 
-/** What `createNode` is handed of it. */
+/** The options of `createNode` that concern the snapshot. */
 export interface Remembered {
   readonly snapshots: SnapshotStore;
   readonly coordination?: CoordinationState;
@@ -24,9 +24,9 @@ export const snapshotsOf = ({ snapshotPath: path }: Home, layers: NodeLayers): S
 };
 
 /**
- * For a node that starts. Damage is told and costs what was remembered since the generation before, or all
- * of it; it never keeps a node from starting. A newer program's snapshot does, and another owner's: Faults
- * `snapshot_newer` and `snapshot_other` name the command that helps.
+ * Loads the snapshot for a node that starts. Damage is logged, and never prevents the start: the node loses the changes
+ * since the generation before, or the whole state. A snapshot of a newer program or of another owner does prevent it.
+ * The Faults `snapshot_newer` and `snapshot_other` then name the command that helps.
  */
 export const recall = async (
   home: Home,
@@ -50,7 +50,10 @@ export const recall = async (
   return { snapshots, coordination: state };
 };
 
-/** For a question to a node that does not run: what can be read, and no objection. */
+/**
+ * Loads the snapshot for a call to a node that does not run. A snapshot that is unreadable or has another owner is
+ * ignored.
+ */
 export const glance = async (home: Home, layers: NodeLayers, self: Did): Promise<Remembered> => {
   const snapshots = snapshotsOf(home, layers);
   const loaded = await snapshots.load();

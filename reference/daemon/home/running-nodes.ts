@@ -1,4 +1,7 @@
-/** A question went to a home whose node does not run: its owner reads what to type, also if the wrong home was asked. */
+/**
+ * Explains what to type if a command finds no running node in its data directory (`Home`). The user may have meant
+ * another directory, so the message names those in which a node runs.
+ */
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
@@ -18,28 +21,37 @@ const runningHere = async (): Promise<readonly string[]> => {
   return (await Promise.all(found)).flat().toSorted();
 };
 
-/** `One runs in ben: add "data ben"`; nothing if none runs here. */
+/** A hint such as `One runs in ben: add "data ben"`. It is empty if no node runs here. */
 const hintAt = ([first, ...others]: readonly string[]): string => {
   if (first === undefined) return '';
   const more = others.length > 0 ? ` (others: ${others.slice(0, 3).join(', ')})` : '';
   return `One runs in ${first}: add "data ${quoted(first)}"${more}`;
 };
 
-/** That no node runs in this home, and what to type next. Gives `plain` if no other node can be meant. */
+/**
+ * The Fault that says that no node runs in this home, and what to type next. It is `plain` if no other node can be
+ * meant.
+ */
 export const nobodyRuns = async (home: Home, plain = notRunning(home)): Promise<Fault> => {
   const hint = hintAt(await runningHere());
   if (hint === '') return plain;
   return new Fault('node_not_running', `no node runs in ${home.directory}. ${hint}`);
 };
 
-/** The same for a home that nobody named, if its store is to answer; undefined if no other one can be meant. */
+/**
+ * The message of `nobodyRuns`, for the default home when its store is about to answer. It is undefined for any other
+ * home, or if no other node can be meant.
+ */
 export const otherMeant = async (home: Home): Promise<string | undefined> => {
   if (home.directory !== homeAt(undefined).directory) return undefined;
   const hint = hintAt(await runningHere());
   return hint === '' ? undefined : `no node runs in ${home.directory}. ${hint}`;
 };
 
-/** Whether a process holds the lock of a home's store. A node holds it from before its control server until after it. */
+/**
+ * Whether a process holds the lock of a home's store. A node holds it from before its control server starts until after
+ * that has closed.
+ */
 export const isInUse = async ({ storePath }: Home): Promise<boolean> => {
   if (!(await hasStore(storePath))) return false;
   const { openStore } = await import('#reference/host/level-store.ts');
@@ -51,7 +63,7 @@ export const isInUse = async ({ storePath }: Home): Promise<boolean> => {
   }
 };
 
-/** For a home without a control server. Throws Fault `store_locked` if its node may run all the same. */
+/** Checks a home that has no control server. Throws Fault `store_locked` if its node may be running anyway. */
 export const refuseIfInUse = async (home: Home): Promise<void> => {
   if (!(await isInUse(home))) return;
   throw new Fault(

@@ -1,8 +1,9 @@
 /**
- * What `node passphrase` does: it seals the key of a home, or changes its passphrase.
+ * Implements `node passphrase`: seals (encrypts) the key of a data directory with a passphrase, or changes that
+ * passphrase.
  *
  * Only `key.json` changes. A node reads that file only at its start, so it may be running. The notes that detect a copy
- * of the home name the key by its DID, so they stay as they are.
+ * of the directory name the key by its DID, so they stay as they are.
  */
 import { realpath } from 'node:fs/promises';
 import { Fault } from '#contracts/faults.ts';

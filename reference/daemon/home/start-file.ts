@@ -1,4 +1,7 @@
-/** `start.json`: what a node needs at its next start, so that nobody has to type it again. */
+/**
+ * Reads and writes `start.json` in the data directory. It has the addresses and choices that a node needs at its next
+ * start, so that nobody has to type them again.
+ */
 import { join } from 'node:path';
 import * as z from 'zod';
 import { Fault } from '#contracts/faults.ts';
@@ -41,8 +44,8 @@ export const START_FILE = 'start.json';
 const pathIn = ({ directory }: Home): string => join(directory, START_FILE);
 
 /**
- * A missing file is an empty one. A damaged one is set aside with a warning, because a node works without it. Throws Fault
- * `store_failed` if the system cannot read it.
+ * Reads the file. A missing file counts as an empty one. A damaged one is renamed with a warning, because a node works
+ * without it. Throws Fault `store_failed` if the system cannot read it.
  */
 export const readStartFile = async (home: Home): Promise<StartFile> => {
   const path = pathIn(home);
@@ -88,7 +91,7 @@ export const updateStartFile = async (
 
 const textOf = (file: StartFile): string => `${JSON.stringify(file, null, 2)}\n`;
 
-/** A list of addresses with some more. Over WebTransport, a new certificate replaces the old one of its host and port. */
+/** Appends addresses to a list. Over WebTransport, a new certificate replaces the old one of its host and port. */
 export const withAddresses = (known: readonly string[], added: readonly string[]): string[] => {
   const placeOf = (address: string): string => address.replace(/\/.*/, '/');
   const places = new Set(added.map(placeOf));

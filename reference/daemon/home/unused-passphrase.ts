@@ -1,6 +1,6 @@
 /**
- * Finds out that the passphrase in the environment is not that of a key. Commands that make or copy a key go on, and
- * warn, because the owner takes the key for sealed with that passphrase.
+ * Detects that the passphrase in the environment is not the passphrase of a node's key. Commands that make or copy a
+ * key then go on, but warn, because the owner believes that the key is sealed (encrypted) with that passphrase.
  */
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { printWarning } from '#reference/terminal/print.ts';
@@ -19,7 +19,7 @@ export const passphraseVariable = (): string | undefined =>
 /** The result of trying a passphrase. It has neither field if none is given. */
 export interface Tried {
   readonly seed?: Uint8Array;
-  /** Why the key stays closed, as the first sentence of a warning. */
+  /** Why the key could not be opened, as the first sentence of a warning. */
   readonly problem?: string;
 }
 
