@@ -1,4 +1,7 @@
-/** The account of a node's own member: what she can spend, and how far her payments have come. */
+/**
+ * Computes the account of a node's own member for the live page: the amount that the member can spend, and the status
+ * of the newest payments.
+ */
 import type { Currency } from '#contracts/genesis.ts';
 import { ledgerTopic, type RecordId, type Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';

@@ -1,6 +1,6 @@
 /**
- * Ports at which browsers open nothing, and `fetch` neither: other protocols live there. The list is that of the
- * Fetch standard, "port blocking".
+ * The ports that browsers and `fetch` refuse to connect to, because other protocols use them. The live page cannot be
+ * opened at such a port. The list is that of the Fetch standard, "port blocking".
  */
 const BLOCKED_PORTS: ReadonlySet<number> = new Set([
   1, 7, 9, 11, 13, 15, 17, 19, 20, 21, 22, 23, 25, 37, 42, 43, 53, 69, 77, 79, 87, 95, 101, 102,
@@ -12,6 +12,6 @@ const BLOCKED_PORTS: ReadonlySet<number> = new Set([
 
 export const isBlockedPort = (port: number): boolean => BLOCKED_PORTS.has(port);
 
-/** What cannot be done at such a port, and the way out. */
+/** The warning for such a port, with the remedy. */
 export const blockedPortAdvice = (port: number): string =>
   `browsers open no page at port ${port}: for the live page, start the node with "control 0", and the system chooses a port`;

@@ -1,22 +1,22 @@
 /**
- * What an operator asks to be changed, one thing at a time and in the order it was asked; questions do not
- * wait for it. Whoever asks while too much waits is told `busy` at once, and whoever waited too long
- * `deadline_exceeded`, and whether it was begun.
+ * The control server's queue for requests that change something. They run one at a time, in the order of arrival.
+ * Requests that only read do not wait for them. If the queue is full, a request gets `busy` at once. If it takes too
+ * long, it gets `deadline_exceeded`, with a reason that says whether it was begun.
  */
 import type { CreateMailbox } from '#contracts/mailbox.ts';
 import { refused } from '#contracts/outcome.ts';
 import { after } from '#reference/host/timer.ts';
 import type { MethodAnswer } from '#reference/operations/shared/method.ts';
 
-/** Changes that wait for their turn. */
+/** The most changes that may wait for their turn. */
 export const CHANGES_WAITING_MAX = 32;
-/** From the question to the answer; a lot of an import takes seconds. */
+/** The longest time from a request to its answer. One batch of an import takes seconds. */
 export const CHANGE_MS_MAX = 60_000;
 
 export interface Changes {
-  /** Runs it when its turn comes. Rejects with what it threw. */
+  /** Calls `run` when its turn comes. Rejects if `run` throws. */
   ask(run: () => MethodAnswer | Promise<MethodAnswer>): Promise<MethodAnswer>;
-  /** Answers everybody who waits; what is under way may come about or not. */
+  /** Answers all waiting requests. A change that has begun may or may not take effect. */
   close(): void;
 }
 
@@ -35,7 +35,7 @@ const doubt = (isBegun: boolean): string =>
 
 export interface ChangesOptions {
   readonly createMailbox: CreateMailbox;
-  /** CHANGE_MS_MAX unless told. */
+  /** The default is `CHANGE_MS_MAX`. */
   readonly changeMsMax?: number;
 }
 

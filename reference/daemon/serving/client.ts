@@ -1,4 +1,7 @@
-/** Asks a running node: JSON-RPC over loopback with the token of its `control.json`. */
+/**
+ * The client of the control server: calls a running node by JSON-RPC over loopback, with the token from its
+ * `control.json`.
+ */
 import type { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
@@ -13,7 +16,7 @@ import type { Scene, Wish } from '#reference/picture/live/scene.ts';
 import { whyUnreadable } from '#reference/host/file-reason.ts';
 import { requestDirectly, type DirectRequest } from './direct-request.ts';
 
-/** How to reach a running node: written at its start with mode 0600, removed at its end. */
+/** The content of `control.json`. A node writes the file at its start with mode 0600, and removes it at its end. */
 export interface Control {
   readonly address: string;
   readonly token: string;
@@ -21,8 +24,7 @@ export interface Control {
 }
 
 /**
- * Where a browser finds the live page. Behind the # the token goes to the page and to nobody else: a browser sends
- * no fragment.
+ * The URL of the live page. The token is in the fragment, which a browser does not send, so only the page can read it.
  */
 export const pageOf = ({ address, token }: Omit<Control, 'pid'>): string =>
   `http://${address}/#${token}`;
@@ -30,7 +32,7 @@ export const pageOf = ({ address, token }: Omit<Control, 'pid'>): string =>
 export const portOf = ({ address }: Pick<Control, 'address'>): number =>
   Number(address.slice(address.lastIndexOf(':') + 1));
 
-/** Ours has about 120. */
+/** A real `control.json` has about 120 bytes. */
 const CONTROL_BYTES_MAX = 4_096;
 
 const isControl = (value: unknown): value is Control => {
@@ -45,7 +47,9 @@ const isControl = (value: unknown): value is Control => {
   );
 };
 
-/** Whether a process of ours has this number. One of somebody else has taken a dead one's. */
+/**
+ * Whether a process of this user has this id. If a process of another user has it, the id of a dead node was reused.
+ */
 export const isAlive = (pid: number): boolean => {
   try {
     return process.kill(pid, 0);
@@ -55,9 +59,8 @@ export const isAlive = (pid: number): boolean => {
 };
 
 /**
- * The control of the node that runs in a data directory; undefined when none was left there, or when
- * its process is dead: whoever listens at its address now is not to be asked. Throws Fault
- * `node_not_running` for a file that says nothing.
+ * Reads `control.json`. Returns undefined if the file is missing, or if its process is dead, because another program
+ * may listen at its address by then. Throws Fault `node_not_running` if the file is unreadable or damaged.
  */
 export const readControl = async (path: string): Promise<Control | undefined> => {
   const text = await readRegular(path, CONTROL_BYTES_MAX).catch((error: NodeJS.ErrnoException) => {
@@ -72,7 +75,7 @@ export const readControl = async (path: string): Promise<Control | undefined> =>
   return isAlive(control.pid) ? control : undefined;
 };
 
-/** undefined for what is no JSON. */
+/** Parses JSON. Returns undefined if the text is invalid. */
 const parsed = (json: string): unknown => {
   try {
     return JSON.parse(json);
@@ -87,17 +90,25 @@ const parseControl = (path: string, text: string): Control => {
   throw new Fault('node_not_running', `${path} is damaged; stop the node and start it again`);
 };
 
-/** A method takes at most this; verifying a large store is the longest. */
+/** The longest wait for an answer. Verifying a large store is the slowest method. */
 const ANSWER_TIMEOUT_MS = 120_000;
 
-/** The address belongs to somebody else by now: a killed node leaves its file and frees its port. */
+/**
+ * Whether this HTTP status shows that another program has the address. A killed node leaves its file, but frees its
+ * port.
+ */
 const isStranger = (status = 0): boolean => [401, 403, 404, 405].includes(status);
 
-/** Another program, or our own node and a control.json that is not its own: both end alike. */
+/**
+ * The reason for a refused token. The server is another program, or our node with a `control.json` that is not its own.
+ */
 const strangerAt = (address: string): string =>
   `the server at ${address} does not accept the token of control.json: if the node runs, stop it and start it again`;
 
-/** A response of the node itself: who else answers at its address, or nobody, is a Fault `node_not_running`. */
+/**
+ * Sends a request to the node. Throws Fault `node_not_running` if nobody listens at its address, or another program
+ * answers.
+ */
 const reach = async (
   { address, token }: Control,
   path: string,
@@ -107,7 +118,7 @@ const reach = async (
     ...options,
     headers: { authorization: `Bearer ${token}`, ...headers },
   }).catch((error: NodeJS.ErrnoException) => {
-    // Only then was nothing sent, and a request may be made elsewhere.
+    // Only this error proves that nothing was sent, so that the request may safely be made elsewhere.
     if (error.code === 'ECONNREFUSED') {
       throw new Fault(
         'node_not_running',
@@ -123,9 +134,9 @@ const reach = async (
 };
 
 /**
- * Runs a method on a running node. Throws Fault `node_not_running` when nobody answers there, or
- * somebody else does: then nothing was done. Throws `node_unreachable` when the node fell silent after
- * it was asked: then nobody knows.
+ * Runs a method on a running node. Throws Fault `node_not_running` if nobody answers there, or another program does:
+ * then nothing was done. Throws `node_unreachable` if the node stopped answering after the request was sent: then the
+ * result is unknown.
  */
 export const callNode = async <Name extends string>(
   control: Control,
@@ -136,7 +147,7 @@ export const callNode = async <Name extends string>(
   // A node that was started before an update knows a method by its older name, and has done nothing yet.
   const older = !answer.ok && answer.status === 'method_unknown' ? olderName(method) : undefined;
   const last = older === undefined ? answer : await request(control, older, params);
-  // Here JSON from outside gets its type. It is our own node that knows the token, so its shape is not walked.
+  // The shape of the JSON is not validated, because it comes from our own node, which knows the token.
   return last as MethodAnswer<ResultOf<Name>>;
 };
 
@@ -165,7 +176,10 @@ const request = async (
   return answer;
 };
 
-/** The answer to a request for this path, by default a GET. Faults as those of `callNode`; an end before the end is one too. */
+/**
+ * The body of the response for this path, by default to a GET. Throws the Faults of `callNode`, also if the body breaks
+ * off.
+ */
 const readPath = async (
   control: Control,
   path: string,
@@ -195,7 +209,7 @@ export const requestStop = async (control: Control): Promise<void> => {
   (await reach(control, '/stop', { method: 'POST', signal })).destroy();
 };
 
-/** What a running node has counted, as Prometheus reads it. */
+/** The metrics of a running node, in the text format of Prometheus. */
 export const readMetrics = async (control: Control): Promise<string> =>
   text(Readable.from(await readPath(control, '/metrics')));
 
@@ -221,7 +235,7 @@ const silent = (address: string, cause: unknown): Fault =>
     { cause },
   );
 
-/** undefined for what is no answer of JSON-RPC. */
+/** Parses a JSON-RPC response. Returns undefined for any other text. */
 const readAnswer = (text: string): MethodAnswer | undefined => {
   const { jsonrpc, result, loss, error } = Object(parsed(text)) as {
     readonly [name: string]: unknown;
@@ -236,10 +250,10 @@ const readAnswer = (text: string): MethodAnswer | undefined => {
   return { ok: false, status: typeof status === 'string' ? status : 'failed', reason: message };
 };
 
-/** An event as it came, and where to go on after it. */
+/** Receives an event and its id. With that id, a later stream can resume after the event. */
 export type Heard = (event: { readonly [name: string]: Json }, id: string) => void;
 
-/** One block of server-sent events; comments have no data. */
+/** Parses one block of server-sent events. A block without data is a comment, and is skipped. */
 const hearBlock = (block: string, heard: Heard): void => {
   const lines = block.split('\n');
   const valueOf = (field: string): string | undefined =>
@@ -249,12 +263,12 @@ const hearBlock = (block: string, heard: Heard): void => {
   heard(JSON.parse(data) as { readonly [name: string]: Json }, valueOf('id: ') ?? '');
 };
 
-/** The node ended or the caller has heard enough: both end the stream. */
+/** The chunks of a response. They end without an error if the node ends or the caller aborts. */
 async function* untilBroken(response: IncomingMessage): AsyncGenerator<Uint8Array> {
   try {
     yield* response as AsyncIterable<Uint8Array>;
   } catch {
-    // It ends here.
+    // A broken connection is a normal end of the stream.
   }
 }
 
@@ -262,8 +276,8 @@ async function* untilBroken(response: IncomingMessage): AsyncGenerator<Uint8Arra
 const EVENT_CHARACTERS_MAX = 1_048_576;
 
 /**
- * Calls `heard` for every event of a running node until `signal` says stop; with the id of an earlier one,
- * first for those that came after it. Resolves when the stream ends.
+ * Calls `heard` for every event of a running node, until `signal` aborts. If `after` is the id of an earlier event, the
+ * events since that one come first. Resolves when the stream ends.
  */
 export const watchNode = async (
   { address, token }: Control,

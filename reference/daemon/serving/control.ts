@@ -1,19 +1,19 @@
 /**
- * The control server: JSON-RPC 2.0 and a stream of events on loopback, for the operator alone.
+ * The control server of a running node: JSON-RPC 2.0 and a stream of events on loopback, for the operator alone.
  *
- * Who may ask is decided in `guard.ts`. The bearer token lies in a file that only the operator can read.
+ * `guard.ts` decides who has access. The bearer token is in a file that only the operator can read.
  *
  *   POST /rpc      one request or a batch, at most 16 MiB (an import is large)
  *   GET  /events   server-sent events (`operations/events.ts`)
  *   GET  /store    the store as lines, for a backup; one reader at a time
- *   GET  /metrics  what was counted, as Prometheus reads it; HEAD too
- *   POST /overview what the live page shows (`scenes.ts`)
- *   POST /review, /sign, /statement   what a member does on that page (`orders.ts`, `download.ts`)
+ *   GET  /metrics  the metrics in the text format of Prometheus; HEAD too
+ *   POST /overview the data of the live page (`scenes.ts`)
+ *   POST /review, /sign, /statement   the actions of a member on that page (`orders.ts`, `download.ts`)
  *   POST /stop     ends the node, as Ctrl-C does
- *   GET  /         the live page. It knows nothing by itself: it asks for the token, and with it the node
+ *   GET  /         the live page. It contains no data: it needs the token, and fetches the data with it
  *
- * Questions are answered as they come; changes go through a mailbox (`changes.ts`), and each stream of
- * events has one (`watcher.ts`).
+ * Requests that only read are answered at once. Changes go through a mailbox (`changes.ts`), and each stream of events
+ * has its own (`watcher.ts`).
  */
 import { randomBytes } from 'node:crypto';
 import { pipeline } from 'node:stream/promises';
@@ -43,7 +43,7 @@ import { createScenes, wishShape } from './scenes.ts';
 import { createEventStream, STREAMS_MAX } from './stream.ts';
 
 export const BODY_BYTES_MAX = 16_777_216;
-/** Whoever reads the store reads on by then. */
+/** A client that reads the store is disconnected if it is idle for this time. */
 const READER_MS_MAX = 30_000;
 
 export type ControlServer = GuardedServer;
@@ -51,21 +51,21 @@ export type ControlServer = GuardedServer;
 export interface ControlOptions {
   /** 0 lets the kernel choose. */
   readonly port?: number;
-  /** Called when the server breaks while it serves; it is to be closed then. */
+  /** Is called if the server fails while it runs. The caller must then close it. */
   readonly died?: (reason: Error) => void;
   /** Ends the node. Without it, the server has no route for that. */
   readonly stop?: (() => void) | undefined;
-  /** The reference's own unless told. */
+  /** The default is the mailbox of the reference. */
   readonly mailbox?: CreateMailbox;
   /** The caller that passes this queue also closes it. By default the server has a queue of its own. */
   readonly changes?: Changes;
-  /** For backups; without it there is nothing to back up. */
+  /** The store for backups. Without it, `GET /store` is refused. */
   readonly store?: Pick<DurableStore, 'load'>;
   /** The words that select the data directory of the node in a command: ` data DIR`. By default none. */
   readonly dataWords?: string;
 }
 
-/** Serves a node to whoever holds the token. Port 0 lets the kernel choose. */
+/** Serves a node to the clients that have the token. Port 0 lets the kernel choose. */
 export const startControl = async (
   node: Node,
   token: string,
@@ -79,7 +79,10 @@ export const startControl = async (
     'service.instance.id': node.did,
   });
   const scenes = createScenes(node, given.dataWords ?? '');
-  /** An iteration keeps the files of the store as they were: one at a time costs that once. */
+  /**
+   * Whether a client is reading the store. Only one may, because each iteration keeps old files of the store on the
+   * disk.
+   */
   let isStoreRead = false;
 
   const run: RunMethod = async (method, params) => {
@@ -120,7 +123,7 @@ export const startControl = async (
       }
       isStoreRead = true;
       try {
-        // `fetch` takes an answer that breaks off for a whole one if its connection was to be closed.
+        // With `connection: close`, `fetch` would mistake a truncated response for a complete one.
         response.setHeader('connection', 'keep-alive');
         response.writeHead(200, { 'content-type': 'application/x-ndjson' });
         response.setTimeout(READER_MS_MAX, () => void response.destroy());

@@ -1,6 +1,7 @@
 /**
- * HTTP to a server on this machine, over a connection of our own. `fetch` and the agents of node:http may send a
- * request to the proxy that the environment names, and the bearer token with it; and `fetch` refuses some ports.
+ * Sends an HTTP request to a server on this machine, such as the control server, over a connection of its own. `fetch`
+ * and the agents of node:http may send a request, with its bearer token, to the proxy that the environment names.
+ * `fetch` also refuses some ports.
  */
 import { request, type IncomingMessage } from 'node:http';
 import { connect } from 'node:net';

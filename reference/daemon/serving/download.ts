@@ -1,4 +1,7 @@
-/** The answer to `POST /statement`: the CSV that `history NAME csv` prints for the member of this node. */
+/**
+ * Answers `POST /statement` of the control server with the CSV that `history NAME csv` prints for the member of this
+ * node.
+ */
 import * as z from 'zod';
 import { Fault } from '#contracts/faults.ts';
 import type { Node } from '#contracts/node.ts';

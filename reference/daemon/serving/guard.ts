@@ -1,9 +1,9 @@
 /**
- * A server on loopback for one person alone.
+ * An HTTP server on loopback that serves only one person. The control server and the page of the demo are built on it.
  *
- * A web page in this person's own browser can reach loopback too, so three things are checked before a byte of
- * a body is read: the Host header (a name that was rebound to 127.0.0.1 carries its own), Origin (a browser
- * always tells) and the bearer token. The token is no cookie: a browser sends it only where a script says so.
+ * A web page in this person's own browser can reach loopback too, so three things are checked before a body is read:
+ * the Host header (after DNS rebinding, it has the attacker's name), the Origin header (in which a browser names the
+ * calling site) and the bearer token. The token is no cookie, so a browser sends it only if a script adds it.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -11,27 +11,27 @@ import { timingSafeEqual } from 'node:crypto';
 import type { ZodType } from 'zod';
 import { messageOf } from '#contracts/faults.ts';
 
-/** Connections at one time: the streams, and room for questions. */
+/** The most connections at one time. It leaves room for requests beside the streams of events. */
 const CONNECTIONS_MAX = 64;
-/** A request's head must be here by then, and its whole body by then. */
+/** The time limits for receiving the headers of a request, and for receiving the whole request. */
 const HEAD_MS_MAX = 5_000;
 const REQUEST_MS_MAX = 30_000;
-/** How often these two are looked at; 30 s unless told. */
+/** How often these two limits are checked. The default of Node.js is 30 s. */
 const CHECK_MS = 1_000;
 
 export type Route = (request: IncomingMessage, response: ServerResponse) => Promise<void> | void;
 
 export interface GuardedOptions {
-  /** By method and path: `POST /rpc`. */
+  /** The routes by method and path, such as `POST /rpc`. */
   readonly routes: { readonly [route: string]: Route };
-  /** Served without the token: a browser has no way to show it before it has the page. */
+  /** The routes that need no token, because a browser cannot send it before it has the page. */
   readonly openRoutes: readonly string[];
   readonly token: string;
-  /** Where to find it, for whoever comes without: `the bearer token of control.json`. */
+  /** The words with which a refusal says where the token is, such as `the bearer token of control.json`. */
   readonly tokenWords: string;
   /** 0 lets the kernel choose. */
   readonly port?: number;
-  /** Called when the server breaks while it serves; it is to be closed then. */
+  /** Is called if the server fails while it runs. The caller must then close it. */
   readonly died?: ((reason: Error) => void) | undefined;
 }
 
@@ -48,7 +48,7 @@ const sameText = (left: string, right: string): boolean => {
 
 const routeOf = (request: IncomingMessage): string => `${request.method} ${request.url}`;
 
-/** The HTTP status to refuse with before anything is read; undefined lets the request in. */
+/** The HTTP status and the reason for refusing a request before its body is read, or undefined if it is allowed. */
 const objection = (
   request: IncomingMessage,
   port: number,
@@ -71,7 +71,7 @@ export const reply = (response: ServerResponse, status: number, body: unknown): 
   response.end(JSON.stringify(body));
 };
 
-/** The bytes of a body. One above the bound is refused here, and gives undefined. */
+/** Reads a body. If it is above the limit, replies with status 413 and returns undefined. */
 export const readBody = async (
   request: IncomingMessage,
   response: ServerResponse,
@@ -84,7 +84,7 @@ export const readBody = async (
   if (Number(request.headers['content-length']) > bytesMax) return refuse();
   const chunks: Buffer[] = [];
   let bytes = 0;
-  // Left early, the connection must live until it has heard why.
+  // If the loop ends early, the connection must stay open, so that the client receives the refusal.
   for await (const chunk of request.iterator({ destroyOnReturn: false })) {
     bytes += (chunk as Buffer).length;
     if (bytes > bytesMax) return refuse();
@@ -118,7 +118,7 @@ export const jsonRoute =
     reply(response, 400, { error: `${path.join('.') || 'body'}: ${message}` });
   };
 
-/** Headers of a page that runs nothing but what carries this nonce, and connects only to its own server. */
+/** The headers of a page that runs only the scripts and styles with this nonce, and connects only to its own server. */
 export const pageHeaders = (nonce: string): { readonly [name: string]: string } => ({
   'content-type': 'text/html; charset=utf-8',
   'content-security-policy': [
@@ -139,11 +139,12 @@ export const pageHeaders = (nonce: string): { readonly [name: string]: string } 
 });
 
 /**
- * Node.js looks at the two limits before it reads what has come. After this process stood still, on a busy
- * machine or over a long computation, whole requests lie there unread: that time is not the client's.
+ * Extends the two time limits by the time in which this process was stalled, on a busy machine or in a long
+ * computation. Node.js checks the limits before it reads the sockets, so it would otherwise refuse complete requests
+ * that arrived in time.
  */
 const forgiveStandstill = (server: Server): (() => void) => {
-  /** What had come by then has been read. */
+  /** All data that had arrived by this time has been read. */
   let readAt = performance.now();
   const look = (): void => {
     const now = performance.now();
@@ -158,7 +159,7 @@ const forgiveStandstill = (server: Server): (() => void) => {
   return () => clearInterval(timer);
 };
 
-/** Serves these routes to whoever holds the token. */
+/** Serves these routes to the clients that have the token. */
 export const startGuarded = (options: GuardedOptions): Promise<GuardedServer> => {
   const { routes, port = 0, died } = options;
   let bound = 0;
@@ -176,8 +177,8 @@ export const startGuarded = (options: GuardedOptions): Promise<GuardedServer> =>
   };
 
   const server = createServer({ connectionsCheckingInterval: CHECK_MS }, (request, response) => {
-    // A connection that is kept may be ended here while the next request is on its way: whether that was done
-    // nobody would know. And who is refused is not listened to any longer.
+    // A kept-alive connection could be closed here while the next request is on its way, and the client would not know
+    // whether that request was executed. Closing also stops a refused client from sending more.
     response.setHeader('connection', 'close');
     serve(request, response).catch((error: unknown) => {
       if (!response.headersSent) reply(response, 500, { error: messageOf(error) });
@@ -192,7 +193,7 @@ export const startGuarded = (options: GuardedOptions): Promise<GuardedServer> =>
     server.listen(port, '127.0.0.1', () => {
       bound = (server.address() as AddressInfo).port;
       server.off('error', reject);
-      // No more descriptors, for one: without a listener it would end the process.
+      // Without a listener, an error such as a lack of file descriptors would end the process.
       server.on('error', (error) => died?.(error));
       resolve({
         address: `127.0.0.1:${bound}`,
@@ -200,7 +201,7 @@ export const startGuarded = (options: GuardedOptions): Promise<GuardedServer> =>
           new Promise((closed) => {
             stopLooking();
             server.close(() => closed());
-            // After those who waited were answered.
+            // The delay lets the waiting requests get their answers first.
             setImmediate(() => server.closeAllConnections());
           }),
       });

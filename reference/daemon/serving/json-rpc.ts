@@ -1,18 +1,22 @@
 /**
- * JSON-RPC 2.0, without its transport: the bytes of a body in, the answer out.
+ * JSON-RPC 2.0 for the control server, without the transport: takes the bytes of a request body, and returns the
+ * response.
  *
- * A request without an id is a notification: it is done and nothing is said of it. A batch is answered
- * in its own order, one after the other, so that nobody gets more of the node at a time by asking in a crowd.
+ * A request without an id is a notification: it is executed, and gets no response. The requests of a batch run in
+ * order, one after the other, so that a batch does not get a larger share of the node than single requests do.
  */
 import { isUtf8 } from 'node:buffer';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import type { MethodAnswer } from '#reference/operations/shared/method.ts';
 
-/** Requests in one batch. */
+/** The most requests in one batch. */
 export const BATCH_REQUESTS_MAX = 64;
 
-/** JSON-RPC 2.0, section 5.1; refusals of our own are one code with the status as data. */
+/**
+ * The error codes of JSON-RPC 2.0, section 5.1. The node's own refusals share one code, and have their status in
+ * `data`.
+ */
 const CODES = {
   parse: -32_700,
   request: -32_600,
@@ -22,14 +26,17 @@ const CODES = {
   refused: 1,
 };
 
-/** Runs a method; a Fault keeps its code, anything else that is thrown is a defect. */
+/**
+ * Runs a method. If it throws a Fault, the response has the Fault's code as its status. Any other error counts as a
+ * defect.
+ */
 export type RunMethod = (method: string, params: unknown) => Promise<MethodAnswer>;
 
 type Id = string | number | null;
 
 interface RpcRequest {
   readonly jsonrpc: '2.0';
-  /** undefined: a notification. */
+  /** A notification has no id. */
   readonly id?: Id;
   readonly method: string;
   readonly params?: unknown;
@@ -55,13 +62,16 @@ const codeOf = (status: string): number => {
   return status === 'params_invalid' ? CODES.params : CODES.refused;
 };
 
-/** A method that threw: a Fault of the store or the system keeps its code, the rest is a defect. */
+/**
+ * The response for a method that threw. A Fault of the store or the system keeps its code, and any other error is a
+ * defect.
+ */
 const broken = (id: Id, error: unknown): Json =>
   error instanceof Fault
     ? failure(id, CODES.refused, error.message, { status: error.code })
     : failure(id, CODES.internal, messageOf(error), { status: 'defect' });
 
-/** One request; undefined for a notification. */
+/** Answers one request. Returns undefined for a notification. */
 const answerOne = async (run: RunMethod, request: unknown): Promise<Json | undefined> => {
   if (!isRequest(request)) return failure(null, CODES.request, 'not a JSON-RPC 2.0 request');
   const { id = null, method, params } = request;
@@ -91,7 +101,7 @@ const answerBatch = async (
   return answers.length > 0 ? answers : undefined;
 };
 
-/** Answers one body; undefined where there is nothing to say. */
+/** Answers one body. Returns undefined if it has only notifications. */
 export const answerBody = async (run: RunMethod, body: Buffer): Promise<Json | undefined> => {
   let parsed: unknown;
   try {

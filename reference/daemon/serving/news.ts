@@ -1,4 +1,7 @@
-/** What an event means to a member: who paid whom, and what the stewards decided. This needs the records of the node. */
+/**
+ * Describes an event of a node in a line for its member, such as who paid whom, or what the stewards decided. It needs
+ * the records of the node for that.
+ */
 import { COUNCIL_TOPIC, type Certified, type VoteBody } from '#contracts/certificates.ts';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import { WAITING_TOPIC } from '#contracts/joining.ts';

@@ -1,5 +1,6 @@
 /**
- * The answers to `POST /review` and `POST /sign`: the methods of `pay` and `refund`, with texts for the live page.
+ * Answers `POST /review` and `POST /sign` of the control server. It calls the methods of `pay` and `refund`, and turns
+ * their results into texts for the live page. An order is one such call.
  *
  * A reviewed order is idempotent, and the node stores nothing for that: a payment carries the `once` of its preview,
  * and an entry is refunded only once.
@@ -71,7 +72,7 @@ export const createOrders = (run: RunMethod, changes: Changes, dataWords: string
 
   return {
     async review(order) {
-      // In the queue of changes, it answers only when an earlier request to sign has ended.
+      // The preview goes through the queue of changes, so that it runs only after an earlier request to sign has ended.
       const answer = await changes.ask(() => run(`${order.method}.preview`, order.params));
       if (!answer.ok) return failureOf(order, answer);
       const preview = answer.value as Preview;

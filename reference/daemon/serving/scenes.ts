@@ -1,4 +1,8 @@
-/** The answer to `POST /overview`: the overview of a node, with commands as they are typed here, and the details. */
+/**
+ * Answers `POST /overview` of the control server with a `Scene`, the data of the live page: the overview of the node,
+ * the member's account and, on request, tables of details. Commands in it are spelled as they are typed on this
+ * computer.
+ */
 import * as z from 'zod';
 import type { Node, NodeEvent } from '#contracts/node.ts';
 import { eventLine, eventView } from '#reference/operations/events.ts';
@@ -76,7 +80,7 @@ const topicsTable = (node: Node): Table =>
       ]),
   );
 
-/** No table before the first merge. */
+/** The table of the last merge. There is none before the first merge. */
 const mergeTables = (node: Node): readonly Table[] => {
   const report = node.mergeReport();
   if (!report) return [];
@@ -97,7 +101,7 @@ const mergeTables = (node: Node): readonly Table[] => {
 interface KeptEvent {
   readonly atMs: number;
   readonly event: NodeEvent;
-  /** Made when a page first asks for it. */
+  /** The text of the event. It is made when a page first asks for it. */
   line?: string;
 }
 

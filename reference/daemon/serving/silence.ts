@@ -1,5 +1,5 @@
 /**
- * Warns a person whose command waits for a node that answers nothing. The system accepts connections for a suspended
+ * Warns the user if a command waits for a node that does not answer. The system accepts connections for a suspended
  * process, so no error shows it. A second, cheap request distinguishes such a node from one with a slow method.
  */
 import { setTimeout as sleep } from 'node:timers/promises';

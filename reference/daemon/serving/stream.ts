@@ -1,9 +1,10 @@
 /**
- * The event stream: server-sent events, each with an id, so that whoever was cut off goes on where they were.
+ * The control server's stream of server-sent events. Each event has an id, so that a client can resume after a
+ * disconnection.
  *
- * The last events are kept in a ring. A watcher that comes back says the last id it heard
- * (`Last-Event-ID`) and is told what it missed; where the ring does not reach back so far, or the node
- * has started anew since, it is told that too, as an event of its own: `missed`.
+ * The newest events are kept in a bounded buffer. A client that reconnects sends the last id that it received
+ * (`Last-Event-ID`), and gets the events since then. If the buffer does not reach back so far, or the node has
+ * restarted, the client first gets the event `missed`.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { CreateMailbox } from '#contracts/mailbox.ts';
@@ -11,12 +12,12 @@ import type { Node } from '#contracts/node.ts';
 import { eventView } from '#reference/operations/events.ts';
 import { createWatcher, type Watcher } from './watcher.ts';
 
-/** Watchers at one time. */
+/** The most clients at one time. */
 export const STREAMS_MAX = 16;
-/** Events kept for those who come back, and their bytes. */
+/** The most events that are kept for clients that reconnect, and the limit for their bytes. */
 export const EVENTS_KEPT_MAX = 1_024;
 export const EVENT_BYTES_KEPT_MAX = 1_048_576;
-/** A comment in a quiet stream: both ends learn that the other is there. */
+/** A comment is sent at this interval, so that both ends of a quiet stream learn that the other is there. */
 const HEARTBEAT_MS = 15_000;
 
 interface KeptEvent {
@@ -25,7 +26,7 @@ interface KeptEvent {
 }
 
 export interface EventStream {
-  /** Serves a watcher until it leaves or is too slow. False where there are enough of them. */
+  /** Serves a client until it leaves or is too slow. Returns false if there are `STREAMS_MAX` clients already. */
   serve(request: IncomingMessage, response: ServerResponse): boolean;
   /** Ends every stream. */
   close(): void;
@@ -33,7 +34,7 @@ export interface EventStream {
 
 const MISSED = 'data: {"event":"missed"}\n\n';
 
-/** `epoch` tells this start of the node from every other. */
+/** `epoch` distinguishes this start of the node from every other. */
 export const createEventStream = (
   node: Node,
   epoch: string,
@@ -64,7 +65,7 @@ export const createEventStream = (
   }, HEARTBEAT_MS);
   heartbeat.unref();
 
-  /** What a watcher missed that heard this id last. */
+  /** The events that a client has missed since this id. */
   const missedSince = (id: string): string => {
     const [heardEpoch, text = ''] = id.split('.');
     const number = /^\d{1,15}$/.test(text) ? Number(text) : -1;

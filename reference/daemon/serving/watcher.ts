@@ -1,32 +1,32 @@
 /**
- * A watcher: one stream of events to somebody who may read more slowly than they happen.
+ * Writes the control server's events to one client (a watcher), which may read more slowly than they happen.
  *
- * Events wait in a mailbox of its own, so a slow watcher costs a bounded queue and nobody else's time. What
- * has no room is left out, and the stream says so in its place: `{"event":"overflow","lost":12}`. Whoever
- * does not read for a while is ended.
+ * Each watcher has its own mailbox, so a slow one costs a bounded queue and delays nobody else. Events that do not fit
+ * are dropped, and the stream reports that in their place: `{"event":"overflow","lost":12}`. A client that does not
+ * read for a while is disconnected.
  */
 import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import type { CreateMailbox } from '#contracts/mailbox.ts';
 import { after } from '#reference/host/timer.ts';
 
-/** Events that wait for one slow watcher, and their bytes. */
+/** The most events that wait for one slow watcher, and the limit for their bytes. */
 export const EVENTS_WAITING_MAX = 256;
 export const EVENT_BYTES_WAITING_MAX = 1_048_576;
-/** An event that could not be written by then ends the stream. */
+/** The stream ends if an event cannot be written within this time. */
 export const EVENT_MS_MAX = 30_000;
 
 export interface Watcher {
   /** Takes one event, as it is written on the wire. */
   tell(block: string): void;
-  /** Ends the stream; what waits is left out. */
+  /** Ends the stream. Waiting events are dropped. */
   close(): void;
 }
 
 /** Streams to a response whose head is written. */
 export const createWatcher = (response: ServerResponse, createMailbox: CreateMailbox): Watcher => {
   let waitingBytes = 0;
-  /** Left out since the last event that had room. */
+  /** The number of events that were dropped since the last one that was queued. */
   let lost = 0;
 
   const overflow = (): string =>
@@ -41,12 +41,12 @@ export const createWatcher = (response: ServerResponse, createMailbox: CreateMai
     ended(text, ending) {
       waitingBytes -= text.length;
       if (ending !== 'handled') response.destroy();
-      // Nothing more may happen for long: what was left out is said as soon as there is room.
+      // The next event may be far off, so the overflow is reported as soon as there is room.
       else if (lost > 0 && mailbox.length === 0) post('');
     },
   });
 
-  /** Whether there was room for it, and for what had to be said before it. */
+  /** Queues a text, after the report of any overflow. Returns whether there was room for both. */
   const post = (text: string): boolean => {
     const whole = overflow() + text;
     if (waitingBytes + whole.length > EVENT_BYTES_WAITING_MAX) return false;

@@ -1,6 +1,7 @@
 /**
- * The script of the live page: it gets the token, and asks its own server for scenes. It takes nothing else from its
- * address or from other windows, so nobody can fill the form of `member/pay.tsx` for the member.
+ * The browser script of a node's live page: it gets the token, and polls its own server for the data to show (a
+ * `Scene`). It takes nothing else from its address or from other windows, so nobody can fill the form of
+ * `member/pay.tsx` for the member.
  */
 import { render } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
@@ -20,12 +21,12 @@ const PAUSE_FACTOR = 4;
 /** A node that is suspended accepts a connection and never answers. */
 const ANSWER_MS_MAX = 10_000;
 
-/** Prints the address of this page. An installed kit has another command than a clone. */
+/** The command that prints the address of this page. It differs between an installed kit and a clone. */
 const { command } = JSON.parse(document.getElementById('beginning')!.textContent) as {
   readonly command: string;
 };
 
-/** The token comes after the #, which a browser sends to nobody. It leaves the address bar at once. */
+/** Takes the token from the URL's fragment, which a browser does not send, and removes it from the address bar. */
 const takeToken = (): string => {
   const given = location.hash.slice(1);
   history.replaceState(null, '', location.pathname);

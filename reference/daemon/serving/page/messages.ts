@@ -1,4 +1,4 @@
-/** What the page of a member and her node send each other, as JSON, apart from scenes. */
+/** The types of the JSON messages between the live page and its node, for payments, refunds and statements. */
 
 /** A call of the method that the command `pay` or `refund` calls. */
 export interface Order {
@@ -8,7 +8,7 @@ export interface Order {
 
 /** An order as the node has understood it. */
 export interface Review {
-  /** What to sign. However often it is sent, it is paid once. */
+  /** The order to sign. However often it is sent, it is paid once. */
   readonly order: Order;
   /** The name and the DID of the payee. */
   readonly to: string;
@@ -18,13 +18,15 @@ export interface Review {
   readonly memo?: string;
   /** The beginning of the id of the entry that it gives back. */
   readonly refunds?: string;
-  /** About a new payee, or an equal payment some seconds ago. */
+  /** Notes about a new payee, or about an equal payment some seconds ago. */
   readonly notes: readonly string[];
-  /** About forks and lost records. The member must have seen each one before she signs. */
+  /** Warnings about forks and lost records. The member must have seen each one before signing. */
   readonly warnings: readonly string[];
 }
 
 /**
+ * Why a request to review or to sign has not succeeded.
+ *
  * - `refused`: this request has signed nothing. `anyway` is the order that overrides the refusal, if one does.
  * - `duplicate`: the node has signed the order, or an equal one, since its review.
  * - `unknown`: the node stops or is too slow, and may have signed or not.

@@ -1,7 +1,8 @@
 /**
- * The live page as one document, with its style and its script (`main.tsx`) inside.
+ * Serves a node's live page as one HTML document, with its style and its script (`main.tsx`) inside.
  *
- * The page shows texts of strangers. So the browser may run only the script that has the nonce of this answer.
+ * The page shows texts that strangers wrote. So the browser may run only the script that has the nonce of this
+ * response.
  */
 import { randomBytes } from 'node:crypto';
 import { fileURLToPath } from 'node:url';

@@ -1,4 +1,4 @@
-/** The first section on the page of a node: the member's balance, the form to pay, and her own payments. */
+/** The first section of a node's live page: the member's balance, the form to pay, and the member's own payments. */
 import { useState } from 'preact/hooks';
 import { Attention } from '#reference/picture/live/attention.tsx';
 import { More, Time } from '#reference/picture/live/parts.tsx';

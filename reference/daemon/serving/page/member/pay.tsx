@@ -1,4 +1,4 @@
-/** The form for a payment, and the panel that shows each later step of `paying.ts` in words. */
+/** The form for a payment on a node's live page, and the panel that shows each later step of `paying.ts` in words. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Time } from '#reference/picture/live/parts.tsx';
@@ -10,7 +10,7 @@ import type { Paying, Pending } from './paying.ts';
 /** People copy a command, a DID or an amount from the end of a text. */
 const OPEN_END = /npm run|npx |did:key:|: type |\?$/;
 
-/** A text of a command as a sentence. A DID at its beginning stays as it is. */
+/** Shows a message of a command as a sentence. A DID at its beginning stays as it is. */
 const Reason = ({ text }: { readonly text: string }) => (
   <p>
     {text.startsWith('did:') ? text : capital(text, [])}
@@ -54,7 +54,7 @@ export const Doubt = ({ review, sentAtMs }: Pending) => (
 interface Content {
   readonly title: string;
   readonly body: ComponentChildren;
-  /** By their labels. */
+  /** The action of each button, by its label. */
   readonly buttons?: { readonly [label: string]: () => void };
 }
 
@@ -153,7 +153,7 @@ export const Pay = ({ paying, node, unit }: PayProps) => {
   const panel = useRef<HTMLDivElement>(null);
   const form = useRef<HTMLFormElement>(null);
   const first = useRef(step);
-  /** The field or button with which she has begun. */
+  /** The field or button with which the member began. It gets the focus back when the panel closes. */
   const opener = useRef<HTMLElement>(null);
 
   // The panel gets the focus, and not its button, so that a held Enter key signs nothing.

@@ -1,5 +1,5 @@
 /**
- * The steps of a payment on the page: form, review, signing, result.
+ * The steps of a payment on a node's live page: form, review, signing, result.
  *
  * Only a click sends a request to sign. Before that, the tab stores the order. If the answer is lost, or the page is
  * loaded again, it asks the node for a new review of that order, which reports whether the order is paid.
@@ -34,7 +34,7 @@ export interface Paying {
   close(): void;
 }
 
-/** The id of the account follows, because another node may get the same port later. */
+/** The prefix of a storage key. The id of the account follows, because another node may get the same port later. */
 const KEY = 'murmuration-pending ';
 const RETRY_MS = 1_000;
 /** After a start, a node may wait 10 s for its peers before it signs. */
@@ -117,7 +117,8 @@ export const usePaying = (post: Post, accountId: string): Paying => {
   const sign = async (shown: Review): Promise<Step> => {
     setStep({ name: 'signing', review: shown });
     remember(shown);
-    // A browser reports a refused connection like a lost answer. If this question fails, nothing is paid for sure.
+    // A browser reports a refused connection like a lost answer. So a review is sent first: if it fails, this click has
+    // certainly paid nothing.
     const probe = await ask<ReviewAnswer>('/review', shown.order);
     if (probe.state !== 'ready') return unsigned(shown, probe);
     if (probe.review.warnings.some((text) => !shown.warnings.includes(text))) {

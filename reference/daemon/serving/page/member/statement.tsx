@@ -1,4 +1,4 @@
-/** The form that downloads the statement of the member as a CSV file. */
+/** The form on a node's live page that downloads the member's statement as a CSV file. */
 import { useState } from 'preact/hooks';
 import { messageOf } from '#contracts/faults.ts';
 import { counted } from '#reference/terminal/printable.ts';
