@@ -1,5 +1,5 @@
 /**
- * Every setting of a node, once: its default, its unit, its range and its meaning.
+ * Defines every setting of a node, with its default, its unit, its range and its meaning.
  *
  * The command line checks words such as `linksMax 32` against this table, and the manual's table is made from it.
  * `readSettings` also checks the rules between two settings.
@@ -8,7 +8,10 @@ import * as z from 'zod';
 import { Fault } from '#contracts/faults.ts';
 import type { NodeSettings } from '#contracts/settings.ts';
 
-/** A number, or its plain digits: not 1e3, not 0x10, and not nothing for 0. */
+/**
+ * Converts a string of plain digits to a number. Other values stay as they are, so `1e3`, `0x10` and the empty string
+ * are refused.
+ */
 const fromDigits = (given: unknown): unknown =>
   typeof given === 'string' && /^\d{1,15}$/.test(given) ? Number(given) : given;
 
@@ -135,7 +138,7 @@ export const settingsSchema = z.strictObject({
   }),
 });
 
-/** All settings as the schema reads them, flat, defaults filled in. */
+/** All settings in one flat object, with the defaults filled in. */
 export type Settings = z.infer<typeof settingsSchema>;
 
 const pick = <Key extends keyof Settings>(

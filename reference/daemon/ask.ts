@@ -1,6 +1,6 @@
 /**
- * Asking a node: the running one over its control server, or its store opened for the question when none
- * runs. The store's lock decides which of the two it is.
+ * Calls a method of the node in a data directory (`Home`). A running node is called through its control server. If none
+ * runs, the store is opened for the call. The lock of the store decides between the two cases.
  */
 import { existsSync } from 'node:fs';
 import { Fault } from '#contracts/faults.ts';
@@ -18,7 +18,10 @@ import { warningOfSilence } from './serving/silence.ts';
 const hasCode = (error: unknown, code: Fault['code']): error is Fault =>
   error instanceof Fault && error.code === code;
 
-/** Loaded only where no node runs: who asks a running one needs no node of its own. */
+/**
+ * Opens the store of a node that does not run. The node's code is imported only here, because a call to a running node
+ * does not need it.
+ */
 const openStoreOf = async (home: Home, isStoreless: boolean): Promise<Node> => {
   const meant = await otherMeant(home);
   if (meant !== undefined) {
@@ -32,8 +35,8 @@ const openStoreOf = async (home: Home, isStoreless: boolean): Promise<Node> => {
 };
 
 /**
- * What the running node answers; `stopped` where none runs, with the reason why the one that left its
- * `control.json` cannot be asked.
+ * Calls `running` if the node runs, and otherwise `stopped`. If a `control.json` exists but its node cannot be reached,
+ * `stopped` receives the reason.
  */
 export const runningOr = async <Value>(
   { controlPath }: Home,
@@ -54,12 +57,12 @@ export const runningOr = async <Value>(
   });
 };
 
-/** How a request is waited for. */
+/** A function that makes a request and waits for its answer. */
 type Wait = <Value>(request: () => Promise<Value>) => Promise<Value>;
 
 /**
- * The first Ctrl-C waits for the answer: else nobody would know whether a payment was made, and it would be
- * made again. A second one ends the process.
+ * Goes on waiting for the answer after the first Ctrl-C. Otherwise the user would not know whether a payment was made,
+ * and would make it again. A second Ctrl-C ends the process.
  */
 const despiteInterrupt: Wait = async (request) => {
   const interrupted = (): void =>
@@ -72,7 +75,7 @@ const despiteInterrupt: Wait = async (request) => {
   }
 };
 
-/** Asks one method; `onlyRunning` says that a node that does not run has no answer to it. */
+/** Calls one method. With `onlyRunning`, the call fails if the node does not run. */
 type Ask = <Name extends MethodName>(
   method: Name,
   params?: ParamsOf<Name>,
@@ -95,10 +98,10 @@ export interface OpenNode {
   close(): Promise<void>;
 }
 
-/** The node of a home: the running one, or its store opened for a question when none runs. */
+/** The node of a data directory. If it does not run, a call opens its store. */
 export const openNode = (home: Home, wait: Wait = (request) => request()): OpenNode => {
   let offline: Node | undefined;
-  /** A home without a store gets one only from a method that changes something. */
+  /** Whether the node was opened without a store. Only a method that changes something creates a missing store. */
   let isStoreless = false;
   const askStore: Ask = async (method, params) => {
     const { methods, runMethod } = await import('#reference/operations/methods.ts');
@@ -123,7 +126,7 @@ export const openNode = (home: Home, wait: Wait = (request) => request()): OpenN
         );
       },
     );
-    // A method knows its node and not where that lives.
+    // The method does not know the data directory, so its reason is replaced by one that names the directory.
     return !said.ok && said.status === 'node_not_running'
       ? refused('node_not_running', (await nobodyRuns(home)).message)
       : said;
@@ -147,7 +150,7 @@ export const openNode = (home: Home, wait: Wait = (request) => request()): OpenN
   };
 };
 
-/** Asks one thing. */
+/** Opens the node, calls one method, and closes it again. */
 export const ask = async <Name extends MethodName>(
   home: Home,
   method: Name,

@@ -1,10 +1,10 @@
 /**
- * What a running node is made of, in the order in which it opens: one entry a component. To add one, write
- * it beside those it needs and put it into the list.
+ * Declares the components of a running node, in the order in which they open. To add one, write it beside those that it
+ * needs, and put it into the list.
  *
- * The key and the genesis come before its store, so that a directory without them is left as it was found. Trust,
- * the ledger and gossip are cores inside `node`: they hold nothing open, and begin with what the store gives
- * them. What others on the machine or the network see comes last, and goes first.
+ * The key and the genesis are read before the store opens, so that a directory without them stays unchanged. Trust, the
+ * ledger and gossip are parts of `node`: they hold no open resource, and get their first state from the store. The
+ * components that others on the machine or the network can see open last, and close first.
  */
 import { randomBytes } from 'node:crypto';
 import { rm } from 'node:fs/promises';
@@ -41,19 +41,19 @@ import { openTransport, type TransportKind } from './transports.ts';
 export interface DaemonOptions {
   readonly home: Home;
   readonly layers: NodeLayers;
-  /** If a learner wrote some of the layers. */
+  /** Reports on the layers that a learner wrote, if there are any. */
   readonly layerReport?: () => LayerReport;
   readonly settings: NodeSettings;
-  /** `quic` unless told. */
+  /** The default is `quic`. */
   readonly transport?: TransportKind;
   /** `host:port`; port 0 lets the kernel choose. */
   readonly listen: string;
-  /** Addresses to dial, whoever is there. */
+  /** The addresses to dial. Any node that answers there is accepted as the peer. */
   readonly peers: readonly Candidate[];
   /** Starts the node in place of `listen` and `peers`, and gives the bound address. The store is locked by then. */
   readonly connect?: (node: Node) => Promise<string>;
   readonly addressBook?: Node['addressBook'];
-  /** mDNS speaks on all interfaces, or on the one with this address; undefined leaves mDNS out. */
+  /** mDNS uses all interfaces, or the one with this address. Undefined turns mDNS off. */
   readonly multicast: { readonly interface?: string } | undefined;
   readonly logLevel: LogLevel;
   /** Default: standard error. */
@@ -66,7 +66,10 @@ export interface DaemonOptions {
   readonly wrapStore?: (store: DurableStore) => DurableStore;
 }
 
-/** For what the node can do without: five deaths in ten minutes, then it goes on without it. */
+/**
+ * The restart policy for components that the node can do without. After five restarts in ten minutes, a further failure
+ * makes the node go on without the component.
+ */
 export const RESTARTS: RestartPolicy = {
   restMsMin: 250,
   restMsMax: 30_000,
@@ -77,7 +80,7 @@ export const RESTARTS: RestartPolicy = {
 const writeControl = async (home: Home, control: ControlServer, token: string): Promise<void> => {
   const text = JSON.stringify({ address: control.address, token, pid: process.pid });
   await writeFileDurably(home.tokenPath, token, 0o600);
-  // Whole or not at all: somebody may be waiting to read it.
+  // The file is written atomically, because another process may be waiting to read it.
   await writeFileDurably(home.controlPath, `${text}\n`, 0o600);
 };
 
@@ -186,9 +189,9 @@ export const componentsOf = (options: DaemonOptions, stop?: () => void) => {
         searching: (search) => node.value.searching(search),
         unlike: (peer, address) => node.value.unlike(peer, address),
         isLinked: (peer) => node.value.peers().some(({ did }) => did === peer),
-        // Whether another node has our key, only a link can tell.
+        // Only a connection can prove whether another node has our key.
         doubled: (address) => node.value.meet({ address, did: node.value.did }),
-        // Peers would go back and forth between the two.
+        // If two nodes announced the same key, peers would switch back and forth between them.
         isHiding: () => node.value.home().objection?.status === 'key_elsewhere',
         died: (reason) => died(new Error(reason)),
         ...multicast,
@@ -235,7 +238,8 @@ export const componentsOf = (options: DaemonOptions, stop?: () => void) => {
       return control;
     },
     async close(control) {
-      // Where a folder has become read-only they stay: nobody asks a process that is gone.
+      // If the folder has become read-only, the files stay. That is harmless, because clients do not call a dead
+      // process.
       const files = [home.controlPath, home.tokenPath];
       await Promise.allSettled(files.map((path) => rm(path, { force: true })));
       await control.close();

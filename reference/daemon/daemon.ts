@@ -1,6 +1,6 @@
 /**
- * A running node: the components of `components.ts` under the supervisor, from the first file to the last
- * socket. Closed once, whatever ended it, from whatever phase, and within `END_MS_MAX`.
+ * Runs a node as a process: the supervisor opens and closes the components of `components.ts`. They are closed once,
+ * within `END_MS_MAX`, whatever the cause is and in whichever phase the node is.
  */
 import type { LogLevel } from '#contracts/host.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
@@ -29,7 +29,7 @@ export const END_MS_MAX = 5_000;
 export interface Daemon {
   readonly node: Node;
   readonly address: string;
-  /** undefined while it rests between two tries, or when it was given up. */
+  /** The control server. It is undefined while it waits for a restart, or after it was given up. */
   readonly control: ControlServer | undefined;
   /** Why peers are not found by mDNS, if they are not. */
   readonly multicastUnavailable: string | undefined;
@@ -47,8 +47,8 @@ const noTransport: Transport = {
 };
 
 /**
- * Opens the node of a home without a network: for questions while it is not running. With `isStoreless`, for a home
- * that has no store, none is made, and the node can change nothing.
+ * Opens the node of a data directory without a network, for calls while it is not running. `isStoreless` is for a
+ * directory that has no store: then none is created, and the node can change nothing.
  */
 export const openOffline = async (
   home: Home,
@@ -94,8 +94,8 @@ export const openOffline = async (
 const SPARE: readonly string[] = ['discovery', 'operations'];
 
 /**
- * What an operator has to know is a warning; the rest is for whoever looks closely. The command itself reports what
- * fails at the start, and what ends the node.
+ * The log level of an event. It is a warning only if the operator has to know of it. The command itself reports a
+ * failure at the start, and a failure that ends the node.
  */
 const levelOf = (event: SupervisionEvent, hasRun: boolean): LogLevel => {
   if (event.event === 'failed' || event.event === 'lost') {
@@ -153,20 +153,23 @@ export const startDaemon = async (options: DaemonOptions): Promise<Daemon> => {
   throw cause ?? new Error('the daemon ended before it ran');
 };
 
-/** Calls `leave` when a signal asks for it, or when the parent is gone. Gives what ends the listening. */
+/**
+ * Calls `leave` on a signal to stop, or when the parent process is gone. Returns a function that stops watching the
+ * parent.
+ */
 const onLeave = (parentWatched: boolean, leave: () => void): (() => void) => {
-  // Never taken back: a second signal must not cut the closing short, which has its own bound.
+  // These listeners are never removed: a second signal must not cut the shutdown short, which has its own time limit.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, leave);
   if (parentWatched) {
     process.once('disconnect', leave);
-    // A parent that went while this program was still being read: that is not told again.
+    // The parent may have gone while this program was still loading. Its `disconnect` event is not repeated.
     if (!process.connected) leave();
   }
-  // A channel to the parent that somebody listens to would keep the process.
+  // A listener on the channel to the parent would keep the process alive.
   return () => void process.off('disconnect', leave);
 };
 
-/** When all is closed the process has nothing left to wait for; what hangs is not waited for. */
+/** Exits the process if a component did not finish in time. Otherwise throws the error that ended the node, if any. */
 const finish = ({ cause, overdue }: Ending): void => {
   if (overdue.length > 0) {
     process.stderr.write(`given up after ${END_MS_MAX} ms: ${overdue.join(', ')}\n`);
@@ -176,8 +179,8 @@ const finish = ({ cause, overdue }: Ending): void => {
 };
 
 /**
- * Runs until a signal asks it to stop, or its parent is gone; resolves when all is closed. Rejects with
- * Fault `store_failed` where the store was what ended it.
+ * Runs until a signal asks the daemon to stop, or its parent process is gone. Resolves when all is closed. Rejects with
+ * Fault `store_failed` if a failure of the store ended it.
  */
 export const untilStopped = async (daemon: Daemon, parentWatched: boolean): Promise<void> => {
   const forget = onLeave(parentWatched, () => void daemon.stop());
@@ -187,8 +190,8 @@ export const untilStopped = async (daemon: Daemon, parentWatched: boolean): Prom
 };
 
 /**
- * The same from the first moment, so that a signal during the start closes what is open by then. `running`
- * is called once everything is up. Resolves to whether that ever was; rejects with what ended it.
+ * Starts a daemon and runs it like `untilStopped`. A signal during the start closes what is open by then. `running` is
+ * called once everything is up. Resolves to whether that happened, or rejects with the error that ended the daemon.
  */
 export const runDaemon = async (
   options: DaemonOptions,

@@ -1,4 +1,7 @@
-/** What a node may be told to speak, and how each of them is made of a home. */
+/**
+ * The transports that a node can use, QUIC and WebTransport. Opens the chosen one with the key or the certificate of
+ * the data directory.
+ */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Fault, messageOf } from '#contracts/faults.ts';
@@ -13,7 +16,7 @@ import type { Home } from './home/home.ts';
 export const TRANSPORTS = ['quic', 'webtransport'] as const;
 export type TransportKind = (typeof TRANSPORTS)[number];
 
-/** As people write them. */
+/** The names of the transports in texts for people. */
 export const TRANSPORT_NAMES = { quic: 'QUIC', webtransport: 'WebTransport' } as const;
 
 /** Only an address of WebTransport has the hash of a certificate. */
@@ -24,7 +27,9 @@ export const transportOf = (address: string): TransportKind =>
 const keeperIn = (home: Home): CertificateKeeper => {
   const path = join(home.directory, 'certificate.pem');
   const damagedPath = `${path}.damaged`;
-  /** `EACCES: permission denied`, without the call and the path that Node adds. */
+  /**
+   * Throws an error with a reason such as `EACCES: permission denied`, without the call and the path that Node adds.
+   */
   const failed = (what: string) => (error: unknown) => {
     throw new Error(`${path} cannot be ${what} (${messageOf(error).split(',')[0]})`, {
       cause: error,
@@ -44,9 +49,9 @@ export interface TransportChoice {
   readonly kind: TransportKind;
   readonly home: Home;
   readonly seed: Uint8Array;
-  /** Links that others may open. */
+  /** The most connections that others may open. */
   readonly inboundLinksMax: number;
-  /** Told of trouble that ends nothing: an event for the log, and its reason. */
+  /** Is called for a problem that is not fatal, with an event for the log and its reason. */
   readonly warned: (event: string, reason: string) => void;
 }
 
@@ -54,7 +59,7 @@ const WITHOUT_QUIC = 'Or start all nodes of your network with "transport webtran
 
 export const openTransport = async (choice: TransportChoice): Promise<Transport> => {
   const settings = { inboundLinksMax: choice.inboundLinksMax };
-  // Loaded when asked for: the command line knows their names, and most of the time opens neither.
+  // A transport is imported only when it is opened. Most commands need only its name.
   if (choice.kind === 'quic') {
     const problem = (await import('#reference/host/transport/quic/native.ts')).quicProblem();
     // A node does not change its transport by itself, because its peers would have to change too.
@@ -68,7 +73,7 @@ export const openTransport = async (choice: TransportChoice): Promise<Transport>
   return createWebTransport({ settings, keeper: keeperIn(choice.home), tell: choice.warned });
 };
 
-/** Throws Fault `usage` where a peer is not named as its transport needs it. */
+/** Throws Fault `usage` if the address of a peer does not have the form that the transport needs. */
 export const checkPeers = (kind: TransportKind, peers: readonly string[]): void => {
   const expected = kind === 'quic' ? 'host:port' : 'host:port/hash';
   for (const peer of peers) {
