@@ -1,21 +1,21 @@
 /**
- * The networks on which this node speaks, as they come and go.
+ * Tracks the networks on which this node uses mDNS, as they come and go.
  *
- * If the computer has slept, it can be anywhere. So all of its networks count as new then, also those that look the same.
+ * A computer that has slept may have moved. So all of its networks count as new then, also those that look the same.
  */
 import type { Search } from '#contracts/surroundings.ts';
 import { chooseAddress, chooseInterface, type Subnet } from './interfaces.ts';
 import type { Multicast } from './multicast.ts';
 import type { Schedule } from './schedule.ts';
 
-/** Between two looks, no process that runs waits for so long. */
+/** A longer time between two calls of `look` means that the computer has slept. */
 const SLEPT_MS = 5_000;
 
 /** A network on which this node announces itself, answers and asks. */
 export interface ActiveNetwork {
   readonly network: Subnet;
   readonly schedule: Schedule;
-  /** Whether a packet of this computer has come back. The kernel sees to that, where multicast works. */
+  /** Whether a packet of this computer has come back. If multicast works, the kernel loops each packet back. */
   isHeard: boolean;
   /** The last thing that went wrong there, in the system's words. */
   trouble: string | undefined;
@@ -27,25 +27,25 @@ export interface ActiveNetworksOptions {
   readonly host: string | undefined;
   /** An address of the only interface to use, if somebody has chosen one. */
   readonly interface: string | undefined;
-  /** Milliseconds that go on while the computer sleeps. */
+  /** A clock in milliseconds that goes on while the computer sleeps. */
   readonly clock: () => number;
   readonly scheduleFor: (network: Subnet) => Schedule;
-  /** A network has gone. What was heard from such hosts is worth nothing. */
+  /** Is called when a network has gone. The announcements of the hosts for which `isAway` holds are no longer valid. */
   readonly left: (isAway: (host: string) => boolean) => void;
 }
 
-/** All of them, and where this node looks for peers. */
+/** The active networks, and where this node looks for peers. */
 export interface ActiveNetworks {
   /** Follows the computer to other networks: `present` are all that it has now. */
   look(present: readonly Subnet[], multicast: Multicast): void;
   readonly all: readonly ActiveNetwork[];
   /** Whether a host belongs to one of these networks. */
   include(host: string): boolean;
-  /** A packet that was sent from this address has come. */
+  /** Notes that a packet from this address has arrived. */
   heard(source: string): void;
-  /** No packet could leave from this address, or none can be received there. */
+  /** Notes that no packet could be sent from this address, or that none can be received there. */
   failed(address: string, trouble: string): void;
-  /** For people. */
+  /** Where this node looks for peers, or why it cannot, for showing to people. */
   search(): Search;
 }
 
@@ -54,7 +54,7 @@ const chooserOf = ({ host, interface: via }: ActiveNetworksOptions) => {
   return host === undefined ? (all: readonly Subnet[]) => all : chooseAddress(host);
 };
 
-/** None, before the first look. */
+/** The list of networks is empty until the first call of `look`. */
 export const createActiveNetworks = (options: ActiveNetworksOptions): ActiveNetworks => {
   const { clock, scheduleFor, left } = options;
   const chosen = options.interface ?? options.host;
@@ -99,7 +99,7 @@ export const createActiveNetworks = (options: ActiveNetworksOptions): ActiveNetw
         multicast.leave(network.address);
       }
       if (gone.length > 0) left((host) => !staying.some(({ network }) => network.includes(host)));
-      // Also if all of them stay, another one can be the first now.
+      // The list is rebuilt even if all networks stay, because their order may have changed.
       all = networks.map(
         (network) => staying.find((active) => active.network.id === network.id) ?? begin(network),
       );
@@ -119,7 +119,7 @@ export const createActiveNetworks = (options: ActiveNetworksOptions): ActiveNetw
       for (const active of all) if (active.network.address === address) active.trouble = trouble;
     },
     search() {
-      // A network inside this computer is none to people, unless they have chosen it.
+      // A network inside this computer is not shown, unless the user has chosen it.
       const shown = all.filter(({ network }) => chosen !== undefined || !network.isInside);
       const places = shown.filter(({ isHeard }) => isHeard).map(({ network }) => network.address);
       return { places, reason: places.length > 0 ? undefined : whyNowhere(shown) };

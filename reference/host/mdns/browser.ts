@@ -13,7 +13,7 @@ import { QUESTION, pointerTo } from './service.ts';
 /** This many known answers fit into one packet beside the question. */
 const KNOWN_ANSWERS_MAX = 12;
 
-/** Who learns of the nodes that are found. */
+/** The options of the browser, with the callbacks for the nodes that it finds. */
 export interface BrowserOptions extends Pick<ResponderOptions, 'self' | 'version' | 'certificate'> {
   /** The layer that keeps the table of peers. */
   readonly discovery: Discovery;

@@ -1,5 +1,5 @@
 /**
- * The networks of this computer: one for each IPv4 address of an interface that is up.
+ * Lists the networks of this computer for mDNS: one for each IPv4 address of an interface that is up.
  *
  * Nothing is left out, because nodes of one computer meet on its loopback interface, and those of its containers on a
  * bridge. But people are shown only networks that can lead to other computers, and the most likely one first.
@@ -23,16 +23,19 @@ export interface Subnet {
   includes(host: string): boolean;
 }
 
-/** Where mDNS is spoken. */
+/** The multicast address of mDNS. */
 export const GROUP = '224.0.0.251';
 
-/** A way to one other end, as most VPNs are: it has no hardware address, or no network around its own address. */
+/**
+ * Whether an interface is a point-to-point tunnel, as most VPNs are: it has no hardware address, or no subnet around
+ * its address.
+ */
 const isTunnel = ({ mac, cidr }: NetworkInterfaceInfo): boolean =>
   mac === '00:00:00:00:00:00' || cidr?.endsWith('/32') === true;
 
 /**
- * Whether an interface is a bridge without a way out: none of its ports is a device, or rests on one. Only Linux tells
- * that. On other systems the answer is no.
+ * Whether an interface is a bridge that leads to no other computer: none of its ports is a device, or is built on one.
+ * Only Linux reports that. On other systems the result is false.
  */
 const isInnerBridge = async (name: string): Promise<boolean> => {
   const entriesOf = (path: string): Promise<readonly string[]> => readdir(`/sys/class/net/${path}`);
@@ -44,7 +47,7 @@ const isInnerBridge = async (name: string): Promise<boolean> => {
   }
 };
 
-/** The own address from which the system itself would speak to neighbours, if it has one. Nothing is sent. */
+/** The source address that the system would choose for multicast, if it has one. Nothing is sent. */
 const mainAddress = (): Promise<string | undefined> =>
   new Promise((resolve) => {
     const socket = createSocket('udp4');
@@ -72,10 +75,10 @@ const networkOf = async (name: string, info: NetworkInterfaceInfo): Promise<Subn
 };
 
 /**
- * Loopback comes first, since a node of this computer is best reached there. Then the network that the system prefers, and
- * tunnels last: a VPN is often the preferred one, but neighbours are not in it.
+ * Lists the networks. Loopback comes first, since a node of this computer is best reached there. The network that the
+ * system prefers comes next, and tunnels come last: a VPN is often the preferred one, but neighbours are not in it.
  *
- * Rejects if the system does not tell them, as when too many files are open.
+ * Rejects if the system cannot list them, as when too many files are open.
  */
 export const listNetworks = async (): Promise<readonly Subnet[]> => {
   const found = Object.entries(networkInterfaces()).flatMap(([name, list = []]) =>
@@ -95,7 +98,7 @@ export const listNetworks = async (): Promise<readonly Subnet[]> => {
   );
 };
 
-/** Chooses the networks on which a node speaks, each time that they may have changed. */
+/** Chooses the networks on which a node uses mDNS, each time that they may have changed. */
 export type ChooseNetworks = (networks: readonly Subnet[]) => readonly Subnet[];
 
 /** The network with this address. All of 127.0.0.0/8 is the loopback interface. */

@@ -1,5 +1,5 @@
 /**
- * The shell of discovery: announces this node on the local networks, and finds others.
+ * Runs mDNS for the discovery layer: announces this node on the local networks, and finds others.
  *
  *   responder.ts         our records, and the queries that they answer
  *   browser.ts           our queries, and the responses of others
@@ -12,11 +12,11 @@
  *   interfaces.ts        the networks of this computer
  *   multicast.ts         the socket
  *
- * This file puts them together. Where no network works, `unavailable` has the reason. The node then goes on with its
+ * This file puts them together. If no network works, `unavailable` has the reason. The node then goes on with its
  * bootstrap addresses, and finds peers as soon as there is a network.
  *
- * Rejected: bonjour-service (leaves out loopback addresses, so nodes of one machine miss each other there) and
- * ciao (announces, cannot browse). Not done: probing for a name conflict (our names are keys).
+ * Two libraries do not suit: bonjour-service leaves out loopback addresses, so nodes of one machine miss each other
+ * there, and ciao announces, but cannot browse. There is no probing for a name conflict, because our names are keys.
  */
 import { messageOf } from '#contracts/faults.ts';
 import type { Cancel, Host } from '#contracts/host.ts';
@@ -55,11 +55,11 @@ export interface MdnsOptions extends ResponderOptions, BrowserOptions {
   readonly ttlSeconds?: number;
 }
 
-/** An announcement that stands until it is closed. */
+/** A running mDNS service. It announces this node until it is closed. */
 export interface Mdns {
   /** Why mDNS did not work at the start, for people; undefined if it did. It begins as soon as it can. */
   readonly unavailable: string | undefined;
-  /** Datagrams that were no DNS, and sends that failed. */
+  /** The number of datagrams that were not valid DNS, plus the sends that failed. */
   readonly warningCount: number;
   /** Withdraws our records and closes the socket. It is safe to call twice. */
   close(): Promise<void>;

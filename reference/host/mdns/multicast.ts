@@ -1,11 +1,12 @@
 /**
- * One socket for the mDNS packets of all networks of this computer.
+ * Sends and receives the mDNS packets of all networks of this computer on one socket.
  *
- * A socket sends multicast on one network at a time. So packets wait for each other, and the network is chosen before each
- * one. One socket for each address would need no such order. But it would take the packets that are sent to this address
- * alone, and they belong to the system's own mDNS service.
+ * A socket sends multicast on one network at a time. So packets wait for each other, and the network is chosen before
+ * each one. One socket for each address would need no such order. But it would take the unicast packets for that
+ * address, which belong to the system's own mDNS service.
  *
- * The socket is bound to 0.0.0.0, because on Linux one that is bound to an address of an interface receives no multicast.
+ * The socket is bound to 0.0.0.0, because on Linux one that is bound to an address of an interface receives no
+ * multicast.
  */
 import { createSocket } from 'node:dgram';
 import multicastDns from 'multicast-dns';
@@ -14,15 +15,15 @@ import { messageOf } from '#contracts/faults.ts';
 import { GROUP } from './interfaces.ts';
 import type { Answer } from './service.ts';
 
-/** RFC 6762 section 11. */
+/** The IP time to live that RFC 6762 section 11 asks for. */
 const HOPS = 255;
 
 export interface MulticastOptions {
   readonly port: number | undefined;
-  /** The address that has sent the packet comes with it. */
+  /** Is called for each query, with the address of its sender. */
   readonly asked: (packet: QueryPacket, source: string) => void;
   readonly answered: (packet: ResponsePacket, source: string) => void;
-  /** Bytes have come that are no DNS. */
+  /** Is called for a datagram that is not valid DNS. */
   readonly garbled: () => void;
   /** No packet could be sent from this own address, or none can be received on its network. */
   readonly failed: (address: string, error: unknown) => void;
@@ -31,21 +32,21 @@ export interface MulticastOptions {
 }
 
 export interface Multicast {
-  /** From now on, packets of the interface with this address are received. Safe to call again. */
+  /** Begins to receive the packets of the interface with this address. It is safe to call again. */
   join(address: string): void;
-  /** Ends that for all addresses of the interface. */
+  /** Stops receiving, for all addresses of the interface. */
   leave(address: string): void;
   /** Sends from this own address, on its network. Resolves when the packet has left, or cannot. */
   respond(address: string, answers: readonly Answer[]): Promise<void>;
   query(address: string, packet: QueryOutgoingPacket): Promise<void>;
-  /** Safe to call twice. */
+  /** Closes the socket. It is safe to call twice. */
   close(): Promise<void>;
 }
 
 /** The library repeats the errors of the socket, which are handled there. */
 const ignore = (): void => undefined;
 
-/** Rejects with the system's words if the port cannot be had. */
+/** Opens the socket. Rejects with the system's error if the port cannot be bound. */
 export const openMulticast = async (options: MulticastOptions): Promise<Multicast> => {
   const { port, asked, answered, garbled, failed, died } = options;
   const socket = createSocket({ type: 'udp4', reuseAddr: true });
@@ -120,7 +121,7 @@ export const openMulticast = async (options: MulticastOptions): Promise<Multicas
       try {
         socket.addMembership(GROUP, address);
       } catch (error) {
-        // Received already, by another address of the same interface.
+        // EADDRINUSE means that the interface has joined already, through another of its addresses.
         if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE') failed(address, error);
       }
     },

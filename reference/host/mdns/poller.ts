@@ -9,7 +9,7 @@ import type { Multicast } from './multicast.ts';
 /** Listing the networks takes less than a millisecond. */
 const POLL_INTERVAL_MS = 1_000;
 
-/** What the poller keeps going, and whom it informs. */
+/** What the poller keeps going, and its callbacks. */
 export interface PollerOptions {
   readonly active: ActiveNetworks;
   readonly after: Host['after'];

@@ -1,8 +1,9 @@
 /**
- * What the packets of others mean to this node: sightings for the core, without those that no dial could use.
+ * Turns the mDNS responses of other nodes into announcements (`Sighting`) for the discovery layer, and drops those that
+ * no dial could use.
  *
- * An address is worth something if it belongs to a network of this computer. Packets can come from elsewhere: to this
- * address alone, or from a computer that is just moving.
+ * An address is useful only if it belongs to a network of this computer. Packets can also come from elsewhere: by
+ * unicast, or from a computer that is just changing its network.
  */
 import type { ResponsePacket } from 'multicast-dns';
 import type { Discovery, Sighting } from '#contracts/discovery.ts';
@@ -24,7 +25,10 @@ export interface ReaderOptions {
   readonly unlike: (sighting: Sighting) => void;
 }
 
-/** Reads a response. Goodbyes name an address that the peer has in the core. */
+/**
+ * Makes the function that reads a response. A goodbye in its result names a host that the discovery layer has for the
+ * peer.
+ */
 export const createReader = (options: ReaderOptions) => {
   const { self, discovery, isHere, isOwn, isCertified, doubled, unlike } = options;
   const placeOf = (address: string): string => address.slice(hostOf(address).length);

@@ -1,13 +1,16 @@
 /**
- * How long the records of peers are still valid: a node asks again before they are over (RFC 6762 section 5.2), and says
- * in its questions what it knows (section 7.1).
+ * Tracks how long the mDNS records of peers are still valid. A node queries again before they expire (RFC 6762 section
+ * 5.2), and lists them in its queries as known answers (section 7.1).
  */
 import type { Sighting } from '#contracts/discovery.ts';
 import type { Did } from '#contracts/identifiers.ts';
 
-/** Parts of the TTL at which a node asks again, as long as no answer comes. */
+/** The fractions of the TTL at which a node queries again, as long as no answer comes. */
 const REFRESHES = [0.8, 0.85, 0.9, 0.95];
-/** The nodes of a network have heard the same packet, and should not all ask at once. */
+/**
+ * The largest random delay, as a fraction of the TTL. All nodes have received the same packet, and should not query at
+ * once.
+ */
 const REFRESH_SPREAD = 0.02;
 /** A flood of invented peers takes no more room than this. */
 export const RECORDS_MAX = 512;
@@ -17,7 +20,7 @@ interface CachedRecord {
   readonly address: string;
   readonly atMs: number;
   readonly ttlMs: number;
-  /** So many of REFRESHES are over. */
+  /** How many of the times in `REFRESHES` have passed. */
   refreshes: number;
 }
 

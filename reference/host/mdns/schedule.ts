@@ -1,10 +1,11 @@
 /**
- * When a node sends on one network: the rules of RFC 6762 on repeating, and nothing else.
+ * Decides when a node sends mDNS packets on one network, by the timing rules of RFC 6762.
  *
  * - Announcements (section 8.3): four, with pauses of 1, 2 and 4 s. Then none, until something has changed.
  * - Answers (section 6): 20 to 120 ms after the question, so that not all nodes answer at once. An asker can have more
  *   known answers than one packet holds (section 7.2): then 400 to 500 ms.
- * - Questions (section 5.2): the first one after 20 to 120 ms, and then after pauses that double from 1 s up to an hour.
+ * - Questions (section 5.2): the first one after 20 to 120 ms, and then after pauses that double from 1 s up to an
+ *   hour.
  * - Neither questions nor records are sent twice in one second.
  */
 import type { Cancel } from '#contracts/host.ts';
@@ -13,16 +14,16 @@ const SPACING_MS = 1_000;
 const ANNOUNCEMENTS = 4;
 const QUESTION_PAUSE_MS_MAX = 3_600_000;
 
-/** What is sent, and the time by which it is sent. */
+/** The clock and the timers of a schedule, and the functions that send. */
 export interface ScheduleOptions {
-  /** Milliseconds that never go back. */
+  /** A monotonic clock in milliseconds. */
   readonly now: () => number;
   readonly after: (delayMs: number, run: () => void) => Cancel;
-  /** Uniform in [0, 1). */
+  /** Returns a random number, uniform in [0, 1). */
   readonly random: () => number;
   /** Sends all own records. */
   readonly sendRecords: () => void;
-  /** Sends the question who else is there. */
+  /** Sends the query for other nodes. */
   readonly sendQuery: () => void;
 }
 
@@ -32,7 +33,7 @@ export interface Schedule {
   announce(): void;
   /** Looks for others as at the start. */
   search(): void;
-  /** Asks once more, because something known is nearly over. */
+  /** Queries once more, because a cached record expires soon. */
   refresh(): void;
   /** Somebody has asked for this node. */
   asked(asker: string, hasMore: boolean): void;
@@ -41,14 +42,14 @@ export interface Schedule {
   stop(): void;
 }
 
-/** In place of an asker, for an announcement that nobody has asked for. */
+/** Stands in place of an asker, for an announcement that nobody has asked for. */
 const EVERYBODY = '';
 
 /** Sends nothing before one of its methods is called. */
 export const createSchedule = (options: ScheduleOptions): Schedule => {
   const { now, after, random } = options;
 
-  /** Runs once for all who want it, and at most once a second. */
+  /** Merges all pending requests for `run` into one call, and calls it at most once a second. */
   const spaced = (run: () => void) => {
     let ranAtMs = -SPACING_MS;
     let next: { readonly atMs: number; readonly cancel: Cancel } | undefined;

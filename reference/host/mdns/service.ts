@@ -1,12 +1,12 @@
 /**
- * Our DNS-SD service as records, and records as sightings (RFC 6763).
+ * Builds the DNS-SD records of a node (RFC 6763), and parses received records into announcements (`Sighting`).
  *
- * One instance of `_icn._tcp.local` per DID. Its label is the DID's key part (48 bytes, a label has at most 63),
- * so that a goodbye whose sender names the instance alone still tells whom it is about.
+ * There is one instance of `_icn._tcp.local` per DID. Its label is the DID's key part (48 bytes, a label has at most
+ * 63), so that a goodbye that names only the instance still identifies its node.
  *
- * A responder speaks for itself only: an address is taken when the datagram came from it, or when it is
- * a loopback address and the datagram came from this machine. Otherwise one hostile host could point every
- * node of the network at a victim of its choice. A host that forges the source of its datagrams still can.
+ * A responder may announce only its own address: an address is accepted if the datagram came from it, or if it is a
+ * loopback address and the datagram came from this machine. Otherwise one hostile host could point every node of the
+ * network at a victim of its choice. A host that forges the source of its datagrams still can.
  */
 import type { QueryOutgoingPacket, ResponseOutgoingPacket } from 'multicast-dns';
 import type { Sighting } from '#contracts/discovery.ts';
@@ -17,7 +17,7 @@ import { ownAddresses } from './own-addresses.ts';
 export const SERVICE = '_icn._tcp.local';
 /** The question for all nodes of a network. */
 export const QUESTION = { name: SERVICE, type: 'PTR' } as const;
-/** Asked by browsers that look for kinds of service (RFC 6763 section 9). */
+/** The name that DNS-SD browsers query to list the kinds of service (RFC 6763 section 9). */
 export const SERVICES = '_services._dns-sd._udp.local';
 /** A resource record. */
 export type Answer = ResponseOutgoingPacket['answers'][number];
@@ -33,7 +33,7 @@ export interface Announcement {
   /** An IPv4 address at which others reach us. */
   readonly host: string;
   readonly port: number;
-  /** Where the transport knows us by a certificate: its hash, base64url. */
+  /** The hash of the transport's certificate in base64url, if it has one. */
   readonly certificate?: string | undefined;
 }
 
@@ -48,7 +48,7 @@ export const pointerTo = (did: Did, ttl: number): Answer => ({
   data: instanceOf(did),
 });
 
-/** Answers who asks for kinds of service. All nodes share it, so none says goodbye to it. */
+/** The answer to a query for the kinds of service. All nodes share this record, so none withdraws it. */
 export const kindRecord = (ttl: number): Answer => ({
   name: SERVICES,
   type: 'PTR',
@@ -66,8 +66,8 @@ export const recordsOf = (announcement: Announcement, ttl: number): Answer[] => 
       ? [`addr=/ip4/${host}/udp/${port}/quic-v1`]
       : [`addr=/ip4/${host}/tcp/${port}/tls`, `cert=${certificate}`];
   const text = [`did=${did}`, `v=${version}`, ...way];
-  // The top bit of the class (RFC 6762 section 10.2) tells caches to forget what they held; not for
-  // PTR, which is shared by all instances.
+  // The top bit of the class (RFC 6762 section 10.2) makes caches drop their older records. It is not set for PTR,
+  // which all instances share.
   return [
     pointerTo(did, ttl),
     { name: instance, type: 'SRV', ttl, flush: true, data: { port, target } },
@@ -93,14 +93,14 @@ export const isAskedFor = (
       ) && !known.some((answer) => isKnownAs(record, answer)),
   );
 
-/** RFC 6762 section 7.1: the asker knows it for at least half of its TTL. */
+/** Whether the asker knows the record for at least half of its TTL (RFC 6762 section 7.1). */
 const isKnownAs = (record: Answer, known: Answer): boolean =>
   record.type === 'PTR' &&
   known.type === 'PTR' &&
   known.data.toLowerCase() === record.data.toLowerCase() &&
   (known.ttl ?? 0) >= (record.ttl ?? 0) / 2;
 
-/** Whether a datagram from `source` may tell of `host`. */
+/** Whether a datagram from `source` may announce `host`. */
 export const speaksFor = (source: string, host: string): boolean =>
   source === host || (host.startsWith('127.') && ownAddresses().includes(source));
 
@@ -123,7 +123,7 @@ interface Instance {
 const isInstance = (name: string): boolean =>
   name.toLowerCase().endsWith(`.${SERVICE}`) && name.length > SERVICE.length + 1;
 
-/** The pieces that belong together, by the name of the instance. */
+/** Groups the records by the name of their instance, and the addresses by the name of their host. */
 const gather = (answers: readonly Answer[]) => {
   const instances = new Map<string, Instance>();
   const hosts = new Map<string, string[]>();
@@ -148,7 +148,7 @@ const gather = (answers: readonly Answer[]) => {
   return { instances, hosts };
 };
 
-/** The sightings in one response from `source`. What is incomplete, or told of somebody else, is left out. */
+/** The announcements in one response from `source`. Those that are incomplete, or about another host, are left out. */
 export const sightingsIn = (answers: readonly Answer[], source: string): readonly Sighting[] => {
   const { instances, hosts } = gather(answers);
   const sightings: Sighting[] = [];
