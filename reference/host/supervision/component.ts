@@ -1,42 +1,44 @@
 /**
- * A component: one thing that is opened and closed, and what it says about itself.
+ * Defines a component: a part of a running node that the supervisor opens and closes, such as the store.
  *
- * Others take its value when they open, from the component itself. A component names those it needs by the
- * constants that they are, so a cycle cannot be written; and it asks for their values when it opens, not
- * when it is declared, so after a restart it gets the new one.
+ * A component lists the components that it needs by their constants, so a cycle cannot be written. It reads their
+ * values when it opens, and not when it is declared, so after a restart it gets the new ones.
  */
 import assert from 'node:assert/strict';
 import type { Declaration, RestartPolicy } from './supervision.ts';
 
-/** Told when a component dies by itself. Only the first call after an opening counts. */
+/** A component calls this when it fails while it runs. Only the first call after an opening counts. */
 export type Died = (reason: Error) => void;
 
 export interface ComponentOptions<Value> {
   readonly name: string;
   readonly needs?: readonly Component<unknown>[];
   readonly restart?: RestartPolicy;
-  /** `end` unless told. */
+  /** Whether the node ends or goes on if the component is given up. The default is `end`. */
   readonly whenLost?: 'end' | 'go_on';
   /**
-   * Opens it, or rejects and leaves nothing open. The signal is aborted when the node is to end: what can
-   * be cut short may reject then.
+   * Opens the component, or rejects and leaves nothing open. The signal is aborted when the node is to end. An opening
+   * that can be cut short may reject then.
    */
   open(died: Died, signal: AbortSignal): Value | Promise<Value>;
-  /** Releases all it holds, also of one that has died. */
+  /** Releases all that the component holds. It is also called after the component has failed. */
   close?(value: Value): unknown;
 }
 
 export interface Component<Value> extends Declaration {
-  /** What it opened; a bug where it is not up. */
+  /** The value that `open` returned. Reading it while the component is not up is a bug, and throws. */
   readonly value: Value;
-  /** The same, or undefined where it is not up: for those that can do without. */
+  /** The same value, or undefined while the component is not up. It is for callers that can do without it. */
   readonly current: Value | undefined;
-  /** What follows is for the supervisor alone. Opens; others see the value once it is taken. */
+  /**
+   * Opens the component. Others see the value only after `take`. This method and the following ones are for the
+   * supervisor alone.
+   */
   open(died: Died, signal: AbortSignal): Promise<Value>;
   take(value: Value): void;
-  /** Closes what was taken. */
+  /** Closes the value that `take` received. */
   close(): Promise<void>;
-  /** Closes what came too late to be taken. */
+  /** Closes a value whose opening finished too late. */
   discard(value: Value): Promise<void>;
 }
 

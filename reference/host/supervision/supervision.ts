@@ -1,51 +1,52 @@
 /**
- * Supervision as a state machine: what to start, stop or wait for next. It opens nothing itself and has no
- * clock: what was done, what died and what time it is come in, and what to do next goes out.
+ * The state machine of the supervisor: decides which component of a node to start, stop or wait for next. It opens
+ * nothing itself and has no clock. Its inputs are finished operations, failures and the time, and its outputs are
+ * actions.
  *
- * One thing is done at a time. Up in the order of the list, down in reverse; a component that dies is taken
- * down with those that need it, rests, and comes up again, a bounded number of times in a while. What then?
- * It says so itself: the node goes on without it, or ends.
+ * One operation runs at a time. Components start in the order of the list, and stop in reverse. A component that fails
+ * is stopped with those that need it, and restarted after a pause, a bounded number of times in a window of time. After
+ * that it is given up, and its `whenLost` decides whether the node goes on without it, or ends.
  */
 import assert from 'node:assert/strict';
 
-/** How often and how fast a component that died may come back. */
+/** How often and how fast a component that failed is restarted. */
 export interface RestartPolicy {
-  /** Rest before the first restart; doubles with each death that is remembered. */
+  /** The pause before the first restart. It doubles with each failure in the window. */
   readonly restMsMin: number;
   readonly restMsMax: number;
-  /** Deaths that are forgiven within the window; one more is the end of trying. */
+  /** The most restarts within the window. At one more failure, the component is given up. */
   readonly restartsMax: number;
-  /** A death is remembered for so long. */
+  /** How long a failure is remembered. */
   readonly windowMs: number;
 }
 
-/** What a component says about itself. */
+/** The facts about a component that the state machine needs. */
 export interface Declaration {
   readonly name: string;
   /** Components earlier in the list without which it cannot be up. */
   readonly needs: readonly string[];
-  /** undefined: it is not tried again. */
+  /** If it is undefined, the component is not restarted. */
   readonly restart: RestartPolicy | undefined;
-  /** When it is not tried any more. */
+  /** Whether the node ends or goes on if the component is given up. */
   readonly whenLost: 'end' | 'go_on';
 }
 
-/** What whoever watches may be told. */
+/** The events that an observer receives. */
 export type SupervisionEvent =
   | { readonly event: 'up' | 'down' | 'failed' | 'lost'; readonly name: string }
   | { readonly event: 'resting'; readonly name: string; readonly delayMs: number }
-  /** Everything that can be up is. Once. */
+  /** Everything that can be up is up. This is reported once. */
   | { readonly event: 'running' }
-  /** Everything goes down, because somebody asked or because of this component. Once. */
+  /** Everything goes down, on request or because of this component. This is reported once. */
   | { readonly event: 'ending'; readonly because: string | undefined }
-  /** Everything is down. Once, and nothing after it. */
+  /** Everything is down. This is reported once, as the last event. */
   | { readonly event: 'ended' };
 
 /** What is to be done now. */
 export type SupervisionAction =
   /** Answer with `done` or `broke`. */
   | { readonly action: 'start' | 'stop'; readonly name: string }
-  /** Call `rested` after a while. */
+  /** Call `rested` after `delayMs`. */
   | { readonly action: 'rest'; readonly name: string; readonly delayMs: number }
   | ({ readonly action: 'tell' } & SupervisionEvent);
 
@@ -58,7 +59,7 @@ export interface Supervision {
   done(): Actions;
   /** The start under way failed, and left nothing open. */
   broke(nowMs: number): Actions;
-  /** A component that was up has died; it is to be stopped all the same, for what it holds. */
+  /** A component that was up has failed. It is still stopped, so that it releases its resources. */
   failed(nowMs: number, name: string): Actions;
   rested(name: string): Actions;
   /** Takes everything down. Safe to call twice, and at any moment. */
@@ -66,17 +67,17 @@ export interface Supervision {
   readonly phase: Phase;
 }
 
-/** `starting`: for the first time. */
+/** `starting` is only the first start, and not the restart of a component. */
 export type Phase = 'idle' | 'starting' | 'running' | 'ending' | 'ended';
 
-/** `failed`: dead, and still to be stopped. */
+/** In the state `failed`, a component has failed and must still be stopped. */
 type State = 'down' | 'starting' | 'up' | 'failed' | 'stopping' | 'resting' | 'lost';
 
 interface Component extends Declaration {
   state: State;
-  /** What it is once it is stopped. */
+  /** The state that it gets once it is stopped. */
   next: 'down' | 'resting' | 'lost';
-  /** Times of the deaths that are remembered. */
+  /** The times of the failures that are remembered. */
   deaths: readonly number[];
 }
 
@@ -100,10 +101,10 @@ const check = (declarations: readonly Declaration[]): void => {
 const restMsOf = ({ restMsMin, restMsMax }: RestartPolicy, deaths: number): number =>
   Math.min(restMsMax, restMsMin * 2 ** (deaths - 1));
 
-/** In the order of the list they come up. */
+/** Makes the state machine. The components start in the order of the list. */
 export const createSupervision = (declarations: readonly Declaration[]): Supervision => {
   check(declarations);
-  // By name, not spread: a real component has more than its declaration.
+  // The fields are copied by name, because a real component has more than its declaration.
   const components = declarations.map(({ name, needs, restart, whenLost }): Component => ({
     name,
     needs,
@@ -119,7 +120,7 @@ export const createSupervision = (declarations: readonly Declaration[]): Supervi
     assert(found, `no component is called ${name}`);
     return found;
   };
-  /** Up, and standing on nothing that fell. */
+  /** Whether a component is up, and so are all that it needs, directly or indirectly. */
   const stands = (name: string): boolean => {
     const { state, needs } = find(name);
     return state === 'up' && needs.every(stands);
@@ -160,10 +161,10 @@ export const createSupervision = (declarations: readonly Declaration[]): Supervi
     return [{ action: 'tell', event: 'ending', because }];
   };
 
-  /** A death: whether it is tried again, and what becomes of the node if not. */
+  /** Handles a failure: decides whether the component is restarted, and if not, whether the node ends. */
   const die = (component: Component, nowMs: number): SupervisionAction[] => {
     const { name, restart, whenLost } = component;
-    // It was to go down anyway, or was told to give up.
+    // The component was to stop anyway, or its start was aborted.
     if (phase === 'ending') return [];
     const told: SupervisionAction[] = [{ action: 'tell', event: 'failed', name }];
     if (restart) {
@@ -179,7 +180,7 @@ export const createSupervision = (declarations: readonly Declaration[]): Supervi
     return whenLost === 'end' ? [...told, ...endBecause(name)] : told;
   };
 
-  /** It is down: for now, for a rest, or for good. */
+  /** Sets the state of a component that is down, and schedules its restart if it gets one. */
   const settle = (component: Component): SupervisionAction[] => {
     const { name, restart, next, deaths } = component;
     component.state = phase === 'ending' ? 'down' : next;
@@ -218,7 +219,7 @@ export const createSupervision = (declarations: readonly Declaration[]): Supervi
       const component = components.find(({ state }) => state === 'starting');
       assert(component, 'nothing is being started');
       const { name } = component;
-      // The first time somebody watches, and a start that failed is likely to fail again.
+      // The first start is not retried: somebody is watching it, and it is likely to fail again.
       const told: SupervisionAction[] =
         phase === 'starting'
           ? [{ action: 'tell', event: 'failed', name }, ...endBecause(name)]

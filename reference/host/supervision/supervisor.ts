@@ -1,40 +1,41 @@
 /**
- * The supervisor: does what the state machine says, with real components, and keeps the time.
+ * The supervisor: opens, restarts and closes the components of a node, as the state machine in `supervision.ts`
+ * decides, and enforces the time limits.
  *
- * It has no timers of its own: `after` and `now` are given, so a test drives it in virtual time. Once the
- * end is asked for there is one budget for everything. Whatever is under way may take half of what is
- * left of it and is passed over then, so that one component that hangs cannot keep another from closing: of
- * 5 s the first to hang gets 2.5, the second 1.25, and a healthy one after ten of them still has 2 ms.
+ * It has no timers of its own: `after` and `now` are given, so a test drives it in virtual time. A shutdown has one
+ * time budget for everything. Each operation may take half of what is left, and is skipped after that, so that one
+ * component that hangs cannot keep another from closing. Of 5 s, the first to hang gets 2.5, the second 1.25, and a
+ * healthy one after ten of them still has 2 ms.
  */
 import type { Cancel } from '#contracts/host.ts';
 import { messageOf } from '#contracts/faults.ts';
 import type { Component } from './component.ts';
 import { createSupervision, type SupervisionAction, type SupervisionEvent } from './supervision.ts';
 
-/** How it ended. */
+/** The result of a shutdown. */
 export interface Ending {
-  /** Why, where nobody asked: what the component that ended it said. */
+  /** The error of the component that caused the shutdown, or undefined if the shutdown was requested. */
   readonly cause: Error | undefined;
-  /** Components that were passed over, because they did not open or close in time. Something may be open. */
+  /** The components that were skipped, because they did not open or close in time. Something may still be open. */
   readonly overdue: readonly string[];
 }
 
 /** What a supervisor is given. */
 export interface SupervisorOptions {
-  /** In the order in which they open. */
+  /** The components, in the order in which they open. */
   readonly components: readonly Component<unknown>[];
   readonly after: (delayMs: number, run: () => void) => Cancel;
-  /** Milliseconds that never go back. */
+  /** A monotonic clock in milliseconds. */
   readonly now: () => number;
-  /** For everything from the wish to end to the end. */
+  /** The time budget for the whole shutdown. */
   readonly endMsMax: number;
-  /** `reason` where something failed. */
+  /** Receives each event, with a `reason` if something failed. */
   readonly tell: (event: SupervisionEvent, reason: string | undefined) => void;
 }
 
 /** Opens and closes all components of a process. */
 export interface Supervisor {
-  /** Opens everything. `ended` where that came to nothing: everything is closed again then. */
+  /** Opens everything. Resolves to `ended` if that failed or was stopped: everything is closed again then. */
   start(): Promise<'running' | 'ended'>;
   /** Closes everything, in whatever phase; resolves when that is done. Safe to call twice. */
   stop(): Promise<Ending>;
@@ -44,7 +45,7 @@ export interface Supervisor {
 
 /** A start or stop under way. */
 interface Operation {
-  /** It is passed over if it takes longer than this from now. */
+  /** Skips the operation if it takes longer than this from now. */
   limit(ms: number): void;
 }
 
@@ -55,7 +56,7 @@ export const createSupervisor = (options: SupervisorOptions): Supervisor => {
   const supervision = createSupervision(options.components);
   const rests = new Map<string, Cancel>();
   const overdue = new Set<string>();
-  /** The last words of each component that failed. */
+  /** The last error of each component that failed. */
   const errors = new Map<string, Error>();
   const leave = new AbortController();
   let underWay: Operation | undefined;
@@ -67,15 +68,15 @@ export const createSupervisor = (options: SupervisorOptions): Supervisor => {
   let hasStarted: (how: 'running' | 'ended') => void = () => undefined;
   const started = new Promise<'running' | 'ended'>((resolve) => (hasStarted = resolve));
 
-  /** undefined: as long as it likes; the first start may wait for a person. */
+  /** The time limit of an operation. The first start has none, because it may wait for a person. */
   const allowedMs = (action: 'start' | 'stop'): number | undefined => {
     if (endAtMs !== undefined) return Math.max(0, (endAtMs - now()) / 2);
     return supervision.phase === 'starting' && action === 'start' ? undefined : endMsMax / 2;
   };
 
   /**
-   * Runs one start or stop. Exactly one of `done` and `failed` is called; a value that comes when it was
-   * passed over already goes to `late`.
+   * Runs one start or stop. Exactly one of `done` and `failed` is called. A value that arrives after the time limit
+   * goes to `late`.
    */
   const operate = <Value>(
     name: string,
@@ -148,7 +149,7 @@ export const createSupervisor = (options: SupervisorOptions): Supervisor => {
   const stop = (name: string): void => {
     const component = components.get(name)!;
     const done = (): void => perform(supervision.done());
-    // What does not close cleanly is closed as far as it can be: the others still want their turn.
+    // A failure to close is ignored, because the other components must still be closed.
     operate(name, 'stop', component.close(), done, done, () => undefined);
   };
 
@@ -160,7 +161,7 @@ export const createSupervisor = (options: SupervisorOptions): Supervisor => {
     rests.set(name, cancel);
   };
 
-  /** What the machine tells moves the promises and the clock of the end. */
+  /** Handles an event of the state machine: resolves the promises, and starts the time budget of the shutdown. */
   const hear = (event: SupervisionEvent): void => {
     switch (event.event) {
       case 'running':
@@ -210,7 +211,7 @@ export const createSupervisor = (options: SupervisorOptions): Supervisor => {
   return {
     ended,
     start() {
-      // Whoever was quicker with `stop` has ended it already.
+      // An earlier call of `stop` may have ended it already.
       if (supervision.phase === 'idle') perform(supervision.begin());
       return started;
     },
