@@ -1,23 +1,25 @@
 /**
- * The notes of a home, in `acknowledged.json`: two lines, written in turn, so that a power cut spoils at
- * most the one that was being written. Each is overwritten in place: with one small sync for a whole group
- * of notes, and no name or length that changes.
+ * Reads and writes `acknowledged.json`, the note in which a node records what it has acknowledged. It also detects
+ * whether the data directory (the home) is a copy.
+ *
+ * The file has two lines that are written in turn, so that a power cut damages at most the one that was being written.
+ * Each is overwritten in place, so no name or length changes, and a whole group of notes needs only one small sync.
  *
  *   {"sha256":HEX,"noted":{"number":7,"place":{...},"note":{...}}}
  *
- * `home-mark` is an empty file beside it that nobody writes again. A copy of it has another change time on
- * Unix; a home that was only renamed keeps it. rsync leaves an equal file as it is, but puts a new
- * one in the place of the note: so the note's own inode counts too, where inodes keep their numbers, as that
- * of `home-mark` shows.
+ * `home-mark` is an empty file beside it that is never written again. On Unix, a copy of it has another change time,
+ * while a directory that was only renamed keeps that time. rsync leaves an equal file as it is, but replaces the note's
+ * file by a new one. So the inode of the note counts too, if inode numbers are stable, which the inode of `home-mark`
+ * shows.
  *
  * On NTFS a copy can keep the change time, so there the inode of the mark counts too. A copy that is written back over
- * the home keeps the inodes as well. So on Windows each run replaces the file of the note, and an old note names an old
- * inode.
+ * the directory keeps the inodes as well. So on Windows each run replaces the file of the note, and an old note names
+ * an old inode.
  *
- * FAT and exFAT invent the inodes at each mount, where the same number can come back for another file. Their times
- * have hundredths of a second at most, and so are told from those of other file systems.
+ * FAT and exFAT invent the inodes at each mount, so the same number can come back for another file. These file systems
+ * are recognised by their times, which are no finer than a hundredth of a second.
  *
- * `modules/manual/storage.md` lists the copies that are not noticed. A false alarm (owners or modes were changed, another
+ * `modules/manual/storage.md` lists the copies that are not detected. A false alarm (after a change of owners, modes or
  * disk) costs a question to a peer.
  */
 import { createHash } from 'node:crypto';
@@ -29,13 +31,13 @@ import { writeFileDurably } from './durable-file.ts';
 import { systemFiles } from './files.ts';
 import { createGroupCommit } from './group-commit.ts';
 
-/** Room for the own ends in 64 currencies and the council. */
+/** A line has room for the node's last own record in each of 64 currencies and in the council. */
 const LINE_BYTES = 16_384;
 const LINES = 2;
-/** What a disk writes at once: mostly a line needs one of these. */
+/** The unit that a disk writes at once. A line usually needs only one. */
 const BLOCK_BYTES = 4_096;
 
-/** Where a home stood: the mark, and the inode of the note. */
+/** The identity of a data directory: the stamp of `home-mark`, and the inode of the note. */
 interface Place extends FileStamp {
   readonly note?: string;
 }
@@ -61,7 +63,9 @@ const lineOf = (noted: Noted): Buffer => {
   return Buffer.from(`${line.padEnd(blocks * BLOCK_BYTES - 1)}\n`);
 };
 
-/** undefined for a line that was never written, or not to its end. Behind it may be the rest of a longer one. */
+/**
+ * Parses a line. Returns undefined if it was never written, or only in part. The rest of a longer line may follow it.
+ */
 const readLine = (bytes: Uint8Array): Noted | undefined => {
   const line = new TextDecoder().decode(bytes);
   const [, digest, text = ''] = /^\{"sha256":"([0-9a-f]{64})","noted":(.*)\} *\n/.exec(line) ?? [];
@@ -114,11 +118,11 @@ export const openAcknowledged = async (
   const now = found && (await placeNow().catch(() => undefined));
   const isInPlace = noted === 'none' || (!!found && !!now && isSame(found.place, now));
   let number = found?.number ?? 0;
-  /** Where the home belongs; undefined until that is looked up. */
+  /** The place that the next note records. It is undefined until that is looked up. */
   let place = isInPlace ? undefined : (found?.place ?? NOWHERE);
   let file: OldFile | undefined;
 
-  /** Gives whether it was missing. */
+  /** Creates `home-mark`. Returns whether it was missing. */
   const makeMark = async (): Promise<boolean> => {
     try {
       const made = await files.create(mark, 0o600);
@@ -132,14 +136,14 @@ export const openAcknowledged = async (
     }
   };
 
-  /** The file with its lines, all there or not at all. */
+  /** Creates the file with its lines, atomically. */
   const make = async (note: Json): Promise<void> => {
     const isMarkNew = await makeMark();
     const bytes = Buffer.alloc(LINES * LINE_BYTES, ' ');
     const line = lineOf({ number, place: place ?? (await files.stamp(mark)), note });
     bytes.set(line, startOfLine(number));
     await writeFileDurably(path, bytes, 0o600, { files }).catch(async (error: unknown) => {
-      // On a full disk an empty file still has room. Without a note it marks nothing.
+      // A full disk still has room for the empty mark, which is useless without a note.
       if (isMarkNew) await files.remove(mark).catch(() => undefined);
       throw error;
     });

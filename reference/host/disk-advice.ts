@@ -1,8 +1,11 @@
-/** What a person can do about a disk that refused something; the end of a message that says what it refused. */
+/**
+ * Advises the user what to do about an error of the disk, such as a full disk. The advice is the end of an error
+ * message.
+ */
 import { messageOf } from '#contracts/faults.ts';
 import { DISK_FULL, isFileInUse } from '#start/system-errors.mjs';
 
-/** A folder that cannot be synced, or a lock that cannot be taken: some network drives and FUSE file systems. */
+/** The errors of a disk that cannot sync a folder or take a lock, such as some network drives and FUSE file systems. */
 const UNABLE =
   /EINVAL|ENOSYS|ENOTSUP|Invalid argument|not implemented|not supported|Incorrect function/i;
 
@@ -29,7 +32,7 @@ export const diskAdvice = (
   return otherwise;
 };
 
-/** The same for a file that a person named. */
+/** The advice for a file that the user named. */
 export const fileAdvice = (error: unknown): string => {
   const reason = messageOf(error);
   if (DISK_FULL.test(reason))

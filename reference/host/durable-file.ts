@@ -1,12 +1,12 @@
 /**
- * A file that is there whole or not at all, whenever the power goes.
+ * Writes a file atomically and durably: after a power cut, it is there completely or not at all.
  *
- * The bytes go to a temporary file beside the target, which is synced; then one step of the file
- * system gives it its name; then the folder is synced, because the name lives there. Rejected: writing
- * in place, which a crash cuts in two, and a rename without the syncs, which may survive its content.
+ * The bytes go to a temporary file beside the target, which is synced. Then one step of the file system gives it its
+ * name. Then the folder is synced, because the name is stored there. Writing in place would risk a torn write, and a
+ * rename without the syncs may reach the disk although the content does not.
  *
- * A sync that failed is never asked again: the system may have dropped what it could not write and
- * answer the second time that all is well. The temporary file is given up, and the next try is a new one.
+ * A failed sync is never retried: the system may have dropped what it could not write, and report success the second
+ * time. The temporary file is given up, and the next try makes a new one.
  */
 import { randomBytes } from 'node:crypto';
 import { basename, dirname, join } from 'node:path';
@@ -15,11 +15,14 @@ import { systemFiles } from './files.ts';
 
 /** What a durable write may do besides writing the bytes. */
 export interface WriteFileOptions {
-  /** false: rejects with the system's EEXIST where the name is taken, and leaves that file alone. true unless told. */
+  /**
+   * If false, the write rejects with the system's EEXIST if the name is taken, and leaves that file alone. The default
+   * is true.
+   */
   readonly replace?: boolean;
-  /** Called when all bytes are durable in this temporary file; where it rejects, the target stays as it was. */
+  /** Is called when all bytes are durable in this temporary file. If it rejects, the target stays as it was. */
   readonly beforeNamed?: (temporary: string) => Promise<void>;
-  /** The system's own unless told. */
+  /** The default is the real file system. */
   readonly files?: Files;
 }
 
@@ -38,7 +41,7 @@ export const writeFileDurably = async (
     await beforeNamed?.(temporary);
     await (replace ? files.rename(temporary, path) : takeName(temporary, path, mode, files));
   } finally {
-    await files.remove(temporary).catch(() => undefined); // After a rename, or where nothing was written.
+    await files.remove(temporary).catch(() => undefined); // It may be renamed already, or never made.
   }
   await files.syncFolder(dirname(path));
 };
@@ -68,7 +71,7 @@ const takeName = async (
   }
 };
 
-/** Temporary files that a crash left beside `path`: to be removed while nobody else writes there. */
+/** The temporary files that a crash left beside `path`. Remove them only while no other process writes there. */
 export const leftOvers = async (
   path: string,
   files: Files = systemFiles,

@@ -1,4 +1,7 @@
-/** Why the system refused a file, in plain words that can follow its name. Any other error keeps its message. */
+/**
+ * Translates an error of the file system into plain words that can follow the file's name in a message. Any other error
+ * keeps its message.
+ */
 import { messageOf } from '#contracts/faults.ts';
 
 type Reasons = { readonly [code: string]: string };

@@ -1,10 +1,10 @@
-/** The system's own files, through node:fs. */
+/** Implements the contract `Files` on the real file system, through node:fs. */
 import { constants, link, open, readdir, stat, unlink } from 'node:fs/promises';
 import type { Files } from '#contracts/files.ts';
 import { rename, retryWhileBusy } from '#start/busy-files.mjs';
 import { readRegular } from './regular-file.ts';
 
-/** What systems answer to a call that a file system does not have. */
+/** The error codes for a call that a file system does not support. */
 const UNSUPPORTED: readonly string[] = ['EINVAL', 'ENOSYS', 'ENOTSUP', 'EOPNOTSUPP'];
 
 export const systemFiles: Files = {

@@ -1,13 +1,12 @@
 /**
- * Group commit: while one batch is being made durable, the commits that come gather, and go together in
- * the next. A sync costs the same for one commit as for sixty, so a busy store becomes faster and an
- * idle one waits for nobody. A batch is written whole or not at all, so of a key that several of its commits
- * write only the last value goes to the disk: of six writes that an entry brings, four are such notes.
+ * Group commit: commits that arrive while one batch is being made durable are collected into the next batch. A sync
+ * costs the same for one commit as for sixty, so a busy store becomes faster, and an idle one adds no delay. A batch is
+ * atomic, so if several of its commits write the same key, only the last value goes to the disk. Four of the six writes
+ * of an entry are to such keys.
  *
- * Commits keep their order, within a batch and between batches, and so do their `done` calls. The first
- * failure is the last write: what a failed sync has left on the disk is unknown, and a later success
- * would promise an order that no longer holds (the fsync error of PostgreSQL, 2018). Everything that
- * waits then, and everything that comes, is answered with that error.
+ * Commits keep their order, within a batch and between batches, and so do their `done` calls. After the first failure,
+ * nothing more is written: what a failed sync has left on the disk is unknown, and a later success would promise an
+ * order that no longer holds (the fsync error of PostgreSQL, 2018). All waiting and later commits get that error.
  */
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Write } from '#contracts/host.ts';
@@ -15,7 +14,7 @@ import { diskAdvice, type DiskAdviceOptions } from './disk-advice.ts';
 
 export interface GroupCommit {
   commit(writes: readonly Write[], done: (error?: Error) => void): void;
-  /** Takes no more; resolves when all that was taken is answered. */
+  /** Waits until all commits are answered, and refuses later ones. */
   close(): Promise<void>;
 }
 
@@ -38,7 +37,7 @@ const lastOfEach = (batch: readonly Commit[]): readonly Write[] => {
   return [...last.values()];
 };
 
-/** `writeDurably` writes one batch, all or nothing; it is never called while it runs. */
+/** `writeDurably` must write one batch atomically. Its calls never overlap. */
 export const createGroupCommit = (
   writeDurably: (writes: readonly Write[]) => Promise<void>,
 ): GroupCommit => {
@@ -61,7 +60,7 @@ export const createGroupCommit = (
   };
 
   const run = async (): Promise<void> => {
-    // The turn of the caller ends first, so that the commits of one step are one batch.
+    // The caller's synchronous code ends first, so that the commits of one step are one batch.
     await Promise.resolve();
     while (waiting.length > 0) {
       const batch = waiting;

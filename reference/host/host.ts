@@ -1,12 +1,13 @@
 /**
- * The real world of a node: the wall clock, the system's randomness, timers, a log, and other cores for signatures.
+ * Implements the contract `Host` for a real node: the wall clock, the system's randomness, timers, a log, and other
+ * cores for signatures.
  *
- * Timers alone do not keep the process alive: listeners and links do, and a node without them has
- * nothing to wait for. `halt` cancels all of them, so that a stopped node leaves nothing behind.
+ * Timers alone do not keep the process alive: listeners and connections do, and a node without them has nothing to wait
+ * for. `halt` cancels all timers, so that a stopped node leaves nothing behind.
  *
- * The log is a JSON object a line: `{"time":...,"level":...,"event":...}` and the event's own fields.
- * Logging never fails its caller: what has no JSON is written as text, and a log that cannot be written
- * is dropped, because a full disk must not stop a node that could still serve from memory.
+ * The log has one JSON object in each line: `{"time":...,"level":...,"event":...}` and the event's own fields. Logging
+ * never throws: a value that JSON cannot represent is written as text, and a log that cannot be written is dropped,
+ * because a full disk must not stop a node that could still serve from memory.
  */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
@@ -22,7 +23,7 @@ import { signatureThreads } from './signature-threads.ts';
 export interface LogSink {
   /** Takes one line, its end included. */
   write(line: string): void;
-  /** Resolves when what was taken is written, or cannot be. */
+  /** Resolves when all lines are written, or cannot be. */
   close(): Promise<void>;
 }
 
@@ -31,9 +32,9 @@ export interface HostOptions {
   readonly store: DurableStore;
   readonly transport: Transport;
   readonly log: LogSink;
-  /** Nothing is counted unless told. */
+  /** By default, nothing is counted. */
   readonly telemetry?: Telemetry;
-  /** Lines below this level are not written; `info` unless told. */
+  /** Lines below this level are not written. The default is `info`. */
   readonly logLevelMin?: LogLevel;
 }
 
@@ -44,15 +45,15 @@ export interface RealHost extends Host {
 }
 
 const LOG_LEVELS: readonly LogLevel[] = ['debug', 'info', 'warn', 'error'];
-/** Lines that wait for a slow disk; what comes beyond is dropped and counted. */
+/** The most bytes that wait for a slow disk. Further lines are dropped and counted. */
 const LOG_WAITING_BYTES_MAX = 1_048_576;
-/** Where Node's timers overflow and fire at once: 24.8 days. */
+/** The longest delay, 24.8 days. Above it, Node's timers overflow and fire at once. */
 const TIMER_MS_MAX = 2_147_483_647;
-/** One call to the system for many draws: 50 ns a draw in place of 3 000, measured on Node 20. */
+/** One system call serves many draws. A draw then takes 50 ns in place of 3 000, measured on Node 20. */
 const RANDOM_POOL_BYTES = 3_072;
 const RANDOM_DRAW_BYTES = 6;
 
-/** The world of a real node. */
+/** Makes the host of a real node. */
 export const createHost = (options: HostOptions): RealHost => {
   const { store, transport, telemetry = noTelemetry, log: sink, logLevelMin = 'info' } = options;
   const threshold = LOG_LEVELS.indexOf(logLevelMin);
@@ -98,7 +99,7 @@ export const createHost = (options: HostOptions): RealHost => {
   };
 };
 
-/** Appends to this file, or writes to stderr without one. Trouble with the file is told on stderr, once. */
+/** Appends to this file, or writes to stderr without one. An error of the file is reported on stderr, once. */
 export const openLog = (path?: string): LogSink => {
   if (path === undefined) {
     return { write: (line) => void process.stderr.write(line), close: () => Promise.resolve() };
@@ -128,7 +129,7 @@ export const openLog = (path?: string): LogSink => {
   };
 };
 
-/** Uniform in [0, 1), 48 bits: nobody outside can guess which peers a node will choose. */
+/** Makes a generator of 48-bit numbers, uniform in [0, 1). Nobody outside can guess which peers a node will choose. */
 const createRandomDraw = (): (() => number) => {
   let pool = randomBytes(RANDOM_POOL_BYTES);
   let used = 0;
@@ -143,7 +144,9 @@ const createRandomDraw = (): (() => number) => {
   };
 };
 
-/** A field may not take the place of the first three; what has no JSON becomes text. */
+/**
+ * Formats a line. `fields` cannot override the three fields of `head`. A value that JSON cannot represent becomes text.
+ */
 const logLine = (head: object, fields: { readonly [name: string]: unknown }): string => {
   try {
     return `${JSON.stringify({ ...head, ...fields, ...head }, replace)}\n`;

@@ -1,21 +1,21 @@
 /**
- * The file that makes a node itself: the 32-byte seed of its Ed25519 key.
+ * Reads and writes a node's key file, which holds its identity: the 32-byte seed of its Ed25519 key.
  *
  *   {"kind":"murmuration/key/1","seed":HEX,"checksum":HEX}
  *   {"kind":"murmuration/key/1","kdf":{"name":"scrypt","cost":131072,"blockSize":8,"parallel":1},
  *    "salt":HEX,"cipher":"aes-256-gcm","nonce":HEX,"sealed":HEX,"checksum":HEX}
  *
- * Without a passphrase the seed stands there plainly and mode 0600 is its protection. With one, scrypt
- * (RFC 7914, 128 MiB, about half a second) makes a key of it and AES-256-GCM seals the seed; `sealed` ends with
- * the 16-byte tag. The checksum is SHA-256 over the JSON of the fields before it: it tells a damaged
- * file from a wrong passphrase, and keeps a flipped bit of a plain seed from making another person of
- * the owner. Against whoever can write the file it protects nothing.
+ * Without a passphrase, the seed is in plain text, and only mode 0600 protects it. With a passphrase, the seed is
+ * sealed (encrypted) by AES-256-GCM, with a key that scrypt derives (RFC 7914, 128 MiB, about half a second). `sealed`
+ * ends with the 16-byte tag. The checksum is SHA-256 over the JSON of the fields before it. It distinguishes a damaged
+ * file from a wrong passphrase, and keeps a flipped bit in a plain seed from giving the owner another identity. It does
+ * not protect against an attacker who can write the file.
  *
- * A plain seed that others may read or write is refused, as ssh does: who has copied it can sign as its owner. A
- * sealed one is taken, for file systems that know no owners. Windows has no such bits.
+ * A plain seed that others may read or write is refused, as ssh does, because anybody with a copy can sign as its
+ * owner. A sealed one is accepted, for file systems that have no owners. Windows has no such permission bits.
  *
- * Hostile files: the size, the shape and what scrypt would cost are checked before anything is computed.
- * A lost seed is a lost account, so a second creation under one name is refused. Only `reseal.ts` replaces the file.
+ * A file may be hostile, so its size, its shape and the cost of scrypt are checked before anything is computed. A lost
+ * seed is a lost account, so creating a key never overwrites a file. Only `reseal.ts` replaces the file.
  */
 import {
   createCipheriv,
@@ -36,14 +36,14 @@ import { isOpenMode, isOpenToOthers } from './private-file.ts';
 import { unmarked } from './plain-text.ts';
 
 export interface KeyFileOptions {
-  /** Seals the seed; compared after Unicode normalisation (NFC), so that keyboards may differ. */
+  /** The passphrase that seals the seed. It is normalised to NFC, so that it can be typed on different keyboards. */
   readonly passphrase?: string;
 }
 
 export interface CreateKeyFileOptions extends KeyFileOptions {
-  /** 32 bytes; fresh random ones unless told. */
+  /** The seed of 32 bytes. By default it is random. */
   readonly seed?: Uint8Array;
-  /** Of scrypt: a power of two up to 131 072, which it is unless told. Less is for tests. */
+  /** The cost of scrypt: a power of two up to 131 072, which is the default. Smaller values are for tests. */
   readonly cost?: number;
 }
 
@@ -56,7 +56,7 @@ const TAG_BYTES = 16;
 /** OWASP's first recommendation for scrypt, 2023: cost 2^17 with blocks of 8 takes 128 MiB. */
 const COST = 131_072;
 const BLOCK_SIZE = 8;
-/** No key file of ours comes near. */
+/** A real key file is far smaller. */
 export const KEY_FILE_BYTES_MAX = 4_096;
 
 const hex = (bytes: number) => z.string().regex(new RegExp(`^[0-9a-f]{${bytes * 2}}$`));
@@ -83,7 +83,7 @@ const sealedSchema = z.strictObject({
 
 type Sealed = z.infer<typeof sealedSchema>;
 
-/** What stands in the key file of a seed. */
+/** The text of the key file for a seed. */
 export const keyFileText = async (
   seed: Uint8Array,
   { passphrase, cost = COST }: Omit<CreateKeyFileOptions, 'seed'> = {},
@@ -181,7 +181,7 @@ const derive = (passphrase: string, salt: Uint8Array, kdf: Sealed['kdf']): Promi
     cost: kdf.cost,
     blockSize: kdf.blockSize,
     parallelization: kdf.parallel,
-    // Twice what the largest allowed cost takes; Node's own limit is 32 MiB.
+    // This is twice the memory that the largest allowed cost takes. Node's own limit is 32 MiB.
     maxmem: 256 * COST * BLOCK_SIZE,
   };
   return new Promise((resolve, reject) => {
@@ -254,7 +254,7 @@ const unreadable = (path: string, why: string, cause?: unknown): Fault =>
     { cause },
   );
 
-/** A crash in `takeName` (durable-file.ts) leaves this. */
+/** A crash in `takeName` (durable-file.ts) can leave an empty file. */
 const empty = (path: string): Fault =>
   new Fault(
     'key_unreadable',

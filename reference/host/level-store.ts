@@ -1,16 +1,16 @@
 /**
  * The node's store: LevelDB in a folder, through classic-level.
  *
- * LevelDB appends every batch to a log with a checksum and syncs it before it answers, so a batch is
- * there whole after a crash or not at all; sorted tables are written from the log later.
+ * LevelDB appends every batch to a log with a checksum, and syncs it before it answers. So after a crash, a batch is
+ * there completely or not at all. Sorted tables are written from the log later.
  *
- * Why not lmdb, which reads and bulk-writes faster: LevelDB holds its folder with a lock of the operating
- * system, so a second process is refused, where lmdb lets it in and two nodes would author with one
- * key; its files are smaller; and what a node does most, single durable commits, costs the same in both. The price:
- * iteration is asynchronous, so reading back is a `load` at start and not a query.
+ * lmdb reads and bulk-writes faster, but LevelDB was chosen for three reasons. It locks its folder through the
+ * operating system and so refuses a second process, while with lmdb two nodes could sign with one key. Its files are
+ * smaller. And single durable commits, which a node does most, cost the same in both. The price is that iteration is
+ * asynchronous, so the node reads its data back with a `load` at the start, and not with queries.
  *
- * Faults: `store_locked`, and `store_failed` for a disk, a folder, a file or a binary that does not do what it
- * should, always with a sentence for a person. A failed write is the last one (group-commit.ts).
+ * The Faults are `store_locked`, and `store_failed` for a failure of the disk, a folder, a file or the binary. Each has
+ * a sentence for a person. After a failed write, nothing more is written (group-commit.ts).
  */
 import { existsSync } from 'node:fs';
 import { mkdir, stat } from 'node:fs/promises';
@@ -67,7 +67,10 @@ export const noStore: DurableStore = {
   close: () => Promise.resolve(),
 };
 
-/** Not `recursive`: Node 20 then never answers where a folder exists and takes no children (/proc/x). */
+/**
+ * Makes a folder and its parents. It avoids `recursive`, with which Node 20 hangs if a folder exists but accepts no
+ * children (/proc/x).
+ */
 const makeFolder = async (directory: string): Promise<void> => {
   if (existsSync(directory)) {
     if ((await stat(directory)).isDirectory()) return;

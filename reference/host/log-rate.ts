@@ -1,13 +1,13 @@
 /**
- * The rate of a log: whoever can make a node say something could otherwise fill its disk by making it
- * say so again and again. Of each event so many lines are written in a while; the next line after it
- * says how many were left out, so that no count is lost.
+ * Limits the rate of a node's log, so that a peer cannot fill the disk by causing the same event again and again. Each
+ * event gets a fixed number of lines in each window of time. Its next line says how many were left out, so that no
+ * count is lost.
  */
 
-/** Lines of one event in one span of time. */
+/** The most lines of one event in one window of `SPAN_MS`. */
 export const LINES_MAX = 100;
 export const SPAN_MS = 10_000;
-/** Events that are told apart; there are closed lists of them, and this is more. */
+/** The most events that are counted separately. The node's fixed lists of events have fewer. */
 const EVENTS_MAX = 256;
 
 interface Window {
@@ -17,7 +17,10 @@ interface Window {
 }
 
 export interface LogRate {
-  /** Whether a line of this event may be written; with how many were left out since the last one. */
+  /**
+   * Returns undefined if the line must be left out, and otherwise how many lines of this event were left out since the
+   * last one.
+   */
   admit(now: number, event: string): { readonly leftOut: number } | undefined;
 }
 

@@ -1,7 +1,7 @@
 /**
- * The guard of every file that a command writes for a person: it replaces only an earlier output of the same kind.
+ * Writes the output files of commands, such as reports. It replaces only an earlier output of the same kind.
  *
- * Any other file may be the only copy of a key or of somebody's work. The kind is recognized by the first bytes of the
+ * Any other file may be the only copy of a key or of somebody's work. The kind is recognised by the first bytes of the
  * file, because its name proves nothing. The calls are synchronous, because grading writes reports between two checks.
  */
 import { randomBytes } from 'node:crypto';
@@ -28,7 +28,7 @@ export const textKind = (name: string, pattern: RegExp): OutputKind => ({
   matches: (begin) => pattern.test(unmarked(begin).toString().replaceAll('\r', '')),
 });
 
-/** A kind sees at most so many bytes of a file. */
+/** The most bytes of a file that `matches` receives. */
 const BEGIN_BYTES = 16_384;
 /** Permission bits of a new file, before the umask. */
 const NEW_FILE_MODE = 0o666;

@@ -1,6 +1,6 @@
 /**
- * The text of a file as people and their programs save it: in UTF-8 or UTF-16, with or without a byte-order mark,
- * compressed by gzip.
+ * Reads a text file in the forms in which people and their programs save it: UTF-8 or UTF-16, with or without a
+ * byte-order mark, plain or compressed by gzip.
  */
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
@@ -8,7 +8,7 @@ import { encodingOf } from './text-encoding.ts';
 
 export { unmarked } from './text-encoding.ts';
 
-/** What other programs compress to, by its first bytes. */
+/** The compression formats that are refused, by their first bytes. */
 const PACKED: { readonly [begin: string]: string } = {
   '504b0304': 'zip',
   '425a6839': 'bzip2',

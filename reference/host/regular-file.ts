@@ -1,10 +1,10 @@
-/** Reads what should be a file of ours, and finds out first whether it is one. */
+/** Reads a whole file, after checking that it is a regular file and not too large. */
 import { constants, open } from 'node:fs/promises';
 import { retryWhileBusy } from '#start/busy-files.mjs';
 
 /**
- * All bytes of a regular file of at most `bytesMax`. Rejects with the system's error, or with one that
- * says what stands there instead; `flags` are added to those of opening.
+ * All bytes of a regular file of at most `bytesMax`. Rejects with the system's error, or with one that says why the
+ * file is refused. `flags` are added to the flags of `open`.
  */
 export const readRegular = async (path: string, bytesMax: number, flags = 0): Promise<Buffer> => {
   // Without O_NONBLOCK a pipe would wait for its writer. Windows has no such flag; undefined counts as 0.

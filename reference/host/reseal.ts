@@ -27,7 +27,10 @@ export interface Resealing {
   readonly files?: Files;
 }
 
-/** Files for the place of `path`. If root writes them, they get its owner, because a service must still read its key. */
+/**
+ * The file operations for replacing `path`. If root writes a new file, it gets the owner of `path`, because a service
+ * must still read its key.
+ */
 const filesLike = (path: string): Files => ({
   ...systemFiles,
   async create(temporary, mode) {
@@ -59,8 +62,9 @@ const notDurable = (path: string, cause: unknown): Fault =>
   );
 
 /**
- * Seals the key in `path`, which is no symbolic link, and removes the temporary files that a crash left beside it.
- * Rejects with `store_locked` if another process changes the file, or with `store_failed` and which file is there.
+ * Seals the key in `path`, which must not be a symbolic link, and removes the temporary files that a crash left beside
+ * it. Rejects with `store_locked` if another process changes the file, or with `store_failed`, whose message says
+ * whether the old or the new file is there.
  */
 export const reseal = async (
   path: string,

@@ -1,9 +1,10 @@
 /**
- * Signature threads: the other cores run OpenSSL's checks of a batch while the main thread opens its records.
+ * Verifies the signatures of a batch on worker threads, with OpenSSL, while the main thread opens (validates) the
+ * batch's records.
  *
  * All threads take the next check from one shared counter, and write its answer into shared memory. If the main thread
- * needs an answer that is not there, it takes checks too. It never waits for another thread. So a step of the node stays
- * synchronous, and a thread that is slow, still starting or dead costs only speed.
+ * needs an answer that is not there, it takes checks too. It never waits for another thread. So a step of the node
+ * stays synchronous, and a thread that is slow, still starting or dead costs only speed.
  */
 import { verify, type KeyObject } from 'node:crypto';
 import { availableParallelism } from 'node:os';
@@ -37,7 +38,10 @@ const checkNext = ({ checks, next, answers }: Batch): boolean => {
   return true;
 };
 
-/** `checkNext` in a loop. It is a text, because a command is built into one script, and then has no file to start. */
+/**
+ * The program of a thread: `checkNext` in a loop. It is a string, because a command is bundled into one script, and
+ * then has no file to start.
+ */
 const PROGRAM = `
 const { verify } = require('node:crypto');
 const { parentPort } = require('node:worker_threads');

@@ -1,19 +1,19 @@
 /**
- * The snapshot in a folder, in two generations: `snapshot` and `snapshot.previous`.
+ * Saves and loads a node's snapshot, in two generations: the files `snapshot` and `snapshot.previous`.
  *
  *   1  write a temporary file, sync it
  *   2  the current one becomes the previous one, if it can be read
  *   3  the temporary one becomes the current one
  *   4  sync the folder
  *
- * Between any two of these steps, and whichever of 2 and 3 the disk has written when the power goes, one
- * of the two names holds a whole generation, the old or the new. Step 2 reads before it renames: a
- * damaged file must never push out the last good one. Rejected: a hard link in place of the first rename,
- * which keeps the current name at every moment but leaves two names on one file, so that one bad sector
- * takes both generations; file systems without links would need another way besides.
+ * Between any two of these steps, and whichever of 2 and 3 the disk has written at a power cut, one of the two names
+ * holds a whole generation, the old or the new. Step 2 reads before it renames: a damaged file must never push out the
+ * last good one. A hard link in place of the first rename would keep the current name at every moment. But it leaves
+ * two names on one file, so that one bad sector destroys both generations, and file systems without links would need
+ * another way besides.
  *
- * One process saves at a time, because the store's lock is taken before. Where two do so nevertheless,
- * each step still leaves whole generations behind, and the last rename wins.
+ * One process saves at a time, because it has taken the store's lock. If two do so nevertheless, each step still leaves
+ * whole generations behind, and the last rename wins.
  */
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Files } from '#contracts/files.ts';
@@ -31,10 +31,10 @@ import { systemFiles } from './files.ts';
 
 /** Where snapshots are stored, and in which format. */
 export interface SnapshotFileOptions {
-  /** Of the current generation; the previous one stands beside it. */
+  /** The path of the current generation. The previous one is beside it. */
   readonly path: string;
   readonly snapshot: Snapshot;
-  /** The system's own unless told. */
+  /** The default is the real file system. */
   readonly files?: Files;
 }
 
@@ -62,7 +62,7 @@ export const createSnapshotFile = (options: SnapshotFileOptions): SnapshotStore 
     const current = await read('current');
     if (!current.ok) {
       if (current.status === 'newer_version') throw new Fault('snapshot_newer', current.reason);
-      return; // Nothing worth keeping: the previous generation stays the one to fall back to.
+      return; // The current file is missing or damaged, so the previous generation stays the fallback.
     }
     if (current.value.owner !== owner) throw otherFault(path, current.value.owner);
     await files.rename(paths.current, paths.previous).catch((error: unknown) => {
@@ -129,7 +129,7 @@ const moveAside = (path: string, extension: string): string =>
 const newerAdvice = (path: string): string =>
   `Start the program that wrote it, or go on without this snapshot: ${moveAside(path, 'newer')}`;
 
-/** A snapshot of somebody else's key: its topics and tips are not ours. */
+/** The Fault for a snapshot of another key, whose topics and tips are not ours. */
 export const otherFault = (path: string, owner: string): Fault =>
   new Fault(
     'snapshot_other',

@@ -79,7 +79,7 @@ export const openingFault = async (directory: string, error: unknown): Promise<F
   );
 };
 
-/** `store_failed`, for a store that is open. */
+/** The Fault `store_failed` for an error in reading an open store. */
 export const readingFault = (cause: unknown): Fault =>
   new Fault(
     'store_failed',

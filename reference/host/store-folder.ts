@@ -1,5 +1,5 @@
 /**
- * The files of a LevelDB store, checked before LevelDB opens them.
+ * Checks and repairs the files of a LevelDB store before LevelDB opens them.
  *
  *   000005.ldb       a table
  *   000006.log       the writes that are in no table yet
@@ -26,7 +26,7 @@ export const hasStore = (directory: string): Promise<boolean> =>
     (error: NodeJS.ErrnoException) => error.code !== 'ENOENT',
   );
 
-/** Undefined if the file is missing. */
+/** The bytes of a file, or undefined if it is missing. */
 const readIfThere = (path: string): Promise<Buffer | undefined> =>
   readRegular(path, FILE_BYTES_MAX).catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return undefined;

@@ -1,8 +1,8 @@
 /**
- * A store as lines: `["key","value"]` for each entry, in key order, as they were when the reading began.
- * They come in pieces of many lines, so that a reader on a socket is not woken for each.
+ * Streams a store as lines, for a backup: `["key","value"]` for each entry, in key order, as they were when the reading
+ * began. They come in chunks of many lines, so that a reader on a socket is not woken for each.
  *
- * The resume point is left out: a node makes it again from the records.
+ * The resume point (cached results for a quick start) is left out, because a node makes it again from the records.
  */
 import type { DurableStore } from '#contracts/host.ts';
 

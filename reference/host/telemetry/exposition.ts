@@ -1,10 +1,9 @@
 /**
- * The exposition: the metric store as OpenTelemetry has metrics, and as Prometheus reads them.
+ * Exposes metrics in the data model of OpenTelemetry, and in the text format of Prometheus.
  *
- * `collect` is OpenTelemetry's MetricProducer, the way in for numbers that were counted elsewhere; any
- * of its exporters can be fed from it. The SDK is loaded when somebody looks for the first time, because
- * its 260 files cost 200 ms of processor time, which no node should pay that nobody watches; in pieces,
- * so that no peer waits long for it.
+ * `collect` is OpenTelemetry's MetricProducer, its interface for numbers that were counted elsewhere. Any of its
+ * exporters can be fed from it. The SDK is loaded at the first request, because its 260 files cost 200 ms of processor
+ * time, which an unmonitored node should not pay. It is loaded in pieces, so that no peer waits long for it.
  */
 import type { Attributes, HrTime, ValueType } from '@opentelemetry/api';
 import type { PrometheusSerializer } from '@opentelemetry/exporter-prometheus';
@@ -17,7 +16,7 @@ import { counters, histograms, observed, type Instrument } from './instruments.t
 export const EXPOSITION_TYPE = 'text/plain; version=0.0.4; charset=utf-8';
 
 export interface Exposition extends sdk.MetricProducer {
-  /** All metrics as Prometheus reads them. Whoever asks at the same time is told the same. */
+  /** All metrics in the text format of Prometheus. Concurrent calls share one result. */
   render(): Promise<string>;
 }
 
@@ -51,7 +50,7 @@ const loadSdk = async (attributes: Attributes): Promise<Sdk> => {
     types,
     double: ValueType.DOUBLE,
     resource: resourceFromAttributes(attributes),
-    // No time stamps: Prometheus has its own. No scope: there is one.
+    // Time stamps are left out, because Prometheus adds its own. The scope is left out, because there is only one.
     serializer: new PrometheusSerializer(undefined, false, undefined, false, true),
   };
 };
@@ -72,7 +71,9 @@ const pointsOf = <From, To>(
     value: convert(value),
   }));
 
-/** A counter without a label begins at zero: only what is there can rise or stand still. */
+/**
+ * A counter without a label is reported as 0 before its first count, so that Prometheus can see it rise or stand still.
+ */
 const withZero = (values: ReadonlyMap<string, number>, { label }: Instrument) =>
   values.size === 0 && label === undefined ? new Map([['', 0]]) : values;
 

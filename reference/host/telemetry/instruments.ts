@@ -1,11 +1,11 @@
 /**
- * What each metric is: unit, label and buckets. The metrics in `telemetry/registry.yaml` are generated from these
- * tables, for programs and people who read no TypeScript.
+ * Describes each metric of a node: its unit, its label and its buckets. The metrics in `telemetry/registry.yaml` are
+ * generated from these tables, for programs and people who read no TypeScript.
  */
 import type { Counter, Histogram, Observed } from '#contracts/telemetry.ts';
 
 export interface Instrument {
-  /** UCUM, as OpenTelemetry spells units: `By`, `s`, `{record}`. */
+  /** The unit in UCUM notation, as OpenTelemetry spells it: `By`, `s`, `{record}`. */
   readonly unit: string;
   readonly brief: string;
   readonly label?: string;
