@@ -28,9 +28,9 @@ const SETTLE_MS = 5_000;
 
 const load = JSON.parse(process.argv[2]);
 const counted = { messages: 0, copies: 0, bytes: 0 };
-/** By node and entry. */
+/** The number of hops that each entry took to each node. The key is `NODE ENTRY`. */
 const hops = new Map();
-/** By entry: who lacks it still, when it was said, and when the last one took it. */
+/** For each entry, how many nodes still lack it, when it was published, and when the last node received it. */
 const entries = new Map();
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
