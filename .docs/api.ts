@@ -59,7 +59,7 @@ const OPTIONS: Options = {
   sort: ['source-order'],
   logLevel: 'Warn',
   validation: { invalidLink: true, invalidPath: true, notDocumented: false, notExported: false },
-  // One page for each file.
+  // Typedoc writes one page for each file.
   router: 'module',
   // Typedoc numbers equal names in its own way, so its links get their own anchors.
   useHTMLAnchors: true,

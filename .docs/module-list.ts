@@ -9,7 +9,7 @@ export interface Module extends Page {
 
 interface Group {
   readonly title: string;
-  /** Markdown. */
+  /** The description is Markdown. */
   readonly description: string;
   /** Its folders with a final slash, and its files, from the root of the kit. */
   readonly paths: readonly string[];

@@ -44,7 +44,7 @@ const lookup = (entry: string, x: number, tone: string, stroke = ''): string[] =
 
 /** The added entries above the row of bits, and below it a false positive and a certain "no". */
 export const draw = (): string => {
-  // In the order of their bits, so that few arrows cross.
+  // The entries are sorted by the sum of their bit positions, so that few arrows cross.
   const added = ADDED.toSorted((a, b) => sumOf(a) - sumOf(b));
   const falsePositive = LOOKED_UP.find((entry) => answerFor(entry).includes('false positive'))!;
   const absent = LOOKED_UP.find((entry) => answerFor(entry).startsWith('no'))!;

@@ -4,7 +4,7 @@ import type { Page } from '../../labs/harness/book/contents.ts';
 import { resolve, type Excerpt } from './references.ts';
 
 export interface Slide {
-  /** Markdown, like the notes. */
+  /** The title is Markdown, like the notes. */
   readonly title: string;
   /** The line of its heading, counted from 1. */
   readonly line: number;
@@ -19,7 +19,7 @@ export interface Deck {
   readonly path: string;
   /** The first one is the title slide. */
   readonly slides: readonly Slide[];
-  /** Each begins with the file and the line. */
+  /** Each problem begins with the file and the line. */
   readonly problems: readonly string[];
 }
 

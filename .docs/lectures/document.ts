@@ -15,7 +15,7 @@ import { outputOf, type Excerpt } from './references.ts';
 
 export interface DeckFile {
   readonly html: string;
-  /** Each begins with the file and the line. */
+  /** Each problem begins with the file and the line. */
   readonly problems: readonly string[];
 }
 

@@ -1,12 +1,12 @@
 /** How a page of the playground talks to its simulation. The element `data` holds the script of the worker. */
 
-/** Short, because simulated time passes only between two requests. */
+/** The pause between two requests for a scene. It is short, because simulated time passes only between requests. */
 export const PAUSE_MS = 80;
 
 const script = JSON.parse(document.getElementById('data')!.textContent) as string;
 const worker = new Worker(URL.createObjectURL(new Blob([script], { type: 'text/javascript' })));
 
-/** Set when the worker has failed. Every later request fails too. */
+/** Whether the worker has failed. Every later request then fails too. */
 let isBroken = false;
 worker.addEventListener('error', () => (isBroken = true));
 

@@ -1,7 +1,7 @@
 /** Measures the slides of the open deck for `fit.ts`, and leaves its findings in the global variable `misfits`. */
 import { overflowPxOf, textsIn, type ShownText } from './layout.ts';
 
-/** On a slide of 1280 by 720 pixels. */
+/** The smallest font size that is allowed on a slide of 1280 by 720 pixels. */
 const FONT_SIZE_MIN_PX = 20;
 
 /** A page cannot look into a picture. So this lays out a copy of an SVG file, in the size of the picture. */

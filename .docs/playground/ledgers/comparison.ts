@@ -10,7 +10,7 @@ import { createVillage, type Act } from '../../../reference/sim/ledgers/village.
 import type { Column, Scene } from './scene.ts';
 
 const SETUP = { seed: 'village', nodes: 5, loss: 0 };
-/** So that the first scene shows something. */
+/** The payment that is made at the start, so that the first scene shows something. */
 const FIRST: Act = { act: 'pay', from: 'ben', to: 'cleo', amount: 2 };
 
 export interface Comparison {
@@ -24,7 +24,7 @@ export const createComparison = async (): Promise<Comparison> => {
   const villages = await Promise.all(designs.map((design) => createVillage(design, SETUP)));
   const first = villages[0]!;
   let last: Scene['last'];
-  /** By the number of a stopped node, or else for the partition. */
+  /** When each fault began. The key is the number of a stopped node, or `partition`. */
   const faultsAtMs = new Map<number | 'partition', number>();
 
   const act: Comparison['act'] = async (asked) => {

@@ -12,7 +12,7 @@ export interface NodeView {
 }
 
 export interface AttemptView extends Attempt {
-  /** Only in the quorum ledger. */
+  /** The number of votes that the payment's node has collected for it. Only the quorum ledger has votes. */
   readonly votes: number | undefined;
   /** Whether any node has decided that it does not count. */
   readonly isRejected: boolean;
@@ -37,7 +37,7 @@ export interface Scene {
   readonly last: { readonly act: Act['act']; readonly atMs: number; readonly sinceMs: number };
 }
 
-/** `tolerates 2 crashes, no liar`. */
+/** Describes the faults that a design tolerates, as in `tolerates 2 crashes, no liar`. */
 export const toleranceText = ({ crashed, byzantine }: Tolerance): string =>
   `tolerates ${crashed}\u00A0${crashed === 1 ? 'crash' : 'crashes'}` +
   (byzantine === 0

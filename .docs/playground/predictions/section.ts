@@ -10,11 +10,11 @@ export type Experiment =
 /** The parts of a section. Texts are Markdown. */
 export interface Section {
   readonly chapter: Page;
-  /** Of the chapter's file: `08`. */
+  /** The number in the name of the chapter's file: `08`. */
   readonly number: string;
   /** The number, with a letter from its second prediction on: `17b`. */
   readonly id: string;
-  /** Without its `##`. */
+  /** The heading of the section, without its `##`. */
   readonly heading: string;
   readonly question: string;
   readonly experiment: Experiment;

@@ -16,7 +16,7 @@ interface QuestionProps {
   readonly change: (more: Attempt) => void;
 }
 
-/** For a screen reader. */
+/** The text that a screen reader announces for each state of a run. */
 const STATUS: Record<Run['state'], string> = {
   running: 'The program is running.',
   ended: 'The program has ended. Its output follows your prediction.',
