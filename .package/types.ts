@@ -25,7 +25,7 @@ const fileOf = (importer: string, name: string): string => {
  * `#contracts/clock.ts` as it is, which would lead to the sources, and these are for the kit's own strictness.
  */
 export const writeTypes = (): void => {
-  // As deep as the place where they will lie, so that their maps lead to the sources.
+  // This folder is as deep as `dist/types/`, where the declarations go, so that their maps lead to the sources.
   const all = path.join(DIST, 'all-types');
   const tsc = path.join(ROOT, 'node_modules/typescript/bin/tsc');
   const words = [tsc, '--project', path.join(import.meta.dirname, 'types.json'), '--outDir', all];
