@@ -10,10 +10,10 @@ hashes.sha512 = (message) => createHash('sha512').update(message).digest();
 
 const MESSAGES = ['dora owes ben 1 hour', 'dora owes ben 1000 hours', 'dora owes ben nothing'];
 
-/** 01 00 ... 00 */
+/** The key is the bytes 01 00 ... 00. */
 const key = new Uint8Array(32);
 key[0] = 1;
-/** 01 00 ... 00 */
+/** The signature is the bytes 01 00 ... 00. */
 const signature = new Uint8Array(64);
 signature[0] = 1;
 

@@ -10,7 +10,7 @@ const rules: { readonly [name: string]: ForkChoice } = {
   'every conflicting entry counts': (conflicting) => conflicting,
 };
 
-/** The largest id first. */
+/** The ids of the conflicting payments, with the largest id first. */
 const ids = Array.from({ length: 50 }, (_, index) => `payment ${99 - index}`);
 
 for (const [name, rule] of Object.entries(rules)) {

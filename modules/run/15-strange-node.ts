@@ -21,7 +21,7 @@ const short = (text: string): string =>
     .replaceAll(/\b([0-9a-f]{8})[0-9a-f]{56}\b/g, '$1..')
     .replaceAll(/(did:key:\w{10})\w+/g, '$1..');
 
-/** The first week that shows the bug. */
+/** Plays one week after another, and stops at the first one that shows the bug. */
 for (let week = 1; ; week++) {
   const faults = { loss: 0.2, duplicates: 0.1, reorder: true, partitions: 1, crashes: 0, nemeses };
   const plan = planWith({ seed: `week ${week}`, nodes: 4, entries: 30, ...faults });

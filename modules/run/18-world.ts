@@ -40,7 +40,7 @@ export interface Run {
     atMs: number;
     isLost: boolean;
   }[];
-  /** By shard, then by account. */
+  /** The balances, by shard and then by account. */
   readonly balances: Map<string, Map<string, number>>;
   /** The decisions that each server of the coordinator has on disk. */
   readonly logs: Map<string, readonly string[]>;

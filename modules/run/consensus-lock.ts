@@ -4,7 +4,7 @@ import { decisionIn, nextMove } from '#reference/layers/council/ordering/rounds.
 
 const HAS_LOCK = true;
 
-/** In the order in which they lead: ben has view 1, and cleo view 2. The code calls a view `round`. All are honest. */
+/** The stewards, all honest, lead in this order: ben has view 1, and cleo view 2. The code calls a view `round`. */
 export const STEWARDS = ['ann', 'ben', 'cleo', 'dora'] as Did[];
 const PROPOSALS = ['grant', 'ruling'] as RecordId[];
 const DELAY_MS = 250;
