@@ -12,7 +12,7 @@ export const frame = (body: Uint8Array): Uint8Array => {
 
 export const createDecoder = (bodyBytesMax: number): Decoder => {
   let waiting = new Uint8Array(LENGTH_BYTES);
-  /** How many bytes of it are used. */
+  /** How many bytes of `waiting` are used. */
   let used = 0;
   /** The length of the body that comes; 0 while its length is still coming. */
   let bodyBytes = 0;

@@ -14,7 +14,7 @@ export const explain: Explain = (fault, { message, waitsMs = 0 }) => {
     const last = `post ${waitsMs - 90}` as const;
     return message === 2 ? ['post 90', last] : ['post 50', 'post 40', last];
   }
-  // A slow message, and one that comes so late that it is still in time when the slow one is done.
+  // A slow message comes first. The next one comes so late that it is still in time when the slow one is done.
   const slow = ['post 150', 'wait 80', 'post 10'] as const;
   return message === 2 ? slow : ['post 10', 'wait 20', ...slow];
 };

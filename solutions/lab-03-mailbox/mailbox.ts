@@ -27,7 +27,7 @@ export const create: CreateQueue = (capacity, timeoutMs) => {
     post(now, message) {
       if (isClosed) return 'stopped';
       if (waiting.length >= capacity) return 'full';
-      // Before the answer: the running message, those that wait, and this one.
+      // The caller gets its answer after the running message, those that wait, and its own are handled.
       if (waiting.length > 0 && (waiting.length + 2) * workMs > timeoutMs) return 'full';
       waiting.push({ message, until: now + timeoutMs, isAnswered: false });
       return 'accepted';

@@ -11,7 +11,7 @@ const hashing = (part: string): Mutant['edits'] => [
   ...inBytes('return hash(text)', `return hash(${part})`),
 ];
 
-/** Eight digits, also for an empty text. */
+/** The source of a checksum that adds up the bytes. It has eight digits, also for an empty text. */
 const SUM =
   "const sumOf = (text: string): string =>\n  String(new TextEncoder().encode(text).reduce((sum, byte) => sum + byte, 1)).padStart(HASH, '0');";
 

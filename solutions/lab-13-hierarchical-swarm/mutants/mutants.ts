@@ -10,7 +10,7 @@ export const GROUPS_LOOP = `for (let start = 0; start < members.length; start +=
   }`;
 /** The choice of `ambassadors`. */
 const CHOICE = 'group.toSorted((one, other) => rank(one) - rank(other)).slice(0, count)';
-/** When `levels` goes on, and what it adds. */
+/** The condition under which `levels` adds a level, and the level that it adds. */
 const MORE = 'all.at(-1)!.length > 1';
 const NEXT_LEVEL = 'all.length === 2 ? [members] : groups(members, size)';
 

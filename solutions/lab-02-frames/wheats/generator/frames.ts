@@ -14,7 +14,7 @@ export const createDecoder = (bodyBytesMax: number): Decoder => {
   let rest: Uint8Array = new Uint8Array(0);
   let isInside = false;
 
-  /** So many bytes, as soon as they are there. */
+  /** Returns the next `count` bytes, as soon as they have arrived. */
   function* take(count: number): Generator<undefined, Uint8Array, Uint8Array> {
     let whole = new Uint8Array(Math.min(count, 64));
     let filled = 0;

@@ -1,4 +1,4 @@
-/** Written as classes. Each waiting entry counts what it lacks, and balances are kept up to date. */
+/** A ledger written as classes. Each waiting entry counts what it lacks, and balances are kept up to date. */
 import type {
   CreateLedger,
   Decision,

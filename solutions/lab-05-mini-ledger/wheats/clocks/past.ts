@@ -10,7 +10,7 @@ type Balances = ReadonlyMap<string, bigint>;
 export const createPast = (): Past => {
   /** How many entries of each author belong to an entry and its causal history. */
   const clocks = new Map<string, Clock>();
-  /** By author: what its first entries come to, for each number of them. */
+  /** For each author, a list: item n has what the author's first n entries add to each account. */
   const totals = new Map<string, Balances[]>();
 
   const join = (links: readonly string[]): Map<string, number> => {

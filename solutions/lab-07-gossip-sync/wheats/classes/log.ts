@@ -21,7 +21,7 @@ const byText = (left: string, right: string): number => (left < right ? -1 : 1);
 class Log implements TopicLog {
   readonly topic: Topic;
   readonly #held = new Map<RecordId, Held>();
-  /** The ids of an author's records by number; of a forked author more than one at a number. */
+  /** The ids of an author's records by number. A forked author has more than one id at some number. */
   readonly #chains = new Map<Did, RecordId[][]>();
   readonly #tips = new Set<RecordId>();
   readonly #heads = new Set<RecordId>();

@@ -12,7 +12,7 @@ import type { SignedRecord } from '#contracts/records.ts';
 import { asJson, createPace, few, nonce } from '#given';
 import { create as createLog } from '../../log.ts';
 
-/** Until a peer that is behind is told what is held. */
+/** How long the node waits before it sends its digest to a peer that is behind. */
 const ANSWER_DELAY_MS = 200;
 
 const send = (peer: Did, message: TopicMessage): Effect => ({ effect: 'send', peer, message });

@@ -11,7 +11,7 @@ import type { SignedRecord } from '#contracts/records.ts';
 import { asJson, createPace, few, nonce } from '#given';
 import { create as createLog } from './log.ts';
 
-/** So small that an answer holds one entry. */
+/** The byte limit of a pull. It is so small that an answer holds one entry. */
 const BYTES_MAX = 1;
 
 const send = (peer: Did, message: TopicMessage): Effect => ({ effect: 'send', peer, message });

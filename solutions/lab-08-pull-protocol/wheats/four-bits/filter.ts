@@ -4,7 +4,7 @@ import { places, type Filter, type Shape } from '#given/lab-08-pull-protocol';
 export const shape = (count: number): Shape => {
   let bits = 64;
   while (bits < 4 * count && bits < 65_536) bits *= 2;
-  // The best number of hashes, found by trying.
+  // The best number of hashes is found by trying.
   const wrong = (hashes: number) => (1 - Math.exp((-hashes * count) / bits)) ** hashes;
   let hashes = 1;
   while (hashes < 16 && wrong(hashes + 1) < wrong(hashes)) hashes += 1;

@@ -1,4 +1,4 @@
-/** As the reference: the old file is kept under another name. */
+/** Keeps the old file under another name, as the reference does. */
 import type { Disk } from '#given/lab-10-snapshot';
 import { seal, unseal } from '../../bytes.ts';
 

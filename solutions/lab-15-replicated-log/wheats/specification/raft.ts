@@ -1,6 +1,6 @@
-// In the manner of the TLA+ specification: a record of variables and named actions. A message holds at most one entry,
-// and leaderCommit is capped at that entry. The leader sends and commits only on its beat, which comes four times per
-// heartbeatMs. The election timer keeps running in every role. Slow: one entry, or one step back, per round trip.
+// Raft in the style of the TLA+ specification: a record of variables and named actions. A message holds at most one
+// entry, and leaderCommit is capped at that entry. The leader sends and commits only on its beat, four times per
+// heartbeatMs. The election timer runs in every role. This Raft is slow: one entry, or one step back, per round trip.
 // Unlike in the specification, commitIndex and matchIndex never fall, and a refusal says which index it refuses.
 import type {
   AppendEntries,

@@ -1,7 +1,7 @@
 // One periodic timer and counters, as in etcd. A leader that hears from no majority for an election timeout steps down
-// within its term. A server that believes in a live leader disregards RequestVote, term and all (§6). Heartbeats are
-// empty and anchored at matchIndex, so they always match; their replies prompt the sending of entries. The election
-// timeout is drawn once per change of term or role. A candidate that a majority refuses gives up. No-op on election.
+// within its term. A server that believes in a live leader ignores RequestVote, term and all (§6). Heartbeats are empty
+// and anchored at matchIndex, so they always match; their replies prompt the sending of entries. The election timeout
+// is drawn once per change of term or role. A candidate that a majority refuses gives up. A new leader adds a no-op.
 import type {
   AppendEntries,
   AppendEntriesReply,

@@ -1,5 +1,5 @@
 /**
- * Written from the third hints alone. Where they offer a choice, it takes the one that the solution does not: the
+ * A solution written from the third hints alone. Where they offer a choice, it differs from the plain solution: the
  * coordinator logs each payment and repeats its decision, no shard inquires, and a payment waits at a lock.
  */
 import { CREDIT_LIMIT, shardOf } from '#given/lab-17-two-phase-commit';

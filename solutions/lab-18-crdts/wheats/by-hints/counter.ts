@@ -1,4 +1,4 @@
-/** Written from the third hints alone. It sends only from its timer. */
+/** A counter written from the third hints alone. It sends only from its timer. */
 import type { CounterReplica } from '#given/lab-18-crdts';
 
 type Totals = Record<string, number>;

@@ -1,4 +1,4 @@
-/** Written from the third hints alone. It sends only from its timer, and does not store what it receives. */
+/** A set written from the third hints alone. It sends only from its timer, and does not store what it receives. */
 import type { SetReplica } from '#given/lab-18-crdts';
 
 type State = { items: Record<string, string>; tombstones: string[] };
