@@ -8,7 +8,10 @@ import { CLONE_FILES } from '#test/support/clone-files.ts';
 export interface Import {
   readonly file: string;
   readonly line: number;
-  /** `kit`: a path from the root. `outside`: a module of Node.js or npm, or `computed`. `nowhere`: as it was spelled. */
+  /**
+   * The kind of `target`. With `kit` it is a path from the root. With `outside` it is a module of Node.js or npm, or
+   * `computed`. With `nowhere` it is the name as it was spelled.
+   */
   readonly place: 'kit' | 'outside' | 'nowhere';
   readonly target: string;
   /** The imported export: `type` for `import type`, and `*` for the whole module. */
@@ -23,7 +26,7 @@ const namesIn = (list: ts.NamedImportBindings | ts.NamedExportBindings | undefin
     ? list.elements.map(({ propertyName, name }) => (propertyName ?? name).text)
     : WHOLE;
 
-/** `import`, `require`, `createRequire(url)` and `process.getBuiltinModule`. */
+/** Whether the callee is `import`, `require`, `createRequire(url)` or `process.getBuiltinModule`. */
 const isLoader = (callee: ts.Expression): boolean =>
   callee.kind === ts.SyntaxKind.ImportKeyword ||
   (ts.isIdentifier(callee) && callee.text === 'require') ||
