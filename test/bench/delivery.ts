@@ -136,7 +136,7 @@ export const delivery: Bench = {
     const missing = await installGossipsub();
     const figures: Figure[] = [];
     for (const [index, load] of LOADS.entries()) {
-      // Half of what is left, so that the next one has a chance too; the last one all.
+      // Each load gets half of the time that is left, so that the next one has a chance too. The last gets all of it.
       const share = index === LOADS.length - 1 ? 1 : 0.5;
       const msMax = (): number =>
         missing === undefined ? share * (untilMs - performance.now()) : 0;

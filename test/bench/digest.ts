@@ -1,8 +1,8 @@
 /**
  * `digest`: what it costs to say what is held, and to compare it with what somebody else says.
  *
- * After each new record, as in a busy topic. Nobody who forms a digest anew can do with less than hashing
- * every id once: that is the limit here, and a log that keeps its tips is to be far below it.
+ * Both are measured after each new record, as in a busy topic. Nobody who forms a digest anew can do with less than
+ * hashing every id once: that is the limit here, and a log that keeps its tips is to be far below it.
  */
 import { createHash } from 'node:crypto';
 import type { SignedRecord } from '#contracts/records.ts';

@@ -7,7 +7,10 @@ import { TOPIC, entriesOf, type Cooperative } from '#test/support/cooperative.ts
 import { openNode } from '#test/support/rig.ts';
 import { makeHome } from './running-node.ts';
 
-/** As a running node stores them. Their signatures are good, so nobody waits for that check here. */
+/**
+ * Makes the data directory, and stores `count` entries as a running node does. Their signatures are valid, so that
+ * check is skipped.
+ */
 export const fill = async (
   cooperative: Cooperative,
   folder: string,

@@ -51,7 +51,10 @@ export const installGossipsub = async (): Promise<string | undefined> => {
   }
 };
 
-/** undefined where it did not end in its time: a machine too busy for it. Says so. No time: not begun. */
+/**
+ * Runs gossipsub on a load. If it does not end in time, as on a machine that is too busy, prints a message and returns
+ * undefined. If no time is left, returns undefined without starting it.
+ */
 export const runGossipsub = async (load: Load, leftMs: number): Promise<Delivered | undefined> => {
   const msMax = Math.min(RUN_MS_MAX, Math.floor(leftMs));
   if (msMax <= 0) return undefined;

@@ -134,7 +134,7 @@ export const watched = async (lab: Lab, count: number) => {
     }
     return saves;
   } finally {
-    // As Ctrl-C does it: to all of them. npm itself hands nothing on.
+    // The signal goes to the whole process group, as with Ctrl-C, because npm does not pass it on.
     process.kill(-child.pid!, 'SIGINT');
     await once(child, 'close');
     rmSync(folder, { recursive: true, force: true });

@@ -17,7 +17,7 @@ import {
 import { Fault } from '#contracts/faults.ts';
 import { describeReport, reportAsJson, type Bench } from './report.ts';
 
-/** Loaded when asked for, so that none pays for what another brings along. */
+/** Each benchmark is loaded when it is asked for, so that none pays for the imports of another. */
 const benches: { readonly [name: string]: () => Promise<Bench> } = {
   visible: async () => (await import('./visible.ts')).visible,
   merge: async () => (await import('./merge.ts')).merge,
@@ -40,7 +40,7 @@ const benches: { readonly [name: string]: () => Promise<Bench> } = {
   soak: async () => (await import('./soak.ts')).soak,
 };
 
-/** They take minutes: run when they are named. */
+/** The benchmarks that take minutes. They run only when they are named. */
 const PATIENT: readonly string[] = ['delivery', 'explore', 'feed', 'rest', 'soak', 'workbench'];
 
 const optionSpec: OptionSpec = {

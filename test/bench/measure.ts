@@ -77,9 +77,12 @@ export interface PairTimes {
 }
 
 const ROUNDS = 301;
-/** Of one slice: long beside the clock's resolution, short beside a turn of another process. */
+/**
+ * The length of one slice. It is long compared with the clock's resolution, and short compared with a turn of another
+ * process.
+ */
 const SLICE_MS = 1;
-/** Of each way, before anything counts: until the compiler has made up its mind. */
+/** About how long each way runs before it is measured, so that the compiler has optimised it. */
 const WARM_UP_MS = 300;
 
 /** How often something fits into a slice, once it is warm. */

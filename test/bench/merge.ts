@@ -57,7 +57,7 @@ const claimsOf = (batch: readonly SignedRecord[]): Json[] =>
 const messageOf = ({ id }: SignedRecord): Uint8Array =>
   new TextEncoder().encode(`icn/v1/record:${id}`);
 
-/** Every signature of a batch, once. */
+/** Verifies every signature of a batch once. */
 const check = ({ records }: Cooperative, batch: readonly SignedRecord[]): void => {
   for (const record of batch) {
     const signature = Buffer.from(record.signature, 'base64url');
@@ -143,7 +143,7 @@ export const merge: Bench = {
     const [total, repetitions] = million ? [1_000_000, 1] : full ? [100_000, 3] : [10_000, 5];
     const sizes = SIZES.filter((size) => size <= total);
     const cooperative = foundCooperative(1 + AUTHORS);
-    await mergeOnce(cooperative, SIZES[1]!); // Compiled by now.
+    await mergeOnce(cooperative, SIZES[1]!); // This run warms up the compiler.
     const runs: Spent[] = [];
     for (let count = 0; count < repetitions; count++)
       runs.push(await mergeOnce(cooperative, total));

@@ -28,9 +28,9 @@ export interface Report {
 
 /** What every benchmark is told. */
 export interface BenchOptions {
-  /** A larger size than the everyday one. */
+  /** Whether to run with a larger size than the default. */
   readonly full: boolean;
-  /** A million records. */
+  /** Whether to run with a million records. */
   readonly million: boolean;
   /** How long `soak` soaks. */
   readonly minutes: number;

@@ -22,7 +22,7 @@ export const BEGIN: NodeJS.Signals = 'SIGUSR2';
 
 const ENTRIES_PER_SECOND = 1_000;
 const SAMPLE_MS = 2_000;
-/** Of the whole time: until caches are full and code is compiled, nothing is said of memory. */
+/** The share of the run that is left out at its start, while caches fill and code is compiled. */
 const WARM_UP_SHARE = 0.25;
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));

@@ -9,7 +9,9 @@ import type { Bench, BenchOptions, Figure } from './report.ts';
 import { spreadingMs, watchSpreading, type Spreading } from './spreading.ts';
 
 const NODES = 50;
-/** A real minute or less on a busy machine; with `full` five times as many. */
+/**
+ * The number of entries. The default takes a real minute or less on a busy machine, and `full` has five times as many.
+ */
 const [ENTRIES, ENTRIES_FULL] = [200, 1_000];
 const LOSS = 0.2;
 /** Ten payments a second: a busy cooperative, and some digests in between. */

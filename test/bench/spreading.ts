@@ -36,17 +36,17 @@ export interface Arrival {
   readonly id: RecordId;
   readonly hops: number;
   readonly by: 'publish' | TopicMessage['type'];
-  /** Virtual time. */
+  /** The virtual time of the arrival. */
   readonly atMs: number;
 }
 
 /** What all nodes together did. */
 interface Book {
-  /** By node and record. */
+  /** The arrival of each record at each node. The key is `NODE ID`. */
   readonly arrivals: Map<string, Arrival>;
   /** Gossip messages sent, one for each peer told. */
   messages: number;
-  /** Records in them. */
+  /** The number of records in these messages. */
   copies: number;
 }
 

@@ -11,7 +11,7 @@ export interface Started {
   readonly tookMs: number;
   readonly paidMs: number;
   readonly checkedMs: number;
-  /** Resident when the node answers. The other three are measured when all records are checked. */
+  /** The resident memory when the node answers. The other three sizes are measured when all records are checked. */
   readonly startedBytes: number;
   readonly heapBytes: number;
   readonly residentBytes: number;

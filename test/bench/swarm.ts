@@ -179,7 +179,7 @@ const hashFigures = (): Figure[] => {
   ];
 };
 
-/** As many bare hashes as a tree has, of as many bytes: a tag and a leaf, a tag and two hashes. */
+/** Computes as many bare hashes as a tree has, of as many bytes: a tag and a leaf, or a tag and two hashes. */
 const bareHashes = (leaves: number, nodes: number): void => {
   const [leaf, node] = [STATE.subarray(0, 5), new Uint8Array(65)];
   for (let count = 0; count < leaves; count++) blake3(leaf);

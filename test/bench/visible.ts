@@ -24,7 +24,10 @@ import { withFolder } from '#test/support/rig.ts';
 const WARM_UP = 500;
 const PAYMENTS = 500;
 
-/** Before each payment and before its limit: one at a time is meant, and none waits for company. */
+/**
+ * The pause before each payment and before measuring its limit. Payments are measured one at a time, so no announcement
+ * may wait for a batch.
+ */
 const PAUSE_MS = ANNOUNCE_WINDOW_MS;
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
