@@ -27,7 +27,7 @@ import {
 let folder: string;
 let page: Page;
 let ann: Started;
-/** Of ann's page, with the token. */
+/** The address of ann's page, with the token. */
 let address: URL;
 
 const type = async (member: string, ...words: string[]) => {
@@ -193,7 +193,7 @@ describe.skipIf(browserMissing)('the page of a member', () => {
   it('pays once for a double click, and again if she means it', async () => {
     await reviewOn(page, 'ben', '1', 'double');
     await atStep('review');
-    // As if the first click had asked for the review.
+    // This is the second click of a double click whose first click asked for the review.
     await clickSign(2);
     expect(await textsOf(page, '#step')).toEqual(['Check before you sign']);
     await clickSign(1, 2);

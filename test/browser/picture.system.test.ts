@@ -44,7 +44,7 @@ const saying = (page: Page, words: string): Promise<true> =>
 
 const steps: readonly Step[] = ['lose ann ben', 'write ann', 'write ann', 'wait 3'];
 
-/** As if ben never took the entry that waits: its last message brings only the first one. */
+/** A recording in which ben never takes the entry that waits: its last message brings only the first one. */
 const broken = (): Recording => {
   const whole = recorded({ steps });
   const isTaken = (each: Recording['events'][number]): boolean =>
@@ -166,7 +166,7 @@ describe.skipIf(browserMissing)('the page of a run, in a browser', () => {
     const lines = `document.querySelectorAll('.text li').length`;
     const rows = `document.querySelectorAll('.row').length`;
     const { length } = momentsOf(recording).moments;
-    // As when somebody prints: the page has no more time than this.
+    // The page gets no extra time after this event, as when somebody really prints.
     await page.evaluate(`dispatchEvent(new Event('beforeprint'))`);
     expect(await page.evaluate(lines)).toBe(length);
     expect(await page.evaluate(rows)).toBe(length);
