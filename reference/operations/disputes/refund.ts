@@ -1,4 +1,4 @@
-/** A refund: this node gives back what an entry gave it. */
+/** Previews and signs a refund: a payment with which this node gives back what an entry paid to it. */
 import * as z from 'zod';
 import { currencyIn, ledgerTopic } from '#contracts/identifiers.ts';
 import type { HistoryRow, Node } from '#contracts/node.ts';
@@ -41,7 +41,7 @@ const ruledAlready = (
   );
 };
 
-/** The own entries that gave an entry back, in whole or in part: nobody gives twice by a slip of the hand. */
+/** The entries of this node that refund an entry, in whole or in part. They show if a refund is repeated by mistake. */
 const refundsOf = (node: Node, { id, topic }: SignedRecord): readonly HistoryRow[] =>
   node.history(topic, node.did).filter(({ record, verdict, standing }) => {
     const counts = verdict.status === 'accepted' && standing === 'stands';
@@ -52,11 +52,11 @@ const refundsOf = (node: Node, { id, topic }: SignedRecord): readonly HistoryRow
 export const giving = z.strictObject({
   entry: idPrefix,
   memo: memo.optional(),
-  /** Also an entry about which the stewards have ruled. */
+  /** Whether to refund the entry even if the stewards have ruled on it. */
   anyway: z.boolean().optional(),
 });
 
-/** The payment that gives back what an entry gave this node, to whoever signed it. */
+/** Drafts the payment that gives back to an entry's author what the entry paid to this node. */
 const readRefund = (node: Node, { record, change }: HistoryRow, asked: z.infer<typeof giving>) => {
   const currencies = node.network.genesis.currencies;
   const currency = currencies.find((each) => record.topic === ledgerTopic(each.name))!;
@@ -134,7 +134,7 @@ export const refund = async (node: Node, asked: z.infer<typeof giving>) => {
   const found = refundableOf(node, asked.entry);
   if (!found.ok) return found;
   const read = readRefund(node, found.value, asked);
-  // Programs know one status for both.
+  // Programs expect one status, `refunded_already`, after a partial refund and after a whole one.
   if (!read.ok)
     return read.status === 'refunded_in_part' ? refused('refunded_already', read.reason) : read;
   const { currency, record, draft } = read.value;

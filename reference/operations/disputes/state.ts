@@ -1,6 +1,7 @@
 /**
- * Whether a dispute has ended. The ledger only knows refunds to the filer. But a filer who was paid by mistake ends the
- * dispute by giving everything back, and every node can see that in the same records.
+ * Decides whether a dispute has ended. The ledger only recognises refunds to the filer, who opened the dispute. But a
+ * filer who was paid by mistake ends the dispute by giving everything back, and every node can see that in the same
+ * records.
  */
 import type { Dispute, DisputeState } from '#contracts/ledger.ts';
 import type { Node } from '#contracts/node.ts';
@@ -9,7 +10,7 @@ import type { EntryBody, SignedRecord } from '#contracts/records.ts';
 const accountsIn = ({ body }: SignedRecord) =>
   (body as EntryBody).accounts.map(({ account }) => account);
 
-/** What an entry moved for the filer of a dispute, and what the filer has given back for it; minor units. */
+/** How much the disputed entry changed the filer's balance, and how much the filer has given back, in minor units. */
 export const effectOf = (node: Node, { entry, filer, topic }: Dispute) => {
   const rows = node.history(topic, filer);
   const disputed = rows.find(({ record }) => record.id === entry);

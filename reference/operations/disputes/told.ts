@@ -1,4 +1,6 @@
-/** A dispute that somebody else files about an entry of this node, for its owner to read at once. */
+/**
+ * Reports a dispute that somebody else files about an entry of this node's account, so that its owner reads it at once.
+ */
 import { ledgerTopic } from '#contracts/identifiers.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
 import { meaningOf, NO_OBJECTION } from '#contracts/objections.ts';
@@ -8,7 +10,7 @@ import { formatAmount } from '../shared/amounts.ts';
 import { brief } from '../shared/phrases.ts';
 import { unitOf, unitText } from '../shared/units.ts';
 
-/** Undefined for every other record. */
+/** The facts about such a dispute. Returns undefined for every other record. */
 export const disputeTold = (
   node: Node,
   { record, verdict }: Extract<NodeEvent, { readonly event: 'delivered' }>,
