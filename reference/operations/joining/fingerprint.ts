@@ -1,12 +1,13 @@
 /**
- * A fingerprint is the end of a DID, short enough to compare aloud. Anybody can wish for any name, so only the
- * fingerprint shows a steward whose key asks. A node of any version shows it, as a part of its DID.
+ * Makes and compares the fingerprints by which a steward identifies the key of a newcomer. A fingerprint is the end of
+ * a DID, short enough to compare aloud. Anybody can ask for any name, so only the fingerprint shows whose key is
+ * asking. A node of any version shows it, as a part of its DID.
  */
 import type { Did } from '#contracts/identifiers.ts';
 import { quoted } from '#reference/terminal/quoted.ts';
 import { END_LENGTH } from '../shared/people.ts';
 
-/** About 70 bits, so that nobody can search for a key with the fingerprint of another. */
+/** These characters hold about 70 bits, so that nobody can search for a key with the fingerprint of another. */
 const FINGERPRINT_LENGTH = 12;
 
 /** Advice has this word in place of a fingerprint that the steward must get from the person. */
@@ -27,8 +28,8 @@ export const hasFingerprint = (did: Did, typed: string): boolean =>
   (did.endsWith(withoutDots(typed)) || fingerprintOf(did).startsWith(typed));
 
 /**
- * The advice, and its command, about a waiting key that wishes the name of a member. The command never has that key's
- * fingerprint: a steward who copied it would give the account to anybody who has typed the name.
+ * The advice and the command for a waiting key that asks for the name of a member. The command never contains that
+ * key's fingerprint: a steward who copied it would give the account to anybody who has typed the name.
  */
 export const replaceAdvice = (member: string): readonly [advice: string, command: string] => [
   `Anybody can wish for this name, and a replacement cannot be undone. If ${member} has lost the key, get the new fingerprint from ${member} in person or by phone, and then type:`,

@@ -11,24 +11,26 @@ import { fingerprintOf } from './fingerprint.ts';
 const DAY_MS = 86_400_000;
 
 export interface JoinRequest {
-  /** Null if the text of the note is no name. */
+  /** The requested name, or null if the text of the note is not a valid name. */
   readonly name: string | null;
   /** The key has asked more than once, so a steward may have read another name than this one. */
   readonly isRepeated: boolean;
 }
 
-/** The name that a record wishes for; null if its text is no name. */
+/** The name that a record asks for, or null if its text is not a valid name. */
 export const wishIn = ({ body }: SignedRecord): string | null =>
   'text' in body && nameFault(body.text) === undefined ? normalName(body.text) : null;
 
-/** A request with a date far in the future would stay in the list for good. */
+/**
+ * Whether a request is new enough to be listed. One dated far in the future is not, or it would stay listed for ever.
+ */
 export const isRecent = (node: Node, { timestamp }: SignedRecord): boolean =>
   Math.abs(node.now() - timestamp) < REQUEST_DAYS * DAY_MS;
 
-/** The last request of each key, also of those that are members by now. The oldest comes first. */
+/** The last request of each key, including keys that have become members. The oldest comes first. */
 export const requestsIn = (node: Node): ReadonlyMap<Did, JoinRequest> => {
   const requests = new Map<Did, JoinRequest>();
-  // An operator may have opened the topic by hand, with more room.
+  // An operator may have opened the topic by hand, with a higher limit on its records.
   for (const record of node.said(WAITING_TOPIC).slice(-REQUESTS_MAX)) {
     const isRepeated = record.sequence > 1 || requests.has(record.author);
     if (isRecent(node, record)) requests.set(record.author, { name: wishIn(record), isRepeated });
@@ -50,8 +52,8 @@ export const requestsText = (count: number): string =>
   `${counted(count, 'newcomer asks', 'newcomers ask')} to join.`;
 
 /**
- * Publishes the request of a running node, unless it is a member or its request is listed. A node that signs nothing for
- * now asks when it signs again.
+ * Publishes the request of a running node, unless it is a member or its request is listed. A node that may not sign at
+ * the moment publishes the request when it may sign again.
  */
 export const requestToJoin = async (node: Node, name: string): Promise<void> => {
   if (membersOf(node).has(node.did)) return;
@@ -68,7 +70,10 @@ export const requestToJoin = async (node: Node, name: string): Promise<void> => 
 
 export type Newcomer = { readonly fingerprint: string };
 
-/** A field of the node's status, if it knows of no admission of its key, and of no election as a steward. */
+/**
+ * The field `newcomer` of the node's status. It is present if the node knows neither that its key was admitted nor that
+ * it was elected as a steward.
+ */
 export const newcomerView = (node: Node): { readonly newcomer?: Newcomer } =>
   membersOf(node).has(node.did) || node.council.view().isSteward
     ? {}

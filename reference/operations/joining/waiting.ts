@@ -1,4 +1,4 @@
-/** Who waits for admission, and which key a steward means by a fingerprint. */
+/** Lists the keys that wait for admission to the network, and finds the key that a steward means by a fingerprint. */
 import type { Did } from '#contracts/identifiers.ts';
 import { REQUESTS_MAX, WAITING_TOPIC } from '#contracts/joining.ts';
 import type { Node } from '#contracts/node.ts';
@@ -11,7 +11,7 @@ import { membersOf, nameOf } from '../shared/people.ts';
 import { fingerprintOf, hasFingerprint, PLACEHOLDER, replaceAdvice } from './fingerprint.ts';
 import { requestsIn } from './requests.ts';
 
-/** Why a steward should look twice. */
+/** A reason why a steward should check a waiting key more carefully. */
 export type Flag = 'same_name' | 'name_taken' | 'asked_again';
 
 export type Waiting = {
@@ -19,19 +19,22 @@ export type Waiting = {
   readonly fingerprint: string;
   readonly name: string | null;
   readonly flags: readonly Flag[];
-  /** The member whose name looks like the wished one. */
+  /** The member whose name looks like the requested one. */
   readonly namesake?: string;
 };
 
 export type WaitingList = {
   readonly waiting: readonly Waiting[];
-  /** Requests may have been evicted. */
+  /** Whether the topic of the requests is full, so that some may have been evicted. */
   readonly isFull: boolean;
   readonly isSteward: boolean;
   readonly running: boolean;
 };
 
-/** The keys that have asked, then the linked keys that have not: a node of an earlier version sends no request. */
+/**
+ * Lists the keys that have asked to join, and then the connected keys that have not, because a node of an earlier
+ * version sends no request.
+ */
 export const waitingList = (node: Node): WaitingList => {
   const members = membersOf(node);
   const requests = requestsIn(node);
@@ -69,14 +72,17 @@ export const waitingList = (node: Node): WaitingList => {
   };
 };
 
-/** Members are among them, so that a steward can repeat a command that has admitted only a part of its list. */
+/**
+ * The keys that a fingerprint may mean. Members are included, so that a steward can repeat a command that has admitted
+ * only a part of its list.
+ */
 const candidatesOf = (node: Node): readonly Did[] => [
   ...new Set([...knownTo(node), ...requestsIn(node).keys()]),
 ];
 
 type KeyStatus = 'person_unknown' | 'person_ambiguous';
 
-/** The one key with this fingerprint. A wished name never finds a key. */
+/** Finds the one key with this fingerprint. A requested name never selects a key. */
 export const keyWith = (
   node: Node,
   typed: string,
@@ -103,7 +109,7 @@ export const keyWith = (
     : accepted(found[0]);
 };
 
-/** Why a key cannot get the name that it wishes, unless the steward types it. */
+/** Why a key cannot get the name that it asks for, unless the steward types the name. */
 const doubtAbout = ({ name, flags }: Pick<Waiting, 'name' | 'flags'>): string | undefined => {
   if (name === null) return 'has sent no name so far';
   return flags.includes('asked_again')
@@ -113,7 +119,7 @@ const doubtAbout = ({ name, flags }: Pick<Waiting, 'name' | 'flags'>): string | 
 
 type Claim = { readonly account: Did; readonly name: string };
 
-/** The keys with these fingerprints, and the names that they wish. If one is in doubt, all are refused. */
+/** The keys with these fingerprints, and the names that they ask for. If one is in doubt, all are refused. */
 export const claimsOf = (
   node: Node,
   fingerprints: readonly string[],
