@@ -1,4 +1,4 @@
-/** Addresses that people give to dial: which of them lead nowhere, and why. */
+/** Checks an address that a person wants the node to dial, and explains why it cannot lead to a connection, if so. */
 import { isIPv4 } from 'node:net';
 import { ownAddresses } from '#reference/host/mdns/own-addresses.ts';
 import {

@@ -1,25 +1,28 @@
-/** What answers and events report about links: nodes of other networks, the search for peers, and failed dials. */
+/**
+ * The parts of a node's answers and events that report on connections: nodes of other networks, the search for peers,
+ * and failed dials.
+ */
 import type { Genesis } from '#contracts/genesis.ts';
 import type { Foreigner } from '#contracts/surroundings.ts';
 import { parseAddress, type HostPort } from '#reference/host/transport/address.ts';
 import { nameOf } from '../shared/people.ts';
 import { short } from '../shared/phrases.ts';
 
-/** Where a linked or met node can be dialled. Nobody listens at the port from which a node dials. */
+/** The address of another node. If that node dialled this one, the port is left out, because nobody listens on it. */
 export const dialledAt = ({ address, side }: Pick<Foreigner, 'address' | 'side'>): string =>
   side === 'dialler' ? address : (parseAddress(address)?.host ?? address);
 
-/** A node that cannot be a peer, with a name in place of its key if the own network has one for it. */
+/** Describes a node that cannot be a peer, with a name in place of its key if this node's network has one for it. */
 export const foreignView = ({ did, proven, network, ...place }: Foreigner, genesis: Genesis) => ({
   peer: nameOf(did, genesis),
   proven,
   address: dialledAt(place),
-  /** null if the node speaks another transport. */
+  /** The other node's network, or null if it uses another transport. */
   network: network ?? null,
 });
 export type ForeignView = ReturnType<typeof foreignView>;
 
-/** Only an address over WebTransport has a certificate. */
+/** The line about a node that uses the other transport. Only a WebTransport address has a certificate. */
 const unlikeLine = (peer: string, { host, certificate }: HostPort): string => {
   const [theirs, ours] = certificate ? ['WebTransport', 'QUIC'] : ['QUIC', 'WebTransport'];
   return `${peer} at ${host} uses ${theirs}, and this node uses ${ours}: start both with one transport`;
@@ -30,7 +33,7 @@ export const foreignLine = ({ peer, proven, address, network }: ForeignView): st
     ? unlikeLine(peer, parseAddress(address) ?? { host: address, port: 0 })
     : `${peer}${proven ? '' : ' (not proven)'} at ${address} is in another network, ${short(network)}`;
 
-/** Lines about nodes of other networks. After these, only their number is said. */
+/** At most this many nodes of other networks get a line. The others are only counted. */
 const FOREIGN_LINES_MAX = 8;
 
 export const foreignLines = (foreign: readonly ForeignView[]): readonly string[] => {
@@ -54,11 +57,11 @@ export const searchLine = ({
         .join(', from ')
     : `no mDNS: ${reason}`;
 
-/** Reasons after which the address may be a wrong one. */
+/** These two reasons suggest that the address may be wrong. */
 export const NO_ANSWER = 'no answer';
 export const NOBODY_THERE = 'connection refused';
 
-/** What the system says, and what people say. */
+/** Patterns of system errors, each with its text for people. */
 const REASONS: readonly (readonly [RegExp, string])[] = [
   [/ECONNREFUSED/, NOBODY_THERE],
   [/ENOTFOUND/, 'no such name'],

@@ -1,4 +1,4 @@
-/** The network of a node: who it is, and its links. */
+/** The `network.*` methods of a node: its identity and status, and its connections to peers. */
 import * as z from 'zod';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Candidate } from '#contracts/host.ts';
@@ -96,7 +96,7 @@ const fault = (node: Node, asked: z.infer<typeof cuts>) => {
 
 const toDial = z.strictObject({
   address: z.string(),
-  /** No longer dials it. An open link stays. */
+  /** Whether to stop dialling this address. An open connection stays open. */
   forget: z.boolean().optional(),
 });
 

@@ -1,4 +1,4 @@
-/** The addresses that others can dial, for a node that listens at all addresses of its computer. */
+/** Finds the addresses that others can dial, for a node that listens at all addresses of its computer. */
 import type { Node } from '#contracts/node.ts';
 import { listNetworks } from '#reference/host/mdns/interfaces.ts';
 import { formatAddress, isAnywhere, parseAddress } from '#reference/host/transport/address.ts';
@@ -17,11 +17,11 @@ export const reachableAt = (listening: string, hosts: readonly string[]): readon
   return hosts.map((host) => formatAddress({ ...parsed, host }));
 };
 
-/** The addresses at which others can dial a node now. None if it does not run. */
+/** The addresses at which others can dial a node now. The list is empty if the node is not running. */
 export const ownAddressesOf = async ({ address }: Node): Promise<readonly string[]> =>
   address === undefined ? [] : reachableAt(address, await ownHosts());
 
-/** The main address of this computer, for a node that listens at all of them. Undefined without a network. */
+/** The main address of this computer, for a node that listens at all of them. Returns undefined without a network. */
 export const mainHostOf = async (listening: string): Promise<string | undefined> => {
   const [main] = await ownHosts();
   return isAnywhere(parseAddress(listening)!.host) && main !== '127.0.0.1' ? main : undefined;

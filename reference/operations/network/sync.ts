@@ -31,10 +31,10 @@ export const sync = async (node: Node, { timeoutMs }: z.infer<typeof syncParams>
   const namesOf = (dids: readonly Did[]): string[] =>
     dids.map((did) => nameOf(did, node.network.genesis)).sort();
   const unconfirmed = unconfirmedOf(node);
-  // A restored node has not caught up until a member who can know has answered.
+  // A restored node has not caught up until it has an answer from a member who can know what it lacks.
   const { objection } = node.home();
   if (isComplete && objection?.status === 'home_copied') {
-    // `dial` needs a running node, and this one may end now.
+    // The command `dial` needs a running node, and this node may stop after the sync.
     const reason = objection.reason.replace(
       commandLines.dialPeer,
       'npm run node sync peers HOST:PORT',

@@ -1,4 +1,4 @@
-/** Own payments that no peer is known to hold: how many there are, and the sentence about them. */
+/** Counts the payments of this node that no peer is known to hold, and makes the sentence that reports them. */
 import { ledgerTopic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { unitOf, unitText, type Unit } from '../shared/units.ts';
@@ -20,7 +20,7 @@ export const unconfirmedText = (all: readonly Unconfirmed[]): string => {
   return `no peer is known to hold ${parts.join(', and ')}`;
 };
 
-/** The sentence and its command. No lines if all payments are confirmed. */
+/** The sentence and the command that helps. There are no lines if all payments are confirmed. */
 export const unconfirmedLines = (all: readonly Unconfirmed[]): readonly string[] =>
   all.length === 0
     ? []
