@@ -1,4 +1,7 @@
-/** What needs the attention of a node's member: whole sentences, each with the command that helps. */
+/**
+ * Makes the notices in a node's overview: problems that need the attention of its member, as whole sentences with the
+ * command that helps.
+ */
 import type { CouncilView } from '#contracts/certificates.ts';
 import { ledgerTopic, type Did, type Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
@@ -33,7 +36,10 @@ type Check = (node: Node, situation: Situation) => Notice | readonly Notice[] | 
 
 const NAMES_MAX = 4;
 
-/** `words` are literals of this file and codes of currencies, so a command never contains the text of a stranger. */
+/**
+ * Makes a notice. `words` are literals of this file and codes of currencies, so a command never contains untrusted
+ * text.
+ */
 const notice = (text: string, words: string): Notice => ({
   text,
   command: `npm run node ${words}`,
@@ -119,7 +125,7 @@ const stoppedCouncil: Check = (_node, { council: { broken, hindrance } }) =>
       )
     : undefined;
 
-/** A cut link needs a moment to close. */
+/** Whether the node has an open connection. One that was cut does not count, although it needs a moment to close. */
 const hasLink = (node: Node): boolean =>
   node.peers().some(({ did }) => !node.cutPeers.includes(did));
 
@@ -239,7 +245,8 @@ const CHECKS = [
   signing,
   lostRecords,
   ownLayers,
-  // It comes before its fork, so that a steward does not take what counts now for what her vote does.
+  // The notice about a vote comes before the one about its fork, so that a steward does not mistake the payments that
+  // count at present for the result of her vote.
   fromKeys('forkVotes'),
   fromKeys('forks'),
   freezes,

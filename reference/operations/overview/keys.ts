@@ -1,4 +1,7 @@
-/** The notices about forks, replaced keys and votes. They read whole chains, so they are made only after a change. */
+/**
+ * Makes the notices in a node's overview about forks, replaced keys and votes. This reads whole chains, so it is done
+ * again only after a change.
+ */
 import type { CouncilView, OpenProposal } from '#contracts/certificates.ts';
 import { ledgerTopic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
@@ -14,7 +17,7 @@ import { paymentPhrases } from '../payments/in-words.ts';
 import { nameOf } from '../shared/people.ts';
 import { unitOf, unitText } from '../shared/units.ts';
 
-/** Of each kind. The command of a notice lists the others. */
+/** At most this many items of each kind get a notice. The command of a notice lists the others. */
 const NOTICES_MAX = 3;
 
 export interface KeyNotices {
@@ -25,7 +28,9 @@ export interface KeyNotices {
   readonly unmoved: readonly Notice[];
 }
 
-/** A notice for each of the first items, and one that counts the others. `words` are those of a command. */
+/**
+ * A notice for each of the first items, and one that counts the others. `words` follow `npm run node` in its command.
+ */
 const noticesOf = <Item>(
   items: readonly Item[],
   textOf: (item: Item) => string,

@@ -1,9 +1,10 @@
 /**
- * The newest entries of a ledger, at a cost that does not grow with the ledger.
+ * Finds the newest entries of a ledger for a node's overview, at a cost that does not grow with the ledger.
  *
- * The search begins at the records that no other record cites. It always takes the newest record that it has found, and
- * adds the records that this one cites. The order is that of the chronicle (`node/operator/chronicle.ts`), with one
- * exception: only a date in the future counts as wrong, because other wrong dates are found only by reading all records.
+ * The search begins at the heads: the records that no other record cites as a parent. It always takes the newest record
+ * that it has found, and adds the records that this one cites. The order is that of the chronicle
+ * (`node/operator/chronicle.ts`), with one exception: only a date in the future counts as wrong, because other wrong
+ * dates are found only by reading all records.
  */
 import type { RecordId, Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';

@@ -43,7 +43,9 @@ interface Account {
   readonly did: Did;
 }
 
-/** Members and accounts by name. It starts from the order of `before`, because sorting a sorted list is fast. */
+/**
+ * Members and accounts, sorted by name. It starts from the order of `before`, because sorting a sorted list is fast.
+ */
 const accountsOf = (
   node: Node,
   named: Iterable<Did>,
@@ -55,7 +57,7 @@ const accountsOf = (
   return [...kept, ...dids].map((did) => ({ name: nameOf(did, genesis), did })).sort(byName);
 };
 
-/** Everything that depends only on one ledger and on the certificates. */
+/** Computes a `Book`: the part of an overview that depends only on one ledger and on the certificates. */
 const readBook = (
   node: Node,
   currency: Currency,
@@ -124,7 +126,7 @@ const peopleOf = (node: Node, currency: Currency, book: Book, find = ''): Overvi
   return { items, count: found.length };
 };
 
-/** A confirmation changes no ledger, so it is not part of the book. */
+/** Marks the unconfirmed payments. A confirmation changes no ledger, so these marks are not cached in the `Book`. */
 const paymentsOf = (
   node: Node,
   topic: Topic,

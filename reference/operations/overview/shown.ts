@@ -1,4 +1,4 @@
-/** Texts and payments as a page shows them. */
+/** Prepares texts and payments for a page that shows a node's overview. */
 import type { Currency } from '#contracts/genesis.ts';
 import { ledgerTopic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
@@ -16,7 +16,7 @@ export const PAYMENTS_MAX = 100;
 /** A longer text is shortened. */
 const CHARACTERS_MAX = 500;
 
-/** A text that may be a stranger's, without control characters and with at most `CHARACTERS_MAX` characters. */
+/** Makes an untrusted text safe to show: without control characters and with at most `CHARACTERS_MAX` characters. */
 export const bounded = (text: string): string =>
   printable(
     text.length > CHARACTERS_MAX
@@ -51,7 +51,7 @@ const paymentOf = (
   };
 };
 
-/** Makes a function that shows a booking of this currency. It is right until the ledger changes. */
+/** Makes a function that shows a booking of this currency. The function is valid until the ledger changes. */
 export const createShow = (
   node: Node,
   currency: Currency,
