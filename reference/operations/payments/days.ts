@@ -1,4 +1,4 @@
-/** Days as people type them: `from 2026-12-01 to 2026-12-31`. A day is one of UTC. */
+/** Parses the period that a person types after a command: `from 2026-12-01 to 2026-12-31`. Days are in UTC. */
 import { Fault } from '#contracts/faults.ts';
 import type { ParsedArgs, OptionSpec } from '#reference/terminal/words.ts';
 
@@ -24,7 +24,9 @@ const dayAfter = (word: string, text: string): number => {
   return start;
 };
 
-/** The period that was typed: from its first moment until the one after its end. Throws Fault `usage`. */
+/**
+ * The period that was typed. `from` is its first moment, and `until` the first moment after it. Throws Fault `usage`.
+ */
 export const periodOf = ({
   values,
 }: Pick<ParsedArgs, 'values'>): { readonly from?: number; readonly until?: number } => {

@@ -1,4 +1,4 @@
-/** The payments that this member has signed, for the guards against paying twice. */
+/** Finds the payments that this node's member has signed, for the guards against paying twice. */
 import { ledgerTopic, type Did, type RecordId, type Topic } from '#contracts/identifiers.ts';
 import type { Node, Payment } from '#contracts/node.ts';
 import { netsOf, type EntryBody, type SignedRecord } from '#contracts/records.ts';
@@ -9,7 +9,7 @@ export interface Earlier {
   readonly timestamp: number;
   /** Its currency, payee and amount as one text. */
   readonly transfer: string;
-  /** '' if it has none. */
+  /** The memo, or '' if the payment has none. */
   readonly memo: string;
   /** Somebody has signed an entry that gives it back. */
   readonly isGivenBack: boolean;
@@ -18,7 +18,10 @@ export interface Earlier {
 const transferOf = (currency: string, payee: Did, amount: bigint): string =>
   `${currency} ${payee} ${amount}`;
 
-/** What `transfer` an equal earlier payment has: it may have gone to a key that the payee has replaced since. */
+/**
+ * The values of `transfer` that an equal earlier payment can have. It may have gone to a key that the payee has
+ * replaced since.
+ */
 export const transfersOf = (
   node: Node,
   currency: string,
@@ -26,7 +29,7 @@ export const transfersOf = (
   amount: bigint,
 ): readonly string[] => node.council.keysOf(payee).map((key) => transferOf(currency, key, amount));
 
-/** The `transfer` of an own entry, if it has exactly one payee. */
+/** The `transfer` of an entry by this member, if it has exactly one payee. */
 const transferIn = (
   { body }: SignedRecord,
   currency: string,
@@ -38,7 +41,9 @@ const transferIn = (
   return payee && others.length === 0 ? transferOf(currency, ...payee) : undefined;
 };
 
-/** The records of an author since a time that count, oldest first. The dates of a chain never fall. */
+/**
+ * The records of an author that count and are dated `since` or later, oldest first. Dates never decrease along a chain.
+ */
 const chainSince = (
   node: Node,
   topic: Topic,
@@ -78,8 +83,8 @@ export const equalEntries = (node: Node, payment: Payment, since: number): reado
 };
 
 /**
- * The payments that this member has signed since a time, also under a replaced key: the oldest first, and those that
- * were given back last.
+ * The payments that this member has signed since a time, also under a replaced key. The oldest come first, but refunded
+ * payments come after all others.
  */
 export const earlierPayments = (
   node: Node,
@@ -93,7 +98,7 @@ export const earlierPayments = (
       .filter(({ verdict, standing }) => verdict.status === 'accepted' && standing === 'stands')
       .map(({ record }) => record);
     const refunded = new Set(records.map(({ body }) => (body as EntryBody).refunds));
-    // An entry may name two of the own keys.
+    // An entry may name two of this member's keys.
     const distinct = [...new Map(records.map((each) => [each.id, each])).values()];
     return distinct.flatMap((record) => {
       const { id, timestamp, author, body } = record;

@@ -33,7 +33,7 @@ const itemView = (node: Node, decimals: number, booking: Booking, accounts: read
   };
 };
 
-/** As in the history, an account includes the keys that it replaces. */
+/** Returns one page of the feed. As in the history, an account includes the keys that it replaces. */
 export const feed = async (
   node: Node,
   asked: z.infer<typeof feedParams>,

@@ -1,4 +1,4 @@
-/** `ledger.history` and `ledger.journal`: who paid whom, of one account or of everybody. */
+/** The methods `ledger.history` and `ledger.journal`, which list the payments of one account or of all accounts. */
 import * as z from 'zod';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
@@ -17,23 +17,23 @@ import { othersThan } from './others.ts';
 export const page = z.strictObject({
   account: person.optional(),
   currency,
-  /** The entry that it begins after. One that arrives later may sort before it, and is then skipped. */
+  /** The page begins after this entry. An entry that arrives later may sort before it, and is then skipped. */
   after: idPrefix.optional(),
   limit: z.int().min(1).max(HISTORY_ROWS_MAX).default(HISTORY_ROWS_MAX),
 });
 
-/** The same without a limit of its own. */
+/** The parameters of `ledger.journal`: those of `page` and a period. Here `limit` has no default and no maximum. */
 export const period = page.extend({
-  /** Instead of one account. */
+  /** Whether to list all accounts instead of one. */
   everybody: z.boolean().optional(),
-  /** Only what was signed at this time or later; milliseconds since 1970. */
+  /** Selects the rows that were signed at this time or later, in milliseconds since 1970. */
   from: z.int().optional(),
-  /** Only what was signed before this time. */
+  /** Selects the rows that were signed before this time. */
   until: z.int().optional(),
   limit: z.int().min(1).optional(),
 });
 
-/** `accounts`: one and the keys that it replaces; undefined for everybody. */
+/** One row of an answer. `accounts` has one account and the keys that it replaces, or is undefined for all accounts. */
 const entryView = (
   node: Node,
   decimals: number,
@@ -79,7 +79,7 @@ const rowOf = (rows: readonly JournalRow[], prefix: string) =>
     ({ record }) => record.id,
   );
 
-/** `isCounted`: the rows that count for the limit and can end a page. */
+/** One page of a journal. `isCounted` selects the rows that count for the limit and can end a page. */
 const pageOf = (
   node: Node,
   asked: z.infer<typeof period>,
@@ -114,7 +114,7 @@ const pageOf = (
     account: asked.everybody ? 'everybody' : nameOf(did, node.network.genesis),
     did: own ? did : null,
     ...unitOf(found.value),
-    /** At the end of the period, whatever the page. */
+    /** The balance at the end of the period. It is the same on every page. */
     balance: own ? formatAmount(closing, decimals, true) : null,
     entries: shown.map((row) => ({
       ...entryView(node, decimals, row, own),
@@ -135,7 +135,7 @@ export const journal = (
 ) => {
   const answer = pageOf(node, asked, isCounted);
   if (!answer.ok) return answer;
-  // An id that a page begins after belongs to one currency.
+  // The id in `after` belongs to one currency, so the other currencies are left out if it is given.
   const pages = othersThan(node, asked.currency ?? asked.after).flatMap((each) => {
     const other = pageOf(node, { ...asked, currency: each.name, limit: undefined });
     return other.ok
@@ -146,7 +146,7 @@ export const journal = (
   const isAboutSelf = did === null || did === node.did || entries.some((each) => each.unconfirmed);
   return ok({
     ...answer.value,
-    /** Of all pages and currencies. */
+    /** The counts of unconfirmed payments, for all pages and currencies. */
     unconfirmed: isAboutSelf ? unconfirmedOf(node) : [],
     others: pages.flatMap(({ unit, count }) => (count > 0 ? [{ ...unit, count }] : [])),
     /** Other currencies in which the account has a balance, but no entry in the period. */
@@ -157,7 +157,10 @@ export const journal = (
   });
 };
 
-/** The same with the rulings apart: programs take the id of every entry for one that can be disputed or refunded. */
+/**
+ * Like `journal`, but with the rulings in a list of their own, because programs assume that everything in `entries` can
+ * be disputed or refunded.
+ */
 export const history = (node: Node, asked: z.infer<typeof page>) => {
   const answer = journal(node, asked, ({ isRuling }) => !isRuling);
   if (!answer.ok) return answer;

@@ -1,4 +1,4 @@
-/** The entries of one payer in names and amounts: `2.00 hours to Célia and 5.00 hours to Bruno (3 payments)`. */
+/** Summarises the entries of one payer in words: `2.00 hours to Célia and 5.00 hours to Bruno (3 payments)`. */
 import type { Currency } from '#contracts/genesis.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';

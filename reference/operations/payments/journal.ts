@@ -10,17 +10,17 @@ import { stateOf } from '../disputes/state.ts';
 import { formatAmount } from '../shared/amounts.ts';
 import { nameOf } from '../shared/people.ts';
 
-/** An entry or a ruling, before anybody asks for balances. */
+/** An entry or a ruling, without the balances after it. */
 export interface Booking extends Omit<HistoryRow, 'change'> {
-  /** What it says of each account, in minor units. */
+  /** The net amount for each account, in minor units. */
   readonly nets: ReadonlyMap<Did, bigint>;
   readonly memo: string | null;
-  /** What a date that is wrong should probably be. */
+  /** The estimated time of signing if the record's date is wrong, and otherwise null. */
   readonly estimate: number | null;
   readonly isRuling: boolean;
 }
 
-/** A ruling, and the proposal that has it. */
+/** A ruling, and the proposal that contains it. */
 interface RulingRecord {
   readonly record: SignedRecord;
   readonly ruling: Ruling;
@@ -30,7 +30,7 @@ interface RulingRecord {
 export interface JournalLine {
   readonly did: Did;
   readonly amount: bigint;
-  /** The balance of the account after it; only right for an account whose journal was asked for. */
+  /** The balance of the account after the booking. It is correct only for an account whose journal was asked for. */
   readonly balance: bigint;
 }
 
@@ -38,12 +38,12 @@ export interface JournalRow extends Omit<Booking, 'nets'> {
   readonly lines: readonly JournalLine[];
   /** Whether its lines change balances. */
   readonly counts: boolean;
-  /** What it changes of the accounts whose journal this is, together, and what they come to after it. */
+  /** The sum of the changes to the accounts of this journal. `total` is the sum of their balances after this row. */
   readonly change: bigint;
   readonly total: bigint;
 }
 
-/** When it was signed, as far as anybody knows; milliseconds since 1970. */
+/** When a booking was signed, as far as anybody knows, in milliseconds since 1970. */
 export const timeOf = ({ estimate, record }: Pick<Booking, 'estimate' | 'record'>): number =>
   estimate ?? record.timestamp;
 
@@ -88,7 +88,7 @@ export const transferOf = (
   return { from: namesOf(-1n), to: namesOf(1n), amount: formatAmount(paid, decimals) };
 };
 
-/** The fields of a booking that the history and the feed both answer. */
+/** The fields of a booking that the history and the feed both return. */
 export const bookingView = (
   node: Node,
   decimals: number,
@@ -130,7 +130,9 @@ const entriesOf = (node: Node, topic: Topic, accounts: readonly Did[]): readonly
     .map((row) => bookingOf(row, estimates.get(row.record.id) ?? null));
 };
 
-/** The ruling that a decision is. In a currency that the stewards added, a notice carries it. */
+/**
+ * The ruling in a decision, if it has one for this topic. In a currency that the stewards added, a notice carries it.
+ */
 const rulingIn = (node: Node, topic: Topic, decision: Decision): Ruling | undefined => {
   const ruling = node.decisions.carriedBy(decision) ?? decision;
   return ruling.kind === 'ruling' && ruling.topic === topic ? ruling : undefined;
@@ -175,7 +177,7 @@ export const inOrder = (
   return all;
 };
 
-/** What names one of these accounts. */
+/** The entries and rulings that name one of these accounts, with the balances after each. */
 export const journalOf = (
   node: Node,
   topic: Topic,

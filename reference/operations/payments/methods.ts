@@ -1,4 +1,4 @@
-/** Payments in a node: what everybody owes, and who paid whom. */
+/** The methods of a node that make payments, and that list balances and past payments. */
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { obstaclesIn } from '../credit/shortfalls.ts';

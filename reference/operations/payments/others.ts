@@ -1,6 +1,6 @@
 /**
- * Other currencies than the one of an answer. A question without a currency is about the first one, and the answer names
- * the others, so that nobody takes it for everything.
+ * Extends the answer of a method to further currencies. A request without a currency is about the first one, and the
+ * answer names the others, so that nobody assumes that it covers all of them.
  */
 import type { Node } from '#contracts/node.ts';
 import { accepted, refused } from '#contracts/outcome.ts';

@@ -1,4 +1,7 @@
-/** One payment: this node acknowledges a debt. */
+/**
+ * The methods `ledger.pay` and `ledger.pay.preview`, which sign or preview one payment. With a payment, this node
+ * acknowledges a debt.
+ */
 import * as z from 'zod';
 import type { Topic } from '#contracts/identifiers.ts';
 import type { Node, Payment } from '#contracts/node.ts';
@@ -23,11 +26,14 @@ export const payment = z.strictObject({
   currency,
   memo: memo.optional(),
   refunds: idPrefix.optional(),
-  /** Also to a key that would be refused. */
+  /** Whether to pay even a key that would be refused: a replaced one, or one that is very similar to a known one. */
   anyway: z.boolean().optional(),
-  /** Only if this member has signed fewer than `nth` payments with exactly this payee, amount and memo since then. */
+  /**
+   * Pays only if this member has signed fewer than `nth` payments with exactly this payee, amount and memo from the
+   * time `since` on.
+   */
   once: z.strictObject({ since: z.int(), nth: z.int().min(1) }).optional(),
-  /** Only if the payee could spend it. */
+  /** Whether to pay only if the payee could spend the amount. */
   spendable: z.boolean().optional(),
 });
 
@@ -110,7 +116,9 @@ export const pay = async (node: Node, asked: Asked) => {
   });
 };
 
-/** The next own entry cannot have an earlier date, whatever the clock does, because the dates of a chain never fall. */
+/**
+ * The earliest date that this node's next entry can have, whatever the clock does. Dates never decrease along a chain.
+ */
 const earliestNextDate = (node: Node, topic: Topic): number => {
   const tips = node
     .knowledge(topic)
@@ -120,8 +128,9 @@ const earliestNextDate = (node: Node, topic: Topic): number => {
 };
 
 /**
- * With the `once` of its answer, `pay` signs only if no equal payment was signed after this preview. If it is given
- * a `once`, it reports `paid_already` even where the same payment would be refused by now.
+ * Previews a payment. With the `once` of this answer, `pay` signs only if no equal payment was signed after the
+ * preview. A preview that is given a `once` reports `paid_already` even if the same payment would by now be refused for
+ * another reason.
  */
 export const previewPayment = async (node: Node, asked: Asked) => {
   const lenient = readPayment(node, { ...asked, anyway: true, spendable: false });

@@ -1,4 +1,4 @@
-/** The account that a person means to pay, if nothing speaks against it. */
+/** Finds the account that a person means to pay, and refuses one that is probably a mistake. */
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
@@ -22,7 +22,10 @@ export type FindPayee = (
   isMeant: boolean,
 ) => Outcome<Payee, PersonStatus | 'person_self' | 'person_replaced'>;
 
-/** To be made once for each request: a list has thousands of payees, and they are compared with all accounts. */
+/**
+ * Makes a `FindPayee`. Call this once for each request, because a list has thousands of payees, and they are compared
+ * with all accounts.
+ */
 export const createFindPayee = (node: Node): FindPayee => {
   const accounts = accountsOf(node);
   const known = new Set(knownTo(node, accounts));
@@ -55,7 +58,7 @@ export const createFindPayee = (node: Node): FindPayee => {
 /** The account that a text names, if any. Most texts name nobody, so it looks for no typing mistake in a name. */
 export type FindMember = (text: string) => Did | undefined;
 
-/** To be made once for each request. */
+/** Makes a `FindMember`. Call this once for each request. */
 export const createFindMember = (node: Node): FindMember => {
   const { genesis } = node.network;
   const known = knownTo(node);

@@ -1,4 +1,4 @@
-/** What a payment or a refund would do, for a person who reads it before the node signs. */
+/** Computes what a payment or a refund would do, so that a person can read it before the node signs. */
 import type { Currency } from '#contracts/genesis.ts';
 import { ledgerTopic } from '#contracts/identifiers.ts';
 import type { Node, Payment } from '#contracts/node.ts';

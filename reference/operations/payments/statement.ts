@@ -1,4 +1,4 @@
-/** A statement: the journal as rows for a spreadsheet. `history csv` and the live page both make it. */
+/** Makes an account statement: the journal as rows for a spreadsheet. `history csv` and the live page both use this. */
 import type { Cell } from '#reference/terminal/sheet.ts';
 import type { ResultOf } from '../methods.ts';
 import { noteOf, signedAt } from '../shared/phrases.ts';
@@ -40,7 +40,7 @@ export const statementRows = ({
               entry.from,
               entry.to,
               entry.memo ?? '',
-              // Every node exports the same sheet.
+              // The mark "unconfirmed" is left out, so that every node exports the same sheet.
               noteOf({ ...entry, unconfirmed: false }),
               entry.id,
               did,

@@ -1,4 +1,4 @@
-/** `ledger.pay.check`: what a list of payments would do. It pays nothing. */
+/** The method `ledger.pay.check`, which reports what a list of payments would do. It pays nothing. */
 import * as z from 'zod';
 import type { Node } from '#contracts/node.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
@@ -21,28 +21,30 @@ import { createCountSigned } from './pay.ts';
 const DAY_MS = 86_400_000;
 
 export const paymentList = z.strictObject({
-  /** Each is checked by itself, so that every wrong one is named. */
+  /** Each payment is validated separately, so that the answer can name every wrong one. */
   payments: z.array(z.record(z.string(), z.json())).min(1).max(LIST_PAYMENTS_MAX),
-  /** A payment that this member has signed in the last so many days is not made again. */
+  /** A payment that this member has signed within this number of days is not made again. */
   days: z.int().min(0).optional(),
   /** The headings of the columns that are not read, in lower case. */
   columns: z.array(z.string()).optional(),
-  /** What stands above the heading. */
+  /** The text above the column headings. */
   title: z.string().optional(),
 });
 
 const listed = payment.omit({ once: true, spendable: true }).extend({
-  /** What a person wrote in the column `anyway` is true only if it confirms the payment. */
+  /**
+   * The cell in the column `anyway`. It arrives as `true` if it confirms the payment, and any other text is refused.
+   */
   anyway: z.boolean('expected "yes" or an empty cell').optional(),
   /** A cell for each of `columns`. */
   unread: z.array(z.string()).optional(),
-  /** The payees of the lines inside its quoted cells that read like payments. */
+  /** The payees of lines that are inside a quoted cell, but look like payments. */
   inner: z.array(z.string()).optional(),
   /** The answer of a person, if the line is doubtful. */
   settled: z.enum(['new', 'paid']).optional(),
 });
 
-/** Reads one payment of a list. To be made once for each request. */
+/** Makes the function that reads one payment of a list. Call this once for each request. */
 const createReadLine = (node: Node, columns: readonly string[]) => {
   const findPayee = createFindPayee(node);
   const findMember = createFindMember(node);
@@ -95,7 +97,7 @@ const createReadLine = (node: Node, columns: readonly string[]) => {
 type Read = Extract<ReturnType<ReturnType<typeof createReadLine>>, { readonly ok: true }>['value'];
 type Checked = Read & { readonly match: Match };
 
-/** What the payments of one currency come to, and the balance before and after them. */
+/** The sum of the payments in one currency, and the balance before and after them. */
 const totalOf = (node: Node, payments: readonly Checked[]) => {
   const { currency } = payments[0]!;
   const due = payments.filter(({ match }) => match.state === 'new');
@@ -142,7 +144,10 @@ const doubtsIn = (node: Node, lines: readonly Checked[]) =>
     return [{ index: line.index, ...viewOf(node, line), earlier }];
   });
 
-/** Numbers the lines for `once` of `ledger.pay`. An unpaid line counts on from the earlier payments with its memo. */
+/**
+ * Numbers equal lines, for `once` of `ledger.pay`. The numbers of unpaid lines continue after the earlier payments that
+ * have the same transfer and memo.
+ */
 const createNumbering = (payments: readonly Earlier[]) => {
   const counts = new Map<string, number>();
   const count = (...parts: readonly string[]): number => counts.get(parts.join(' ')) ?? 0;
@@ -157,7 +162,7 @@ const createNumbering = (payments: readonly Earlier[]) => {
       .reduce((sum, each) => sum + each, add(state, transfers[0]!, memo));
 };
 
-/** With a wrong or doubtful payment in it, the answer names those only. */
+/** Checks a list. If it has wrong or doubtful payments, the answer names only those. */
 export const checkList = (node: Node, asked: z.infer<typeof paymentList>) => {
   const since = asked.days === undefined ? null : node.now() - asked.days * DAY_MS;
   const earlier = since === null ? [] : earlierPayments(node, since);
@@ -171,7 +176,7 @@ export const checkList = (node: Node, asked: z.infer<typeof paymentList>) => {
     ...lines.map((line) => ({ index: line.index, reason: faultOf(line) })),
   ].flatMap(({ index, reason }) => (reason === undefined ? [] : [{ index, reason }]));
   const doubts = faults.length > 0 ? [] : doubtsIn(node, lines);
-  // A doubtful line is a wrong one too, so that a program which knows no doubts stops.
+  // A doubtful line is also listed as wrong, so that a program that does not read `doubts` stops.
   const wrong = [
     ...faults.toSorted((one, other) => one.index - other.index),
     ...doubts.map(({ index, earlier: [first] }) => ({
@@ -193,9 +198,11 @@ export const checkList = (node: Node, asked: z.infer<typeof paymentList>) => {
   return ok({
     wrong,
     doubts,
-    /** For `ledger.pay.list`. */
+    /** The number of records that this member has signed. The caller passes it to `ledger.pay.list`. */
     signed: createCountSigned(node)(),
-    /** For `once` of `ledger.pay`, as `nth` below; null if payments that were made do not matter. */
+    /**
+     * The caller passes this and `nth` below in `once` of `ledger.pay`. It is null if earlier payments do not matter.
+     */
     since,
     payments: lines.map((line) => {
       const { match, note } = line;
@@ -207,7 +214,7 @@ export const checkList = (node: Node, asked: z.infer<typeof paymentList>) => {
         isGivenBack: paid?.isGivenBack ?? false,
         nth: nthOf(line),
         note,
-        /** For `ledger.pay.list`, or for `ledger.pay.settle` if the line is paid. */
+        /** The caller passes the tag to `ledger.pay.list`, or to `ledger.pay.settle` if the line is paid. */
         tag: ('tag' in match && match.tag) || null,
       };
     }),

@@ -1,6 +1,7 @@
 /**
- * The columns of a list that the kit does not read. A date or a remark is harmless. A column that may name another payer
- * or another unit would change a payment in silence, so each of its cells must agree with what the node will do.
+ * Checks the extra columns of a list of payments, which the kit does not use. A date or a remark is harmless. But a
+ * column may name another payer or another unit, and ignoring it would silently change a payment. Each cell of such a
+ * column must agree with what the node will do.
  */
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
@@ -22,18 +23,18 @@ const PAYER = headingWith(
 const UNIT = headingWith(
   'unit currency currencies ccy uom einheit währung unité devise unidad moneda valuta',
 );
-/** A member may be called May. */
+/** Headings of columns with dates. Their cells are not read as names, because a member may be called May. */
 const DATE = headingWith('date day week month');
-/** Beside such a column, `from` is the start of a period. */
+/** If a list has a column with one of these headings, its column `from` is the start of a period. */
 const END = headingWith('until till bis');
 const START = /^(?:from|von)$/;
 
-/** Units that are known whatever the network has. */
+/** Words that are recognised as units, whatever currencies the network has. */
 const OTHER_UNIT =
   /^(?:\p{Sc}|(?:h|hr|hour|min|minute|euro?|dollar|pound|franc)s?|days|usd|gbp|chf)$/iu;
-/** What stands around the unit in `0.50 h`. */
+/** Matches the number before or after a unit, as in `0.50 h`. */
 const QUANTITY = /^[\d.,:/\s-]+|(?<![\d.,\s])[\d.,\s]+$/g;
-/** `14.30` and `9h`. */
+/** Matches a time of day, such as `14.30` or `9h`. */
 const CLOCK = /^\d\d?(?:\.\d\d|h(?:\d\d)?)$/i;
 /** No name of a currency is longer. */
 const UNIT_LENGTH_MAX = 32;
@@ -45,10 +46,10 @@ export interface Planned {
   readonly isNamed: boolean;
 }
 
-/** Why a cell speaks against the payment of its line; undefined if it does not. */
+/** Returns why a cell contradicts the payment of its line, or undefined if it does not. */
 type Objection = (cell: string, planned: Planned) => string | undefined;
 
-/** One check for each column. To be made once for each request. */
+/** Makes one check for each column. Call this once for each request. */
 export const createObjections = (
   node: Node,
   columns: readonly string[],

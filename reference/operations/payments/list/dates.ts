@@ -1,11 +1,14 @@
-/** The dates and times that a spreadsheet may see in a cell. That depends on its language, so there are often several. */
+/**
+ * Finds the dates and times that a spreadsheet may read in a cell of a list of payments. That depends on the
+ * spreadsheet's language, so there are often several.
+ */
 
 /** A number counts days as spreadsheets do, with the time as its fraction. A text is a day without a year. */
 type Moment = number | string;
 
 export interface Dates {
   readonly whole: readonly Moment[];
-  /** The same without their year, seconds or time. */
+  /** The same moments without their year, seconds or time. */
   readonly lossy: readonly Moment[];
 }
 
@@ -13,7 +16,7 @@ const DAY_SECONDS = 86_400;
 /** The day from which spreadsheets count. */
 export const DAY_ZERO_MS = Date.UTC(1899, 11, 30);
 const LANGUAGES = 'en de de-AT fr es it pt nl sv da nb fi pl cs hu ro tr el ru uk id'.split(' ');
-/** In `3rd of May` and `3 de mayo`. */
+/** Filler words, as in `3rd of May` and `3 de mayo`. */
 const FILLERS = ['st', 'nd', 'rd', 'th', 'of', 'de'];
 
 /** The number of each month by its names. Weekdays and fillers have 0. */
@@ -40,13 +43,13 @@ const readNames = (): ReadonlyMap<string, number> => {
   ]);
 };
 
-/** Read at first use, because that takes a moment. */
+/** The names are read at first use, because that takes a moment. */
 let names: ReadonlyMap<string, number> | undefined;
 
 type Field = 'y' | 'm' | 'd';
 type Day = { readonly [Name in Field]?: number };
 
-/** The day that some words mean in an order such as `dmy`; none if they do not fit. */
+/** The day that some words mean in an order such as `dmy`. The list is empty if they are not valid in that order. */
 const dayIn = (words: readonly string[], order: string): readonly Day[] => {
   const day: { [Name in Field]?: number } = {};
   for (const [at, word] of words.entries()) {
@@ -78,7 +81,7 @@ export const daysIn = (text: string): readonly Day[] => {
   return [...orders, ...(isYearFirst ? ['ym'] : [])].flatMap((order) => dayIn(words, order));
 };
 
-/** `14:30`, `2:30:15.5 pm`, `2 pm`, and the same behind a date. */
+/** Matches a time such as `14:30`, `2:30:15.5 pm` or `2 pm`, alone or after a date. */
 const TIME =
   /(?:^|[ t])(\d{1,4})(?=:| ?[ap]\.?m)(?::(\d\d?)?)?(?::(\d\d?))?(?:[.,]\d+)? ?(?:([ap])\.?m\.?|z)?$/;
 

@@ -1,5 +1,5 @@
 /**
- * Which lines of a list are paid already. One earlier payment answers for one line.
+ * Decides which lines of a list of payments are paid already. One earlier payment counts for one line.
  *
  *   paid      the line equals an earlier payment in all that a person can see
  *   doubtful  payee, amount and currency are equal, and only a person can know whether the rest is the same
@@ -27,13 +27,13 @@ export interface Line {
   readonly settled: Settled | undefined;
 }
 
-/** `tag` is to be stored beside the entry that pays the line. */
+/** The state of a line. `tag` must be stored beside the entry that pays the line. */
 export type Match =
   | { readonly state: 'new'; readonly tag?: string }
   | { readonly state: 'paid'; readonly earlier: Earlier; readonly tag?: string }
   | { readonly state: 'doubtful'; readonly candidates: readonly Earlier[] };
 
-/** Of the payments that may have paid one line. A weekly payment has three in 20 days. */
+/** At most this many payments are listed as candidates for one doubtful line. A weekly payment has three in 20 days. */
 const CANDIDATES_MAX = 5;
 
 export const TAG_PATTERN = /^[0-9a-f]{32}(?:\/[0-9a-f]{32})?$/;
@@ -45,7 +45,7 @@ const hashOf = (value: unknown): string =>
 const lineHashOf = (memo: string, unread: Line['unread'] = []): string =>
   hashOf([visible(memo), ...unread.map((cell) => JSON.stringify(cell.map(visible))).toSorted()]);
 
-/** A payment without a stored tag came from a line that had nothing more. */
+/** The tags of a payment. If none is stored, the payment came from a line without extra cells or a title. */
 export const tagsOf = (
   tags: NodeTags,
   { id, memo }: Pick<Earlier, 'id' | 'memo'>,
@@ -54,7 +54,7 @@ export const tagsOf = (
   return stored.length > 0 ? stored : [lineHashOf(memo)];
 };
 
-/** Finds the payments that have the transfer of a line and one of some keys. */
+/** Makes an index that finds the payments that have the transfer of a line and one of the given keys. */
 const indexOf = (payments: readonly Earlier[], keysOf: (payment: Earlier) => readonly string[]) => {
   const index = new Map<string, Set<Earlier>>();
   for (const payment of payments) {
@@ -66,7 +66,7 @@ const indexOf = (payments: readonly Earlier[], keysOf: (payment: Earlier) => rea
     transfers.flatMap((transfer) => keys.flatMap((key) => index.get(`${transfer} ${key}`) ?? []));
   const cursors = new Map<Set<Earlier>, Iterator<Earlier, undefined>>();
   return {
-    /** Each of them once, also those that are taken. */
+    /** Yields each matching payment once, including those that are taken. */
     *all(line: Line, keys: readonly string[]): Generator<Earlier, undefined> {
       const seen = new Set<Earlier>();
       for (const set of setsOf(line, keys)) {
@@ -76,7 +76,7 @@ const indexOf = (payments: readonly Earlier[], keysOf: (payment: Earlier) => rea
         }
       }
     },
-    /** Takes the first of them out of `free`. A cursor skips those that were taken before. */
+    /** Takes the first matching payment out of `free`. A cursor skips those that were taken before. */
     take(line: Line, keys: readonly string[], free: Set<Earlier>): Earlier | undefined {
       for (const set of setsOf(line, keys)) {
         const cursor = cursors.get(set) ?? set.values();
@@ -90,7 +90,10 @@ const indexOf = (payments: readonly Earlier[], keysOf: (payment: Earlier) => rea
   };
 };
 
-/** The keys under which a payment is found, and those with which a line searches: two losses do not match. */
+/**
+ * The keys under which a payment is indexed, or with which a line searches. Two lossy spellings do not match each
+ * other.
+ */
 const spellingKeys = (memo: string, side: 'payment' | 'line'): readonly string[] => {
   const { whole, lossy } = spellingsOf(visible(memo));
   const [asWhole, asLossy] = side === 'payment' ? [whole, lossy] : [[...whole, ...lossy], whole];
@@ -110,7 +113,7 @@ export const matchLines = (
   const transfers = new Set(lines.flatMap((line) => line.transfers));
   const free = new Set(payments.filter(({ transfer }) => transfers.has(transfer)));
 
-  // Equal lines choose first. A title that was added or removed tells nothing apart.
+  // Lines that equal a payment are matched first. A title that was only added or removed makes no difference.
   const equal = indexOf([...free], (payment) =>
     tagsOf(tags, payment)
       .map((tag) => tag.split('/'))
@@ -127,7 +130,10 @@ export const matchLines = (
   const similar = indexOf(newestFirst, ({ memo }) => spellingKeys(memo, 'payment'));
   const keys = lines.map(({ memo }, at) => (isOpen && !paid[at] ? spellingKeys(memo, 'line') : []));
 
-  /** Counts off one payment for each of the lines that are identical. False if there are more lines. */
+  /**
+   * Makes a function that uses up one payment for each line of a group of identical lines. It returns false once the
+   * group has more lines than payments.
+   */
   const counter = (index: typeof equal, keysAt: (at: number) => readonly string[]) => {
     const rests = new Map<string, Iterator<Earlier>>();
     return (at: number): boolean => {
@@ -136,7 +142,7 @@ export const matchLines = (
       return !rests.get(identity)!.next().done;
     };
   };
-  // "as-paid" may have put the tags of two lines on one payment, and left its twin free.
+  // The answer `as-paid` may have put the tags of two lines on one payment, and left a second, similar payment free.
   const hasTag = counter(equal, (at) => [hashes[at]!]);
   const confirmed = lines.map((line, at) =>
     hasTag(at) || line.settled === 'paid' ? similar.take(line, keys[at]!, free) : undefined,

@@ -17,13 +17,16 @@ import { createFindPayee, type FindPayee } from '../payee.ts';
 import { TAG_PATTERN } from './match.ts';
 
 const listed = payment.omit({ once: true, refunds: true, spendable: true }).extend({
-  /** That of `ledger.pay.check`. */
+  /** The `tag` that `ledger.pay.check` returned for this payment. */
   tag: z.string().regex(TAG_PATTERN).optional(),
 });
 
 export const paymentBatch = z.strictObject({
   payments: z.array(listed).min(1).max(BATCH_PAYMENTS_MAX),
-  /** That of `ledger.pay.check`, plus the payments since then. Without it, earlier payments do not matter. */
+  /**
+   * The count `signed` from `ledger.pay.check`, plus the payments since then. Without it, earlier payments do not
+   * matter.
+   */
   signed: z.int().min(0).optional(),
 });
 
@@ -33,7 +36,7 @@ export const createCountSigned = (node: Node): (() => number) => {
   const chains = node.network.genesis.currencies
     .map(({ name }) => node.knowledge(ledgerTopic(name)))
     .flatMap((log) => keys.map((key) => ({ log, key, length: log.clock().get(key) ?? 0 })));
-  // The whole vector clock would be made anew after each payment.
+  // This follows only the member's chains, because `clock()` would rebuild the whole version vector after each payment.
   return () =>
     chains.reduce((sum, chain) => {
       const { log, key } = chain;
@@ -81,9 +84,10 @@ export const payBatch = async (node: Node, { payments, signed }: z.infer<typeof 
     const before = countSigned();
     const outcome = found.ok ? payOne(node, { ...found.value, objection }) : Promise.resolve(found);
     outcomes.push(outcome);
-    // If the store fails, that is thrown below.
+    // If the store fails, `Promise.all` below throws the error.
     outcome.catch(() => undefined);
-    // A payment that is signed need not be durable before the next one. Another was refused, or waits for a peer.
+    // If the payment is signed, the next one need not wait until it is durable. Otherwise it was refused or waits for a
+    // peer, and the loop waits for its outcome.
     if (countSigned() === before && !(await outcome).ok) break;
   }
   const settled = await Promise.all(outcomes);

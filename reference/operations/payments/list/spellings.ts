@@ -1,25 +1,29 @@
 /**
- * The spellings that a spreadsheet may give a memo when it opens a list and saves it again: `007` becomes `7`, and `3/4`
- * becomes `03/04/26`. Nobody can tell whether that has happened, so a shared spelling is only a reason to ask.
+ * Computes the spellings that a spreadsheet may give a memo when it opens a list of payments and saves it again: `007`
+ * becomes `7`, and `3/4` becomes `03/04/26`. Nobody can tell whether that has happened, so a shared spelling is only a
+ * reason to ask the person.
  */
 import { datesIn } from './dates.ts';
 
-/** A spreadsheet may have made one memo of another if a `whole` key of one is among the keys of the other. */
+/** A spreadsheet may have turned one memo into another if a `whole` key of one is among the keys of the other. */
 export interface Spellings {
   /** What the memo may mean. `1,250` means 1.25 or 1250. */
   readonly whole: readonly string[];
-  /** What is left after a loss. `5.4%` and `5.1%` may both become `5%`, but neither becomes the other. */
+  /**
+   * What may be left if the spreadsheet drops details. `5.4%` and `5.1%` may both become `5%`, but neither becomes the
+   * other.
+   */
   readonly lossy: readonly string[];
 }
 
 /** No number or date is longer. */
 const VALUE_LENGTH_MAX = 64;
-/** A spreadsheet keeps so many digits of a number. */
+/** A spreadsheet keeps this many digits of a number. */
 const DIGITS_MAX = 15;
-/** Enough for a time, which a spreadsheet stores as a fraction of a day. */
+/** This many decimals are enough for a time, which a spreadsheet stores as a fraction of a day. */
 const DECIMALS_MAX = 7;
 
-/** Without what autocorrection changes: case, dashes, quotation marks, and the language of a truth value. */
+/** Normalises what autocorrection changes: case, dashes, quotation marks, and the language of a truth value. */
 const folded = (memo: string): string =>
   memo
     .normalize('NFKC')
@@ -31,12 +35,15 @@ const folded = (memo: string): string =>
     .replace(/^(?:falsch|faux|falso)$/, 'false')
     .trim();
 
-/** With a decimal point, and with a decimal comma. The groups are the whole part, the fraction and the exponent. */
+/**
+ * The forms of a number with a decimal point and with a decimal comma. The groups are the whole part, the fraction and
+ * the exponent.
+ */
 const NUMBER_FORMS = [
   /^(\d*(?:,\d{3})*)(?:\.(\d*))?(e[+-]?\d+)?$/,
   /^(\d*(?:\.\d{3})*)(?:,(\d*))?(e[+-]?\d+)?$/,
 ];
-/** `-7`, `7-` and `(7)`. */
+/** Matches a negative number: `-7`, `7-` or `(7)`. */
 const NEGATIVE = /^-(.*)$|^(.*)-$|^\((.*)\)$/;
 
 /** The numbers that a text may mean, with all their digits. */
@@ -102,7 +109,7 @@ const ofFormula = (text: string): Spellings => ({
   lossy: ['formula', ...(/^[=+@-]/.test(text) ? ['error'] : [])],
 });
 
-/** What a wrong encoding makes of `ö`: `?`, `�`, `Ã¶` or `√∂`. */
+/** Matches what a wrong encoding makes of a letter such as `ö`: `?`, `�`, `Ã¶` or `√∂`. */
 const MISREAD = /[?\uFFFD√]|[Â-ô][\u00A0-¿\u0152-\u2122]/u;
 
 const ofEncoding = (memo: string): Spellings => {
@@ -111,7 +118,7 @@ const ofEncoding = (memo: string): Spellings => {
   return MISREAD.test(memo) ? { whole: keys, lossy: [] } : { whole: [], lossy: keys };
 };
 
-/** `memo` is without characters that nobody sees. */
+/** The spellings of a memo. The caller must have removed invisible characters from `memo`. */
 export const spellingsOf = (memo: string): Spellings => {
   const text = folded(memo);
   const all = [...ofValue(text), ofFormula(text), ofEncoding(memo)];
