@@ -1,6 +1,6 @@
 /**
- * DIDs as people type them. A DID has no checksum, so one wrong character may spell a key that nobody has. A payment to
- * such a key is lost.
+ * Detects typing mistakes in DIDs. A DID has no checksum, so one wrong character may spell a key that nobody has. A
+ * payment to such a key is lost.
  *
  * These checks are for typed DIDs only. Records and founding documents may hold every DID that `isDid` accepts, or
  * nodes of different versions would disagree about them.
@@ -21,7 +21,7 @@ export const accountsOf = (node: Node): ReadonlySet<Did> =>
     ]),
   ]);
 
-/** Everybody whom a typed DID is compared with. Tables show linked nodes, too. */
+/** The DIDs that a typed DID is compared with. Connected peers are included, because tables show them too. */
 export const knownTo = (node: Node, accounts = accountsOf(node)): ReadonlySet<Did> =>
   new Set([node.did, ...accounts, ...node.peers().map(({ did }) => did)]);
 
@@ -37,9 +37,9 @@ export const isPossibleKey = (did: string): boolean => {
   }
 };
 
-/** Characters that all DIDs share: `did:key:z6Mk`. */
+/** The length of the prefix that all DIDs share: `did:key:z6Mk`. */
 export const COMMON_LENGTH = 12;
-/** Characters of a DID that are wrong, missing, doubled or swapped. */
+/** In a similar DID, at most this many characters are wrong, missing, doubled or swapped. */
 const MISTAKES_MAX = 2;
 /** Two mistakes change at most four of five parts. */
 const PARTS = 5;
@@ -51,7 +51,7 @@ export const similarTo = (typed: string, accounts: Iterable<Did>): Did | undefin
   const parts = Array.from({ length: PARTS }, (_, part) => own.slice(part * size).slice(0, size));
   for (const account of accounts) {
     if (Math.abs(account.length - typed.length) > MISTAKES_MAX) continue;
-    // The distance takes long, and an equal part is found fast.
+    // The edit distance is slow to compute, so a fast search for an equal part comes first.
     const isNear = parts.some((part) => account.includes(part));
     if (isNear && account !== typed && distance(typed, account) <= MISTAKES_MAX) return account;
   }

@@ -1,16 +1,19 @@
-/** Amounts between people and the ledger: `10.5` hours at two decimals are 1050 minor units. */
+/**
+ * Converts amounts between the text that people use and the ledger's minor units: `10.5` hours at two decimals are
+ * 1050.
+ */
 import { AMOUNT_MAX, type Credit } from '#contracts/ledger.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 
-/** `10,5`, `1.000,50` and `1,000.50`, as people write amounts. */
+/** Matches amounts as people write them: `10,5`, `1.000,50` and `1,000.50`. */
 const WRITTEN = [/^(\d+|\d{1,3}(?:[.'’\s]\d{3})+),(\d+)$/u, /^(\d{1,3}(?:[,'’\s]\d{3})+)\.(\d+)$/u];
 
 /** PowerShell reads `1,05` as two numbers, and passes on `1,5`. The playground has no `process`. */
 const mayLackZeros = (text: string): boolean =>
   typeof process !== 'undefined' && process.platform === 'win32' && text.includes(',');
 
-/** How to type an amount that has a comma or signs between thousands. `1,000` may mean 1 or 1000. */
+/** Advice on how to type an amount that has a comma or thousands separators. `1,000` may mean 1 or 1000. */
 const adviceFor = (text: string, decimals: number): string => {
   const [, whole, fraction] = WRITTEN.map((form) => form.exec(text)).find(Boolean) ?? [];
   const isClear = whole !== undefined && fraction!.length <= decimals && fraction!.length !== 3;
@@ -43,7 +46,7 @@ export const parseAmount = (
   return accepted(units);
 };
 
-/** The other way: 1050 at two decimals is `10.50`; with `sign`, `+10.50`. */
+/** Formats minor units: 1050 at two decimals is `10.50`, or `+10.50` with `sign`. */
 export const formatAmount = (units: bigint, decimals: number, sign = false): string => {
   const digits = (units < 0n ? -units : units).toString().padStart(decimals + 1, '0');
   const whole = digits.slice(0, digits.length - decimals);
@@ -53,8 +56,8 @@ export const formatAmount = (units: bigint, decimals: number, sign = false): str
 };
 
 /**
- * How far the balance that people see may fall, as a limit. A ruling moves that balance and not what the
- * account may sign for, so the two are compared.
+ * The credit limit that people see: how far below zero the `shown` balance may fall. A ruling moves that balance, but
+ * not the amount that the account may sign for, so the limit is computed from both.
  */
 export const limitOf = ({ balance, limit }: Credit, shown: bigint): bigint => {
   const mayOwe = balance + limit - shown;

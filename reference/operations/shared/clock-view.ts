@@ -3,7 +3,10 @@ import type { Node } from '#contracts/node.ts';
 import type { ClockView } from '#contracts/surroundings.ts';
 import { nameOf } from './people.ts';
 
-/** How far our clock is ahead, the names of those who say so, and whether ours is the wrong one. */
+/**
+ * How far this node's clock is ahead, the names of the peers that show this difference, and whether this clock is
+ * certainly the wrong one.
+ */
 export const clockView = (node: Node, { aheadMs, peers, isSure }: ClockView) => ({
   aheadMs: aheadMs ?? null,
   peers: peers.map((peer) => nameOf(peer, node.network.genesis)),

@@ -1,4 +1,6 @@
-/** Ids as people type them: the beginning of one, as long as it fits nothing else. */
+/**
+ * Finds an entry or another item by the beginning of its id, as people type it. The beginning must match nothing else.
+ */
 import * as z from 'zod';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import type { HistoryRow, Node } from '#contracts/node.ts';
@@ -9,10 +11,13 @@ export const idPrefix = z
   .string()
   .regex(/^[0-9a-f]{1,64}$/, 'expected an id or its beginning, in lower-case hexadecimal digits');
 
-/** Candidates named in a refusal. */
+/** A refusal names at most this many candidates. */
 const CANDIDATES_SHOWN = 10;
 
-/** Digits of an id by which something is signed. Fewer may fit another record, if the one that is meant is not here. */
+/**
+ * A person must type this many digits of an id if that leads to a signature. Fewer may match another record, if this
+ * node lacks the one that is meant.
+ */
 const SIGNED_DIGITS_MIN = 6;
 
 interface Sought<Unknown, Ambiguous> {
@@ -23,7 +28,7 @@ interface Sought<Unknown, Ambiguous> {
   readonly signedBy?: string;
 }
 
-/** The one of some things that is meant; the refusals name what was looked for, `what`, and list who fits. */
+/** Returns the only one of `found`, or refuses. A refusal names what was looked for (`what`), and lists the matches. */
 export const onlyOne = <Thing, Unknown extends string, Ambiguous extends string>(
   found: readonly Thing[],
   sought: Sought<Unknown, Ambiguous>,

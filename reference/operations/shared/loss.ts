@@ -1,11 +1,14 @@
-/** Lost records: while the store lacks records, every figure may be wrong, so `methods.ts` adds the loss to each answer. */
+/**
+ * Reports lost records. While the store lacks records, every figure may be wrong, so `methods.ts` adds the loss to each
+ * answer.
+ */
 import type { HomeView } from '#contracts/acknowledged.ts';
 import { counted } from '#reference/terminal/printable.ts';
 
 /** How many records are missing, and what the operator can do. */
 export type Loss = NonNullable<HomeView['loss']>;
 
-/** The last row of a table with these headings; none if no record is missing. A file outlives the warning. */
+/** A last row for a table with these headings, if records are missing. A saved file then still has the warning. */
 export const lossRows = (
   headings: readonly string[],
   loss: Loss | undefined,

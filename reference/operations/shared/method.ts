@@ -1,4 +1,4 @@
-/** What a method is, and what several of them need. */
+/** The type of a node's methods, and the parameters and helpers that several methods share. */
 import * as z from 'zod';
 import { ledgerTopic, type Did, type Json } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
@@ -20,8 +20,8 @@ export type MethodAnswer<Value = Json, Status extends string = string> =
   (Accepted<Value> & { readonly loss?: Loss }) | Refused<Status>;
 
 /**
- * Something that may be asked of a node. Its parameters are checked before it runs. What it may answer is part of its
- * type, so that whoever prints an answer knows every field.
+ * An operation that can be called on a node. Its parameters are checked before it runs. Its possible answers are part
+ * of its type, so that the code that prints an answer knows every field.
  */
 export interface Method<
   Params extends z.ZodType = z.ZodType,
@@ -29,32 +29,32 @@ export interface Method<
 > {
   readonly summary: string;
   readonly params: Params;
-  /** It changes something: on a running node one such runs at a time. */
+  /** Whether the method changes something. A running node runs such methods one at a time. */
   readonly changes: boolean;
   run(node: Node, params: z.output<Params>): Given | Promise<Given>;
 }
 
-/** A question. */
+/** Defines a method that only reads. */
 export const method = <Params extends z.ZodType, Given extends MethodAnswer>(
   summary: string,
   params: Params,
   run: Method<Params, Given>['run'],
 ): Method<Params, Given> => ({ summary, params, changes: false, run });
 
-/** What changes something. */
+/** Defines a method that changes something. */
 export const change = <Params extends z.ZodType, Given extends MethodAnswer>(
   summary: string,
   params: Params,
   run: Method<Params, Given>['run'],
 ): Method<Params, Given> => ({ summary, params, changes: true, run });
 
-/** The name of a currency; the first of the network where it is missing. */
+/** The name of a currency. If it is missing, the first currency of the network is meant. */
 export const currency = z.string().max(64).optional();
 export const person = z
   .string()
   .min(1, 'expected a name or a DID')
   .max(128, 'expected a name or a DID');
-/** What a record has room for: a longer one would be signed and then refused by everybody. */
+/** A memo that fits into a record. A longer one would be signed and then refused by every node. */
 export const memo = z
   .string()
   .refine((text) => Buffer.byteLength(text) <= MEMO_BYTES_MAX, `at most ${MEMO_BYTES_MAX} bytes`)
@@ -93,8 +93,9 @@ export const currencyOf = (node: Node, typed: string | undefined, find = currenc
 };
 
 /**
- * The DID of a name, a DID, or the beginning or end of one. `isMeant`: the person has confirmed a DID that differs from
- * a known one in a character or two. `known`: for a request with many people, made once.
+ * Finds the DID for a name, a DID, or the beginning or end of one. `isMeant` is true if the person has confirmed a DID
+ * that differs from a known one in a character or two. A request with many people passes `known`, so that the set is
+ * made once.
  */
 export const who = (
   node: Node,
@@ -117,8 +118,8 @@ export const people = z
   .max(8_192, 'expected a name or a DID');
 
 /**
- * The people of a list, each as typed. A list whose commas PowerShell took arrives as one text. The node divides it,
- * because a command does not know which names have spaces. A text with more than `max` people stays whole.
+ * The people of a list, each as typed. If PowerShell has removed the commas of a list, it arrives as one text. The node
+ * splits it, because a command does not know which names have spaces. A text with more than `max` people stays whole.
  * `isOther` accepts further ways to name a person.
  */
 export const peopleIn = (
@@ -137,7 +138,7 @@ export const peopleIn = (
   return items.length <= max ? items : typed;
 };
 
-/** For what makes sense on a network alone. */
+/** Returns a refusal if the node is not running, for methods that need the network. */
 export const notRunning = (node: Node): Refused<'node_not_running'> | undefined =>
   node.address === undefined
     ? refused('node_not_running', 'the node is not running: start it with "npm run node start"')

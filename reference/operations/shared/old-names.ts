@@ -1,4 +1,4 @@
-/** Names of released versions. They go on working, and no help lists them. */
+/** The old names that methods and subcommands had in released versions. They still work, but no help lists them. */
 
 /** Methods and subcommands: what each was called, and what it is called now. */
 const OLD_NAMES: { readonly [old: string]: string } = {
@@ -10,7 +10,7 @@ const OLD_NAMES: { readonly [old: string]: string } = {
   'ledger.transfer': 'ledger.pay',
 };
 
-/** Subcommands as people may still type them, right or wrong. */
+/** The old names of subcommands, which people may still type or mistype. */
 export const OLD_SUBCOMMANDS: readonly string[] = Object.keys(OLD_NAMES).filter(
   (name) => !name.includes('.'),
 );
@@ -19,6 +19,8 @@ export const OLD_SUBCOMMANDS: readonly string[] = Object.keys(OLD_NAMES).filter(
 export const currentName = (name: string): string =>
   Object.hasOwn(OLD_NAMES, name) ? OLD_NAMES[name]! : name;
 
-/** What it was called before, for a node that runs an older program; undefined if it had no other name. */
+/**
+ * The old name of a method or a subcommand, for a node that runs an older program. Returns undefined if it has none.
+ */
 export const olderName = (current: string): string | undefined =>
   Object.keys(OLD_NAMES).find((old) => OLD_NAMES[old] === current);

@@ -1,4 +1,6 @@
-/** The members of a network, and names for people's eyes: a member's name, or the end of a DID. */
+/**
+ * Finds the members of a network, and the name under which people see a key: a member's name, or the end of the DID.
+ */
 import type { Genesis } from '#contracts/genesis.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
@@ -8,14 +10,14 @@ import { foldedName } from '#reference/layers/shared/names/names.ts';
 export const END_LENGTH = 8;
 
 interface Names {
-  /** The first name of each. */
+  /** The first of the names that each DID has. */
   readonly byDid: ReadonlyMap<Did, string>;
   readonly byFolded: ReadonlyMap<string, Did>;
 }
 
 const namesOf = new WeakMap<Genesis, Names>();
 
-/** Made once for a genesis: a table asks for thousands. */
+/** Indexes the names of a founding document. The result is cached, because one table looks up thousands of names. */
 const namesIn = (genesis: Genesis): Names => {
   const known = namesOf.get(genesis);
   if (known) return known;

@@ -1,16 +1,16 @@
-/** Phrases that several subjects print. */
+/** Phrases about ids, times, clocks and entries that several groups of methods and commands print. */
 import type { DateCause } from '#contracts/surroundings.ts';
 import { counted, time } from '#reference/terminal/printable.ts';
 
-/** As much of an id or a key as people compare. */
+/** Shortens an id or a key to the part that people compare. */
 export const short = (id: string): string => id.slice(0, 16);
 
-/** As much of an id as finds an entry among thousands, and leaves room for the memo. */
+/** Shortens an id so that it still identifies an entry among thousands, and leaves room for the memo. */
 export const brief = (id: string): string => id.slice(0, 8);
 
 /**
- * Where a new record is, as far as the node knows: a link may be dead. The text ends with a command, so it ends its
- * line. `isRunning`: whether the node can be linked as it is.
+ * Tells a person whether a new record has reached a peer, as far as the node knows: a connection may be dead. The text
+ * ends with a command, so nothing may follow it on its line. `isRunning` is false if the node must first be started.
  */
 export const toldTo = (peers: number, isRunning = true): string => {
   if (peers > 0)
@@ -21,7 +21,7 @@ export const toldTo = (peers: number, isRunning = true): string => {
   return `no peer has it yet: it goes out ${when}: npm run node sync`;
 };
 
-/** `0.85 good` */
+/** A peer's conduct as text, such as `0.85 good`. */
 export const conductText = ({
   value,
   level,
@@ -39,7 +39,7 @@ export const withTimes = (
     ? [...lines, '* estimated from other entries: the date that its author gave is wrong']
     : lines;
 
-/** When a record was signed. `estimate`: its date is wrong, and this is the time of the records before it. */
+/** When a record was signed. If its date is wrong, `estimate` is the time of the records before it. */
 interface Signed {
   readonly timestamp: number;
   readonly estimate?: number | null;
@@ -59,7 +59,10 @@ const UNITS = [
   [MINUTE_MS, 'minute', 'minutes'],
 ] as const;
 
-/** `4 years`, `365 days`: in the largest unit that fits twice, so that the number says enough. */
+/**
+ * A duration such as `4 years` or `365 days`. It uses the largest unit that fits twice, so that the number is precise
+ * enough.
+ */
 const durationText = (durationMs: number): string => {
   const [unitMs, one, many] = UNITS.find(([each]) => durationMs >= 2 * each) ?? UNITS[3];
   return counted(Math.round(durationMs / unitMs), one, many);
@@ -79,7 +82,7 @@ export const clockText = ({ aheadMs, peers, sure }: ClockResult): string => {
 };
 
 interface ClockResult {
-  /** null if the clocks agree. */
+  /** How far the clock of this computer is ahead, or null if the clocks agree. */
   readonly aheadMs: number | null;
   readonly peers: readonly string[];
   /** Whether the clock of this computer is the wrong one. */
@@ -116,7 +119,7 @@ interface Noted {
   readonly estimate?: number | null;
 }
 
-/** What is unusual about an entry; mostly nothing. */
+/** A note on what is unusual about an entry. For most entries it is empty. */
 export const noteOf = ({
   kind,
   status,

@@ -1,4 +1,4 @@
-/** People as they are typed: a name, a whole DID, or the beginning or the end of one. */
+/** Finds the account that a person means by a name, a whole DID, or the beginning or the end of one. */
 import type { Genesis } from '#contracts/genesis.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
@@ -19,12 +19,12 @@ const meantBy = (typed: string, names: readonly string[]): string | undefined =>
 };
 
 /**
- * The shortest beginning that means one person. It is not enough that no other known account begins alike, because the
- * person who is meant may be unknown here.
+ * The shortest beginning of a DID that identifies a person. It is not enough that no other known account has the same
+ * beginning, because the person who is meant may be unknown here.
  */
 const BEGINNING_LENGTH_MIN = COMMON_LENGTH + END_LENGTH;
 
-/** The accounts whose DID begins as typed, or ends so: `...wArapUJP`. */
+/** The accounts whose DID begins with the typed text, or ends with it if it has dots in front: `...wArapUJP`. */
 const partsOf = (typed: string, accounts: ReadonlySet<Did>): readonly Did[] => {
   const [, end] = /^(?:\.{3}|…)(\w+)$/u.exec(typed) ?? [];
   if (end !== undefined) {
@@ -34,8 +34,9 @@ const partsOf = (typed: string, accounts: ReadonlySet<Did>): readonly Did[] => {
 };
 
 /**
- * The one member whose name in `network.json` stands for this one: `Jorg` for Jörg. The look is compared too, because
- * both Þor and Thor are `Thor` in plain letters. A look belongs to one account, so no later name can be meant.
+ * The one member whose name in `network.json` is the typed name in plain letters: `Jorg` for Jörg. The appearance of
+ * the names (`lookOf`) is compared too, because both Þor and Thor are `Thor` in plain letters. Names that look alike
+ * belong to one account, so no name that was added later can be meant.
  */
 const plainlyNamed = (typed: string, names: readonly string[]): string | undefined => {
   const [name, ...others] = names.filter((each) => lookOf(each) === lookOf(typed));
@@ -43,7 +44,7 @@ const plainlyNamed = (typed: string, names: readonly string[]): string | undefin
   return isPlain && others.length === 0 ? name : undefined;
 };
 
-/** What a text is compared with. */
+/** The names and DIDs that a typed text is compared with. */
 export interface Register {
   readonly genesis: Genesis;
   readonly isDid: (text: string) => boolean;
@@ -51,15 +52,17 @@ export interface Register {
   readonly known: () => ReadonlySet<Did>;
   /** The person has confirmed a DID that is similar to a known one. */
   readonly isMeant: boolean;
-  /** Names may be as `network.json` spells them: nothing that the stewards decided has come yet. */
+  /**
+   * Whether the node has no peer and no certificate of the stewards. Names may then be as `network.json` spells them.
+   */
   readonly isUnlinked: boolean;
 }
 
-/** Why nobody, or nobody for sure, is meant. */
+/** Why a text means nobody, or does not clearly mean one person. */
 export type PersonStatus =
   'person_unknown' | 'person_ambiguous' | 'person_malformed' | 'person_similar';
 
-/** A whole DID. An account that exists goes on working, whatever its DID is. */
+/** Checks a whole DID for typing mistakes. A known account is accepted, whatever its DID is. */
 const readDid = (did: Did, register: Register): Outcome<Did, PersonStatus> => {
   const { genesis, isMeant } = register;
   const known = register.known();
@@ -81,7 +84,7 @@ const readDid = (did: Did, register: Register): Outcome<Did, PersonStatus> => {
       );
 };
 
-/** Finds who is meant. A text that fits two people is refused with both. */
+/** Finds the person who is meant. If a text matches several people, the refusal names them. */
 export const resolvePerson = (text: string, register: Register): Outcome<Did, PersonStatus> => {
   const { genesis, isDid, isUnlinked } = register;
   const byName = personNamed(text, genesis);

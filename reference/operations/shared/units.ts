@@ -1,4 +1,4 @@
-/** The currency of an answer: its code for programs, and how people write it. */
+/** Names the currency in a node's answers: with its code for programs, and as people write it. */
 import type { Currency } from '#contracts/genesis.ts';
 import { ledgerTopic, type Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
@@ -6,7 +6,7 @@ import { formatAmount } from './amounts.ts';
 
 export interface Unit {
   readonly currency: string;
-  /** Only where people write it in another way than the code. */
+  /** The form in which people write the currency, if it differs from the code. */
   readonly shown?: string;
 }
 
@@ -14,10 +14,10 @@ export interface Unit {
 export const unitOf = ({ name, shown }: Pick<Currency, 'name' | 'shown'>): Unit =>
   shown === undefined ? { currency: name } : { currency: name, shown };
 
-/** `€` where the stewards decided that, else `eur`. */
+/** The currency as people write it: `€` if the stewards have decided on that form, and otherwise the code, `eur`. */
 export const unitText = ({ currency, shown = currency }: Unit): string => shown;
 
-/** Amounts of an account, one for each currency in which there is something. */
+/** The amounts of an account as text, one for each currency in which the amount is not zero. */
 export const amountsOf = (node: Node, unitsOf: (topic: Topic) => bigint): string =>
   node.network.genesis.currencies
     .map(({ name, decimals }) => [unitsOf(ledgerTopic(name)), name, decimals] as const)
