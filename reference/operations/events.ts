@@ -1,4 +1,4 @@
-/** What happens on a node, as those see it who watch: as an object for programs, as a line for people. */
+/** Presents the events of a node to clients that watch it: as objects for programs, and as lines of text for people. */
 import type { Json } from '#contracts/identifiers.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
 import { counted } from '#reference/terminal/text.ts';
@@ -79,13 +79,16 @@ export const eventView = (node: Node, event: NodeEvent) => {
   }
 };
 
-/** What a watcher receives: also that events are missing, because it came too late or reads too slowly. */
+/**
+ * An event as a watcher receives it. `missed` and `overflow` report that events are missing, because the watcher
+ * connected too late or reads too slowly.
+ */
 export type EventView =
   | ReturnType<typeof eventView>
   | { readonly event: 'missed' }
   | { readonly event: 'overflow'; readonly lost: number };
 
-/** The same in a sentence; undefined for an event that this program does not know. */
+/** An event as a sentence. Returns undefined for an event that this program does not know. */
 export const eventLine = (event: EventView): string | undefined => {
   switch (event.event) {
     case 'connected':

@@ -1,9 +1,9 @@
 /**
- * What may be asked of a node: one table, used by the control server of a running node and by the
+ * The table of all methods that can be called on a node. The control server of a running node uses it, and so does the
  * command line on a node that is not running. Parameters are checked here, once.
  *
- * The types of the table reach the command line, which knows what each method takes and answers
- * (`ParamsOf`, `ResultOf`) and loads nothing of this for it.
+ * The command line gets the types of each method's parameters and result from `ParamsOf` and `ResultOf`, without
+ * loading this module for them.
  */
 import type * as z from 'zod';
 import type { Json } from '#contracts/identifiers.ts';
@@ -47,19 +47,19 @@ export const methods = {
 type Methods = typeof methods;
 export type MethodName = keyof Methods;
 
-/** What a method takes; any JSON under a name that is none of the table. */
+/** The parameters of a method, or any JSON for a name that is not in the table. */
 export type ParamsOf<Name extends string> = Name extends MethodName
   ? z.input<Methods[Name]['params']>
   : Json;
 
-/** What a method answers; some JSON under a name that is none of the table. */
+/** The result of a method, or any JSON for a name that is not in the table. */
 export type ResultOf<Name extends string> = Name extends MethodName
   ? Extract<Awaited<ReturnType<Methods[Name]['run']>>, { readonly ok: true }>['value']
   : Json;
 
 const isMethod = (name: string): name is MethodName => Object.hasOwn(methods, name);
 
-/** What a method is called now, also by an old name; undefined for what is no method. */
+/** The current name of a method, given its current or its old name. Returns undefined if there is no such method. */
 export const methodNamed = (name: string): MethodName | undefined => {
   const current = currentName(name);
   return isMethod(current) ? current : undefined;
@@ -82,7 +82,7 @@ export const prepareMethod = <Name extends string>(
       const issue = checked.error.issues[0];
       return refused('params_invalid', `${issue?.path.join('.') || 'params'}: ${issue?.message}`);
     }
-    // The table's type says what each name answers; a look-up by name forgets it.
+    // The table's type has the result of each method, but a look-up by a variable name loses that type.
     const answer = (await found.run(node, checked.data)) as MethodAnswer<ResultOf<Name>>;
     const { loss } = node.home();
     return answer.ok && loss ? { ...answer, loss } : answer;

@@ -1,10 +1,13 @@
-/** The home in a node: whether it has lost something, and whether it signs. */
+/**
+ * The methods about a node's data directory (`home` in the code). They report whether records are lost and whether the
+ * node signs, and let it sign again.
+ */
 import * as z from 'zod';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
 import { change, method, none, ok } from '../shared/method.ts';
 
-/** What is wrong with a home; nulls where nothing is. */
+/** The problems of a data directory. `objection` and `loss` are null if there is no such problem. */
 export const homeView = (node: Node) => {
   const { loss, objection, councilWait } = node.home();
   return {

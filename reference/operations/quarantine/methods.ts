@@ -1,4 +1,7 @@
-/** Quarantine in a node: what became of entries, forks, and what was refused or displaced. */
+/**
+ * The methods of a node for the merge report, for forks, and for the quarantine, which holds refused and displaced
+ * entries.
+ */
 import * as z from 'zod';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Outcome } from '#contracts/outcome.ts';
@@ -20,7 +23,7 @@ import { forkedKeys, forkView, keysToReplace, needsDecision } from '../credit/fo
 const byId = z.strictObject({ id: idPrefix });
 type ById = z.infer<typeof byId>;
 
-/** An item by the beginning of its key or of the id that it claims; a whole key is never ambiguous. */
+/** Finds an item by the beginning of its key or of the id that it claims. A whole key is never ambiguous. */
 const itemOf = (
   node: Node,
   prefix: string,

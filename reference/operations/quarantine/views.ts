@@ -1,4 +1,4 @@
-/** Merge decisions, items in quarantine and forks, with names in place of keys. */
+/** Turns merge reports (`MergeDecision`), items in quarantine and forks into answers, with names in place of keys. */
 import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
 import type { MergeDecision } from '#contracts/merge.ts';
 import type { ConflictView, Node } from '#contracts/node.ts';
@@ -8,7 +8,7 @@ import { nameOf } from '../shared/people.ts';
 
 const name = (node: Node, did: Did): string => nameOf(did, node.network.genesis);
 
-/** An item without its claim. */
+/** An item without its `claim`, the unverified record. */
 const itemView = (node: Node, item: QuarantineItem, frozen: ReadonlySet<Did>) => ({
   key: item.key,
   id: item.id,
@@ -30,7 +30,7 @@ export const itemViews = (node: Node, items: readonly QuarantineItem[]) => {
   return items.map((item) => itemView(node, item, frozen));
 };
 
-/** An item with everything. */
+/** An item with all its fields, including the record. */
 export const recordView = (node: Node, record: QuarantineRecord) => ({
   ...itemView(node, record, frozenKeys(node)),
   ...(!node.quarantine.list().some(({ key }) => key === record.key) && {
@@ -40,7 +40,7 @@ export const recordView = (node: Node, record: QuarantineRecord) => ({
   claim: record.claim,
 });
 
-/** A decision, whole. */
+/** A complete merge report. */
 export const decisionView = (node: Node, decision: MergeDecision) => ({
   tips: decision.tips.map(({ author, ...tip }) => ({ ...tip, author: name(node, author) })),
   accepted: decision.accepted,
@@ -66,7 +66,7 @@ const LISTS = [
   'displaced',
 ] as const;
 
-/** The counts of a decision, those that are not zero. */
+/** A merge report as one line, with the lengths of those lists that are not empty. */
 export const decisionLine = (decision: {
   readonly [list in (typeof LISTS)[number]]: readonly unknown[];
 }): string => {
@@ -76,10 +76,13 @@ export const decisionLine = (decision: {
   return `merged: ${counts.join(', ')}`;
 };
 
-/** A signed record, whole. */
+/** A complete signed record, as JSON. */
 type SignedJson = { readonly id: RecordId; readonly [field: string]: Json };
 
-/** A fork as proofs, one for each child beside the smallest: two signed records that anybody may check. */
+/**
+ * The proofs of a fork, which anybody can check. Each pairs the smallest of the conflicting records with one of the
+ * others.
+ */
 export const proofViews = (
   node: Node,
   { conflict: { topic, author, previous }, records, decided }: ConflictView,

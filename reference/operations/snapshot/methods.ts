@@ -1,4 +1,4 @@
-/** Snapshots in a node: what it remembers of its coordination with others. */
+/** The methods that save and verify a node's snapshot, which holds the state of its coordination with other nodes. */
 import { Fault } from '#contracts/faults.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Outcome } from '#contracts/outcome.ts';
@@ -29,7 +29,7 @@ const save = async (node: Node) => {
   return ok(extent(node.coordination()));
 };
 
-/** Good is what a start would take without a word. */
+/** Checks both generations. A generation is good if the node would load it at a start without a warning. */
 const verify = async (node: Node) => {
   const snapshots = storeOf(node);
   const current = await snapshots.read('current');

@@ -1,4 +1,4 @@
-/** Telemetry in a node: what it has counted and timed. */
+/** The methods that report a node's telemetry: its counters, and the spans that time its operations. */
 import * as z from 'zod';
 import type { Json } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
@@ -6,7 +6,7 @@ import type { Reading } from '#contracts/telemetry.ts';
 import { otlpOf } from '#reference/host/telemetry/otlp.ts';
 import { method, none, ok } from '../shared/method.ts';
 
-/** Of a label with a value the value is in the name, as Prometheus writes it. */
+/** The values of a metric as rows. The value of a label follows the name in braces, in the style of Prometheus. */
 const rowsOf = (reading: Reading): (readonly [string, number])[] =>
   'distributions' in reading
     ? []
@@ -15,7 +15,7 @@ const rowsOf = (reading: Reading): (readonly [string, number])[] =>
         value,
       ]);
 
-/** The numbers of the network and of gossip, as they stand. */
+/** The current counters of the network and of gossip. */
 const stats = (node: Node) =>
   ok({
     peers: node.peers().length,

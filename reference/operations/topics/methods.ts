@@ -1,4 +1,7 @@
-/** Topics in a node: what is held of each, and what is said in those that are no ledger. */
+/**
+ * The `gossip.*` methods of a node. They report on the records of each topic, and open, close, read and publish in
+ * topics that are not ledgers.
+ */
 import * as z from 'zod';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import { messageOf } from '#contracts/faults.ts';
@@ -35,7 +38,7 @@ import { nameOf } from '../shared/people.ts';
 const ALLOWED_MAX = 1_024;
 
 const DAY_MS = 86_400_000;
-/** Ids of one answer; whoever wants all of a ledger exports it. */
+/** One answer lists at most this many ids. To get all ids of a ledger, export it. */
 const HEADS_SHOWN_MAX = 64;
 
 const EXPECTED = 'expected a topic, such as garden:plans';
@@ -67,7 +70,7 @@ const view = (node: Node, topic: TopicView) => {
   };
 };
 
-/** Who opened a topic of this name for this node, as what to type to read along. */
+/** The commands that accept this node's invitations to a topic of this name, one for each member who has opened one. */
 const offersOf = (node: Node, name: Topic): string =>
   node
     .invitations()
@@ -100,7 +103,8 @@ const notOpened = (
 };
 
 /**
- * The answer, once a restart would not undo what it says; where that cannot be kept, what is true meanwhile.
+ * Saves a snapshot before it returns the answer, so that a restart does not undo the change. If saving fails, it
+ * refuses, and `meanwhile` describes what is true until the next start.
  */
 const kept = async <Value>(
   node: Node,
@@ -212,7 +216,7 @@ const publish = async (node: Node, asked: z.infer<typeof note>) => {
   return outcome.status === 'topic_unknown' ? unknownTopic(node, asked.topic) : outcome;
 };
 
-/** What was said, in one line of text each where it is a note. */
+/** A record of a topic for an answer. `text` is the text of a note, or else the body as JSON. */
 const saying = (node: Node, record: SignedRecord) => ({
   id: record.id,
   author: nameOf(record.author, node.network.genesis),
@@ -242,7 +246,7 @@ const heads = (node: Node, asked: OfTopic) => {
   return ok({ topic: asked.topic, count: ids.length, heads: ids.slice(0, HEADS_SHOWN_MAX) });
 };
 
-/** What a digest of a topic would say just now. */
+/** The digest that the node would send for a topic at this moment. */
 const digest = (node: Node, asked: OfTopic) => {
   const found = node.topics().find((each) => each.topic === asked.topic);
   if (!found) return unknownTopic(node, asked.topic);

@@ -1,4 +1,4 @@
-/** Trust in a node: how far it trusts whom, and why. */
+/** The `trust.*` methods of a node: they list trust scores with their reasons, and set the trust in a person. */
 import * as z from 'zod';
 import { ATTESTATION_DAYS_DEFAULT, type Node, type TrustView } from '#contracts/node.ts';
 import type { Conduct, Statement } from '#contracts/trust.ts';
@@ -49,7 +49,7 @@ const list = (node: Node, asked: { readonly who?: string | undefined }) => {
 
 const statement = z.strictObject({
   who: person,
-  /** From 0 to 1. */
+  /** The trust score, from 0 to 1. */
   score: z.number(),
   days: z.number().default(ATTESTATION_DAYS_DEFAULT),
 });
