@@ -1,4 +1,7 @@
-/** What needs attention: the most urgent notice with its command, and the other notices behind a click. */
+/**
+ * The section "Needs attention" of the live page: the most urgent notice with its command, and the others after a
+ * click.
+ */
 import { Command } from './parts.tsx';
 import type { Notice, Overview } from './scene.ts';
 import { isCutting } from './sides.ts';

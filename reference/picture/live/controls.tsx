@@ -1,4 +1,4 @@
-/** What a visitor of the demo or of the playground can do: pay, cut and heal. */
+/** The controls with which a visitor of the demo or of the playground pays, partitions the network and heals it. */
 import { useState } from 'preact/hooks';
 import { Buttons } from '../page/buttons.tsx';
 import { capital } from '../sentences.ts';
@@ -19,7 +19,7 @@ export const Controls = ({ nodes, unit, act }: ControlsProps) => {
   const [{ done, refusal }, setResult] = useState<{ done?: string; refusal?: string }>({});
   const isCut = nodes.some(isCutting);
 
-  /** `words` tell a screen reader that it has worked. */
+  /** Performs an act. If it succeeds, a screen reader announces `words`. */
   const run = (asked: Act, words = ''): void => {
     setResult({});
     void act(asked).then(

@@ -1,4 +1,7 @@
-/** The tables behind "Details": addresses, topics, the last merge and events. The page asks for them only while open. */
+/**
+ * The section "Details" of the live page: tables of addresses, topics, the last merge and events. The page requests
+ * them only while the section is open.
+ */
 import { Time } from './parts.tsx';
 import type { SceneCell, Overview, Table } from './scene.ts';
 

@@ -1,4 +1,7 @@
-/** Which layers of each node the learner wrote. If all nodes run only the reference, the page has no such section. */
+/**
+ * The section of the live page that lists which layers of each node the learner wrote. It is left out if all nodes run
+ * only the reference.
+ */
 import type { Overview } from './scene.ts';
 
 interface RowProps {

@@ -1,6 +1,7 @@
 /**
- * Running nodes, for people: the page of a node, of the demo and of the playground. It draws the scenes of a source.
- * Names and memos come from strangers, so every part makes only text nodes of them.
+ * The live page, which shows running nodes to people: as the page of a node, of the demo and of the playground. It
+ * draws the scenes (the nodes' current data) that it gets from a source. Names and memos are untrusted, so every part
+ * shows them only as text nodes.
  *
  *   scene.ts       the data;  source.ts   how the page gets it
  *   sides.ts       which nodes reach each other;  wires.ts   links, and what they carried
@@ -26,13 +27,13 @@ import './live.css';
 
 interface LiveProps {
   readonly source: SceneSource;
-  /** Above the heading. */
+  /** A text above the heading. */
   readonly introduction?: string;
   /** What to do if the source does not answer. */
   readonly advice: ComponentChildren;
   /** Draws the account of a scene that has one, and what needs attention. */
   readonly member?: (node: Overview, account: OwnAccount, unit: string) => ComponentChildren;
-  /** Below the sections. By default the details of the nodes. */
+  /** The content below the sections. The default is the details of the nodes. */
   readonly children?: ComponentChildren;
 }
 
@@ -45,7 +46,9 @@ const lookAmong = ({ people, peopleCount }: Overview): Look => {
   return { ...look, hueOf, initialOf: () => '' };
 };
 
-/** Tells a screen reader each new headline. Without a headline it keeps the last one, and so is silent. */
+/**
+ * Announces each new headline to a screen reader. Without a headline it keeps the last one, so nothing is announced.
+ */
 const Announcement = ({ headline }: { readonly headline: string | undefined }) => {
   const last = useRef('');
   last.current = headline ?? last.current;
@@ -115,7 +118,7 @@ export const Live = ({ source, introduction, advice, member, children }: LivePro
         <People {...shared} sides={sidesOf(nodes)} find={(find) => setWish({ ...wish, find })} />
         <div class="beside">
           <Network {...shared} />
-          {/* Here a visitor causes the trouble, and the picture must not move away at that moment. */}
+          {/* The notices stand below the picture, so that it does not move when a visitor's act causes one. */}
           {canAct && <Attention nodes={nodes} />}
           <Layers nodes={nodes} />
         </div>

@@ -1,6 +1,6 @@
 /**
- * The nodes and their links. A few nodes are cards on a circle, and more nodes are a list. A block travels along a link
- * only if a node has reported that the link carried a record.
+ * The section "Network" of the live page, which draws the nodes and their links. A few nodes are cards on a circle, and
+ * more nodes are a list. A block travels along a link only if a node has reported that the link carried a record.
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { Blocks } from '../page/blocks.tsx';
@@ -18,7 +18,7 @@ interface NetworkProps {
 const CIRCLE_MAX = 7;
 /** With more broken links, a cross has no room for its word. */
 const WORDS_MAX = 2;
-/** Blocks that travel at one time. */
+/** At most this many blocks travel at one time. */
 const TRAVELS_MAX = 48;
 
 const WORDS: { readonly [state in Link['state']]: string } = {
@@ -79,7 +79,7 @@ const Circle = ({ nodes, names, wires, look }: CircleProps) => {
   const { travels, arrive } = useTravels(nodes);
   const places = placesOf(names.length);
   const placeOf = (name: string): Position => places[names.indexOf(name)] ?? { x: 50, y: 50 };
-  // Among many nodes, each one passes an entry on. Then blocks are short: `a1`.
+  // With many nodes, each one passes an entry on, so the blocks get short labels: `a1`.
   const short = { ...look, textOf: lookOf(names, names.length > 3).textOf };
   const broken = wires.filter(({ state }) => state !== 'open');
   return (
@@ -143,7 +143,7 @@ const topsOf = (nodes: readonly Overview[]): readonly (readonly [string, number]
 const slotText = (look: Look, author: string, count: number): string =>
   `${look.initialOf(author) || author} ${count}`;
 
-/** The vector clock of a node that reports one. */
+/** The version vector of a node that reports one. */
 const Held = ({ name, nodes, look }: NetworkProps & { readonly name: string }) => {
   const node = nodes.find((each) => each.name === name);
   if (!node) return null;

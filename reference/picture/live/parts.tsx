@@ -42,11 +42,11 @@ interface MoreProps {
   readonly few: number;
   readonly isLong: boolean;
   readonly setLong: (isLong: boolean) => void;
-  /** Prints all rows. */
+  /** The command that prints all rows. */
   readonly command: string | undefined;
 }
 
-/** The end of a list: a button between its short and its long form, and the command for the rest. */
+/** The end of a list: a button that switches between its short and its long form, and the command for the rest. */
 export const More = ({ held, count, few, isLong, setLong, command }: MoreProps) =>
   held > few && (
     <div class="more">

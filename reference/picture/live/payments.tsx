@@ -1,4 +1,7 @@
-/** Who paid whom, newest first. With several nodes, a payment names the nodes that lack it. */
+/**
+ * The section of the live page that lists payments, newest first. With several nodes, a payment names the nodes that
+ * lack it.
+ */
 import { useState } from 'preact/hooks';
 import { partsOf } from '../holding.ts';
 import { Blocks } from '../page/blocks.tsx';
@@ -37,7 +40,7 @@ export const Payments = ({ nodes, unit, look }: PaymentsProps) => {
   const [kept, keep] = useState('');
   const payments = paymentsOf(nodes);
   const count = Math.max(payments.length, ...nodes.map((node) => node.payments.count));
-  // A page with several nodes shows which of them lack a payment, and that is more than one node knows.
+  // A page with several nodes needs no such notice, because it shows exactly which nodes lack a payment.
   const unconfirmed = nodes.length === 1 ? nodes[0]!.unconfirmed : undefined;
   return (
     <section class="payments" aria-labelledby="payments">

@@ -1,4 +1,7 @@
-/** People and their balances, as bars around zero. Each side of a cut network has its own column. */
+/**
+ * The section of the live page that shows people's balances as bars around zero. Each side of a partition has its own
+ * column.
+ */
 import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Look } from '../page/look.ts';
@@ -41,7 +44,7 @@ export const People = ({ sides, unit, look, find }: PeopleProps) => {
   const rows = people.items.toSorted((a, b) => rankOf(a) - rankOf(b));
   const everybody = books.flatMap((each) => each.people.items);
   const reach = reachOf(everybody);
-  // One width for all amounts, so that the zero lines of all rows meet.
+  // All amounts get the same width, so that the zero lines of all rows are aligned.
   const amountCharacters = Math.max(5, ...everybody.map(({ balance }) => balance.length)) + 1;
   const hasMarks = people.items.some((person) => isMarked(person, reach));
   const isParted = sides.length > 1;

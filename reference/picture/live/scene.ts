@@ -8,7 +8,7 @@ import type { Counters, Entry } from '../recording.ts';
 export interface Wish {
   /** The code of a currency. If it is missing or not followed, the answer is about the first currency. */
   readonly currency?: string;
-  /** Only the people whose name or DID contains this text, in any letter case. */
+  /** Selects the people whose name or DID contains this text, in any letter case. */
   readonly find?: string;
   /** Whether the answer has the tables of `details`. */
   readonly details?: boolean;
@@ -24,7 +24,7 @@ export interface Some<Item> {
 export interface Person {
   readonly name: string;
   readonly did: string;
-  /** With its sign: `+7.00`, `-5.00`, `0.00`. */
+  /** The balance with its sign: `+7.00`, `-5.00`, `0.00`. */
   readonly balance: string;
   /** How much the account may owe: `20.00`. */
   readonly limit: string;
@@ -33,7 +33,7 @@ export interface Person {
 /** An entry of the ledger, or a ruling of the stewards. */
 export interface ShownPayment {
   readonly id: string;
-  /** `ann#3`. A ruling has none. */
+  /** The name of the entry, such as `ann#3`. A ruling has none. */
   readonly entry?: Entry;
   /** The names of the accounts whose balance falls, and of those whose balance rises. */
   readonly from: string;
@@ -55,19 +55,19 @@ export interface ShownPayment {
 export interface OwnPayment extends ShownPayment {
   /** What it adds to her balance if it counts, with its sign. */
   readonly change: string;
-  /** Only for a payment that she has received, and that is no refund itself. */
+  /** The state of the refund. It is set only for a payment that she has received, and that is not itself a refund. */
   readonly refund?: 'possible' | 'partial' | 'made';
 }
 
 /** The account of the member whose page it is, in the currency of the overview. */
 export interface OwnAccount {
-  /** Differs for each key and each cooperative. */
+  /** An id that differs for each key and each cooperative. */
   readonly id: string;
   /** The largest amount that her node would sign now. */
   readonly spendable: string;
   /** Why that is less than her balance and her grants promise, if it is. */
   readonly shortfall?: string;
-  /** Newest first. */
+  /** Her payments, newest first. */
   readonly payments: readonly OwnPayment[];
 }
 
@@ -114,24 +114,29 @@ export interface Overview {
   readonly currency: string;
   /** The balance of the member, with its sign. */
   readonly balance: string;
-  /** Members and accounts by name, so that a payment does not change the order. */
+  /** Members and accounts, sorted by name so that a payment does not change the order. */
   readonly people: Some<Person>;
   /** The number of people before `find` chose among them. */
   readonly peopleCount: number;
   readonly sum: string;
-  /** Newest first. */
+  /** The payments, newest first. */
   readonly payments: Some<ShownPayment>;
-  /** About the own payments of all currencies that no peer is known to hold, if there are any. */
+  /**
+   * A notice about this node's payments, in all currencies, that no peer is known to hold. It is missing if there are
+   * none.
+   */
   readonly unconfirmed?: Notice;
-  /** The vector clock of the ledger, by name. It is empty if the ledger has more than 7 authors. */
+  /** The version vector of the ledger, by name. It is empty if the ledger has more than 7 authors. */
   readonly clock: Counters;
-  /** Equal on two nodes if they hold the same records of the ledger. */
+  /** A hash that is equal on two nodes if they hold the same records of the ledger. */
   readonly fingerprint: string;
   /** Links that are cut or lost come first if the list is shortened. */
   readonly links: Some<Link>;
-  /** Only if the node runs layers that a learner wrote. */
+  /**
+   * The layers by the learner and those of the reference. It is set only if the node runs layers that a learner wrote.
+   */
   readonly layers?: { readonly yours: readonly string[]; readonly reference: readonly string[] };
-  /** The most urgent first. */
+  /** The notices, the most urgent first. */
   readonly attention: readonly Notice[];
   /** The commands that print the whole lists. */
   readonly commands?: { readonly people: string; readonly payments: string };
@@ -143,11 +148,13 @@ export interface Scene {
   readonly nodes: readonly Overview[];
   /** Whether the page may ask for an `Act`. */
   readonly canAct: boolean;
-  /** Only on the page of a node. */
+  /** The member's account. It is set only on the page of a node. */
   readonly account?: OwnAccount;
 }
 
-/** What a visitor does to the nodes of the demo or of the playground. `cut` parts `side` from all other nodes. */
+/**
+ * An action of a visitor on the nodes of the demo or of the playground. `cut` separates `side` from all other nodes.
+ */
 export type Act =
   | { readonly act: 'pay'; readonly from: string; readonly to: string; readonly amount: string }
   | { readonly act: 'cut'; readonly side: readonly string[] }

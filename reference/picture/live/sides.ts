@@ -1,4 +1,4 @@
-/** Which nodes of a scene can reach each other, and what that means in words. Pure. */
+/** Pure functions that group the nodes of the live page into the sides of a partition, and make the page's headline. */
 import { listed } from '../sentences.ts';
 import type { Overview } from './scene.ts';
 
@@ -60,7 +60,7 @@ const differenceOf = (nodes: readonly Overview[]): string | undefined => {
   return undefined;
 };
 
-/** What these nodes show. With several nodes, the second sentence names the next thing to try. */
+/** The headline for these nodes. With several nodes, the second sentence names the next thing to try. */
 export const headlineOf = (nodes: readonly Overview[]): Headline => {
   if (nodes.length === 1) return headlineOfNode(nodes[0]!);
   const parts = sidesOf(nodes).length;

@@ -1,4 +1,4 @@
-/** Where the scenes of a page come from, and how the page keeps asking. */
+/** The source from which the live page gets its data (a `Scene`), and the hook that polls it. */
 import { useEffect, useState } from 'preact/hooks';
 import type { Act, Acted, Scene, Wish } from './scene.ts';
 
@@ -11,7 +11,7 @@ export interface SceneSource {
   pauseMs(tookMs: number): number;
 }
 
-/** The newest scene, and since when no newer one has come, if requests fail. */
+/** The newest scene and, while requests fail, the time of the first failure. */
 export interface Seen {
   readonly scene?: Scene;
   readonly failedAtMs?: number;
@@ -20,7 +20,7 @@ export interface Seen {
 /** The pause after a request without an answer. */
 const RETRY_MS = 2_000;
 
-/** Asks again and again, one request at a time. A hidden page does not ask. A new wish is sent at once. */
+/** Polls the source, one request at a time. A hidden page sends no requests. A new `wish` is sent at once. */
 export const useScene = (source: SceneSource, wish: Wish): Seen => {
   const [seen, setSeen] = useState<Seen>({});
   useEffect(() => {
@@ -30,7 +30,7 @@ export const useScene = (source: SceneSource, wish: Wish): Seen => {
       const scene = await source.scene(wish).catch(() => undefined);
       if (isOver) return;
       setSeen((was) => (scene ? { scene } : { failedAtMs: Date.now(), ...was }));
-      // A browser gives no frames to a hidden page.
+      // A browser runs no animation frames for a hidden page, so the polling pauses there.
       const next = (): void => void requestAnimationFrame(() => isOver || void ask());
       setTimeout(next, scene ? source.pauseMs(performance.now() - beganAtMs) : RETRY_MS);
     };

@@ -1,4 +1,7 @@
-/** The links of a scene as lines between places, and the entries that travelled along them. Pure. */
+/**
+ * Pure functions for the network drawing of the live page: the positions of the nodes, the links between them, and the
+ * entries that travelled along the links.
+ */
 import type { Entry } from '../recording.ts';
 import type { Carried, Link, Overview } from './scene.ts';
 
@@ -22,7 +25,7 @@ export interface Position {
   readonly y: number;
 }
 
-/** If the ends differ, the later state of this list counts. */
+/** If the two ends report different states, the one that comes later in this list counts. */
 const STATES: readonly Link['state'][] = ['open', 'lost', 'cut'];
 
 export const wiresOf = (nodes: readonly Overview[]): readonly Wire[] => {
