@@ -1,4 +1,7 @@
-/** Messages as arrows, from the moment at which they are sent to those at which they arrive. */
+/**
+ * Draws the gossip messages on the page of a run as arrows, from the moment at which they are sent to those at which
+ * they arrive.
+ */
 import type { Moments } from '../moments.ts';
 import type { Event } from '../recording.ts';
 import { listed } from '../sentences.ts';
@@ -22,13 +25,13 @@ interface Point {
   readonly y: number;
 }
 
-/** Where the arrow leaves its lane, and where a message turns down that arrives later than it should. */
+/** The horizontal positions and the direction of an arrow, and whether its message arrives late. */
 export const placesOf = ({ arrow, all, layout }: Pick<ArrowProps, 'arrow' | 'all' | 'layout'>) => {
   const said = all.recording.events[arrow.event] as Say;
   const { lanes, betweenPx, widthPx } = layout;
   const from = lanes.findIndex(({ name }) => name === said.node);
   const to = lanes.findIndex(({ name }) => name === said.to);
-  // Somebody without a lane is beside the other node, on the outer side.
+  // A node without a lane is placed beside the other node, on the outer side.
   const beside = (other: number): number => {
     const x = lanes[other]?.x ?? 0;
     const away = 40 + 0.45 * betweenPx;
@@ -52,7 +55,7 @@ export const placesOf = ({ arrow, all, layout }: Pick<ArrowProps, 'arrow' | 'all
 export const line = (...points: readonly Point[]): string =>
   `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;
 
-/** The point of an arrow that comes from `from`. */
+/** The head of an arrow that comes from `from`. */
 export const tip = (from: Point, { x, y }: Point): string => {
   const length = Math.hypot(x - from.x, y - from.y) || 1;
   const [along, across] = [(x - from.x) / length, (y - from.y) / length];
@@ -65,7 +68,10 @@ export const tip = (from: Point, { x, y }: Point): string => {
 
 export const CROSS = 'l12 12m0 -12l-12 12';
 
-/** How far a message gets that is lost: on narrow drawings there is no room for a word behind the cross. */
+/**
+ * The length of the arrow of a lost message. It is longer in a narrow drawing, which has no room for a word after the
+ * cross.
+ */
 const lostPx = (gapPx: number): number => gapPx * (gapPx < 170 ? 0.88 : 0.74);
 
 export const ArrowLines = (props: ArrowProps) => {
@@ -161,11 +167,11 @@ export const ArrowLabel = (props: ArrowProps) => {
   const part = (gapPx * 0.45) / Math.max(1, Math.abs(toPx - fromPx));
   const isFar = isLate && end.moment > arrow.moment;
   const y = isFar || end.as !== 'arrives' ? arrow.top + 4 : arrow.top + (middle - arrow.top) * part;
-  // What waits or comes late stands where it turns down, so the label begins at its lane.
+  // The arrow of a waiting or late message turns down near its sender's lane, so its label begins there.
   const isAside = isFar || end.as === 'waits';
   const side = isAside ? { 'data-from': direction > 0 ? 'left' : 'right' } : {};
   const wantedPx = fromPx + direction * (isAside ? 20 : gapPx * 0.45);
-  // Long words of a message near the edge stay in the drawing.
+  // A long label near the edge is moved so that it stays inside the drawing.
   const halfPx = isAside ? 0 : Math.min(layout.widthPx, 10 + 7 * (label.words?.length ?? 0)) / 2;
   const x = Math.max(halfPx, Math.min(layout.widthPx - halfPx, wantedPx));
   const maxPx = gapPx * 0.62;

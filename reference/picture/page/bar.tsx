@@ -1,4 +1,7 @@
-/** The footer: the chosen moment as a sentence, what can be done there, and the way to other moments. */
+/**
+ * The footer of the page of a run: the chosen moment as a sentence, the buttons for it, and the controls that choose
+ * another moment.
+ */
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Moments } from '../moments.ts';

@@ -1,4 +1,4 @@
-/** Entries as blocks in the colour of their author. */
+/** Draws entries as blocks in the colour of their author, on the page of a run and on the live page. */
 import { partsOf, type Landed } from '../moments.ts';
 import type { Entry } from '../recording.ts';
 import type { Look } from './look.ts';

@@ -1,20 +1,20 @@
-/** Buttons that a page gives to a drawing, and the choice between two things. */
+/** Two controls for pages with drawings: a row of buttons for actions, and a switch between options. */
 
 /** Something that the reader can do now. */
 export interface ButtonAction {
   readonly label: string;
-  /** For screen readers, where the label alone does not say enough: `Lose ann#1 to cleo`. It begins like the label. */
+  /** The name for screen readers, if the label alone is not enough: `Lose ann#1 to cleo`. It begins like the label. */
   readonly name?: string;
   /** The key that does the same, as in `KeyboardEvent.key`. */
   readonly key?: string;
   readonly run: () => void;
-  /** It stays in its place, and cannot be chosen now. */
+  /** Whether the action is unavailable at present. Its button stays in place. */
   readonly off?: boolean;
 }
 
 /**
- * A button whose place stays the same is the same element, whatever it does next, and one that is off is not
- * disabled: so the focus stays where it is.
+ * A row of buttons that keeps the keyboard focus. The button at each position stays the same element when its action
+ * changes, and one that is `off` does not get the attribute `disabled`.
  */
 export const Buttons = ({ actions }: { readonly actions: readonly ButtonAction[] }) => (
   <div class="buttons">
@@ -35,14 +35,14 @@ export const Buttons = ({ actions }: { readonly actions: readonly ButtonAction[]
 );
 
 interface ChoiceProps {
-  /** What is chosen here, for those who do not see it. */
+  /** The name of the choice, for screen readers. */
   readonly label: string;
   readonly options: readonly string[];
   readonly chosen: number;
   readonly choose: (chosen: number) => void;
 }
 
-/** `Your code | Reference`. */
+/** A switch between options, such as `Your code | Reference`. */
 export const Choice = ({ label, options, chosen, choose }: ChoiceProps) => (
   <div class="choice" role="group" aria-label={label}>
     {options.map((option, place) => (

@@ -1,4 +1,4 @@
-/** The nodes above their lanes, with what each of them holds at the chosen moment. */
+/** Draws a card for each node above its lane on the page of a run, with the node's state at the chosen moment. */
 import type { Moments, NodeState } from '../moments.ts';
 import type { Entry } from '../recording.ts';
 import { listed } from '../sentences.ts';
@@ -19,13 +19,13 @@ interface CardsProps {
 
 /** With more authors than this, a card has one slot for each. */
 const ROWS_MAX = 5;
-/** With more than this, it only counts entries. */
+/** With more authors than this, a card only counts entries. */
 const AUTHORS_MAX = 8;
 const SLOT_PX = 26;
 /** In narrower lanes everything in a card is small. */
 const NARROW_PX = 60;
 
-/** A length that grows with the letters, as the drawing does. */
+/** Converts pixels to a length that grows with the font size, as the drawing does. */
 const inLetters = (px: number): string => `${px / 16}rem`;
 
 export const Cards = ({ all, at, layout, ofNode }: CardsProps) => {
@@ -37,7 +37,7 @@ export const Cards = ({ all, at, layout, ofNode }: CardsProps) => {
   const tops = topsOf(nodes);
   const look = lookOf(recording.names, isCompact);
   const cardPx = Math.min(250, betweenPx - (betweenPx < NARROW_PX ? 3 : 8));
-  // A colour alone names nobody.
+  // A slot needs a name or an initial, because a colour alone does not identify the author.
   const areNamed = betweenPx >= NARROW_PX || authors.every((author) => look.initialOf(author));
   const areMany = authors.length > AUTHORS_MAX || !areNamed;
   const hasBooks = all.moments.at(-1)!.nodes.some(({ claimed }) => claimed?.balances);
@@ -159,7 +159,7 @@ interface BalancesProps {
   readonly names: readonly string[];
 }
 
-/** What these people have, by the books of the node. */
+/** The balances of these people in the node's ledger. */
 const Balances = ({ node: { claimed }, names }: BalancesProps) => {
   const balances = new Map(Object.entries(claimed?.balances ?? {}));
   const signed = (amount = 0): string => {

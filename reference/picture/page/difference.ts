@@ -1,13 +1,15 @@
-/** Where two runs of one schedule begin to differ. Pure. */
+/**
+ * Pure functions that find where two runs of one schedule begin to differ, so that the page of a run can compare them.
+ */
 import { momentAt } from '../moments.ts';
 import type { Take } from '../recording.ts';
 import { momentsOf, opening } from './moments.ts';
 
 /** Where a run begins to differ from another one. */
 export interface Difference {
-  /** The place of the first event that differs. */
+  /** The index of the first event that differs. */
   readonly event: number;
-  /** `from here on "Reference" differs`. */
+  /** The text of the mark, such as `from here on "Reference" differs`. */
   readonly words: string;
 }
 
@@ -17,7 +19,10 @@ const stepsOf = ({ recording: { events } }: Take): string =>
 /** Whether both are runs of one schedule, so that their moments can be compared. */
 const areAlike = (one: Take, other: Take): boolean => stepsOf(one) === stepsOf(other);
 
-/** What is compared. Outside of gossip, two correct programs send different messages, so only states and answers count. */
+/**
+ * The parts of a run that are compared. Outside of gossip, two correct programs send different messages, so only states
+ * and answers count.
+ */
 const sightsOf = ({
   recording,
 }: Take): readonly { readonly event: number; readonly text: string }[] =>
@@ -32,8 +37,8 @@ const sightsOf = ({
         .map(({ event, words }) => ({ event, text: words }));
 
 /**
- * Where a reader sees that a run differs from another one of the same schedule; undefined: nowhere, or there is none.
- * A name of a question or a timer that differs changes no moment.
+ * Finds where a run visibly differs from another one of the same schedule. Returns undefined if it does not, or if
+ * there is no such run. A different name of a request or a timer does not count, because it changes no moment.
  */
 export const differenceOf = (one: Take, other: Take | undefined): Difference | undefined => {
   if (!other || one === other || !areAlike(one, other)) return undefined;

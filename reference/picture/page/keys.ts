@@ -1,4 +1,4 @@
-/** Keys that work anywhere on a page, except where somebody types or chooses from a menu. */
+/** A hook for keyboard shortcuts that work anywhere on a page, except where somebody types or chooses from a menu. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
 /** What a key does, by `KeyboardEvent.key`; letters in lower case. */
@@ -18,7 +18,7 @@ export const useKeys = (keys: Keys): void => {
     const pressed = (event: KeyboardEvent): void => {
       const isOther = event.ctrlKey || event.metaKey || event.altKey || event.shiftKey;
       if (isOther || event.defaultPrevented || isTyping(event.target)) return;
-      // A key that is held goes on through the run, and does nothing else a second time.
+      // An arrow key that is held down keeps moving through the run. Other keys do not repeat.
       if (event.repeat && !event.key.startsWith('Arrow')) return;
       const name = event.key.length === 1 ? event.key.toLowerCase() : event.key;
       const run = Object.hasOwn(latest.current, name) ? latest.current[name] : undefined;

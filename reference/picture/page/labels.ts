@@ -1,4 +1,4 @@
-/** What stands on the arrow of a message: blocks for entries, or a few words. Pure. */
+/** Pure functions that make the label on the arrow of a gossip message: blocks for entries, or a few words. */
 import type { NodeState } from '../moments.ts';
 import type { Entry, Said } from '../recording.ts';
 import { listed } from '../sentences.ts';
@@ -26,7 +26,7 @@ export const labelOf = (said: Said, receiver: NodeState | undefined): Label => {
   return { blocks: [], asked: [], words: otherwise ?? 'no entries' };
 };
 
-/** What a digest names that its receiver does not hold, or the other way round. */
+/** The label of a digest: the counters in which it differs from what its receiver holds. */
 const newsIn = ({ clock = {} }: Said, receiver: NodeState | undefined): string => {
   const rows = new Map(receiver?.rows.map(({ author, upTo }) => [author, upTo]));
   const names = [...new Set([...rows.keys(), ...Object.keys(clock)])];

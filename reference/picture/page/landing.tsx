@@ -1,4 +1,7 @@
-/** Entries where they reach a node. When the reader comes to that moment, they come over from their sender. */
+/**
+ * Draws the entries that reach a node, on the page of a run. When the reader chooses that moment, they fly in from
+ * their sender.
+ */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Moments } from '../moments.ts';
 import { landedPx } from './arrows.tsx';
@@ -55,7 +58,7 @@ export const Landing = ({ all, layout, look, row, isChosen }: LandingProps) => {
   );
 };
 
-/** The place of the message that arrives in this event. */
+/** The index of the event that sent the message which arrives in this event. */
 const saidAt = ({ recording }: Moments, event: number): number | undefined => {
   const happened = recording.events[event];
   return happened?.on === 'hear' ? happened.of : undefined;

@@ -1,4 +1,7 @@
-/** The drawing: lanes of nodes, and what happens between them. Only rows near the window are drawn. */
+/**
+ * The space-time diagram on the page of a run: a lane for each node, and what happens between them. Only rows near the
+ * window are drawn.
+ */
 import type { ComponentChildren, Ref } from 'preact';
 import { counted } from '#reference/terminal/printable.ts';
 import { momentAt, type Moment, type Moments } from '../moments.ts';
@@ -21,7 +24,7 @@ export interface LanesProps {
   readonly all: Moments;
   readonly at: number;
   readonly layout: Layout;
-  /** What of the drawing is in the window, and a little more. */
+  /** The part of the drawing that is in the window, and a little more. */
   readonly span: Span;
   readonly choose: (at: number) => void;
   readonly ofMessage?: ((event: number) => readonly ButtonAction[]) | undefined;
@@ -116,10 +119,10 @@ export const Lanes = (props: LanesProps) => {
   );
 };
 
-/** Moments below a line across the drawing. */
+/** The kinds of moment that get a line across the drawing. */
 const RULED: ReadonlySet<Moment['kind']> = new Set(['step', 'write']);
 
-/** The place of the last row that begins above. */
+/** The index of the last row that begins at or above `y`. */
 const rowAt = (rows: readonly DrawingRow[], y: number): number => {
   let [low, high] = [0, rows.length - 1];
   while (low < high) {
@@ -136,7 +139,7 @@ interface RowProps {
   readonly layout: Layout;
 }
 
-/** Time that passes, and nodes that stop and start. */
+/** Draws the marks on the lanes for time that passes, and for nodes that stop and start. */
 const RowLines = ({ row, all, layout: { lanes } }: RowProps) => {
   const moment = all.moments[row.last]!;
   const { top, height } = row;
@@ -149,7 +152,7 @@ const RowLines = ({ row, all, layout: { lanes } }: RowProps) => {
       {lanes.map(({ name, x }) => {
         const runs = states.get(name)?.runs ?? true;
         const ran = earlier.get(name)?.runs ?? true;
-        // Below the words of the step.
+        // The mark of a stop or a start is below the words of the step.
         const turn = top + height - 5;
         return (
           <g key={name}>

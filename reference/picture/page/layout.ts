@@ -1,4 +1,4 @@
-/** Where everything of a drawing stands, in pixels: a lane for each node, and time runs down. Pure. */
+/** Pure functions that lay out the space-time diagram of a run, in pixels. Each node has a lane, and time runs down. */
 import { momentAt, partsOf, type Moments } from '../moments.ts';
 import { extraHeightPx } from './protocol/heights.ts';
 
@@ -9,14 +9,14 @@ export interface Lane {
 
 /** A row of the drawing: one moment, or several that happen at nodes without a lane. */
 export interface DrawingRow {
-  /** Its place among the rows. */
+  /** Its index among the rows. */
   readonly place: number;
   readonly first: number;
   readonly last: number;
   readonly isFolded: boolean;
   readonly top: number;
   readonly height: number;
-  /** Where the buttons end that a message below it may have; else where the row ends. */
+  /** The lower edge of the row, including the buttons below a message that waits. */
   readonly bottom: number;
   /** The height at which arrows begin and end. */
   readonly middle: number;
@@ -25,14 +25,14 @@ export interface DrawingRow {
 /** What becomes of a message: it arrives once or twice, is lost, or nothing has been decided. */
 export interface End {
   readonly as: 'arrives' | 'lost' | 'waits';
-  /** The moment at which that happens; that of the message, if it is lost or waits at once. */
+  /** The moment at which that happens. If the message is lost or waits at once, it is the moment of sending. */
   readonly moment: number;
   /** A late copy arrives. */
   readonly isCopy?: boolean;
 }
 
 export interface Arrow {
-  /** The place of the message among the events. */
+  /** The index of the event that sends the message. */
   readonly event: number;
   /** The moment at which it is sent. */
   readonly moment: number;
@@ -90,7 +90,7 @@ const rowSizeOf = (all: Moments, place: number, end: End | undefined, widthPx: n
   if (!(replicas ?? cards) || !['say', 'hear', 'miss'].includes(kind)) {
     return sizeOf(kind === 'hear' && landed.length > 0 ? 38 : HEIGHTS[kind]);
   }
-  // Except in gossip, a message is drawn where it ends: with its label above it, and its effect below.
+  // Except in gossip, a message is drawn where it ends, with its label above it and its effect below.
   if (end && end.moment > place) return sizeOf(6);
   const say = happened && 'of' in happened ? events[happened.of] : happened;
   const extraPx =
@@ -105,7 +105,7 @@ interface Sizes {
   readonly notePx: number;
   /** The height of the buttons below a message that waits. */
   readonly buttonsPx: number;
-  /** The moment from which on another run is different: there is room for a line above it. */
+  /** The first moment that differs from another run. The layout leaves room for a line above it. */
   readonly differsAt?: number | undefined;
 }
 
@@ -124,7 +124,7 @@ export const layoutOf = (
   const endsOf = endsIn(all);
   const isShown = shownIn(all, new Set(names));
   const rows: DrawingRow[] = [];
-  /** The place of the row of each moment. */
+  /** The index of the row of each moment. */
   const places: number[] = [];
   let top = 12;
   for (const [place, moment] of moments.entries()) {
@@ -155,7 +155,7 @@ export const layoutOf = (
     const shown = ends.filter((end) => !rowOf(end.moment).isFolded);
     if (shown.length === 0) return [];
     const middles = shown.map((end) => rowOf(end.moment).middle);
-    // Of a message from a node without a lane, only the end is drawn.
+    // If the sender has no lane, only the end of the message is drawn.
     const row = rowOf(moment);
     const top = row.isFolded ? middles[0]! - 10 : row.middle;
     return [{ event, moment, ends: shown, top, bottom: Math.max(top, ...middles) }];
@@ -174,7 +174,7 @@ export const layoutOf = (
   };
 };
 
-/** What becomes of every message that has an arrow of its own, by the place of its event. */
+/** The ends of every message that has an arrow of its own, by the index of its event. */
 const endsIn = ({
   moments,
   recording: { events },

@@ -1,15 +1,17 @@
-/** How entries look: the colour of their author, and as much of the name as there is room for. Pure. */
+/**
+ * Pure functions that choose how an entry looks on a page: the colour of its author, and as much of its name as fits.
+ */
 import { partsOf } from '../moments.ts';
 import type { Entry } from '../recording.ts';
 
 export interface Look {
   /** A class of the style sheet: `hue0` to `hue6`. */
   readonly hueOf: (author: string) => string;
-  /** `a` for ann, if no other name begins with it; else nothing. */
+  /** The initial of an author, such as `a` for ann. It is empty unless all names have different initials. */
   readonly initialOf: (author: string) => string;
-  /** `ann#2`, or `a2` where there is little room. */
+  /** The name of an entry: `ann#2`, or `a2` where there is little room. */
   readonly textOf: (entry: Entry) => string;
-  /** About how wide a block with this text is. */
+  /** The approximate width of a block with this text. */
   readonly widthPx: (text: string) => number;
 }
 

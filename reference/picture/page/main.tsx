@@ -1,4 +1,7 @@
-/** The page of recorded runs and of drawings. Its data stand in the page: base64 of the JSON of `PageContent`, deflated. */
+/**
+ * The entry point of the script for the page of recorded runs and of drawings. The data is inside the page: the JSON of
+ * `PageContent`, deflated and in base64.
+ */
 import { render } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { PageContent } from '../drawing.ts';

@@ -1,4 +1,7 @@
-/** The moments of a recording, computed once: several parts of a page need them, and so does the page itself. */
+/**
+ * Caches the moments of a recording, because a page and several of its parts need them, and chooses where the page
+ * opens.
+ */
 import { momentAt } from '../moment.ts';
 import { momentsOf as computed, type Moments } from '../moments.ts';
 import type { Recording } from '../recording.ts';

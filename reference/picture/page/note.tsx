@@ -1,4 +1,4 @@
-/** Why the first bad moment is bad, beside the node to which it happens. */
+/** Draws the note that explains the first wrong moment of a run, beside the node at which it happens. */
 import type { Ref } from 'preact';
 import { isOverdue } from '../fault.ts';
 import type { Moments } from '../moments.ts';
@@ -14,7 +14,7 @@ interface NoteProps {
 
 const WIDTH_MAX_PX = 430;
 const EDGE_PX = 6;
-/** Between the moment and the note. */
+/** The gap between the moment and the note. */
 export const NOTE_GAP_PX = 12;
 
 export const Note = ({ all, layout, boxRef }: NoteProps) => {

@@ -1,4 +1,7 @@
-/** What a card shows of a node: a row of numbered slots for each author. Pure. */
+/**
+ * Pure functions that compute the entries on a node's card on the page of a run: a row of numbered slots for each
+ * author.
+ */
 import { holds, partsOf, type Moments, type NodeState, type HeldRange } from '../moments.ts';
 import type { Entry } from '../recording.ts';
 
@@ -41,7 +44,10 @@ const rowOf = ({ rows }: NodeState, author: string): HeldRange | undefined =>
 const reachOf = ({ upTo, beyond }: HeldRange): number =>
   Math.max(upTo, ...beyond.map((entry) => partsOf(entry).number));
 
-/** At most `max` slots, so that they fit into one line; what is left out is counted. */
+/**
+ * The slots of one author. There are at most `max`, so that they fit into one line, and entries that are left out are
+ * counted.
+ */
 export const slotsOf = (
   node: NodeState,
   author: string,

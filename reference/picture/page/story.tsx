@@ -1,4 +1,7 @@
-/** What a recorded run is about: what is wrong, why, where to look, and the steps that led to it. */
+/**
+ * The panel that explains a recorded run beside its drawing: what is wrong, why, where to look, and the steps that led
+ * to it.
+ */
 import type { ComponentChildren, TargetedKeyboardEvent } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { momentAt } from '../moments.ts';
@@ -12,7 +15,7 @@ interface StoryProps {
   readonly recording: Recording;
   readonly at: number;
   readonly choose: (at: number) => void;
-  /** Such as a choice of runs. It stands above what it changes most: the logs, or else the steps. */
+  /** Extra content, such as a choice of runs. It is placed above what it changes most: the logs, or else the steps. */
   readonly children?: ComponentChildren;
 }
 

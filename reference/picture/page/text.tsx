@@ -1,4 +1,7 @@
-/** The whole run in words, for those who do not see the drawing, and to copy. Made when somebody opens it. */
+/**
+ * The section "All as text" on the page of a run, for readers who cannot see the drawing, and for copying. Its content
+ * is rendered when it is opened.
+ */
 import { useState } from 'preact/hooks';
 import { mermaidOf } from '../mermaid.ts';
 import type { Recording } from '../recording.ts';
@@ -14,7 +17,7 @@ export const Text = ({
   recording,
   isPrinted,
 }: TextProps & {
-  /** On paper nobody can open it. */
+  /** Whether the page is being printed. The section is then open, because nobody can open it on paper. */
   readonly isPrinted: boolean;
 }) => {
   const [isOpened, setOpen] = useState(false);

@@ -1,9 +1,11 @@
-/** The time in which nodes are stopped or cut off from each other, as a tint of the drawing and of the slider. */
+/** Tints the drawing of a run and its slider for the time in which nodes are stopped or cut off from each other. */
 import type { Moments, NodeState } from '../moments.ts';
 import type { Recording } from '../recording.ts';
 import type { Layout, DrawingRow } from './layout.ts';
 
-/** Nodes from which nothing arrives. In a large network most pairs never had a link, and that is no news. */
+/**
+ * The nodes from which this node is cut off. In a large network most pairs never had a link, and those are left out.
+ */
 export const cutFrom = (
   { name, cutFrom: others }: NodeState,
   { apart = [], names }: Recording,
@@ -19,7 +21,10 @@ interface TroubleProps {
   readonly row: DrawingRow;
 }
 
-/** Between neighbours that are cut off from each other, or else along the lanes; and where a node is stopped. */
+/**
+ * Tints one row: between neighbours that are cut off from each other, or else along the lanes of nodes that are cut
+ * off. The lane of a stopped node is tinted too.
+ */
 export const Trouble = ({ all, layout, row }: TroubleProps) => {
   const { lanes, rows, heightPx } = layout;
   const { nodes } = all.moments[row.last]!;

@@ -1,6 +1,6 @@
 /**
- * A recorded run to step through: the nodes, the drawing, and the moment that is chosen. Whoever uses it keeps
- * the place of that moment, and may add buttons to moments, nodes and messages that wait.
+ * The component in which a reader steps through a recorded run: the nodes, the drawing, and the chosen moment. The
+ * caller keeps the index of that moment, and may add buttons to moments, to nodes and to messages that wait.
  */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
@@ -29,16 +29,16 @@ export { Story } from './story.tsx';
 
 export interface ViewProps {
   readonly recording: Recording;
-  /** The place of the chosen moment, among those of `momentsOf`. */
+  /** The index of the chosen moment among those of `momentsOf`. */
   readonly at: number;
   readonly choose: (at: number) => void;
-  /** What can be done at this moment. The keys work too. */
+  /** The actions at this moment. Their keyboard shortcuts work too. */
   readonly actions?: readonly ButtonAction[] | undefined;
-  /** What can be done with a node: buttons of its card. */
+  /** The actions for a node, which become buttons on its card. */
   readonly ofNode?: ((name: string) => readonly ButtonAction[]) | undefined;
-  /** What can be done with a message about which nothing has been decided, by the place of its event. */
+  /** The actions for a message that waits for a decision, by the index of its event. */
   readonly ofMessage?: ((event: number) => readonly ButtonAction[]) | undefined;
-  /** What stands beside the drawing; on a phone above it. */
+  /** The content beside the drawing, or above it on a phone. */
   readonly aside?: ComponentChildren;
   /** One more line of the footer. */
   readonly tray?: ComponentChildren;
@@ -107,7 +107,8 @@ export const View = (props: ViewProps) => {
     b: all.bad === undefined ? undefined : () => choose(all.bad!),
   });
 
-  // A page opens at its top, unless it begins further down. Whoever clicks sees where.
+  // If `isSeen` is true, the page does not scroll to the chosen moment. That is so after a click on a row, and when the
+  // page opens, unless it opens at a wrong moment or at a later moment of a run with `cards`.
   const isSeen = useRef(all.bad === undefined && (at === 0 || !recording.cards));
   const opened = useMemo(() => ({ at, isUntouched: !ofMessage }), [all]);
   useEffect(() => {
@@ -124,11 +125,12 @@ export const View = (props: ViewProps) => {
     const [from, to] = [fieldPx + row.top * scale, fieldPx + row.bottom * scale];
     const more = at === all.bad ? notePx * scale : 0;
     if (more > 0 && recording.cards) {
-      // The cause of a protocol's failure stands above it, so the note goes to the foot of the window.
+      // The cause of a protocol's failure is drawn above the failure, so the note goes to the bottom of the window.
       const belowPx = innerHeight - document.querySelector('footer')!.offsetHeight;
       scrollTo({ top: Math.min(from - above, to + more - belowPx) });
     } else if (from < scrollY + above + 8 || to + more > scrollY + innerHeight - footerPx) {
-      // The cards of servers are tall, and the messages that wait stand above the end.
+      // The last row is placed low in the window, because the cards of servers are tall and waiting messages are above
+      // it.
       const isLow =
         ofMessage && (recording.replicas ?? recording.cards) && more === 0 && row === rows.at(-1);
       scrollTo({ top: from - above - freePx * (isLow ? 0.8 : 0.4) });
@@ -189,10 +191,10 @@ const hasOverviewAbove = (): boolean => {
   return !!aside && getComputedStyle(aside).position === 'static';
 };
 
-/** The drawing on paper: it fits on A4 and on Letter. */
+/** The width of the drawing on paper. It fits on A4 and on Letter. */
 const PAPER_PX = 680;
 const BUTTONS_PX = 46;
 /** In a replicated log, the label of the next message stands above its arrow. */
 const LABEL_PX = 10;
-/** About how high the footer is. */
+/** The approximate height of the footer. */
 const FOOTER_PX = 150;

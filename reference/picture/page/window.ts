@@ -1,14 +1,17 @@
-/** What of a drawing is in the window, and how wide it is: measured when that changes, not while drawing. */
+/**
+ * Hooks that measure which part of a drawing is in the browser's window, and how large it is. They measure when that
+ * changes, not during rendering.
+ */
 import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 
-/** Pixels from the top of the drawing. */
+/** A vertical range, in pixels from the top of the drawing. */
 export interface Span {
   readonly from: number;
   readonly to: number;
 }
 
-/** Rows beyond the window are drawn too, and drawn again only after so many pixels. */
+/** Rows beyond the window are drawn too, and are drawn again only after scrolling by this many pixels. */
 const STEP_PX = 400;
 
 export const useSpan = (box: RefObject<HTMLElement | null>): Span => {
@@ -43,11 +46,11 @@ export const useStuck = (box: RefObject<HTMLElement | null>): boolean => {
   return isStuck;
 };
 
-/** The size of an element; zero before it is there. */
+/** The size of an element. It is zero until the element exists. */
 export const useSize = (box: RefObject<HTMLElement | null>) => {
   const [size, setSize] = useState({ widthPx: 0, heightPx: 0 });
   const [element, setElement] = useState<HTMLElement | null>(null);
-  // An element may come later than what surrounds it.
+  // An element may be rendered later than the component around it.
   useLayoutEffect(() => setElement(box.current));
   useLayoutEffect(() => {
     if (!element) return;
@@ -83,7 +86,7 @@ export const usePrinting = (): boolean => {
 /** How much of a long drawing is printed. */
 const PRINTED_PX = 2_000;
 
-/** What is printed of a drawing: all of it, or as much as there is room for around these pixels. */
+/** The part of a drawing that is printed: all of it, or as much as fits around `middlePx`. */
 export const printedSpan = (middlePx: number, heightPx: number): Span => {
   const from = Math.max(0, Math.min(middlePx - PRINTED_PX / 2, heightPx - PRINTED_PX));
   return { from, to: Math.min(heightPx, from + PRINTED_PX) };

@@ -1,4 +1,4 @@
-/** A graph: the browser lays out the boxes, and the arrows are drawn between the places where they ended up. */
+/** Draws a graph on the page of a check. The browser lays out the boxes, and then the arrows are drawn between them. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Box, Chip, Graph } from '../../drawing.ts';
 import { useSize } from '../window.ts';

@@ -63,7 +63,7 @@ export const Illustrations = ({ all }: { readonly all: readonly Illustration[] }
   const [chosen, choose] = useState(0);
   useKeys({ c: () => choose((chosen + 1) % all.length) });
   const { label, title, law, finding, drawings, problem } = all[chosen]!;
-  // The page does not claim that the law holds, because a check skips a mistake that another one reports.
+  // The page does not claim that the property holds, because a check skips a mistake that another check reports.
   const outcome =
     problem === undefined ? 'This check reports no mistake here' : 'The code did not run';
   return (

@@ -1,6 +1,6 @@
 /**
  * Puts the boxes of a graph into rows, as Sugiyama's method does. An arrow that spans several rows gets a gap in each
- * row between, so that it never passes behind a box. Pure: the browser gives the sizes.
+ * row between, so that it never passes behind a box. The functions are pure, because the sizes are left to the browser.
  */
 import type { Box } from '../../drawing.ts';
 

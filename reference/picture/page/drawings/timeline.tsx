@@ -1,4 +1,6 @@
-/** A timeline: a row for each event, and in each lane a bar for as long as a state lasts. */
+/**
+ * Draws a timeline on the page of a check: a row for each event, and in each lane a bar for as long as a state lasts.
+ */
 import type { Chip, Timeline } from '../../drawing.ts';
 import { withBreaks } from './line-breaks.tsx';
 

@@ -1,6 +1,6 @@
-/** The room that words on the lanes and arrows of any protocol need. Pure. */
+/** A pure function that estimates the height of texts on lanes and arrows, on the page of a run of any protocol. */
 
-/** As in the style sheet, which cuts what is longer. */
+/** These values are the same as in the style sheet, which cuts off longer texts. */
 const [LINES_MAX, LINE_PX] = [3, 15];
 /** A little more than the mean width of a letter, because lines break between words. */
 const LETTER_PX = 7;

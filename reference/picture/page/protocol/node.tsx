@@ -1,4 +1,4 @@
-/** A node of any protocol in the drawing: its state on its card, and what it does on its lane. */
+/** Draws a node of any protocol on the page of a run: its state on its card, and its actions on its lane. */
 import { useMemo } from 'preact/hooks';
 import type { Moments, NodeState } from '../../moments.ts';
 import type { Card } from '../../recording.ts';
@@ -6,7 +6,10 @@ import type { DrawingRow, Layout } from '../layout.ts';
 
 const VIEW_LINES_MAX = 5;
 
-/** All cards that the node has in the run lie on each other, so that the drawing stays in place when one changes. */
+/**
+ * Stacks all cards that the node has during the run and shows one, so that the drawing stays in place when the card
+ * changes.
+ */
 export const NodeCard = ({ all, node }: { readonly all: Moments; readonly node: NodeState }) => {
   const cards = useMemo(() => {
     const states = all.moments.map(({ nodes }) => nodes.find(({ name }) => name === node.name));
@@ -47,7 +50,7 @@ interface RowProps {
   readonly row: DrawingRow;
 }
 
-/** The words name the node, because on a phone they can cover all lanes. */
+/** Draws an action of a node. The text names the node, because on a phone it can cover all lanes. */
 export const NodeDeed = ({ all, layout, row }: RowProps) => {
   const { kind, node, event, words } = all.moments[row.last]!;
   const lane = layout.lanes.find(({ name }) => name === node);

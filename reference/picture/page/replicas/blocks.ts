@@ -1,16 +1,19 @@
-/** A log as blocks, each with the term of its entry, as in the figures of the Raft paper. Pure. */
+/**
+ * Pure functions that turn a replicated log into blocks, each with the term of its entry, as in the figures of the Raft
+ * paper.
+ */
 import type { Replica } from '../../recording.ts';
 
 /** One entry, or a long row of entries that look the same. */
 export interface LogBlock {
-  /** Of its first entry, from 1. */
+  /** The log index of its first entry, counted from 1. */
   readonly index: number;
   readonly count: number;
   readonly term: number;
   readonly isCommitted: boolean;
 }
 
-/** A longer row is one block. */
+/** A longer row of entries that look the same becomes one block. */
 const ROW_MAX = 4;
 
 export const blocksOf = ({
@@ -32,6 +35,6 @@ export const blocksOf = ({
   return rows.flatMap((row) => (row.length > ROW_MAX ? { ...row[0]!, count: row.length } : row));
 };
 
-/** Whether both have the same entries, and the same of them are committed. */
+/** Whether two servers have the same entries and the same commit index. */
 export const isSameLog = (left: Replica, right: Replica): boolean =>
   left.commitIndex === right.commitIndex && left.log.join() === right.log.join();

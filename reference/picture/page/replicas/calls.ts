@@ -1,20 +1,28 @@
-/** The history of the clients in a recording. Pure. */
+/**
+ * A pure function that extracts the clients' history from a recording: their operations, with invocations and
+ * responses.
+ */
 import type { Recording } from '../../recording.ts';
 
 /** One operation. Invocations and responses are numbered in their order, because much happens in one millisecond. */
 export interface Call {
-  /** `ann: pay ben 5` */
+  /** The client and its operation, such as `ann: pay ben 5`. */
   readonly text: string;
-  /** The place of its invocation among the events. */
+  /** The index of its invocation among the events. */
   readonly event: number;
   readonly from: number;
   response?: { readonly text: string; readonly to: number; readonly isWrong: boolean };
 }
 
-/** In the order of their invocations. The history ends with a response that no order explains, if there is one. */
+/**
+ * The operations in the order of their invocations. If there is a response that no order explains, the history ends
+ * with it.
+ */
 export const callsOf = ({ events, finding }: Recording): readonly Call[] => {
   const calls: Call[] = [];
-  /** By the place of the invocation, and the latest of each client also by its name. */
+  /**
+   * The calls by the index of their invocation. The latest call of each client is also stored under the client's name.
+   */
   const open = new Map<string | number, Call>();
   let rank = 0;
   for (const [place, event] of events.entries()) {

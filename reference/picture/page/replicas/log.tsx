@@ -1,4 +1,7 @@
-/** One log: a block for each entry, in the colour of its term. A committed entry is filled. */
+/**
+ * Draws the replicated log of one server: a block for each entry, in the colour of its term. A committed entry is
+ * filled.
+ */
 import type { Replica } from '../../recording.ts';
 import { hueAt } from '../look.ts';
 import { blocksOf } from './blocks.ts';
@@ -7,7 +10,7 @@ interface LogProps {
   readonly replica: Replica;
   /** The index of an entry that is marked as wrong. */
   readonly wrong?: number | undefined;
-  /** Only so many blocks are shown, from the end. */
+  /** At most this many blocks are shown, from the end of the log. */
   readonly blocksMax?: number;
 }
 

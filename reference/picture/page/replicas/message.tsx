@@ -1,12 +1,12 @@
 /**
- * A message between servers, or between the nodes of any protocol. It runs down beside its sender's lane, and crosses
- * over with its label in the row where it ends. A server sends to all others at once, so straight arrows would hide
- * each other.
+ * Draws a message between the servers of a replicated log, or between the nodes of any protocol. It runs down beside
+ * its sender's lane, and crosses over with its label in the row where it ends. A server sends to all others at once, so
+ * straight arrows would hide each other.
  */
 import { CROSS, line, placesOf, tip, type ArrowProps } from '../arrows.tsx';
 import type { End } from '../layout.ts';
 
-/** Between lanes so far apart, a message is written in full. */
+/** If the lanes are at least this far apart, a message is written in full. */
 const WIDE_PX = 260;
 
 const crossingOf = (props: ArrowProps, { as, moment }: End) => {
@@ -37,7 +37,9 @@ export const MessageLines = (props: ArrowProps) => {
   });
 };
 
-/** The page of a user's own protocol has no lab that explains its signs. */
+/**
+ * Names the fate of a message in words, because the page of a user's own protocol has no lab that explains its symbols.
+ */
 const remarkOn = ({ as, isCopy }: End): string =>
   ({ arrives: isCopy ? ', again' : '', lost: ', lost', waits: ', held back' })[as];
 

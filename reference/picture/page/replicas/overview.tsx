@@ -1,4 +1,7 @@
-/** A whole run of a replicated log at a glance. A click chooses that moment of the drawing. */
+/**
+ * Draws summaries of a whole run of a replicated log: the logs step by step, and the clients' history. A click in them
+ * chooses that moment of the drawing.
+ */
 import { useMemo } from 'preact/hooks';
 import { momentAt } from '../../moments.ts';
 import type { Recording } from '../../recording.ts';
@@ -17,7 +20,7 @@ const STAGES_MAX = 6;
 /** With a longer log, a stage needs the whole width. */
 const ENTRIES_MAX = 2;
 
-/** The logs stage by stage, as in figure 8 of the paper. */
+/** The logs stage by stage, as in figure 8 of the Raft paper. */
 export const Logs = ({ recording, at, choose }: OverviewProps) => {
   const all = momentsOf(recording);
   const { moments, bad } = all;

@@ -1,4 +1,4 @@
-/** A server of a replicated log in the drawing: on its card, and on its lane. */
+/** Draws a server of a replicated log on the page of a run: its state on its card, and its changes on its lane. */
 import type { Moments } from '../../moments.ts';
 import type { Replica } from '../../recording.ts';
 import type { DrawingRow, Layout } from '../layout.ts';

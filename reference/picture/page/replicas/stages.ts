@@ -1,11 +1,14 @@
-/** The logs of all servers after each step that changes one of them. Pure. */
+/**
+ * Pure functions that divide a run of a replicated log into stages: the logs of all servers after each step that
+ * changes one of them.
+ */
 import type { Moment, Moments } from '../../moments.ts';
 import { isSameLog } from './blocks.ts';
 
 export interface Stage {
   /** The step, or the election that it causes, as a sentence without its full stop. */
   readonly words: string;
-  /** The place of the moment that is shown. */
+  /** The index of the moment that is shown. */
   readonly at: number;
   /** The index of an entry that a server loses at this moment, although some server has committed it. */
   readonly lost?: { readonly node: string; readonly index: number };
@@ -14,8 +17,8 @@ export interface Stage {
 const hasEntries = ({ nodes }: Moment): boolean => nodes.some(({ replica }) => replica?.log.length);
 
 /**
- * Each stage shows the last change of its step. If the run has a mistake, that moment is the last stage, unless the loss
- * of a committed entry follows. Empty for a run without entries.
+ * Each stage shows the last change of its step. If the run has a mistake, that moment is the last stage, unless the
+ * loss of a committed entry follows. A run without entries has no stages.
  */
 export const stagesOf = ({ recording, moments, bad = Infinity }: Moments): readonly Stage[] => {
   const replicas = new Map(Object.entries(recording.replicas ?? {}));
