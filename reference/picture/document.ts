@@ -1,9 +1,9 @@
 /**
- * The page file of a run: one HTML document with its script, its style and the recordings inside. It needs
- * no network and no server.
+ * Builds the page file of a run: one HTML document with its script, its style and the recordings inside. It needs no
+ * network and no server.
  *
- * What it shows was written by strangers. So the browser runs only the one script whose hash the document
- * names, and the script makes text nodes of everything that the recordings say.
+ * The content is untrusted. So the browser runs only the one script whose hash the document names, and the script shows
+ * all text of the recordings as text nodes.
  */
 import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
@@ -20,10 +20,10 @@ export interface PageBundle {
   readonly style: string;
 }
 
-/** The entry of the page's script. */
+/** The entry point of the page's script. */
 export const MAIN = fileURLToPath(new URL('./page/main.tsx', import.meta.url));
 
-/** The first lines of a page file. The generator tells the page of a run from other files. */
+/** The first lines of a page file. `generator` distinguishes the page of a run from other files. */
 const headOf = (generator = 'Murmuration'): string => `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -36,7 +36,7 @@ const headOf = (generator = 'Murmuration'): string => `<!doctype html>
  * @throws Error if a file cannot be read or has an error: the kit is at fault.
  */
 export const bundlePage = async (entry: string): Promise<PageBundle> => {
-  // Loaded when a page is made: a command that makes none does not wait for the bundler.
+  // The bundler is loaded here, so that a command that makes no page does not wait for it.
   const { build } = await import('esbuild');
   const { outputFiles } = await build({
     entryPoints: [entry],
@@ -61,7 +61,7 @@ export const bundlePage = async (entry: string): Promise<PageBundle> => {
   return { script: textOf('.js'), style: textOf('.css') };
 };
 
-/** Text as it stands in HTML, in an element or in a quoted attribute. */
+/** Escapes a text for use in an HTML element or in a quoted attribute. */
 export const escaped = (text: string): string =>
   text.replaceAll(/[&<>"']/g, (letter) => `&#${letter.codePointAt(0)};`);
 
@@ -81,20 +81,20 @@ const policyOf = ({ script, style }: PageBundle): string =>
 const packed = async (takes: PageContent): Promise<string> =>
   (await promisify(deflateRaw)(JSON.stringify(takes), { level: 9 })).toString('base64');
 
-/** What a person looks for among tabs and files: the fault, or what was run. */
+/** The title by which a person finds the page among tabs and files: the fault, or else what was run. */
 const titleOf = (shown: Take | Illustration): string => {
   if ('drawings' in shown) return shown.finding?.headline ?? shown.title;
   const { finding, title, names } = shown.recording;
   return capital(finding?.headline ?? title, names);
 };
 
-/** For a preview without scripts, and for an old browser. The script replaces it. */
+/** The text that a preview without scripts or an old browser shows. The script replaces it. */
 const NO_PICTURE =
   'If no picture appears here, save this file and open it in a current browser that may run scripts.';
 
 /**
- * A whole document. The element `takes` holds the data, which must not contain `<`. The script draws into the element
- * `page`. With a `generator` of its own, the page of a run cannot replace it.
+ * Builds a whole document. The element `takes` holds the data, which must not contain `<`. The script draws into the
+ * element `page`. If the document has its own `generator`, the page of a run cannot overwrite its file.
  */
 export const scriptedDocument = (
   bundle: PageBundle,
@@ -123,7 +123,7 @@ export const documentOf = async (bundle: PageBundle, takes: PageContent): Promis
 export const pageFile = async (takes: PageContent): Promise<string> =>
   documentOf(await bundlePage(MAIN), takes);
 
-/** A newer page may replace such a file. */
+/** Recognises the file of an earlier page, which a newer page may replace. */
 export const PAGE: OutputKind = {
   ...textKind('the page of a run', new RegExp(`^${headOf()}`)),
   failure: 'usage',

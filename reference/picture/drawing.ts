@@ -1,6 +1,6 @@
 /**
- * Drawings of what is no run of several nodes: a timeline or a graph, as JSON. A lab says what is in a drawing, and
- * the page lays it out for the width of its window.
+ * The JSON types of timelines and graphs, which illustrate anything that is not a run of several nodes. A lab describes
+ * the content of a drawing, and the page lays it out for the width of its window.
  */
 import type { Found, Take } from './recording.ts';
 
@@ -28,7 +28,7 @@ interface Captioned {
 
 /** One event of a timeline. */
 export interface TimelineRow {
-  /** With its unit: `10 ms`, `step 2`. */
+  /** The time with its unit: `10 ms`, `step 2`. */
   readonly time?: string | undefined;
   readonly text: string;
   /** The state of each lane after the event; null if it has none. Equal chips below each other form one bar. */
@@ -57,7 +57,7 @@ export interface Box {
   readonly quorum?: number | undefined;
   /** Names of boxes in higher rows. An arrow points to each. */
   readonly parents?: readonly string[] | undefined;
-  /** Counted from 0 at the top. The default is the row below its lowest parent. */
+  /** The row of the box, counted from 0 at the top. The default is the row below its lowest parent. */
   readonly row?: number | undefined;
   /** Marks the box, and says what is wrong with it. */
   readonly wrong?: string | undefined;
@@ -67,7 +67,7 @@ export interface Box {
 export interface Graph extends Captioned {
   readonly kind: 'graph';
   readonly boxes: readonly Box[];
-  /** From the top: `level 1`, `level 0`. */
+  /** The names of the rows, from the top: `level 1`, `level 0`. */
   readonly rowNames?: readonly string[] | undefined;
 }
 
@@ -76,17 +76,17 @@ export type Drawing = Timeline | Graph;
 
 /** What one program did with one input of a check. */
 export interface Illustration {
-  /** Whose program: `Your code`, `The reference`. */
+  /** The name of the program: `Your code`, `The reference`. */
   readonly label: string;
   /** What was run: `Lab 05, check 05.6`. */
   readonly title: string;
-  /** The law of the check. */
+  /** The property that the check tests. */
   readonly law: string;
-  /** How the program breaks the law, if it does. */
+  /** How the program violates the property, if it does. */
   readonly finding?: Found & { readonly input?: string | undefined };
   /** Why the program did not run: it is not written yet, or cannot be loaded. */
   readonly problem?: string;
-  /** Empty if the program did not run, threw an error or did not return. */
+  /** The list is empty if the program did not run, threw an error or did not return. */
   readonly drawings: readonly Drawing[];
 }
 

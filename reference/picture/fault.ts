@@ -1,4 +1,6 @@
-/** Where a run goes wrong: the moment at which a reader sees the cause. */
+/**
+ * Finds the moment of a failed run at which a reader sees the cause of the failure, so that the picture can mark it.
+ */
 import { saidIn } from './lookahead.ts';
 import { holds, type NodeState } from './holding.ts';
 import { momentAt, type Moment } from './moment.ts';
@@ -11,8 +13,8 @@ export const isMissing = (about: About | undefined, nodes: readonly NodeState[])
 };
 
 /**
- * Whether the entry could be held by the node now, and is not: it has arrived, and so has everything that it
- * links to. An entry that the node dropped counts too, because a correct node would have let it wait.
+ * Whether the node could hold the entry now and does not: the entry has arrived, and the node holds all its parents. An
+ * entry that the node dropped counts too, because a correct node would have let it wait.
  */
 export const isOverdue = (
   { node, entry }: About,
@@ -38,8 +40,8 @@ export const isPulling = (
   });
 
 /**
- * The event after which nothing more happens for an entry that never enters. It is the last event of the first of
- * three kinds that the run has: by id, by pull, or by push.
+ * The index of the event after which nothing more happens for an entry that the node never delivers. There are three
+ * kinds of such events: by id, by pull and by push. The result is the last event of the first kind that the run has.
  */
 const causeOf = (
   { events, written }: Recording,
@@ -51,7 +53,7 @@ const causeOf = (
   const receivedIn = (event: Event): Said | undefined =>
     event.on === 'hear' && event.node === node ? saidIn(events, event.of) : undefined;
 
-  // The node asks for the entry, or receives it, its name, or an entry that links to it.
+  // The node asks for the entry, or receives the entry, its id, or an entry that has it as a parent.
   const isById = (event: Event): boolean => {
     const [sent, received] = [sentIn(event), receivedIn(event)];
     const rests = (each: Entry): boolean =>
@@ -84,7 +86,7 @@ const causeOf = (
     .find((at) => at >= 0);
 };
 
-/** The place of the first moment that is wrong; the end, if nothing better is known. */
+/** The index of the first moment that is wrong, or of the last moment if nothing better is known. */
 export const badIn = (
   recording: Recording,
   moments: readonly Moment[],
@@ -100,7 +102,7 @@ export const badIn = (
   const at = momentAt(moments, about.event);
   const event = recording.events[about.event];
   if (event?.on !== 'state') return at;
-  // What a node says that it holds follows from what it took or gave up last.
+  // The state that a node reports follows from its latest change, so the moment of that change is marked.
   const changed = moments.findLastIndex(
     ({ node, kind, landed }, place) =>
       place <= at && node === event.node && (landed.length > 0 || kind === 'change'),

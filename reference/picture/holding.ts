@@ -1,10 +1,13 @@
-/** What one node holds at a moment of a run, as rows of numbered slots: a row for each author. */
+/**
+ * The state of one node at a moment of a recorded run, and functions that update its entries: a row of numbers for each
+ * author.
+ */
 import type { Card, Claimed, Entry, Replica } from './recording.ts';
 
 /** Entries of one author: the numbers `from` to `upTo` without a gap, and those `beyond` the first gap. */
 export interface HeldRange {
   readonly author: string;
-  /** 1, unless the topic forgets old entries. */
+  /** This is 1, unless the topic forgets old entries. */
   readonly from: number;
   readonly upTo: number;
   readonly beyond: readonly Entry[];
@@ -13,20 +16,20 @@ export interface HeldRange {
 /** A node after a moment. It is never changed: moments share it while nothing happens to the node. */
 export interface NodeState {
   readonly name: string;
-  /** False between its stop and its start. */
+  /** Whether the node is running. It is false between a stop and the next start. */
   readonly runs: boolean;
-  /** Nodes from which nothing arrives now, and to which nothing gets. */
+  /** The nodes with which this node cannot exchange messages at this moment. */
   readonly cutFrom: readonly string[];
   readonly rows: readonly HeldRange[];
   /** Entries that arrived and wait for others. */
   readonly waiting: readonly Entry[];
   /** Entries that arrived and that the node neither holds nor lets wait. */
   readonly dropped: readonly Entry[];
-  /** What the node said last that it holds: with balances, where it keeps books. */
+  /** The state that the node reported last. It includes balances if the node keeps a ledger. */
   readonly claimed?: Claimed;
   /** A server of a replicated log has this in place of rows. */
   readonly replica?: Replica;
-  /** And a node of any other protocol has this. */
+  /** A node of any other protocol has this in place of rows. */
   readonly card?: Card;
 }
 
@@ -57,7 +60,7 @@ export const withEntry = (rows: readonly HeldRange[], entry: Entry): readonly He
   return at < 0 ? [...rows, more] : rows.with(at, more);
 };
 
-/** Rows of a topic that forgets: an old entry leaves no gap. */
+/** The rows after a topic has forgotten an entry. Forgetting the oldest entry of a row leaves no gap. */
 export const afterForgetting = (rows: readonly HeldRange[], entry: Entry): readonly HeldRange[] => {
   const { author, number } = partsOf(entry);
   const isOldest = (row: HeldRange): boolean =>
@@ -82,7 +85,7 @@ export const withoutEntry = (rows: readonly HeldRange[], entry: Entry): readonly
   });
 };
 
-/** A row in which entries from beyond the gap belong to the rest, if the gap is closed. */
+/** Extends `upTo` over those entries of `beyond` that follow it without a gap. */
 const joined = (row: HeldRange): HeldRange => {
   if (row.beyond.length === 0) return row;
   let { upTo } = row;

@@ -1,30 +1,34 @@
 /**
- * What becomes of entries that arrive and do not enter at once. A recording says how many entries wait at a
- * node, not which: what is dropped never enters without being sent once more.
+ * Looks ahead in a recorded run to find out which of the entries that arrive at a node wait there, and which are
+ * dropped. A recording has only the number of waiting entries. But a dropped entry is never delivered unless it is sent
+ * again.
  */
 import type { Entry, Event, Said } from './recording.ts';
 
 export interface Lookahead {
-  /** How many entries the node says wait, at the end of the step; undefined: as many as before. */
+  /**
+   * The number of waiting entries that the node reports at the end of the step. It is undefined if that has not
+   * changed.
+   */
   readonly waits: number | undefined;
-  /** Entries of the message that enter later, without being sent once more. */
+  /** The entries of the message that the node delivers later, without their being sent again. */
   readonly enters: ReadonlySet<Entry>;
-  /** Entries that enter the node before it says so: they are not among those that wait. */
+  /** The entries that the node delivers before it reports that number. They are not among those that wait. */
   readonly entered: ReadonlySet<Entry>;
 }
 
-/** What was said in the event `of`; undefined if there is no message. */
+/** The message that the event with the index `of` sends, or undefined if it sends none. */
 export const saidIn = (events: readonly Event[], of: number): Said | undefined => {
   const event = events[of];
   return event?.on === 'say' ? event.said : undefined;
 };
 
-/** For every arrival of entries, by its place among the events. */
+/** Computes a `Lookahead` for every arrival of entries, by the index of its event. */
 export const lookAhead = (events: readonly Event[]): ReadonlyMap<number, Lookahead> => {
   const lookaheads = new Map<number, Lookahead>();
   const waits = new Map<string, number>();
   const entered = new Map<string, Set<Entry>>();
-  /** Pairs of node and entry of which the next that happens is that it enters. */
+  /** The pairs of node and entry whose next event is the delivery of the entry. */
   const entering = new Set<string>();
   for (let at = events.length - 1; at >= 0; at--) {
     const event = events[at]!;

@@ -1,20 +1,23 @@
-/** A recorded run as a sequence diagram of Mermaid, for pages that draw it: GitHub, chapters, notes. */
+/** Turns a recorded run into a Mermaid sequence diagram, for pages that can draw one: GitHub, chapters, notes. */
 import { momentsOf, type Moment } from './moments.ts';
 import type { Event, Recording } from './recording.ts';
 import { labelText, reasonText } from './words.ts';
 
-/** Moments in one diagram: more than a screen or two of them nobody reads. */
+/** A diagram has at most this many moments, because nobody reads more than a screen or two. */
 const MOMENTS_MAX = 50;
-/** Of them, after the bad one. */
+/** At most this many of them come after the first wrong moment. */
 const AFTER_MAX = 5;
-/** A pause that is shown; the run of a simulator has short ones everywhere. */
+/** The shortest pause that is shown. The run of a simulator has shorter ones everywhere. */
 const PAUSE_MS = 500;
 /** Characters in one line of a note: over one lane, and over all. */
 const [NARROW, WIDE] = [36, 72];
 
 const KEYWORDS = /^(?:end|wrap|nowrap|link|links|note|participant|actor)$/i;
 
-/** Any text as text: what could have a meaning for Mermaid, in a line or in HTML, is written as its number. */
+/**
+ * Escapes a text: a character that could have a meaning for Mermaid, in a line or in HTML, is written as its code
+ * point.
+ */
 const escaped = (text: string): string =>
   text
     .replaceAll(/\s+/g, ' ')
@@ -24,7 +27,7 @@ const escaped = (text: string): string =>
 
 const code = (letter: string): string => `#${letter.codePointAt(0)};`;
 
-/** Words in lines of a note. */
+/** Wraps a text into the lines of a note. */
 const inLines = (text: string, max: number): string => {
   const lines: string[] = [];
   for (const word of text.split(/\s+/)) {

@@ -1,11 +1,14 @@
-/** One moment of a run. */
+/**
+ * The types of moments. A moment is one point of a recorded run at which a reader can stop, such as the arrival of a
+ * message, with the state of all nodes after it.
+ */
 import type { NodeState } from './holding.ts';
 import type { Entry, Recording } from './recording.ts';
 
 export type MomentKind =
-  /** Something done from outside. */
+  /** A step of the schedule: something is done to the nodes or the network from outside. */
   | 'step'
-  /** An entry is written; one moment with the step that asked for it. */
+  /** An entry is written. The step that asked for it belongs to the same moment. */
   | 'write'
   | 'say'
   | 'hear'
@@ -13,11 +16,11 @@ export type MomentKind =
   | 'miss'
   /** A node changes, and no message has caused it. */
   | 'change'
-  /** The code of a node printed something, or returned what nobody can use. */
+  /** The code of a node printed something, sent a malformed message or returned an invalid result. */
   | 'code'
   /** Nothing happens for some time. */
   | 'pause'
-  /** Digests without news, or repeated heartbeats: any number of them. */
+  /** Any number of digests with nothing new, or of repeated heartbeats. */
   | 'quiet'
   | 'end';
 
@@ -32,11 +35,11 @@ export interface Moment {
   /** One sentence, or two short ones. */
   readonly words: string;
   readonly atMs: number;
-  /** The place of the first event that belongs to it; a pause has that of the event after it. */
+  /** The index of the first event that belongs to the moment. A pause has the index of the event after it. */
   readonly event: number;
   /** How many steps of the schedule have begun. */
   readonly steps: number;
-  /** Where it happens: steps, pauses and the end happen nowhere. */
+  /** The node at which it happens. Steps, pauses and the end have none. */
   readonly node: string | undefined;
   readonly landed: readonly Landed[];
   /** Every node after it, in the order of the names. */
@@ -45,13 +48,13 @@ export interface Moment {
 
 export interface Moments {
   readonly recording: Recording;
-  /** At least one: the end. */
+  /** There is at least one moment: the end. */
   readonly moments: readonly Moment[];
-  /** The place of the first moment that is wrong; undefined: nothing is. */
+  /** The index of the first moment that is wrong, or undefined if nothing is wrong. */
   readonly bad?: number;
 }
 
-/** The place of the moment to which an event belongs. */
+/** The index of the moment to which an event belongs. */
 export const momentAt = (moments: readonly Moment[], event: number): number => {
   let [low, high] = [0, moments.length - 1];
   while (low < high) {

@@ -1,17 +1,18 @@
 /**
- * The moments of a run: what a reader steps through, with the state of every node after each of them.
+ * Turns the events of a recorded run into moments: the points that a reader steps through, with the state of every node
+ * after each of them.
  *
- *   moment.ts      what a moment is
- *   nodes.ts       the nodes while events are read
- *   holding.ts     what one node holds
- *   lookahead.ts   what becomes of entries that arrive and do not enter at once
- *   quiet.ts       digests without news
- *   repeats.ts     heartbeats without news
- *   fault.ts       where it goes wrong
- *   sentences.ts   everything in words
+ *   moment.ts      the type of a moment
+ *   nodes.ts       the states of all nodes while the events are read
+ *   holding.ts     the state of one node
+ *   lookahead.ts   which arriving entries wait, and which are dropped
+ *   quiet.ts       digests with nothing new
+ *   repeats.ts     heartbeats with nothing new
+ *   fault.ts       the first moment that is wrong
+ *   sentences.ts   the sentence of each moment
  *
- * A message that arrives is one moment together with the entries that enter because of it. Nothing here needs
- * a page: texts and tests share it.
+ * A message that arrives is one moment together with the entries that are delivered because of it. Nothing here needs a
+ * page, so text output and tests use it too.
  */
 import { badIn, isOverdue } from './fault.ts';
 import { saidIn } from './lookahead.ts';
@@ -36,7 +37,7 @@ export { holds, partsOf, type NodeState, type HeldRange } from './holding.ts';
 export { momentAt, type MomentKind, type Landed, type Moment, type Moments } from './moment.ts';
 
 const NONE: readonly never[] = [];
-/** Shorter pauses are no moments: messages take some time in a network. */
+/** A shorter pause is not a moment, because messages take some time in a network. */
 const PAUSE_MIN_MS = 300;
 
 export const momentsOf = (recording: Recording): Moments => {
@@ -46,9 +47,12 @@ export const momentsOf = (recording: Recording): Moments => {
   const moments: Moment[] = [];
   /** Messages that bring no news. */
   const idle = new Set(repeatsIn(recording));
-  /** Who told whom in the last quiet moment. */
+  /** The senders and receivers of the last `quiet` moment. */
   let told: Told = new Map();
-  /** A reader who looks for a fault needs every message. */
+  /**
+   * Whether digests with nothing new may be merged into one moment. A reader who must still find the fault needs every
+   * message.
+   */
   const canFold = !recording.cards && (finding !== undefined || recording.held !== undefined);
   let overdue: number | undefined;
   let [atMs, steps, settled] = [0, 0, 0];
@@ -62,7 +66,7 @@ export const momentsOf = (recording: Recording): Moments => {
 
   const pass = (untilMs: number, event: number): void => {
     const next = events[event]?.on ?? 'step';
-    // Between two steps time passes only because the first one says so.
+    // Between two steps, time passes only because the first one asks for it, so no pause is shown.
     const isSaid = next === 'step' && moments.at(-1)?.kind === 'step';
     const spanMs = untilMs - atMs;
     atMs = Math.max(atMs, untilMs);
@@ -88,7 +92,9 @@ export const momentsOf = (recording: Recording): Moments => {
     add({ ...given, words: `${words}.` });
   };
 
-  /** What happens to a node from the event `at` on, as one moment with the step that asked for it. */
+  /**
+   * Adds the moment for what happens to a node from the event `at` on. A step that asked for it is part of that moment.
+   */
   const settle = (at: number, node: string, from: string | undefined, step?: string): void => {
     const event = events[at]!;
     const outcome = nodes.settle(node, at);
@@ -176,7 +182,8 @@ export const momentsOf = (recording: Recording): Moments => {
   };
 
   for (const [at, event] of events.entries()) {
-    // The moment at which a message is sent says enough, if nothing else comes of it or of its timer.
+    // The moment at which a message is sent is enough, if neither its arrival nor the timer that caused it has another
+    // effect.
     const isSilent =
       event.on === 'act'
         ? !event.reaction.replica && !event.reaction.card

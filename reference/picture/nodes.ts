@@ -1,4 +1,7 @@
-/** The nodes of a run while its events are read: a new state for every change, the old one where there is none. */
+/**
+ * Tracks the states of all nodes while the events of a recorded run are read. Every change makes a new state object,
+ * and an unchanged node keeps its old one.
+ */
 import { lookAhead, saidIn, type Lookahead } from './lookahead.ts';
 import { afterForgetting, holds, withEntry, withoutEntry, type NodeState } from './holding.ts';
 import type { Claimed, StepEvent, Entry, Event, Pair, Recording } from './recording.ts';
@@ -9,20 +12,20 @@ export interface EventOutcome {
   readonly waiting: readonly Entry[];
   readonly dropped: readonly Entry[];
   readonly forgotten: readonly Entry[];
-  /** Entries that enter or leave before this event belong to it. */
+  /** The index of the first later event that is not part of this outcome. */
   readonly until: number;
 }
 
 export interface Nodes {
   readonly all: () => readonly NodeState[];
   readonly get: (name: string) => NodeState | undefined;
-  /** Something done from outside. */
+  /** Applies a step, which is done to the nodes or the network from outside. */
   readonly onStep: (deed: StepEvent) => void;
-  /** A node says what it holds. */
+  /** Stores the state that a node reports. */
   readonly claim: (name: string, claimed: Claimed) => void;
-  /** A node that holds no entries has changed. */
+  /** Stores the new state of a node that holds no entries. */
   readonly replace: (name: string, state: Pick<NodeState, 'replica' | 'card'>) => void;
-  /** What happens to a node from the event `at` on, before something else happens. */
+  /** Applies the events of a node from the index `at` on, until something else happens, and returns their outcome. */
   readonly settle: (name: string, at: number) => EventOutcome;
 }
 
@@ -72,7 +75,7 @@ export const createNodes = (recording: Recording): Nodes => {
   for (const [name, replica] of Object.entries(replicas)) change(name, { replica });
   for (const [name, card] of Object.entries(cards)) change(name, { card });
 
-  /** Entries that entered and were not stored before. */
+  /** For each node, the entries that it delivered without having stored them. */
   const unstored = new Map<string, Entry[]>();
   /** A node comes back with what it has stored. */
   const restart = (name: string): void => {
@@ -120,7 +123,7 @@ export const createNodes = (recording: Recording): Nodes => {
         if (next.on !== 'deliver') continue;
         rows = withEntry(rows, next.entry);
         taken.push(next.entry);
-        // Recordings without a store keep everything.
+        // In a recording without `store` events, a node keeps all its entries over a restart.
         if (stored.size > 0 && !stored.has(`${name} ${next.entry}`)) {
           unstored.set(name, [...(unstored.get(name) ?? NONE), next.entry]);
         }
@@ -132,7 +135,7 @@ export const createNodes = (recording: Recording): Nodes => {
       const stays = (entry: Entry): boolean => isOut(entry) && !entered.has(entry);
       const known = new Set(waiting);
       const isSure = (entry: Entry): boolean => known.has(entry) || enters.has(entry);
-      // Only so many more wait than before: the node throws the rest away.
+      // The reported count limits how many more entries can wait. The node has dropped the rest.
       const sure = new Set([...waiting, ...fresh.filter(isSure)].filter(stays));
       let more = (waits ?? before.claimed?.waiting ?? 0) - sure.size;
       const kept = fresh.filter((entry) => isSure(entry) || more-- > 0);

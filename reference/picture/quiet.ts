@@ -1,4 +1,7 @@
-/** Digests that tell their receivers nothing new: any number of them is one moment, and it says who sent them. */
+/**
+ * Recognises digests that bring their receivers nothing new. In the picture of a run, any number of them becomes one
+ * moment, whose sentence names the senders.
+ */
 import type { NodeState, HeldRange } from './holding.ts';
 import type { Said } from './recording.ts';
 import { listed } from './sentences.ts';
@@ -6,7 +9,7 @@ import { listed } from './sentences.ts';
 /** Receivers by sender. */
 export type Told = ReadonlyMap<string, ReadonlySet<string>>;
 
-/** A digest that names exactly what its receiver holds. */
+/** Whether a message is a digest that lists exactly what its receiver holds. */
 export const hasNoNews = ({ type, clock }: Said, receiver: NodeState | undefined): boolean => {
   if (type !== 'digest' || !clock || !receiver) return false;
   const isSame = ({ author, upTo, beyond }: HeldRange): boolean =>
@@ -22,7 +25,7 @@ export const withTold = (told: Told, node: string, to: string): Told =>
 /** With more senders than this, their receivers are left out. */
 const SENDERS_MAX = 3;
 
-/** A node that sent nothing is never named as one that did. */
+/** The sentence for such a moment. A node that sent nothing is never named as a sender. */
 export const quietSentence = (told: Told, names: readonly string[]): string => {
   const senders = names.filter((name) => told.has(name));
   const isAnswered = (name: string): boolean =>

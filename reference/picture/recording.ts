@@ -1,30 +1,32 @@
 /**
- * A recorded run of several nodes: everything that a picture of it is drawn from, in words and numbers. The
- * worlds of the labs and the simulator both record this format, as JSON.
+ * The types of a recorded run of several nodes: all the data from which a picture of it is drawn. The simulated
+ * networks of the labs and the simulator both record this format, as JSON.
  */
 
-/** An entry by its author and number: `ann#3`; of a forked author with a letter: `ann#3b`. */
+/** An entry by its author and number: `ann#3`. If the author has forked, a letter follows: `ann#3b`. */
 export type Entry = string;
 export type Counters = { readonly [name: string]: number };
 
-/** A message in words; what it claims is believed by nobody. */
+/** The description of a message. Nothing that the message claims has been verified. */
 export interface Said {
   readonly type: string;
-  /** Entries inside, whole. */
+  /** The entries that the message contains in full. */
   readonly entries: readonly Entry[];
   /** Entries named by id. */
   readonly ids: readonly Entry[];
   readonly clock?: Counters;
-  /** Of a pull: `ann 2..4`. */
+  /** The ranges that a pull asks for: `ann 2..4`. */
   readonly ranges?: readonly string[];
   readonly truncated?: boolean;
-  /** Of a pull and its answer: the question that both belong to. */
+  /** The nonce that connects a pull with its answer. */
   readonly nonce?: string;
-  /** Of an answer to a pull: no more pieces follow. */
+  /** In an answer to a pull, whether this is the last piece. */
   readonly done?: boolean;
-  /** What a pull or its answer says without ranges and entries: by a filter, by prefixes, by a delay. */
+  /** The content of a pull or its answer other than ranges and entries, in words: a filter, prefixes or a delay. */
   readonly otherwise?: string;
-  /** Except in gossip: the whole message in words, and the few that fit on its arrow. */
+  /**
+   * In protocols other than gossip, `text` is the whole message in words, and `label` the few that fit on its arrow.
+   */
   readonly text?: string;
   readonly label?: string;
 }
@@ -32,13 +34,13 @@ export interface Said {
 /** What became of a message. One that `waits` was held back, and nothing has been decided about it. */
 export type Fate = 'arrives' | 'is lost' | 'arrives twice' | 'comes late' | 'waits';
 
-/** What a node says it holds. */
+/** The state that a node reports about itself. */
 export interface Claimed {
   readonly clock: Counters;
   readonly count: number;
-  /** Entries that wait for others. */
+  /** The number of entries that wait for others. */
   readonly waiting: number;
-  /** Where nodes keep books. */
+  /** The balances, if the nodes keep a ledger. */
   readonly balances?: Counters;
   /** Entries that are held and do not count. */
   readonly aside?: readonly Entry[];
@@ -51,17 +53,20 @@ export interface Replica {
   readonly votedFor: string | null;
   /** Each entry as its term and its command: `2:ann#1`. */
   readonly log: readonly string[];
-  /** The server takes so many entries to be committed. */
+  /** The number of entries that the server considers committed. */
   readonly commitIndex: number;
 }
 
-/** What a node makes of an event, in a replicated log or in a run of any protocol. */
+/** The reaction of a node to an event, in a replicated log or in a run of any protocol. */
 export interface Reaction {
   /** Cause and effect, as a sentence without its full stop. */
   readonly words: string;
   /** The server afterwards, if it has changed. */
   readonly replica?: Replica;
-  /** In a run of any protocol: what the node does, and its card afterwards. The words begin with its name. */
+  /**
+   * In a run of any protocol, `effect` is the node's action and `card` its card afterwards. `words` then begins with
+   * the node's name.
+   */
   readonly effect?: 'store' | 'emit' | 'view';
   readonly card?: Card;
 }
@@ -81,9 +86,9 @@ export type Pair = readonly [string, string];
 /** Something done to the nodes or the network from outside. */
 export interface StepEvent {
   readonly on: 'step';
-  /** As it stands in a schedule: `cut ann ben`. */
+  /** The step as it is written in a schedule: `cut ann ben`. */
   readonly step: string;
-  /** As a sentence without its full stop. Without it, the step itself is shown. */
+  /** The step as a sentence without its full stop. If this is missing, `step` is shown. */
   readonly words?: string;
   /** Links on which nothing arrives from now on. */
   readonly cut?: readonly Pair[];
@@ -109,12 +114,12 @@ export type Happening =
       /** The message was held back first, until a step decided about it. */
       readonly held?: true;
     }
-  /** What was said arrives: `of` is the place of the `say` among the events. */
+  /** A message arrives. `of` is the index of its `say` among the events. */
   | {
       readonly on: 'hear';
       readonly node: string;
       readonly of: number;
-      /** A late copy, whatever became of the message itself. */
+      /** A late copy arrives, whatever became of the message itself. */
       readonly isCopy?: true;
       readonly reaction?: Reaction;
     }
@@ -125,10 +130,12 @@ export type Happening =
       readonly on: 'invoke' | 'return';
       readonly node: string;
       readonly text: string;
-      /** The place of the `invoke` that a `return` ends. Without it, that is the node's latest. */
+      /** The index of the `invoke` that a `return` ends. If this is missing, it is the node's latest `invoke`. */
       readonly invokedAt?: number;
     }
-  /** A message that was held back, or is for a stopped node, is lost now: `of` as above, `node` would have heard it. */
+  /**
+   * A message that was held back, or is for a stopped node, is lost now. `of` is as above, and `node` is its receiver.
+   */
   | { readonly on: 'miss'; readonly node: string; readonly of: number }
   | { readonly on: 'timer'; readonly node: string; readonly timer: string }
   /** A message with a missing or wrong field. */
@@ -144,20 +151,20 @@ export type Happening =
       readonly on: 'unusable';
       readonly node: string;
       readonly call: string;
-      /** Of an effect that sets one. */
+      /** The name of the timer, if the invalid effect sets one. */
       readonly timer?: string;
       /** What it returned, as the rest of a sentence. */
       readonly reason: string;
     }
   /** The code of the node printed something. */
   | { readonly on: 'print'; readonly node: string; readonly text: string }
-  /** What a node says it holds, after every step, if that changed. */
+  /** A node reports its state. This is recorded after every step in which the state has changed. */
   | { readonly on: 'state'; readonly node: string; readonly state: Claimed };
 
 /** Something that happened, with its time since the beginning of the run. */
 export type Event = { readonly atMs: number } & Happening;
 
-/** Which law a run breaks, in the words of the feedback. */
+/** A finding: the property that a run violates, in the words of the feedback. */
 export interface Found {
   /** One sentence without its full stop: `ann#2 never reaches ben`. */
   readonly headline: string;
@@ -175,7 +182,7 @@ export interface About {
   readonly node: string;
   /** The entry that is missing or wrong. */
   readonly entry?: Entry;
-  /** The place of the first bad event; of what never happens there is none. */
+  /** The index of the first bad event. There is none if the fault is that something never happens. */
   readonly event?: number;
 }
 
@@ -186,11 +193,11 @@ export interface Recording {
   readonly names: readonly string[];
   /** Pairs that have no link at the beginning. */
   readonly apart?: readonly Pair[];
-  /** Only of a replicated log: each server at the beginning. */
+  /** The state of each server at the beginning. Only a run of a replicated log has this. */
   readonly replicas?: { readonly [name: string]: Replica };
-  /** Only of a run of any protocol: each node at the beginning. */
+  /** The card of each node at the beginning. Only a run of any protocol (see `reference/sim/protocol/`) has this. */
   readonly cards?: { readonly [name: string]: Card };
-  /** Every entry that exists. A `bad` one no node may hold. */
+  /** Every entry that exists. No node may hold an entry that is marked `bad`. */
   readonly written: {
     readonly [entry: Entry]: {
       readonly author: string;
@@ -200,13 +207,16 @@ export interface Recording {
     };
   };
   readonly events: readonly Event[];
-  /** Only of such a run that is played by hand: for each step of its schedule, the number of events before it. */
+  /**
+   * For each step of the schedule, the number of events before it. Only a run with `cards` that is played by hand has
+   * this.
+   */
   readonly stepStarts?: readonly number[];
   /** When the run ended: the last event may have been earlier. */
   readonly endMs: number;
-  /** What is wrong with it; undefined: it keeps every law that was watched. */
+  /** What is wrong with the run. It is undefined if the run satisfies every property that was checked. */
   readonly finding?: Found;
-  /** What was watched, for a run that keeps it: `every node holds every entry`. */
+  /** The property that was checked, if the run satisfies it: `every node holds every entry`. */
   readonly held?: string;
 }
 

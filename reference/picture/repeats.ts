@@ -1,11 +1,15 @@
-/** The messages of a replicated log that only repeat an earlier one, as heartbeats do. Any number of them is one moment. */
+/**
+ * Finds the messages in a run of a replicated log that only repeat an earlier one, as heartbeats do. In the picture of
+ * the run, any number of them becomes one moment.
+ */
 import type { Recording } from './recording.ts';
 
 export const REPEATS_SENTENCE = 'The same messages again, and nothing changes.';
 
 /**
- * The places of messages that were sent before in the same step, and have no new effect: their receiver stays as it is,
- * and sends only repeats itself. A message that outlasts its step, or is part of the mistake, is never one.
+ * The indices of messages that were sent before in the same step, and have no new effect: their receiver stays as it
+ * is, and itself sends only repeats. A message that outlasts its step, or is part of the mistake, never counts as a
+ * repeat.
  */
 export const repeatsIn = ({ replicas, events, finding }: Recording): ReadonlySet<number> => {
   const repeats = new Set<number>();

@@ -1,4 +1,4 @@
-/** Moments of a run as sentences. */
+/** Makes the sentence that describes each moment of a recorded run. */
 import { holds, type NodeState } from './holding.ts';
 import type { EventOutcome } from './nodes.ts';
 import type { Counters, StepEvent, Event, Fate, Recording, Said } from './recording.ts';
@@ -12,7 +12,7 @@ export const listed = (items: readonly string[], max = 6): string => {
   return `${items.slice(0, max - 1).join(', ')} and ${items.length - max + 1} more`;
 };
 
-/** `0.5 s`, `3 min`. */
+/** A duration as text: `0.5 s`, `3 min`. */
 export const spanned = (ms: number): string => {
   const amount = (value: number): string => String(Number(value.toFixed(1)));
   if (ms < 100) return `${amount(ms)} ms`;
@@ -20,7 +20,7 @@ export const spanned = (ms: number): string => {
   return ms < 7_200_000 ? `${amount(ms / 60_000)} min` : `${amount(ms / 3_600_000)} h`;
 };
 
-/** A capital at the beginning, except in names and in steps as they are typed. */
+/** Capitalises the first letter, unless the text begins with one of the names. */
 export const capital = (text: string, names: readonly string[]): string =>
   names.some((name) => text.startsWith(name) && /^(?:$|[ #',])/.test(text.slice(name.length)))
     ? text
@@ -64,7 +64,7 @@ const messageText = (node: string, to: string, said: Said): string => {
   }
 };
 
-/** A message that arrives, and what enters because of it. */
+/** Describes the arrival of a message, and the entries that are delivered, wait or are dropped because of it. */
 export const arrivalSentence = (
   state: NodeState,
   from: string,
@@ -112,7 +112,7 @@ export const missSentence = (
     : `The message to ${node} that was held back is lost.`;
 };
 
-/** What has a moment only in a run of any protocol. */
+/** Describes a timer, an invocation or a response. These events have a moment only in a run of any protocol. */
 export const laneSentence = (
   event: Extract<Event, { readonly on: 'timer' | 'invoke' | 'return' }>,
 ): string => {

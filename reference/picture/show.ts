@@ -1,4 +1,4 @@
-/** Writes the page of a run to a file, and opens it in the browser where a person sits. */
+/** Writes the page of a run to a file, and opens it in the browser if a person is at the terminal. */
 import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import { checkOutput, writeOutput } from '#reference/host/output-file.ts';
@@ -11,20 +11,20 @@ import type { PageContent } from './drawing.ts';
 export interface Showing {
   /** The file as a person typed it. */
   readonly to?: string | undefined;
-  /** Opens the page, if this is a terminal and no CI. */
+  /** Whether to open the page. It opens only at a terminal, and not in CI. */
   readonly open: boolean;
 }
 
 /**
- * Looks whether a page can be written to `to`, and writes nothing: before a run that takes long.
+ * Checks that a page can be written to `to`, and writes nothing. Call it before a run that takes long.
  *
  * @throws Fault `usage` if it cannot.
  */
 export const checkPlace = (to: string): void => void checkOutput(path.resolve(to), PAGE);
 
 /**
- * Opens a file or an address in the browser, if this is a terminal and no CI. A browser that does not open is no
- * failure: people are told where the page is.
+ * Opens a file or an address in the browser, if the output is a terminal and this is not CI. It is not a failure if no
+ * browser opens, because people are told where the page is.
  */
 export const openInBrowser = async (place: string): Promise<void> => {
   if (!process.stdout.isTTY || process.env['CI']) return;
@@ -33,7 +33,7 @@ export const openInBrowser = async (place: string): Promise<void> => {
     const child = await open(place);
     child.once('error', () => undefined);
   } catch {
-    // There is no browser that anybody knows of.
+    // No browser could be started.
   }
 };
 
@@ -59,7 +59,7 @@ export const showPage = async (
       makeStateFolder(state);
       await mkdir(runs, { recursive: true });
     } catch {
-      // A folder that cannot be made is one that cannot be written to.
+      // If the folder cannot be made, `writeOutput` below reports that the page cannot be written.
     }
   }
   const replaced = writeOutput(file, PAGE, await pageFile(content));

@@ -1,7 +1,7 @@
-/** Messages and clocks in a few words, for lines and arrows that have little room. */
+/** Describes the messages and clocks of a recorded run in a few words, for lines and arrows that have little room. */
 import type { Counters, Recording, Said } from './recording.ts';
 
-/** `{ann 2, ben 1}`; authors in alphabetical order, so that equal clocks read alike. */
+/** A clock as text: `{ann 2, ben 1}`. The authors are sorted, so that equal clocks have equal texts. */
 export const clockText = (clock: Counters): string => {
   const parts = Object.entries(clock).sort(([left], [right]) => (left < right ? -1 : 1));
   return `{${parts.map(([name, count]) => `${name} ${count}`).join(', ')}}`;
@@ -15,7 +15,7 @@ export const listText = (items: readonly string[], max = 8): string => {
   return `${first} ... ${items.slice(-Math.floor(max / 4)).join(' ')} (${items.length})`;
 };
 
-/** What a message says, where a picture shows who sends it to whom: `announces ann#1`. */
+/** The content of a message, for a picture that already shows its sender and receiver: `announces ann#1`. */
 export const labelText = (said: Said): string => {
   const { type, entries, ids, clock, ranges = [], otherwise, text } = said;
   if (text !== undefined) return text;
@@ -35,7 +35,7 @@ export const labelText = (said: Said): string => {
   }
 };
 
-/** What is wrong at the bad moment, without saying again what its own words say. */
+/** Explains what is wrong at the bad moment, without repeating `words`, the sentence of that moment. */
 export const reasonText = ({ finding }: Recording, words: string): string => {
   const { headline = '', saw, because } = finding ?? {};
   const isSaid = words.toLowerCase().includes(headline.toLowerCase());
