@@ -1,7 +1,8 @@
 /**
- * A liar: a member of the cooperative with a real key and no node. It passes every handshake, because it
- * is who it says; what it says then is not what a node would say (`lies.ts`). It may listen at its
- * address, so that honest nodes dial it and keep it as a peer, or dial one of them for a moment.
+ * A Byzantine peer for the simulator (`Liar` in the code): a member of the cooperative with a real key and no node. It
+ * passes every handshake, because its identity is genuine, and then sends messages that no correct node would send
+ * (`lies.ts`). It may listen at its address, so that honest nodes dial it and keep it as a peer, or dial one of them
+ * briefly.
  */
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { Frames } from '#contracts/frames.ts';
@@ -17,7 +18,7 @@ import { createSession, type Session } from '#reference/node/peers/session.ts';
 import { TOPIC, type Cluster, type NodePlace } from '../cluster.ts';
 import type { Random } from '../random.ts';
 
-/** A payment that no ledger of its author has judged. */
+/** A payment that is signed without a check by its author's ledger. */
 export interface SignedPayment {
   /** The record it follows; undefined for a first one. */
   readonly after: SignedRecord | undefined;
@@ -34,7 +35,7 @@ export interface Heard {
 
 export interface LiarOptions {
   readonly cluster: Cluster;
-  /** The node of that place must be down, or never have been: the liar takes its address and its key. */
+  /** The machine whose address and key the Byzantine peer takes. Its node must be down, or must never have started. */
   readonly place: NodePlace;
   readonly layers: NodeLayers;
   readonly settings: SessionSettings;
@@ -45,20 +46,20 @@ export interface Liar {
   /** Everybody else in the cooperative. */
   readonly others: readonly Did[];
   readonly random: Random;
-  /** Listens at its address and keeps whoever dials as a peer. */
+  /** Listens at its address, and keeps every node that dials it as a peer. */
   listen(): void;
-  /** Dials a place, proves who it is, says these messages and hangs up. */
+  /** Dials a machine, completes the handshake, sends these messages and closes the connection. */
   tell(to: NodePlace, messages: readonly GossipMessage[]): void;
-  /** Dials a place and proves who it is; gives the way to say something there, again and again. */
+  /** Dials a machine, completes the handshake, and calls `begun` with a function that sends a message there. */
   talk(to: NodePlace, begun: (say: (message: GossipMessage) => void) => void): void;
-  /** Those who keep a session with it, in the order of their coming. */
+  /** The peers that have a session with it, in the order in which they connected. */
   peers(): readonly Did[];
   say(peer: Did, message: GossipMessage): void;
-  /** The bare link: any bytes at all. */
+  /** Sends any bytes directly on the connection, without framing them. */
   spill(peer: Did, bytes: Uint8Array): void;
   /** The frame of a message. */
   frame(message: GossipMessage): Uint8Array;
-  /** What was said to it lately. */
+  /** The most recent messages that it has received. */
   readonly heard: readonly Heard[];
   onHeard(listener: (heard: Heard) => void): Cancel;
   every(intervalMs: number, run: () => void): Cancel;
@@ -70,11 +71,11 @@ export interface Liar {
     after: SignedRecord | undefined,
     timestamp: number,
   ): SignedRecord | undefined;
-  /** What a claim would be called if it were genuine. */
+  /** The id that a record with these fields would have if it were genuine. */
   idOf(claim: { readonly [key: string]: Json }): Json;
 }
 
-/** Messages remembered for a replay. */
+/** At most this many received messages are kept for a replay. */
 const HEARD_MAX = 500;
 
 export const createLiar = (options: LiarOptions): Liar => {
