@@ -1,7 +1,7 @@
 /**
- * Lies, each a way of speaking the protocol wrongly with a real identity. A lie is told by a liar from a
- * beginning until it is stopped. None of them may move an honest node from a law: a lie can cost it a
- * bounded amount of work and nothing else.
+ * The Byzantine behaviours ("lies") that the simulator can inject. In each, a member with a real key and no node (a
+ * liar, see `liar.ts`) breaks the gossip protocol in one way, until it is stopped. No lie may make an honest node
+ * violate a checked property: it may only cost that node a bounded amount of work.
  */
 import type { Cancel } from '#contracts/host.ts';
 import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
@@ -18,7 +18,7 @@ export interface Lie {
 
 type Claim = { readonly [key: string]: Json };
 
-/** The records in what was heard, as they came. */
+/** The unverified records in a received message. */
 const claimsIn = (message: GossipMessage): Claim[] =>
   'records' in message
     ? message.records.filter(
@@ -52,20 +52,20 @@ const flipped = (signature: Json): string => {
   return bytes.toString('base64url');
 };
 
-/** Every way to dress up a genuine record as another. */
+/** Forged variants of a genuine record. */
 const forgeries = (liar: Liar, genuine: Claim, other: Claim): Claim[] => {
   const later = { ...genuine, timestamp: Number(genuine['timestamp']) + 1 };
   return [
-    later, // The id names another text.
+    later, // The id is the hash of other content.
     { ...later, id: liar.idOf(later) }, // The signature covers another id.
-    { ...genuine, id: liar.idOf(later) }, // The id names another text, and nobody holds that.
+    { ...genuine, id: liar.idOf(later) }, // The id is the hash of content that no node has.
     { ...genuine, signature: flipped(genuine['signature']!) },
     { ...genuine, author: liar.did },
     { ...other, id: genuine['id']!, signature: genuine['signature']! },
   ];
 };
 
-/** Says of every record that comes by something else, before the genuine one is everywhere. */
+/** Answers received records with forgeries of them, sent to all peers before the genuine record has spread. */
 const forge = (liar: Liar): Cancel => {
   let last: Claim | undefined;
   return liar.onHeard(({ message }) => {
@@ -76,7 +76,7 @@ const forge = (liar: Liar): Cancel => {
   });
 };
 
-/** Says again, to anybody, what anybody said before: records, digests, questions, answers. */
+/** Sends received messages again, to random peers: records, digests, requests and responses. */
 const replay = (liar: Liar): Cancel =>
   liar.every(200, () => {
     const peers = liar.peers();
@@ -86,10 +86,10 @@ const replay = (liar: Liar): Cancel =>
     }
   });
 
-/** Children signed of one record, at most, and forks in all. */
+/** The liar forks its chain at most this often, with two records each time. */
 const FORKS_MAX = 5;
 
-/** Signs two children of one record again and again, and tells each to another half. */
+/** Repeatedly signs two children of one record, and sends each child to a different half of the peers. */
 const equivocate = (liar: Liar): Cancel => {
   const signed: SignedRecord[] = [];
   return liar.every(1_500, () => {
@@ -106,7 +106,7 @@ const equivocate = (liar: Liar): Cancel => {
   });
 };
 
-/** Clocks that nobody has, each beside a count and a fingerprint that may or may not fit. */
+/** A digest with an invented version vector. Its count and fingerprint may or may not match that vector. */
 const wrongDigest = ({ random, others, did }: Liar): Digest => {
   const all = (value: () => number): { readonly [author: Did]: number } =>
     Object.fromEntries([...others, did].map((author) => [author, value()]));
@@ -125,13 +125,13 @@ const wrongDigest = ({ random, others, did }: Liar): Digest => {
   };
 };
 
-/** Claims to hold what it does not, or to lack what it has; asked for it, brings nothing. */
+/** Sends digests that claim too many records or too few. Its responses to pull requests have no records. */
 const digest = (liar: Liar): Cancel => {
   const stopTalking = liar.every(1_200, () => {
     for (const peer of liar.peers()) liar.say(peer, wrongDigest(liar));
   });
   const stopAnswering = liar.onHeard(({ peer, message }) => {
-    // One question in three is not answered at all.
+    // One pull request in three is not answered at all.
     if (message.type !== 'pull-request' || liar.random.integer(3) === 0) return;
     const { nonce } = message;
     const rest = { records: [], done: true, truncated: liar.random.next() < 0.5 };
@@ -143,7 +143,7 @@ const digest = (liar: Liar): Cancel => {
   };
 };
 
-/** More than anybody can want to hear: names that mean nothing, questions, digests, rubbish. */
+/** The messages of a flood: random ids, requests, wrong digests and malformed records. */
 const floods: readonly ((liar: Liar) => GossipMessage)[] = [
   ({ random }) =>
     announce(
@@ -171,7 +171,7 @@ const flood = (liar: Liar): Cancel =>
     for (const peer of liar.peers()) liar.say(peer, liar.random.pick(floods)(liar));
   });
 
-/** Answers that nobody asked for: genuine records, and nonces that belong to no question. */
+/** Sends responses that no peer requested, with genuine records and with nonces that match no request. */
 const unsolicited = (liar: Liar): Cancel =>
   liar.every(500, () => {
     const known = liar.heard.flatMap(({ message }) => claimsIn(message)).slice(-4);
@@ -191,7 +191,7 @@ const unsolicited = (liar: Liar): Cancel =>
     });
   });
 
-/** One long frame, a byte at a time, so that its link is never silent and never says anything. */
+/** Sends one long frame, a byte at a time, so that the link is never idle but never delivers a message. */
 const drip = (liar: Liar): Cancel => {
   const frame = liar.frame(announce(['x'.repeat(100_000)]));
   let at = 0;

@@ -1,9 +1,10 @@
 /**
- * Canaries: planted faults that the checkers must catch, so that their silence means something.
+ * The canaries of `npm run sim`: bugs that are planted on purpose, to show that the simulator's checkers can fail.
  *
- * Each is a mistake that somebody could make, in one layer or in what lies below, on the first node or
- * nodes. A run with a canary in it succeeds exactly if the named law is reported broken. Some need a
- * nemesis to come out: a fork that nobody signs tells nothing of who wins it.
+ * Each is a mistake that somebody could make, in one layer or in the host below the layers, and it is planted on the
+ * first node or nodes. A run with a canary succeeds exactly if one of its properties (`laws`) is reported as violated.
+ * Some bugs show only with a nemesis (an injected fault): a wrong fork choice has no effect unless somebody signs a
+ * fork.
  */
 import type { DurableStore, Host } from '#contracts/host.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
@@ -24,16 +25,16 @@ import { absentAuthor, chatter, clockDedupe, disorder, hoard, holes } from './go
 import { firstCome, floats, mint, stale } from './ledger.ts';
 
 export interface Canary {
-  /** What must be reported, one of these: which one shows first is chance. `stalled`: they never agree. */
+  /** The run must report one of these properties. Any may fail first. `stalled` means that the nodes never agree. */
   readonly laws: readonly (Violation['law'] | 'stalled')[];
   readonly summary: string;
-  /** So many nodes carry it, the first ones. */
+  /** The number of nodes that have the bug, counted from the first node. */
   readonly on: number;
-  /** Without these it may not come out. */
+  /** The nemeses without which the bug may not show. */
   readonly nemeses: readonly string[];
   /** The bug shows only if members come and go. A run has this churn, unless the word `churn` gives another one. */
   readonly churn?: number;
-  /** The bug is in the council. A run has so many stewards, unless the word `stewards` gives another number. */
+  /** The bug is in the council. A run has this many stewards, unless the word `stewards` gives another number. */
   readonly stewards?: number;
   /** The bug shows only in this scenario of the council. */
   readonly scenario?: string;
@@ -43,7 +44,7 @@ export interface Canary {
   readonly plantHost?: (host: Host) => Host;
 }
 
-/** Records that take for one what is none for this reason. */
+/** Wraps the records layer so that it accepts a record which it would refuse with the status `forgiven`. */
 const lenient =
   (forgiven: RecordStatus): ((create: CreateRecords) => CreateRecords) =>
   (create) =>
@@ -59,7 +60,7 @@ const lenient =
     };
   };
 
-/** A store that says it is done before it has begun. It shows what it was given, until it forgets. */
+/** A store that confirms a commit before it is durable. `get` returns the new values, but a crash can lose them. */
 const hasty = (store: DurableStore): DurableStore => {
   const given = new Map<string, string | undefined>();
   return {

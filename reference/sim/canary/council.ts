@@ -1,4 +1,4 @@
-/** Bugs in the council. */
+/** The simulator's canaries (planted bugs) for the council, in which the stewards vote on decisions. */
 import type { CreateCouncilLayer } from '#contracts/council.ts';
 import { tagOf } from '#contracts/ordering.ts';
 import { isProposal, isVote, type Chain } from '#reference/layers/council/chain.ts';
@@ -19,7 +19,7 @@ export const halfQuorum: Mutant = (create) => (options) => {
   });
 };
 
-/** A person's yes is the binding vote. That is safe, but votes can split for ever. */
+/** A person's approval is the binding vote, without ordering. That is safe, but votes can split for ever. */
 export const noOrdering: Mutant = (create) => (options) => votingDirectly(create(options));
 
 /** Until a steward sees that all have agreed to reopen, she orders as if nobody had. So old votes count as ballots. */
@@ -83,6 +83,6 @@ export const noWithdrawal: Mutant = (create) => (options) => {
   });
 };
 
-/** A restored node takes its start for an ordinary one, after which the answer of any one peer is enough. */
+/** A restored node treats its start as an ordinary one, so it signs as soon as any one peer has answered. */
 export const oneWitness: typeof createNode = ({ notes, ...options }) =>
   createNode({ ...options, ...(notes && { notes: { ...notes, isInPlace: true } }) });

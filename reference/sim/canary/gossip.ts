@@ -1,4 +1,4 @@
-/** Planted faults in gossip: what is said, heard, counted and delivered. */
+/** The simulator's canaries (planted bugs) for the gossip layer: in what it sends, receives, counts and delivers. */
 import type { Effect } from '#contracts/effects.ts';
 import type { CreateGossip, Gossip } from '#contracts/gossip.ts';
 import type { Did, Json } from '#contracts/identifiers.ts';
@@ -9,13 +9,13 @@ import type { SignedRecord } from '#contracts/records.ts';
 
 type Mutant = (create: CreateGossip) => CreateGossip;
 
-/** Changes what every input of a gossip leads to. */
+/** Wraps a gossip layer so that the effects of every input pass through `change`. */
 export const changing = (
   gossip: Gossip,
   change: (effects: readonly Effect[]) => readonly Effect[],
 ): Gossip => ({
   ...gossip,
-  // Getters are not copied live.
+  // A spread copies only the current value of a getter.
   knowledge: gossip.knowledge,
   start: (now) => change(gossip.start(now)),
   publish: (now, record) => change(gossip.publish(now, record)),
@@ -26,7 +26,7 @@ export const changing = (
   elapsed: (now, timer) => change(gossip.elapsed(now, timer)),
 });
 
-/** Sends only messages that pass. */
+/** Sends only the messages for which `passes` returns true. */
 export const saying =
   (passes: (message: TopicMessage) => boolean): Mutant =>
   (create) =>
@@ -37,7 +37,7 @@ export const saying =
       ),
     );
 
-/** Receives what this makes of a message; nothing, if it makes nothing of it. */
+/** Replaces each received message by the result of `heard`. If that is undefined, the message is dropped. */
 export const hearing =
   (heard: (message: TopicMessage, inner: Gossip) => TopicMessage | undefined): Mutant =>
   (create) =>
@@ -55,7 +55,7 @@ export const hearing =
 
 const ANSWERS = ['response', 'pull-response', 'announce'];
 
-/** Answers nobody's questions and announces nothing: what it alone holds is lost to others. */
+/** Sends no responses and no announcements, so other nodes never get a record that only this node holds. */
 export const hoard: Mutant = saying(({ type }) => !ANSWERS.includes(type));
 
 /** Delivers the records of one step in the order of their ids. */
@@ -67,7 +67,7 @@ export const disorder: Mutant = (create) => (options) =>
     return effects.map((effect) => (effect.effect === 'deliver' ? delivered.shift()! : effect));
   });
 
-/** Passes on what it has heard before: each copy makes more copies. */
+/** Forwards announcements of records that it already had, so each copy causes more copies. */
 export const chatter: Mutant = (create) => (options) => {
   const gossip = create(options);
   const joined = new Set<Did>();
@@ -128,7 +128,7 @@ export const absentAuthor: Mutant = (create) => (options) => {
   };
 };
 
-/** Takes for known what any digest claimed of an author, as if a clock were a list of records. */
+/** Ignores the records that any received digest has covered, as if the peer's version vector were its own. */
 export const clockDedupe: Mutant = (create) => (options) => {
   const gossip = create(options);
   const seen = new Map<Did, number>();
@@ -151,7 +151,7 @@ export const clockDedupe: Mutant = (create) => (options) => {
   };
 };
 
-/** Counts a record that waits above a hole as if all before it were there, and asks for none of them. */
+/** Treats a record with missing ancestors as if all earlier records of its author were stored, and requests none. */
 export const holes: Mutant = (create) => (options) => {
   const highest = new Map<Did, number>();
   const above = (knowledge: Knowledge): Knowledge => ({

@@ -1,4 +1,4 @@
-/** Planted faults in the ledger: what counts, for whom, and how much. */
+/** The simulator's canaries (planted bugs) for the ledger layer: wrong verdicts and wrong balances. */
 import type { CreateLedger, Ledger, Verdict } from '#contracts/ledger.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -14,7 +14,7 @@ const balancing = (
   balance: (topic, account) => balances(topic).get(account) ?? 0n,
 });
 
-/** Gives its first account one minor unit more, on the page alone. */
+/** Adds one minor unit to the first account, but only in the result of `balances`. */
 export const mint: Mutant = (create) => (options) => {
   const ledger = create(options);
   return {
@@ -41,7 +41,7 @@ export const floats: Mutant = (create) => (options) => {
     );
   return {
     ...balancing(ledger, shown),
-    // What it notes on disk is right, or its next start would say so.
+    // `balance` stays correct, because the node compares it with the stored balances at its next start.
     balance: ledger.balance,
     add(record) {
       const change = ledger.add(record);
@@ -54,7 +54,7 @@ export const floats: Mutant = (create) => (options) => {
   };
 };
 
-/** Of two children of one record the one that came first counts. */
+/** At a fork, counts the branch that arrived first. */
 export const firstCome: Mutant = (create) => (options) => {
   const ledger = create(options);
   const first = new Map<string, RecordId>();
@@ -76,7 +76,7 @@ export const firstCome: Mutant = (create) => (options) => {
   };
 };
 
-/** Refuses what is older than the newest it has seen: a verdict that depends on the order of arrival. */
+/** Refuses a record that is older than the newest one so far. Its verdicts thus depend on the order of arrival. */
 export const stale: Mutant = (create) => (options) => {
   const ledger = create(options);
   const refused = new Map<RecordId, Verdict>();
