@@ -1,8 +1,9 @@
 /**
- * The audit of the council: it knows every record that a steward has signed, and every yes of a person.
+ * Checks the safety of the council (the voting stewards) in a simulation. The audit knows every record that a steward
+ * has signed, and every approval that a person has given.
  *
- * It counts the votes itself, and assumes the worst: each liar has signed for everything. So it also finds a
- * certificate that the liars could complete and that no node has seen. Its law is `safe`:
+ * It counts the votes itself, and assumes the worst: each Byzantine steward ("liar") has signed for everything. So it
+ * also finds a certificate that the liars could complete and that no node has seen. Its property is `safe`:
  *
  * - No number has two such certificates, and nodes accept no others.
  * - Ordering decides one value for each number, also with every precommit that the liars could add.
@@ -35,7 +36,7 @@ import { electsOldKey, isStepOf, replacedIn } from './replaced.ts';
 export interface AuditOptions {
   readonly cluster: Pick<Cluster, 'cooperative' | 'places' | 'liars'>;
   readonly content: Content;
-  /** Called with the steward or node that has broken the law, and how. */
+  /** Called with the steward or node that has violated `safe`, and a description of the violation. */
   readonly report: (place: NodePlace, detail: string) => void;
 }
 
@@ -43,7 +44,7 @@ export interface Audit {
   /** Takes a record of the council. False if it is known already. */
   add(record: SignedRecord): boolean;
   has(id: RecordId): boolean;
-  /** A person has asked the node to say yes, while this epoch lasted. */
+  /** Notes that a person has asked her node to approve a decision during this epoch. */
   approved(steward: Did, decision: Decision, epoch: number): void;
   checkCertificate(place: NodePlace, certificate: Pick<Certified, 'id' | 'number'>): void;
   checkEvidence(place: NodePlace, evidence: CouncilEvidence): void;
@@ -53,7 +54,7 @@ export interface Audit {
   keyOf(decision: Decision): string;
   /** The numbers for which an honest steward has signed a second binding proposal. */
   readonly proposedTwice: ReadonlySet<number>;
-  /** The withdrawals that end a proposal: its author has signed them since, for it or for an equal one. */
+  /** The withdrawals that end a proposal: those that its author has signed later, for it or for an equal proposal. */
   withdrawalsOf(proposal: RecordId): readonly RecordId[];
   /** By the key of its decision, each proposal that an honest steward has withdrawn. */
   readonly withdrawn: ReadonlyMap<string, RecordId>;
@@ -66,7 +67,7 @@ export interface Audit {
   readonly reopened: ReadonlySet<number>;
   /** The certificates that exist or that the liars could complete. */
   readonly chain: readonly Certified[];
-  /** By epoch. */
+  /** The stewards and the quorum of each epoch, indexed by epoch. */
   readonly offices: readonly Office[];
   /** By number, the highest round in which an honest steward has prevoted. */
   readonly rounds: ReadonlyMap<number, number>;
@@ -97,7 +98,7 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
   const replacing = new Map<string, Set<Replaced>>();
   /** By number and honest steward, the proposals that have her prevote. */
   const prevoted = new Map<string, Set<RecordId>>();
-  /** By the key of the decision. */
+  /** The withdrawals, by the key of the decision. */
   const withdrawals = new Map<string | undefined, Set<Vote>>();
   /** By the key of the decision, its honest proposers. A binding proposal counts once a person approves it. */
   const proposers = new Map<string, Set<Did>>();
@@ -116,7 +117,7 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
       chain.slice(0, number - 1).filter(({ decision }) => decision.kind === 'stewards').length
     ]!;
 
-  /** A notice is its text, because each proposer may add a dispute of its own. */
+  /** The key of a notice comes from its content alone, because each proposer may name a different dispute in it. */
   const keyOf: Audit['keyOf'] = (decision) => {
     const text = content.canonicalize(noticeIn(content, decision) ?? decision);
     return text.ok ? text.value : '';

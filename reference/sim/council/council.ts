@@ -1,18 +1,19 @@
 /**
- * The council in a simulation: honest people and lying stewards act, and two laws are checked.
+ * Runs the council (the voting stewards) for `npm run sim stewards N`. Honest people and Byzantine stewards ("liars")
+ * act, and two properties are checked.
  *
- *   draw.ts       the plan
+ *   draw.ts       the random plan of a run
  *   scenarios.ts  changes of the plan: a restore, a reopening, a replaced key and others
  *   people.ts     honest people, who propose and approve
  *   restore.ts    a steward goes back to a backup
  *   direct.ts     a steward votes like an earlier version
- *   liars.ts      the tactics of lying stewards
- *   audit.ts      the law `safe`
- *   replaced.ts   what both laws know about replaced keys
+ *   liars.ts      the tactics of Byzantine stewards
+ *   audit.ts      the property `safe`
+ *   replaced.ts   helpers for replaced keys, which both properties use
  *
- * The law `live` is checked here. After the faults, each decision that a quorum of honest stewards has approved must be
- * certified, or reported as passed over for a good reason. A fresh decision must be certified too. Meanwhile the liars
- * go on, and stewards who take turns still are never online together.
+ * The property `live` is checked here. After the faults, each decision that a quorum of honest stewards has approved
+ * must be certified, or reported as passed over for a good reason. A fresh decision must be certified too. Meanwhile
+ * the liars go on, and stewards who take turns still are never online together.
  */
 import { COUNCIL_TOPIC, type CouncilView, type Decision } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
@@ -34,13 +35,15 @@ import { createPeople, type Approved, type Business } from './people.ts';
 import { electsOldKey, replacedIn } from './replaced.ts';
 import { backUpAndRestore, type RestoreOptions } from './restore.ts';
 
-/** The time between two looks of a person. */
+/** How often each person checks whether there is a command to give. */
 const LOOK_MS = 250;
 /** After the faults, the council must decide within this time. Time-outs that have grown take a part of it. */
 const DEADLINE_MS = 600_000;
-/** With sessions it has this many more for each steward. */
+/** If the stewards take turns online, the deadline grows by this many sessions for each steward. */
 const DEADLINE_SESSIONS = 100;
-/** More than the longest chain of promises between two signatures of a steward. */
+/**
+ * The number of microtasks to wait for. It exceeds the longest chain of promises between two signatures of a steward.
+ */
 const MICROTASKS = 16;
 
 /** What the council did in one run. */
@@ -74,7 +77,7 @@ export interface CouncilRunOptions {
   readonly cluster: Cluster;
   readonly members: Members;
   readonly liars: readonly Liar[];
-  /** The nodes that start as an earlier version. An upgrade takes a node out. */
+  /** The nodes that start as an earlier version. An upgrade removes a node from this set. */
   readonly earlier: Set<number>;
   readonly restored: (place: NodePlace) => void;
   readonly content: Content;
@@ -88,7 +91,7 @@ export interface CouncilRun {
   begin(calmMs: number): void;
   started(place: NodePlace): void;
   happened(place: NodePlace, event: NodeEvent): void;
-  /** Returns what ends the action, if it lasts. */
+  /** Performs an action of the plan. If the action lasts, returns the function that ends it. */
   inject(action: CouncilAction): Cancel | undefined;
   /**
    * Call it when the faults have ended. It lets time pass with `wait` until the council has decided, or `wait` returns
@@ -186,7 +189,7 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
     later(LOOK_MS, look);
   };
 
-  /** Actions with equal matters mean the same decision. */
+  /** The business of each matter, by the matter's JSON. Actions with equal matters thus mean the same decision. */
   const businesses = new Map<string, Business>();
   const businessOf = (matter: Matter): Business => {
     const key = JSON.stringify(matter);
@@ -242,7 +245,10 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
       .slice(0, view.accepted)
       .some((each) => audit.keyOf(each.decision) === audit.keyOf(decision));
 
-  /** All nodes approve a checkpoint by themselves, unless it decides a fork. */
+  /**
+   * Whether `live` requires a certificate for this decision. All nodes approve a checkpoint by themselves, unless it
+   * decides a fork.
+   */
   const isOwed = ({ decision, epoch, stewards }: Approved): boolean => {
     if (audit.isWithdrawn(decision, epoch)) return false;
     const count = members.current().filter(({ did }) => stewards.has(did)).length;
@@ -258,7 +264,7 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
     (epoch < view.office.epoch ||
       audit.chain.some((each) => invalidates(content, each.decision, decision)));
 
-  /** What the member who relays still waits for. */
+  /** Describes what is still missing for `live` on the relaying member's node. Undefined if nothing is missing. */
   const awaited = (fresh: Business): string | undefined => {
     if (!relay.node || people.isBusy()) return 'a node does not answer';
     const view = relay.node.council.view();

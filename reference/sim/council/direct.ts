@@ -1,4 +1,7 @@
-/** Direct voting, as in the versions before ordering: a person's yes is the binding vote, and nothing is announced. */
+/**
+ * Makes a simulated steward vote directly, as the versions before ordering (the stewards' consensus) do: a person's
+ * approval is the binding vote, and the node does not announce that it can order.
+ */
 import type { CouncilLayer } from '#contracts/council.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
 import type { Ordering } from '#contracts/ordering.ts';

@@ -1,8 +1,10 @@
 /**
- * Draws a run of the council from a seed: who the stewards are, what they propose and approve, and who lies.
+ * Generates the plan of a simulated council run from a seed: who the stewards are, what they propose and approve, and
+ * who is Byzantine (a "liar").
  *
  * The first nodes are the honest stewards. The last node is a member who relays, and may become a steward. In every
- * office at most f stewards lie, and a quorum of honest stewards stays, because the council promises nothing otherwise.
+ * list of stewards (an "office") at most f are Byzantine, and a quorum of honest stewards stays, because the council
+ * promises nothing otherwise.
  */
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { LIES } from '../adversary/lies.ts';
@@ -19,7 +21,7 @@ const PAYMENTS = 6;
 const PEERS_MAX = 2;
 const KINDS = ['grant', 'grant', 'ruling', 'ruling', 'checkpoint', 'member', 'stewards'] as const;
 
-/** The places of a run by what they do. */
+/** The roles of the members in a run. Each member is named by its place: its index in the cluster. */
 interface Roles extends CouncilPlan {
   readonly nodes: number;
   /** Stewards who leave for good during the faults. */
@@ -69,7 +71,7 @@ const drawRoles = (
 const isLasting = ({ nodes, absent, leaving }: Roles, place: number): boolean =>
   place < nodes && !absent.includes(place) && !leaving.includes(place);
 
-/** The founding stewards with the member who relays, without one of them, or both. */
+/** A new list of stewards: the founding ones plus the member who relays, minus one founder, or with both changes. */
 const drawOffice = (random: Random, roles: Roles): readonly number[] | undefined => {
   const { honest, liars, nodes } = roles;
   const founding = [...placesFrom(0, honest), ...placesFrom(nodes, liars)];
@@ -131,7 +133,10 @@ const drawTactics = (random: Random, { liars }: Roles): readonly Action[] =>
       }),
   );
 
-/** Random partitions rarely hit the moment in which a steward has locked a value and nobody else knows that. */
+/**
+ * Ambushes cut a steward off just as she signs a prevote or precommit. Random partitions rarely hit the moment in which
+ * a steward has locked a value and nobody else knows that.
+ */
 const drawAmbushes = (random: Random): readonly Action[] =>
   placesFrom(0, random.pick([0, 2, 4, 6])).map(() => {
     const step = random.pick(['prevote', 'precommit'] as const);
@@ -146,7 +151,7 @@ const drawPeers = (random: Random, roles: Roles): readonly (readonly number[])[]
     return random.shuffle(before).slice(0, PEERS_MAX);
   });
 
-/** A mixture with so many stewards. The nemeses that lie about payments take part only if they are `forced`. */
+/** A random plan with this many stewards. The nemeses that lie about payments take part only if they are `forced`. */
 export const drawCouncil = (
   seed: string,
   stewards: number,

@@ -1,9 +1,10 @@
 /**
- * Lying stewards: they sign in the council's topic whatever they like, and show it to whom they like.
+ * The tactics of Byzantine stewards ("liars") in a simulated council. They sign any record in the council's topic, and
+ * choose which nodes receive it.
  *
- * A liar learns each record of an honest steward in the moment in which it is signed, and no partition holds for it.
- * It signs only records of a valid form, because nodes stop listening to a peer that sends others. Most of its records
- * follow its announcement or nothing, so its chain forks at each of them, and each can be shown without the others.
+ * A liar learns each record of an honest steward at the moment of signing, and partitions do not affect it. It signs
+ * only well-formed records, because nodes stop listening to a peer that sends others. Most of its records follow its
+ * announcement or no record, so its chain forks at each of them, and each can be sent without the others.
  */
 import { COUNCIL_TOPIC, type Decision, type ProposalBody } from '#contracts/certificates.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
@@ -18,9 +19,9 @@ import type { Random } from '../random.ts';
 /** What a tactic can know and do. */
 interface Means {
   readonly random: Random;
-  /** Where the next binding proposal belongs. */
+  /** The epoch, the number and the previous certificate for the next binding proposal. */
   readonly next: () => Omit<ProposalBody, 'decision'>;
-  /** A checkpoint that honest nodes find right. */
+  /** A checkpoint that honest nodes consider valid. */
   readonly checkpoint: () => Decision | undefined;
   /** The linked nodes, in two halves that are chosen at random. */
   readonly halves: () => readonly (readonly Did[])[];
@@ -30,7 +31,7 @@ interface Means {
 
 interface Showing {
   readonly delayMs?: number;
-  /** By default 0, so that equal drafts give the same record. */
+  /** The timestamp of the record. The default is 0, so that equal drafts give the same record. */
   readonly timestamp?: number;
   /** The record does not follow the announcement. */
   readonly isUnannounced?: boolean;
@@ -49,7 +50,7 @@ export interface Tactic {
 }
 
 const WITHHELD_MS_MAX = 15_000;
-/** For each number. All these records must fit in one message. */
+/** The most withdrawals that a liar signs for one number. All these records must fit in one message. */
 const RETRACTIONS_MAX = 8;
 
 const vote = (epoch: number, number: number, proposal: RecordId): CouncilDraft => ({
@@ -59,7 +60,7 @@ const vote = (epoch: number, number: number, proposal: RecordId): CouncilDraft =
 const proposal = (body: ProposalBody): CouncilDraft => ({ kind: 'icn/proposal/1', body });
 const tagged = (step: Step, index = 0): number => epochOf({ step, index });
 
-/** The same vote, or the yes to a proposal. */
+/** A copy of a vote, or the vote for a proposal. */
 const echoOf = (record: Proposal | Vote): CouncilDraft => {
   const { epoch, number } = record.body;
   return vote(epoch, number, isProposal(record) ? record.id : record.body.proposal);
@@ -121,7 +122,7 @@ const tamper: Tactic['begin'] = (means) => {
     tags: ['kind'],
   };
   const seen: (Proposal | Vote)[] = [];
-  /** The mutator does not know that an epoch holds a tag. */
+  /** A random epoch, usually with the tag of a step of ordering. `mutate` does not know that an epoch holds a tag. */
   const anyEpoch = (): number =>
     random.next() < 0.25 ? next().epoch : tagged(random.pick(STEPS), random.integer(3));
   return (record) => {

@@ -1,8 +1,10 @@
 /**
- * The honest people of a simulated council: they file disputes, propose, approve, withdraw and reopen.
+ * Simulates the honest people of a council run, who give commands to their nodes: they file disputes, propose, approve,
+ * withdraw and reopen.
  *
- * A node may be down, or refuse a command for a while. So a person has _wishes_, and looks again and again whether one
- * of them needs a command now. A person says yes to a decision once, and again only after the stewards have changed.
+ * A node may be down, or refuse a command for a while. So a person has _wishes_ (decisions to propose or approve), and
+ * checks regularly whether one of them needs a command now. A person approves a decision once, and again only after the
+ * stewards have changed.
  */
 import { COUNCIL_TOPIC, type CouncilView, type Decision } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';

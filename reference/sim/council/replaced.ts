@@ -1,4 +1,4 @@
-/** Replaced keys, as the laws of the council read them from decisions. */
+/** Reads key replacements from the decisions of a simulated council, for the checks of `safe` and `live`. */
 import type { Decision, Replaced } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
 import { noticeIn } from '#reference/layers/council/notices.ts';

@@ -1,8 +1,9 @@
 /**
- * A steward restores a backup, and first meets the stewards who have missed her last votes.
+ * The action `restore` of a simulated council: a steward restores a backup, and at first reaches only the nodes that
+ * have missed her last votes.
  *
- * No node can get back a record that too few others hold. So the restore waits for a moment in which at most
- * n - quorum honest stewards lack one of her records of the council, and the backup has all her entries.
+ * No node can get back a record that too few others hold. So the restore waits for a moment in which at most n - quorum
+ * honest stewards lack one of her records of the council, and the backup has all her entries.
  */
 import { COUNCIL_TOPIC, type Office } from '#contracts/certificates.ts';
 import type { Cancel } from '#contracts/host.ts';

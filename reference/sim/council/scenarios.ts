@@ -1,7 +1,8 @@
 /**
- * Scenarios: events in the life of a council that random faults would rarely put in the right order.
+ * The scenarios of `npm run sim stewards N`: sequences of events in the council that random faults would rarely produce
+ * in the right order.
  *
- * Each one changes the plan that `draw.ts` has drawn, so the nemeses, ambushes and other proposals go on around it.
+ * Each one changes the plan that `draw.ts` has generated, so the nemeses, ambushes and other proposals go on around it.
  */
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { between, NEMESES } from '../nemesis/draw.ts';
@@ -16,7 +17,7 @@ export interface Scenario {
   readonly change: (plan: PlanOfCouncil, random: Random) => PlanOfCouncil;
 }
 
-/** Above the serial numbers that `draw.ts` uses. */
+/** The first serial number of a scenario's grants. It is above those that `draw.ts` uses. */
 const SERIAL_MIN = 100;
 
 const grant = (index: number): Matter => ({ kind: 'grant', serial: SERIAL_MIN + index });
@@ -224,7 +225,7 @@ export const SCENARIOS: { readonly [name: string]: Scenario } = {
   },
 };
 
-/** The scenario of one run among many: none, and then each that so many stewards can play, in turn. */
+/** The scenario for one run among many. The runs take turns: no scenario, then each that this many stewards allow. */
 export const scenarioInTurn = (turn: number, stewards: number): string | undefined => {
   const names = Object.keys(SCENARIOS).filter((name) => SCENARIOS[name]!.stewardsMin <= stewards);
   return [undefined, ...names][turn % (names.length + 1)];
