@@ -1,11 +1,14 @@
-/** Messages without connections, for the quorum ledger and for Raft. They take the same paths as a real node's frames. */
+/**
+ * The connectionless network of the quorum ledger and the Raft ledger in `npm run sim ledgers`. Its messages are
+ * delayed and lost by the same code as a simulated node's frames.
+ */
 import { createTopology } from '../network/topology.ts';
 import { createTrafficBook } from '../network/traffic.ts';
 import { createRandom } from '../random.ts';
 import { createScheduler } from '../scheduler.ts';
 import { conditionsOf, nodesOf, type Ledger, type Setup } from './ledger.ts';
 
-/** With more messages than this on their way, the nodes are taken to flood the network. */
+/** The most messages that may be in flight. More count as a flood of the network. */
 export const IN_FLIGHT_MAX = 10_000;
 
 /** Ends a run that would otherwise fill the memory. */

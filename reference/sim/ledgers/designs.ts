@@ -1,4 +1,4 @@
-/** The three designs of a ledger, and what each of them promises. */
+/** The three ledger designs that `npm run sim ledgers` compares (gossip, quorum and Raft), and their guarantees. */
 import type { NodeLayers } from '#contracts/layers.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { create as raft } from '#reference/layers/raft/raft.ts';
@@ -9,12 +9,12 @@ import type { Ledger, Setup } from './ledger.ts';
 import { createQuorumLedger } from './quorum.ts';
 import { createRaftLedger, type RaftProgram } from './raft.ts';
 
-/** The promises are what a run is judged by. No figure of a run comes from them. */
+/** A design and its guarantees. A run is checked against the guarantees, but no measurement comes from them. */
 export interface Design {
   readonly name: 'gossip' | 'quorum' | 'raft';
   /** How many of the nodes must take part before a payment is confirmed. */
   readonly quorum: (nodes: number) => number;
-  /** With how many Byzantine nodes the design keeps its promises. No run has such a node. */
+  /** The number of Byzantine nodes up to which the design keeps its guarantees. No run has such a node. */
   readonly byzantineMax: (nodes: number) => number;
   /** Whether a confirmed payment is never taken back. */
   readonly isFinal: boolean;

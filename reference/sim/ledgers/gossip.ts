@@ -1,4 +1,4 @@
-/** The gossip ledger: the reference node, unchanged and with its default settings, in a simulated cluster. */
+/** The gossip ledger of `npm run sim ledgers`: the unchanged reference node with its default settings, simulated. */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
 import type { Node } from '#contracts/node.ts';
@@ -69,7 +69,7 @@ export const createGossipLedger = async (setup: Setup, layers: NodeLayers): Prom
     return paid.ok ? paid.value : undefined;
   };
 
-  /** After a crash, the memo shows whether the payment was stored. */
+  /** Finds the record of a payment by its memo. After a crash, this shows whether the payment was stored. */
   const stored = (node: Node, { id, from }: Payment): RecordId | undefined =>
     node
       .history(TOPIC, didOf(from))

@@ -1,4 +1,7 @@
-/** Judges a village at the end of a run: by the checker of linearizability, and by what its design promises. */
+/**
+ * The properties ("laws") of `npm run sim ledgers`. Checks the payments of a run for linearizability, and against the
+ * guarantees of the ledger's design.
+ */
 import { transition, type Balances } from '#reference/layers/raft/accounts.ts';
 import {
   checkLinearizability,
@@ -52,7 +55,7 @@ export const checkHistory = (attempts: readonly Attempt[]): Linearizability<Paym
 const wasConfirmed = ({ outcome }: Attempt): boolean =>
   outcome === 'confirmed' || outcome === 'taken back';
 
-/** The law `quorum`. Call it at the end of a partition, which began at `cutAtMs`. */
+/** Checks the property `quorum`. Call it at the end of a partition, which began at `cutAtMs`. */
 export const checkSides = (design: Design, village: Village, cutAtMs: number): Violation[] => {
   const sides = village.sides();
   const quorum = design.quorum(sides.flat().length);
@@ -64,12 +67,12 @@ export const checkSides = (design: Design, village: Village, cutAtMs: number): V
   });
 };
 
-/** The other laws. Call it when all nodes run, and have had time to converge. */
+/** Checks the other properties. Call it when all nodes run, and have had time to converge. */
 export const checkEnd = (design: Design, village: Village): Violation[] => {
   const { ledger, attempts } = village;
   const nodes = village.sides().flat();
   const found: Violation[] = [];
-  /** The first violation of a law stands for all. */
+  /** Keeps only the first violation of each property. */
   const report = (law: Law, detail: string): void => {
     if (!found.some((each) => each.law === law)) found.push({ law, detail });
   };

@@ -1,4 +1,4 @@
-/** What the three ledgers have in common: the same members, the same network, and one interface. */
+/** The members, the network conditions and the interface that the three ledgers of `npm run sim ledgers` share. */
 import type { Balances } from '#reference/layers/raft/accounts.ts';
 import type { Conditions } from '../network/conditions.ts';
 import type { Scheduler } from '../scheduler.ts';
@@ -32,13 +32,13 @@ export interface Payment {
   readonly id: number;
   readonly from: string;
   readonly to: string;
-  /** In whole hours. */
+  /** The amount in whole hours. */
   readonly amount: number;
   /** The node at which it is submitted: the payer's own, or for the cheat that of the payee. */
   readonly node: number;
 }
 
-/** Called once. False: the payment is refused. */
+/** The callback that a ledger calls once for a payment. False means that the payment is refused. */
 export type Answer = (isConfirmed: boolean) => void;
 
 /** All nodes of one design, in virtual time. */
@@ -48,10 +48,10 @@ export interface Ledger {
   submit(payment: Payment, answer: Answer): void;
   /** Replaces the partition. No message passes between two of these sides. */
   partition(sides: readonly (readonly number[])[]): void;
-  /** A crash: the node keeps only what it has stored. */
+  /** Crashes a node, which keeps only what it has stored. */
   stop(node: number): void;
   restart(node: number): Promise<void> | void;
-  /** In hours. Undefined while the node is stopped, or has not rebuilt them after a restart. */
+  /** The balances in hours. Undefined while the node is stopped, or has not rebuilt them after a restart. */
   balances(node: number): Balances | undefined;
   /** Whether the payment is part of this node's balances. Undefined if the node has no verdict on it. */
   counts(node: number, payment: Payment): boolean | undefined;

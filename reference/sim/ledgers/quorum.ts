@@ -1,9 +1,10 @@
 /**
- * The quorum ledger: a payment counts when a quorum of the nodes has voted for it. There is no leader and no total order.
+ * The quorum ledger of `npm run sim ledgers`: a payment counts when a quorum of the nodes has voted for it. There is no
+ * leader and no total order.
  *
  * The payments of an account are numbered, and a node votes for at most one payment with each number. Any two quorums
- * share a correct node, so two payments with one number cannot both get a certificate. Every node forwards a certificate,
- * which makes this a Byzantine reliable broadcast, as in lab 12.
+ * share a correct node, so two payments with one number cannot both get a certificate. Every node forwards a
+ * certificate, which makes this a Byzantine reliable broadcast, as in lab 12.
  *
  * It is a model. No node forges a message, so nothing is signed, and all that a node knows survives a crash.
  */
@@ -28,14 +29,14 @@ interface Transfer extends Payment {
 
 type Message =
   | { readonly type: 'request' | 'certificate' | 'acknowledgement'; readonly transfer: Transfer }
-  /** `choice`: the id of the payment that has this node's vote. It may be a rival of the transfer. */
+  /** `choice` is the id of the payment that has this node's vote. It may be one that conflicts with the transfer. */
   | { readonly type: 'vote'; readonly transfer: Transfer; readonly choice: number };
 
 /** A transfer for which this node collects votes. */
 interface Ballot {
   readonly transfer: Transfer;
   readonly answer: Answer;
-  /** By voter. */
+  /** For each voter, the id of the payment that has its vote. */
   readonly choices: Map<number, number>;
 }
 
@@ -59,9 +60,9 @@ const createReplica = ({ nodes, votesMin, send, after }: ReplicaOptions) => {
   const voted = new Map<string, number>();
   /** The slots that have a certificate, each with the nodes that are known to hold it. */
   const certified = new Map<string, Set<number>>();
-  /** By slot. */
+  /** The ballots that this node has started, by slot. */
   const ballots = new Map<string, Ballot>();
-  /** By the id of a payment. */
+  /** Whether a payment counts, by its id. */
   const verdicts = new Map<number, boolean>();
 
   const balanceOf = (account: string): number => balances.get(account) ?? 0;

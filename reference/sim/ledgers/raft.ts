@@ -1,4 +1,7 @@
-/** The Raft ledger: each node is a server of lab 15, and the client through which its owner pays. */
+/**
+ * The Raft ledger of `npm run sim ledgers`. Each node is a Raft server of lab 15, and also the client through which its
+ * owner pays.
+ */
 import type { Cancel } from '#contracts/host.ts';
 import type {
   Command,
@@ -24,7 +27,7 @@ const SETTINGS: RaftSettings = {
 };
 /** A client that has no answer asks all servers again after this time. */
 const RETRY_MS = 500;
-/** A log with this many copies of a command gets no further one. Only a service that never answers comes so far. */
+/** The most copies of one command in a log. Only a service that never answers reaches this limit. */
 const COPIES_MAX = 30;
 
 /** What a server runs. */
@@ -42,7 +45,7 @@ type Packet =
 interface Machine {
   readonly node: number;
   readonly random: () => number;
-  /** As JSON. */
+  /** The server's `PersistentState` as JSON. */
   state: string;
   /** The highest index that any of its servers has applied. */
   appliedMax: number;
@@ -67,7 +70,7 @@ const startServer = (
   const timers = new Map<string, Cancel>();
   /** The node of each client that has asked this server. */
   const clients = new Map<string, number>();
-  /** By the name of a command. */
+  /** Whether a payment succeeded, by the name of its command. */
   const verdicts = new Map<string, boolean>();
   let balances: Balances = new Map();
   let applied = { index: 0, name: '' };
@@ -113,7 +116,10 @@ const startServer = (
     }
   };
 
-  /** A new leader commits older entries only with one of its own term. So it gets a read, which serves as a no-op. */
+  /**
+   * Performs the effects of one input. A new leader commits older entries only with one of its own term, so it is given
+   * a read, which serves as a no-op.
+   */
   const turn = (effects: readonly Effect[]): void => {
     for (const effect of effects) perform(effect);
     const { role, currentTerm } = raft.status();
@@ -144,13 +150,17 @@ const startServer = (
   };
 };
 
-/** @param load Called at each start of a server. */
+/**
+ * Makes all nodes of the Raft ledger.
+ *
+ * @param load Called at each start of a server.
+ */
 export const createRaftLedger = (setup: Setup, load: () => RaftProgram): Ledger => {
   /** By client: how many commands it has sent. */
   const serials = new Map<string, number>();
   /** The name of each payment's command, by the id of the payment. */
   const names = new Map<number, string>();
-  /** By the name of a command. */
+  /** The callbacks that wait for an answer, by the name of their command. */
   const unanswered = new Map<string, Answer>();
 
   const network = createDatagrams<Packet>(setup, (to, from, packet) => {

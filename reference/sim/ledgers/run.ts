@@ -1,10 +1,11 @@
 /**
- * One village, one partition, three ledgers: plays a story under one design, and reports what it has measured.
+ * Runs one ledger design for `npm run sim ledgers`, and reports the measurements. Each of the three designs gets the
+ * same "story": a schedule of payments and one partition.
  *
- *   ledger.ts                       what the designs have in common;  designs.ts   what each promises
+ *   ledger.ts                       what the designs have in common;  designs.ts   the guarantees of each
  *   gossip.ts, quorum.ts, raft.ts   one design each;  datagrams.ts   the network of the last two
- *   village.ts                      the members, who pay and note the answers
- *   story.ts                        what happens when;  laws.ts   what must hold
+ *   village.ts                      the members, who pay and record the answers
+ *   story.ts                        the schedule;  laws.ts   the properties that must hold
  */
 import { guarded } from '../guard.ts';
 import type { Linearizability } from '../linearizability/check.ts';
@@ -38,10 +39,12 @@ export interface LedgerReport {
   readonly verdict: Exclude<SimulationVerdict, 'unknown'>;
   readonly violations: readonly Violation[];
   readonly payments: readonly PaymentReport[];
-  /** Sent from the beginning of the story to its end, so that all designs count over the same time. */
+  /**
+   * The number of messages from the beginning of the story to its end, so that all designs count over the same time.
+   */
   readonly messages: number;
   readonly converged: boolean;
-  /** By the owner of a node, and then by account, in hours. */
+  /** The balances in hours, by the owner of a node and then by account. */
   readonly balances: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** `culprit`: the id of the first payment whose answer no order explains. */
   readonly history: {

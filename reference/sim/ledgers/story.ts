@@ -1,4 +1,7 @@
-/** The story that all three ledgers play: payments, a partition with a double spend in it, and more payments. */
+/**
+ * Generates the schedule ("story") that `npm run sim ledgers` runs on all three ledgers: payments, a partition with a
+ * double spend in it, and more payments.
+ */
 import { createRandom } from '../random.ts';
 import { NAMES, type Setup } from './ledger.ts';
 import type { Act } from './village.ts';
@@ -19,7 +22,7 @@ export interface StoryOptions extends Setup {
 export type Timed = Act & { readonly atMs: number };
 
 export interface Story {
-  /** In the order of time. */
+  /** The acts, sorted by time. */
   readonly acts: readonly Timed[];
   readonly cutAtMs: number;
   readonly healAtMs: number;
@@ -32,7 +35,7 @@ export const drawStory = ({ seed, nodes, cut, seconds }: StoryOptions): Story =>
   const names = NAMES.slice(0, nodes);
   const cutMs = seconds * 1_000;
   const healAtMs = CUT_AT_MS + cutMs;
-  /** In tenths of a second, and later than `fromMs`. */
+  /** A random time after `fromMs` and within `spanMs` of it, in steps of 100 ms. */
   const timeIn = (fromMs: number, spanMs: number): number =>
     fromMs + 100 * (1 + random.integer(spanMs / 100));
   const payments = (count: number, fromMs: number, spanMs: number): Timed[] =>

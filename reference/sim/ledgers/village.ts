@@ -1,4 +1,7 @@
-/** The members of a village around one ledger. They pay, and note each answer. Time passes only in `pass`. */
+/**
+ * The clients of one ledger in `npm run sim ledgers`: the members of a "village", who submit payments and record each
+ * answer. Virtual time passes only in `pass`.
+ */
 import type { Design } from './designs.ts';
 import {
   CHEAT,
@@ -12,7 +15,7 @@ import {
 
 /** Before the first act, the nodes have this time to link and to elect a leader. */
 const WARM_UP_MS = 3_000;
-/** More turns than any chain of promises in a node needs. */
+/** The number of microtasks to wait for. No chain of promises in a node needs as many. */
 const PROMISE_TURNS = 20;
 
 export type Act =
@@ -29,7 +32,7 @@ export type Outcome = 'unanswered' | 'confirmed' | 'refused' | 'taken back';
 /** A payment and what became of it. Times count from the end of the warm-up. */
 export interface Attempt extends Payment {
   readonly askedAtMs: number;
-  /** Later than `askedAtMs` if its node was stopped, or if an earlier payment of the payer had no answer. */
+  /** This is later than `askedAtMs` if its node was stopped, or if an earlier payment of the payer had no answer. */
   submittedAtMs?: number;
   answeredAtMs?: number;
   /** The end of the `pass` in which its node stopped counting it. */
@@ -39,7 +42,7 @@ export interface Attempt extends Payment {
 
 export interface Village {
   readonly ledger: Ledger;
-  /** In the order in which they were asked for. */
+  /** The payments, in the order in which they were asked for. */
   readonly attempts: readonly Readonly<Attempt>[];
   readonly stopped: ReadonlySet<number>;
   /** The groups of nodes that can reach each other. */
