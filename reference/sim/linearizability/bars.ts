@@ -1,4 +1,4 @@
-/** Draws operations as bars on a time line. */
+/** Draws the operations of a history as text bars on a time line, for the linearizability checker. */
 import { validateHistory, type Operation } from './history.ts';
 
 const COLUMNS_MIN = 20;

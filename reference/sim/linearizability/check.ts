@@ -1,4 +1,7 @@
-/** Decides whether a history is linearizable, and finds the first response that no order explains. */
+/**
+ * The linearizability checker: decides whether a history is linearizable, and finds the first response that no order of
+ * the operations explains.
+ */
 import { withDefaults } from './defaults.ts';
 import { validateHistory, type Model, type Operation } from './history.ts';
 import { mergeUnreadValues } from './key-value.ts';
@@ -59,7 +62,9 @@ export const checkLinearizability = <State, Input, Output>(
   { stepsMax = STEPS_MAX }: LinearizabilityOptions = {},
 ): Linearizability<Input, Output> => checkWithin(model, history, stepsMax, stepsMax);
 
-/** The same with `steps` for the verdict, and `stepsMax` for shortening the witness. */
+/**
+ * Like `checkLinearizability`, with two budgets: `steps` for the verdict, and `stepsMax` for shortening the witness.
+ */
 export const checkWithin = <State, Input, Output>(
   model: Model<State, Input, Output>,
   history: readonly Operation<Input, Output>[],

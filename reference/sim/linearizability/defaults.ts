@@ -1,10 +1,13 @@
-/** Completes a model. JSON would not do for keys: it writes every `Map` as `{}`, and `NaN` as `null`. */
+/**
+ * The default `key` and `equals` for a model of the linearizability checker. JSON is not suitable for keys, because it
+ * writes every `Map` as `{}`, and `NaN` as `null`.
+ */
 import type { Model } from './history.ts';
 
 type Purpose = 'key' | 'equals';
 
 const DEPTH_MAX = 200;
-/** How many calls of `step` are watched for a change of their argument. Watching costs two keys. */
+/** How many calls of `step` are checked for a change of their argument. Each check computes two keys. */
 const STEPS_WATCHED = 200;
 
 const refuse = (purpose: Purpose, what: string): never => {
@@ -15,14 +18,14 @@ const refuse = (purpose: Purpose, what: string): never => {
   );
 };
 
-/** Goes by name, because the objects of a sandbox have prototypes of their own. */
+/** The name of a value's class. Classes are compared by name, because a sandbox has prototypes of its own. */
 const classOf = (value: object): string => {
   const prototype = Reflect.getPrototypeOf(value);
   if (prototype === null) return 'Object';
   return (Object.hasOwn(prototype, 'constructor') && prototype.constructor.name) || 'a class';
 };
 
-/** Writes a value out. A key keeps the order of entries and the sign of 0, because `step` can see both. */
+/** Serializes a value. A key keeps the order of entries and the sign of 0, because `step` can see both. */
 const encode = (value: unknown, purpose: Purpose, depth = 0): string => {
   if (typeof value === 'string') return JSON.stringify(value);
   if (typeof value === 'bigint') return `${value}n`;
@@ -36,7 +39,7 @@ const encode = (value: unknown, purpose: Purpose, depth = 0): string => {
   const kind = classOf(value);
   const properties = Reflect.ownKeys(value).length;
   if (kind === 'Array' && Array.isArray(value)) {
-    const items = value.flatMap(inner); // Skips holes.
+    const items = value.flatMap(inner); // `flatMap` skips holes.
     if (items.length === value.length && properties === items.length + 1)
       return `[${items.join()}]`;
     return refuse(purpose, 'an array with holes or named properties');

@@ -1,8 +1,11 @@
-/** A history is what clients saw of a system. A model says what they should have seen. */
+/**
+ * The input types of the linearizability checker. A history is the operations that clients observed, and a model
+ * specifies what they should have observed.
+ */
 
 /** One call of a client. All times of a history come from one clock, and equal times are concurrent. */
 export interface Operation<Input, Output> {
-  /** A name for people. Only the times order the operations, also those of one client. */
+  /** The client's name, for display only. Only the times order the operations, also those of one client. */
   client: string | number;
   input: Input;
   invokedAt: number;

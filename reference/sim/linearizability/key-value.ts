@@ -1,4 +1,7 @@
-/** The model of one key in a store with get, put and append, and a smaller state space for its search. */
+/**
+ * The linearizability checker's model of one key in a store with get, put and append, and an optimisation that reduces
+ * the number of states to search.
+ */
 import type { Model, Operation } from './history.ts';
 
 /** A call for one key. A get gives the value, and the others give `ok`. */
@@ -22,7 +25,7 @@ const ORIGINAL = { ...keyValue };
 const prefixTestFor = (values: readonly string[]): ((text: string) => boolean) => {
   const sorted = values.toSorted();
   return (text) => {
-    // Among the values that begin with the text, one is the first that does not sort before it.
+    // If any value begins with the text, then so does the first value that does not sort before the text.
     let [low, high] = [0, sorted.length];
     while (low < high) {
       const middle = (low + high) >>> 1;

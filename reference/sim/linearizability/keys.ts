@@ -1,8 +1,9 @@
 /**
- * Checks a store key by key. Linearizability is local: a history is linearizable exactly if that of each key is.
+ * Checks the history of a key-value store for linearizability, key by key. Linearizability is local: a history is
+ * linearizable exactly if that of each key is.
  *
- * One key can cost far more than the next, and one bad key is enough for the verdict. So the keys take
- * turns with a growing budget. Each turn begins its search again, which keeps only one cache in memory.
+ * One key can cost far more than the next, and one bad key is enough for the verdict. So the keys take turns with a
+ * growing budget. Each turn begins its search again, which keeps only one cache in memory.
  */
 import {
   checkWithin,

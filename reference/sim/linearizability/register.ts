@@ -1,4 +1,4 @@
-/** The model of one register with read, write and compare-and-set. */
+/** The linearizability checker's model of one register with read, write and compare-and-set. */
 import type { Model } from './history.ts';
 
 /** A call of a register with any kind of value. */

@@ -11,7 +11,7 @@ export type Outcome = { order: number[] } | { stuckAt: number } | 'undecided';
 
 /** A cache entry costs one step for this many characters, so that the budget also bounds memory. */
 const CHARACTERS_PER_STEP = 16;
-/** A `Set` in V8 holds no more, whatever the budget is. */
+/** The most entries that a `Set` in V8 can hold. It limits the cache, whatever the budget is. */
 const ENTRIES_MAX = 2 ** 24;
 
 /** Looks for an order of `calls`, which are sorted by invocation. Takes its steps from `budget`. */
@@ -55,7 +55,7 @@ export const search = <State, Input, Output>(
     // A call with no response and no effect explains nothing.
     if (!call.response && key === model.key(choice.state)) continue;
 
-    // The cache: the same calls in another order led to this state before, and to a dead end.
+    // If the cache has this entry, the same calls in another order have led to this state, and to a dead end.
     const rest = ready.filter((other) => other !== call);
     const next = choiceAt(state, rest, invoked);
     const entry = [next.invoked, next.ready.map(({ rank }) => rank), key].join(' ');

@@ -1,6 +1,6 @@
 /**
- * Reads EDN, the notation in which Clojure prints data. Unlike the package edn-data, it knows the line of each value,
- * refuses brackets that do not match, and keeps all digits of a number.
+ * Parses EDN, the notation in which Clojure prints data and Jepsen writes histories. Unlike the package edn-data, it
+ * knows the line of each value, refuses brackets that do not match, and keeps all digits of a number.
  */
 
 /**
@@ -90,7 +90,7 @@ export class EdnReader {
     return 2 * map.size === items.length ? map : refuse(line, 'a map needs one value for each key');
   }
 
-  /** Also passes the white space and comments that follow. */
+  /** Moves to an offset in the text, and skips the white space and comments that follow. */
   #moveTo(place: number): void {
     let end = place;
     for (SPACE.lastIndex = end; SPACE.test(this.#text);) end = SPACE.lastIndex;

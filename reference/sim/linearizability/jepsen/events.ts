@@ -1,5 +1,6 @@
 /**
- * The events in the files of a Jepsen test. An event is the invocation or the completion of an operation.
+ * Parses the events in the files of a Jepsen test, for the linearizability checker. An event is the invocation or the
+ * completion of an operation.
  *
  *   history.edn   {:process 3, :type :fail, :f :cas, :value [1 2], :error :not-found}
  *   history.txt   3  :fail  :cas  [1 2]  :not-found
@@ -62,7 +63,7 @@ const END_OF_TEST = /^(?:Run complete|Running test)/;
 
 const EVENT = /^(\d+)\s+(:\S+)\s+(:\S+)\s+(.+)$/s;
 const NEMESIS = /^:nemesis\s+:(?:invoke|ok|fail|info)\s/;
-/** Such a line is never skipped, because a missing event could change the verdict. */
+/** Matches a line that looks like a damaged event. It is never skipped, because that could change the verdict. */
 const DAMAGED_EVENT =
   /^\d+\s+(?::|(?:invoke|ok|fail|info)\b)|:(?:invoke|ok|fail|info)\s+:(?:read|write|cas|get|put|append)\s/;
 const EDN_EVENT = /^[^{\s]*\{.*:type :(?:invoke|ok)\b/;
@@ -84,7 +85,7 @@ const entryOfMessage = (message: string, line: number): Entry => {
   return { line, process, type, f, value };
 };
 
-/** Lines of events begin alike, but for their numbers. */
+/** A line with each number replaced by 0. The lines of events begin with the same text, except for their numbers. */
 const shapeOf = (text: string): string => text.trim().replaceAll(/\d+/g, '0');
 
 function* entriesOfLines(text: string): Generator<Entry> {

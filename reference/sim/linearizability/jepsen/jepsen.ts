@@ -1,4 +1,4 @@
-/** Reads the histories of Jepsen and Maelstrom: `history.edn`, `history.txt` or the log. */
+/** Reads a history of Jepsen or Maelstrom for the linearizability checker: `history.edn`, `history.txt` or the log. */
 import type { Model, Operation } from '../history.ts';
 import { refuse } from './edn.ts';
 import {
@@ -19,7 +19,10 @@ export const SIZE_MAX = 64 * 2 ** 20;
 
 /** How to read a history. */
 export interface JepsenOptions {
-  /** A `:read` of `nil` has seen the `value` nil by default. For Knossos, Jepsen's checker, it matches `any` value. */
+  /**
+   * By default (`value`), a `:read` of `nil` has seen the value nil. With `any`, it matches any value, as in Knossos,
+   * Jepsen's checker.
+   */
   nil?: 'value' | 'any' | undefined;
 }
 
@@ -53,7 +56,7 @@ const refuseMixture = (first: Recorded, { key, operation }: Recorded): void => {
   }
 };
 
-/** Jepsen ends every line. Without that end, a last read of 1 may be what is left of a read of 12. */
+/** Throws if the last read may be cut off. Jepsen ends every line, so without a line end, 1 may be the start of 12. */
 const refuseCutRead = (text: string, all: readonly Recorded[]): void => {
   const [, seen] = /:ok\s+:read\s+([\w:.-]+)$/.exec(text.slice(-100)) ?? [];
   if (seen === undefined) return;

@@ -1,4 +1,7 @@
-/** Pairs each invocation with its completion, and turns their values into the inputs and outputs of a model. */
+/**
+ * Turns the events of a Jepsen history into operations for the linearizability checker. Pairs each invocation with its
+ * completion, and converts their values into the inputs and outputs of a model.
+ */
 import type { Operation } from '../history.ts';
 import type { KeyValueInput } from '../key-value.ts';
 import type { RegisterCall } from '../register.ts';
