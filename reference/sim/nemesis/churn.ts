@@ -1,6 +1,7 @@
 /**
- * Adds churn to a plan: members who join late, leave for good, or leave and return. Also draws the peers that each node
- * dials, because a newcomer needs addresses, and because the remaining members must stay connected.
+ * Adds churn to the plan of a simulation: members who join late, leave for good, or leave and return. Also chooses the
+ * peers that each node dials, because a newcomer needs addresses, and because the remaining members must stay
+ * connected.
  *
  * Both use random streams of their own, so the other actions of the plan do not change.
  */
@@ -24,7 +25,7 @@ export interface ChurnOptions {
   readonly peers?: number | undefined;
 }
 
-/** Places by what they do. Newcomers are the last places. The first place is the steward, and never leaves. */
+/** The indices of the nodes, by role. Newcomers are the last nodes. The first node is the steward, and never leaves. */
 interface Roles {
   readonly founders: readonly number[];
   readonly joining: readonly number[];
@@ -71,8 +72,8 @@ const drawActions = (random: Random, roles: Roles, spanMs: number): Action[] => 
 };
 
 /**
- * Every node dials founders. Its first peer has a lower place and never leaves for good. These links form a tree, so the
- * remaining members are connected, whichever actions of the plan are kept.
+ * Every node dials founders. Its first peer has a lower index and never leaves for good. These links form a tree, so
+ * the remaining members are connected, whichever actions of the plan are kept.
  */
 const drawPeers = (random: Random, roles: Roles, count: number): number[][] => {
   const { founders, joining, leaving } = roles;

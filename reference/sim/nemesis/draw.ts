@@ -1,10 +1,11 @@
 /**
- * The nemeses: each a small thing with a name that draws from the seed what it will do to a cluster.
+ * Generates the plan of a simulation from its seed: the payments, and the faults of the nemeses. A nemesis is one named
+ * kind of fault, such as `loss` or `crash`.
  *
- * A run draws which of them take part and how strong their faults are ("swarm testing": Groce et al., ISSTA
- * 2012), so that many runs try many mixtures, and what one fault would hide from another comes to light
- * in a run without it. The knobs follow the testers of other systems: weather and partitions Jepsen,
- * swizzle-clogging FoundationDB, faults of disks TigerBeetle.
+ * In a "mixture", the seed also chooses which nemeses take part and how strong their faults are ("swarm testing": Groce
+ * et al., ISSTA 2012). Many runs thus try many combinations, and a bug that one fault would hide can show in a run
+ * without that fault. The faults follow the testers of other systems: network conditions and partitions follow Jepsen,
+ * swizzle-clogging follows FoundationDB, and disk faults follow TigerBeetle.
  */
 import { LIES } from '../adversary/lies.ts';
 import { createRandom, type Random } from '../random.ts';
@@ -20,7 +21,7 @@ import { alone, halves, majoritiesRing, minorityThird, oneWay } from './shapes.t
 
 export interface Nemesis {
   readonly summary: string;
-  /** What it does in one run: faults and their times. */
+  /** Generates the faults of this nemesis for one run, with their times. */
   draw(
     random: Random,
     scene: NemesisContext,
@@ -41,7 +42,7 @@ const nodeOf = (random: Random, { nodes }: NemesisContext): number => random.int
 const orderOf = (random: Random, { nodes }: NemesisContext): number[] =>
   random.shuffle(Array.from({ length: nodes }, (_, index) => index));
 
-/** One to `countMax` faults at drawn times. */
+/** Makes a `draw` that generates one to `countMax` faults at random times. */
 const some =
   (
     countMax: number,
@@ -53,7 +54,7 @@ const some =
       deed: draw(random, scene),
     }));
 
-/** A change of the weather that lasts for a part of the run, or all of it. */
+/** A change of the network conditions that lasts for a part of the run, or all of it. */
 const weather = (draw: (random: Random) => Extract<FaultAction, { do: 'weather' }>['conditions']) =>
   some(2, (random, { spanMs }) => ({
     do: 'weather',
@@ -92,7 +93,7 @@ const swizzle: Nemesis['draw'] = (random, scene) => {
   return [{ atMs: between(random, 0, scene.spanMs * 0.8), deed }];
 };
 
-/** A lie told for a while, and one time in three to the end of the run, healing included. */
+/** A Byzantine behaviour that lasts for a while. One time in three it lasts to the end, also while the nodes heal. */
 const liar =
   (lie: string): Nemesis['draw'] =>
   (random, { spanMs }) => {
@@ -236,7 +237,7 @@ export const payments = (
     };
   });
 
-/** What these nemeses do in one run; each draws from a stream of its own. */
+/** The faults of these nemeses in one run. Each nemesis has a random stream of its own. */
 export const drawFaults = (
   random: Random,
   scene: NemesisContext,
@@ -273,25 +274,25 @@ export interface Knobs {
   readonly loss: number;
   /** Share of frames that arrive twice. */
   readonly duplicates: number;
-  /** Frames may overtake each other. */
+  /** Whether frames may overtake each other. */
   readonly reorder: boolean;
-  /** Times that the network falls into two parts. */
+  /** How often the network splits into two parts. */
   readonly partitions: number;
   /** Crashes with a restart from disk. */
   readonly crashes: number;
   /** Further nemeses that take part, by name. */
   readonly nemeses?: readonly string[];
-  /** The largest payment, in minor units. 2 000. */
+  /** The largest payment, in minor units. The default is 2 000. */
   readonly amountMax?: number;
 }
 
-/** So many times what a nemesis would do once. */
+/** Generates exactly `count` faults of one nemesis. */
 const times = (name: string, count: number, random: Random, scene: NemesisContext): Action[] =>
   Array.from({ length: count }, (_, index) =>
     drawFaults(random.fork(`${name} ${index}`), scene, [name]).slice(0, 1),
   ).flat();
 
-/** The plan of chosen faults: the weather holds for all of the run. */
+/** The plan for faults that were chosen by hand. Its network conditions last as long as the faults do. */
 export const planWith = (knobs: Knobs): Plan => {
   const { seed, nodes, entries, amountMax = AMOUNT_MAX } = knobs;
   const random = createRandom(seed).fork('plan');
@@ -315,7 +316,7 @@ export const planWith = (knobs: Knobs): Plan => {
   ]);
 };
 
-/** How often a nemesis takes part in a mixture. */
+/** The probability that a nemesis takes part in a mixture. */
 const SHARE = 0.25;
 
 /** The nemeses that take part in a mixture. */

@@ -16,9 +16,9 @@ import type { Action, FaultAction } from './plan.ts';
 export interface InjectorOptions {
   readonly cluster: Cluster;
   readonly members: Members;
-  /** Who speaks for the liar of this number. */
+  /** Returns the Byzantine member with this number. */
   readonly liarAt: (index: number) => Liar;
-  /** Only in a run of the council. */
+  /** Performs the actions of stewards. Only a run of the council has it. */
   readonly council?: Pick<CouncilRun, 'inject'> | undefined;
   /** The network conditions without faults. */
   readonly calm: Partial<Conditions>;
@@ -36,14 +36,14 @@ type Undo = () => void;
 export const createInjector = (options: InjectorOptions): Injector => {
   const { cluster, members, later, calm } = options;
   const { network, honest } = cluster;
-  /** What lasts, and ends with `heal` at the latest. */
+  /** The functions that end the active faults. `heal` calls all that are left. */
   const lasting = new Set<Undo>();
   const everywhere: Partial<Conditions>[] = [];
   const atNode = new Map<number, Partial<Conditions>[]>();
 
   const placeAt = (index: number): NodePlace => honest[index]!;
 
-  /** Does something for a while. Undone once, whoever is first. */
+  /** Calls `undo` once: after `forMs` or in `heal`, whichever comes first. */
   const lastFor = (forMs: number, undo: Undo): void => {
     const end = (): void => {
       if (lasting.delete(end)) undo();
@@ -57,7 +57,7 @@ export const createInjector = (options: InjectorOptions): Injector => {
 
   const setEverywhere = (): void => network.set(merged([calm, ...everywhere]));
 
-  /** A pair suffers from what is wrong at either end. */
+  /** Sets the conditions between this node and each other one. The faults of both ends apply to a pair. */
   const setNode = (index: number): void => {
     for (const { index: other, address } of cluster.places) {
       if (other === index) continue;
@@ -169,7 +169,7 @@ export const createInjector = (options: InjectorOptions): Injector => {
         break;
       case 'disk':
         placeAt(fault.node).disk.fail(new Error(fault.error), fault.kept);
-        // Of two faults of one disk the one that ends first ends both.
+        // If two faults of one disk overlap, the one that ends first ends both.
         lastFor(fault.forMs, () => placeAt(fault.node).disk.repair());
         break;
       case 'clock':

@@ -1,14 +1,16 @@
 /**
- * A plan: everything that will be done to a cluster, as data. It is drawn from the seed before the run
- * begins, so it can be printed, counted, and made smaller: an action that is taken out takes its own end
- * with it and leaves every other as it was.
+ * The types of a simulation's plan, and the functions that print and filter it. A plan lists all payments and faults of
+ * a run as data. It is generated from the seed before the run begins, so it can be printed, counted and shrunk. Each
+ * action includes its own end, so removing one leaves all others unchanged.
+ *
+ * A _place_ is the index of a member in the cluster, and a _liar_ is a Byzantine member without a node.
  */
 import { counted } from '#reference/terminal/printable.ts';
 import { listed } from '#reference/terminal/lists.ts';
 import type { Conditions } from '../network/conditions.ts';
 import type { DiskOperation } from '../disk.ts';
 
-/** Which nodes do not reach which others, by their place; one direction each. */
+/** A block in one direction: the nodes in `from` cannot reach those in `to`. */
 export interface Cut {
   readonly from: readonly number[];
   readonly to: readonly number[];
@@ -61,9 +63,9 @@ export type CouncilAction =
 
 /** The founding stewards of a run of the council. */
 export interface CouncilPlan {
-  /** The first so many nodes are stewards. */
+  /** How many of the first nodes are stewards. */
   readonly honest: number;
-  /** The first so many liars are stewards. */
+  /** How many of the liars, counted from the first, are stewards. */
   readonly liars: number;
   /** The stewards whose nodes never start. */
   readonly absent: readonly number[];
@@ -77,13 +79,13 @@ export interface CouncilPlan {
   readonly hasNewKey?: boolean;
 }
 
-/** What may be done. Nodes are named by their place, from 0; times are virtual milliseconds. */
+/** A payment or a fault. Nodes are named by their place, from 0, and times are virtual milliseconds. */
 export type FaultAction =
   | CouncilAction
   | { readonly do: 'pay'; readonly from: number; readonly to: number; readonly amount: number }
-  /** Changes the weather of the whole network for a while; what two of them change the later one rules. */
+  /** Changes the conditions of the whole network for a while. If two actions change one condition, the later wins. */
   | { readonly do: 'weather'; readonly forMs: number; readonly conditions: Partial<Conditions> }
-  /** The same for all that goes to or from one node. */
+  /** Changes the conditions for a while, for all frames to or from one node. */
   | {
       readonly do: 'slow';
       readonly node: number;
@@ -91,7 +93,7 @@ export type FaultAction =
       readonly conditions: Partial<Conditions>;
     }
   | { readonly do: 'part'; readonly forMs: number; readonly cuts: readonly Cut[] }
-  /** Stops the links of each of these, one node after the other, and gives them back in another order. */
+  /** Cuts off the nodes in `clog`, one after the other, and reconnects them in the order of `free`. */
   | {
       readonly do: 'swizzle';
       readonly clog: readonly number[];
@@ -100,12 +102,12 @@ export type FaultAction =
       readonly holdMs: number;
     }
   | { readonly do: 'pause'; readonly node: number; readonly forMs: number }
-  /** The end of a process: now, or at the next commit that is asked for or durable. */
+  /** Crashes a node: now, or when its next commit is asked for or becomes durable. */
   | {
       readonly do: 'crash';
       readonly node: number;
       readonly point: 'now' | DiskOperation;
-      /** Of the commits under way the first so many became durable, and nobody was told. */
+      /** How many of the pending commits, counted from the first, become durable without being confirmed. */
       readonly survivors: number;
       readonly downMs: number;
     }
@@ -114,17 +116,17 @@ export type FaultAction =
       readonly node: number;
       readonly forMs: number;
       readonly error: string;
-      /** Nothing was promised, and all is there. */
+      /** Whether the writes of a failed commit are stored anyway. */
       readonly kept: boolean;
     }
-  /** Its wall clock is off by this from now on. */
+  /** From now on, the node's wall clock is ahead by `offsetMs`. */
   | { readonly do: 'clock'; readonly node: number; readonly offsetMs: number }
   | { readonly do: 'freeze'; readonly node: number; readonly forMs: number }
   /** A newcomer starts its node for the first time. When it has caught up and has credit, it makes this payment. */
   | { readonly do: 'join'; readonly node: number; readonly to: number; readonly amount: number }
   /** A member switches its machine off. If `forMs` is undefined, the member never returns. */
   | { readonly do: 'leave'; readonly node: number; readonly forMs: number | undefined }
-  /** A member without a node tells a kind of lie (`adversary/lies.ts`); undefined: to the end of the run. */
+  /** A liar uses a behaviour of `adversary/lies.ts`. If `forMs` is undefined, it goes on to the end of the run. */
   | {
       readonly do: 'lie';
       readonly liar: number;
@@ -133,9 +135,9 @@ export type FaultAction =
     };
 
 export interface Action {
-  /** From the beginning of the faults. */
+  /** The time since the beginning of the faults. */
   readonly atMs: number;
-  /** Whose work it is, by name. */
+  /** The name of the action's source: a nemesis, or a word such as `pay` or `churn`. */
   readonly nemesis: string;
   readonly deed: FaultAction;
 }
@@ -143,33 +145,33 @@ export interface Action {
 export interface Plan {
   readonly seed: string;
   readonly nodes: number;
-  /** Further members who have no node. */
+  /** The number of Byzantine members. They have no node, and do not count in `nodes`. */
   readonly liars: number;
-  /** The last so many of the nodes are no founders, and run only after they have joined. The default is 0. */
+  /** How many of the last nodes are not founders, and run only after they have joined. The default is 0. */
   readonly newcomers?: number;
   /** For each node, the nodes that it dials. By default it dials all. Every node also dials the liars. */
   readonly peers?: readonly (readonly number[])[];
   /** By default the first node is the only steward, and the laws of the council are not checked. */
   readonly council?: CouncilPlan;
-  /** Sorted by time. */
+  /** The actions, sorted by time. */
   readonly actions: readonly Action[];
   /** The faults end here, at the latest. */
   readonly spanMs: number;
 }
 
-/** What a nemesis knows when it draws. */
+/** The size and the duration of the run for which a nemesis generates faults. */
 export interface NemesisContext {
   readonly nodes: number;
   readonly spanMs: number;
 }
 
-/** The same plan with some actions alone, by their number from 1. */
+/** The plan with only the actions that have these numbers. The first action has the number 1. */
 export const keep = (plan: Plan, numbers: ReadonlySet<number>): Plan => ({
   ...plan,
   actions: plan.actions.filter((_, index) => numbers.has(index + 1)),
 });
 
-/** Puts actions in order of time; those of one moment stay as they were given. */
+/** Sorts actions by time. Actions with equal times keep their order. */
 export const inOrder = (actions: readonly Action[]): Action[] =>
   actions.toSorted((left, right) => left.atMs - right.atMs);
 
@@ -250,7 +252,7 @@ export const describeFault = (fault: FaultAction): string => {
   }
 };
 
-/** A plan, a line an action, numbered as `keep` counts. */
+/** A plan as text, with one line for each action, numbered as in `keep`. */
 export const describePlan = ({ actions }: Plan): string[] => {
   const width = Math.max(0, ...actions.map(({ nemesis }) => nemesis.length));
   return actions.map(({ atMs, nemesis, deed }, index) =>
@@ -295,7 +297,7 @@ export const numbersText = (numbers: Iterable<number>): string => {
   return runs.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`)).join(',');
 };
 
-/** Reads such numbers; undefined if it is no such text. A number above `max` is none. */
+/** Parses a text such as `1-4,7`. Undefined if it is malformed, or has a number outside 1 to `max`. */
 export const readNumbers = (text: string, max: number): ReadonlySet<number> | undefined => {
   const numbers = new Set<number>();
   for (const part of listed(text)) {

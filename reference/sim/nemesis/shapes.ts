@@ -1,6 +1,6 @@
 /**
- * Shapes in which a network falls apart (Jepsen's partition specs, and one-way cuts). A shape takes
- * nodes in a drawn order and says who does not hear whom.
+ * The shapes of the simulator's network partitions: Jepsen's partition specs, and one-way cuts. Each function takes the
+ * nodes in a random order, and returns which of them cannot reach which.
  */
 import type { Cut } from './plan.ts';
 
@@ -9,20 +9,20 @@ const apart = (left: readonly number[], right: readonly number[]): Cut[] => [
   { from: right, to: left },
 ];
 
-/** Two sets of any size. */
+/** Splits the first `size` nodes from the others. */
 export const halves = (order: readonly number[], size: number): Cut[] =>
   apart(order.slice(0, size), order.slice(size));
 
-/** One node against all others. */
+/** Cuts one node off from all others. */
 export const alone = (order: readonly number[]): Cut[] => halves(order, 1);
 
-/** A third that is a minority against the rest; one node of two. */
+/** Cuts a third of the nodes off from the rest, rounded down but at least one node. */
 export const minorityThird = (order: readonly number[]): Cut[] =>
   halves(order, Math.max(1, Math.floor(order.length / 3)));
 
 /**
- * Everybody hears a majority, and no two the same one: nodes stand in a ring, and each hears its nearest.
- * Up to three nodes every ring is whole, so there one pair is cut.
+ * Each node reaches a different majority: the nodes form a ring, and each reaches its nearest neighbours. With up to
+ * three nodes that would cut nothing, so one pair is cut instead.
  */
 export const majoritiesRing = (order: readonly number[]): Cut[] => {
   const count = order.length;
@@ -37,7 +37,7 @@ export const majoritiesRing = (order: readonly number[]): Cut[] => {
   return cuts.length > 0 ? cuts : apart(order.slice(0, 1), order.slice(1, 2));
 };
 
-/** The first few are heard by nobody, and hear everybody. */
+/** The first `size` nodes cannot send to the others, but still receive from them. */
 export const oneWay = (order: readonly number[], size: number): Cut[] => [
   { from: order.slice(0, size), to: order.slice(size) },
 ];

@@ -1,18 +1,18 @@
 /**
- * Shrinking: from a plan that fails to a smaller one that still does, by leaving actions out.
+ * Shrinks the plan of a failing simulation: leaves actions out to find a smaller plan that still fails.
  *
- * Delta debugging (Zeller and Hildebrandt, IEEE TSE 2002), complements only: first halves are left out,
- * then quarters, down to single actions, and what is not needed stays out. A run is a function of seed
- * and plan, so a plan that failed once fails always. The result is small, not the smallest.
+ * This is delta debugging (Zeller and Hildebrandt, IEEE TSE 2002), with complements only. It leaves out halves, then
+ * quarters, down to single actions, and drops what the failure does not need. A run is a function of seed and plan, so
+ * a plan that failed once always fails. The result is small, but may not be the smallest.
  */
 
 export interface Shrunk {
-  /** What could not be left out, by number from 1, sorted. */
+  /** The sorted numbers of the actions that could not be left out. The first action has the number 1. */
   readonly numbers: readonly number[];
   readonly runs: number;
 }
 
-/** `fails` runs what is given; it is called at most `runsMax` times. */
+/** Shrinks a plan of `count` actions. `fails` runs the actions with the given numbers, at most `runsMax` times. */
 export const shrink = async (
   count: number,
   fails: (numbers: ReadonlySet<number>) => Promise<boolean>,
