@@ -1,26 +1,26 @@
 /**
- * What the network does to frames: the knobs, their defaults and who they hold for. One set holds for
- * the whole network; a pair of addresses may override any of them, in one direction.
+ * The settings of the simulated network, such as delay, loss and bandwidth, with their defaults. One set of conditions
+ * holds for the whole network. A pair of addresses may override any of them, in one direction.
  */
 import assert from 'node:assert/strict';
 
 export interface Conditions {
-  /** How long a frame is on its way: uniform between the two. 1 and 10. */
+  /** The delay of a frame is uniformly distributed between these two. The defaults are 1 and 10. */
   readonly delayMsMin: number;
   readonly delayMsMax: number;
-  /** Share of frames that vanish, 0 to 1. At 1 the direction is silent, as if it were blocked. 0. */
+  /** The share of frames that are lost, from 0 (the default) to 1. At 1, the direction acts as if it were blocked. */
   readonly dropRate: number;
-  /** Share of frames that arrive twice, each copy after its own delay. 0. */
+  /** The share of frames that arrive twice, each copy after its own delay. The default is 0. */
   readonly duplicateRate: number;
-  /** true: each frame keeps its own delay and may overtake; false: they wait for those before. */
+  /** Whether a frame may overtake others. If false, it waits for the frames that were sent before it. */
   readonly reorder: boolean;
-  /** Bandwidth of one link in one direction. Infinity. */
+  /** The bandwidth of one link in one direction. The default is Infinity. */
   readonly bytesPerSecondMax: number;
-  /** true: frames are handed over in pieces, cut at random places. */
+  /** Whether the receiver gets each frame in chunks, cut at random positions. */
   readonly cut: boolean;
 }
 
-/** A short cable. */
+/** The default conditions: a fast network without faults. */
 const CALM: Conditions = {
   delayMsMin: 1,
   delayMsMax: 10,
@@ -34,14 +34,14 @@ const CALM: Conditions = {
 export interface ConditionTable {
   of(from: string, to: string): Conditions;
   set(changes: Partial<Conditions>): void;
-  /** Replaces what was overridden for this direction; undefined lifts it. */
+  /** Replaces the overrides for this direction. Undefined removes them. */
   setPair(from: string, to: string, changes: Partial<Conditions> | undefined): void;
 }
 
 export const createConditionTable = (changes: Partial<Conditions>): ConditionTable => {
   let base = merge(CALM, changes);
   const overrides = new Map<string, Partial<Conditions>>();
-  // Asked for with every frame, changed a few times in a run.
+  // The merged conditions are cached, because every frame needs them and they change only a few times in a run.
   const merged = new Map<string, Conditions>();
   const nameOf = (from: string, to: string): string => `${from} ${to}`;
 

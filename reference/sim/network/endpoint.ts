@@ -1,8 +1,8 @@
 /**
- * An endpoint of a simulated network: one start of a node, from its transport to the end of it.
+ * An endpoint of the simulated network: the `Transport` of one node, from its start until it closes or crashes.
  *
- * It listens at addresses, dials others, and has an end of each of its links. It ends by closing, which
- * takes leave of every peer, or by a crash, of which nobody is told.
+ * It listens at addresses, dials others, and has one end of each of its links. When it closes, it sends a goodbye to
+ * every peer. When it crashes, no peer is notified.
  */
 import { Fault } from '#contracts/faults.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -15,9 +15,9 @@ export interface Common {
   readonly settings: LinkSettings;
   readonly dialTimeoutMs: number;
   readonly topology: Pick<Topology, 'path' | 'travel'>;
-  /** Who listens, by address. */
+  /** The listeners, by address. */
   readonly listeners: Map<string, Listener>;
-  /** A new name for a link, alike at both ends. */
+  /** Makes the channel binding of a new link: a unique value that both ends share. */
   readonly newBinding: () => string;
 }
 
@@ -29,18 +29,18 @@ export interface Listener {
 
 export interface EndpointOptions {
   readonly address: string;
-  /** What its handshakes prove. */
+  /** The DID that its handshakes prove. */
   readonly did: Did | undefined;
-  /** Nothing is left of it: another endpoint may start at this address. */
+  /** Called when the endpoint has closed or crashed. Another endpoint may then start at this address. */
   readonly gone: () => void;
 }
 
 export interface Endpoint extends Pick<EndpointOptions, 'address' | 'did'> {
   readonly transport: Transport;
   readonly ends: ReadonlySet<LinkEnd>;
-  /** Its end of a new link with another endpoint. */
+  /** Creates this endpoint's end of a new link to `other`. */
   createEnd(other: Endpoint, side: Link['side'], binding: string): LinkEnd;
-  /** The node is gone without a word. */
+  /** Ends the endpoint and its links without notifying any peer. */
   crash(): void;
 }
 
@@ -51,9 +51,9 @@ export const createEndpoint = (
   const { settings, dialTimeoutMs, topology, listeners, newBinding } = common;
   const { scheduler } = settings;
   const ends = new Set<LinkEnd>();
-  /** One for each dial under way: gives it up. */
+  /** For each dial in progress, the function that ends it with a result. */
   const dials = new Set<(result: DialResult) => void>();
-  /** Waiting for the last end. */
+  /** The resolvers of the promises of `close`, which wait until the last link has ended. */
   const waiting: (() => void)[] = [];
   let state: 'open' | 'closing' | 'closed' | 'crashed' = 'open';
 
@@ -79,7 +79,7 @@ export const createEndpoint = (
     return end;
   };
 
-  /** The dialler knows who answered; the listener is told when the last leg arrives. */
+  /** Returns the dialler's end of a new link. The listener gets its end when the last handshake message arrives. */
   const connect = (listener: Listener): Link => {
     const binding = newBinding();
     const near = createEnd(listener.endpoint, 'dialler', binding);

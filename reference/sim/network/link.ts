@@ -1,16 +1,15 @@
 /**
- * A simulated link: two ends, and a pipe from each to the other.
+ * A connection ("link") in the simulated network: two ends, and a pipe in each direction.
  *
- *   send -> queue (unsent) -> pace -> window (on the way, or waiting for open) -> received
+ *   send -> queue (unsent) -> pace -> window (in flight, or waiting for open) -> received
  *
- * Pace is the bandwidth of the pipe. The window is what the transport takes before the peer reads: it
- * stands for QUIC's flow control, so that a peer who never opens its end is felt by the sender, as
- * `full`. What becomes of a frame on the way (`Path`) is the network's affair.
+ * The pace is the bandwidth of the pipe. The window is the number of bytes that the transport accepts before the peer
+ * reads. It models QUIC's flow control: if a peer never opens its end, the sender eventually gets `full`. The network
+ * (`Path`) decides what happens to a frame in flight.
  *
- * A link ends with a goodbye, which travels behind the frames it follows, or without one; then the
- * other end hears nothing and takes it for lost after the silence time-out. Heartbeats are not
- * simulated one by one: an end is deaf from the moment on at which nothing could reach it, and the
- * time-out counts from there.
+ * A link ends with a goodbye, which arrives after the frames that were sent before it, or without one. Without a
+ * goodbye, the other end receives nothing, and reports the link as lost after the silence timeout. Heartbeats are not
+ * simulated one by one: the timeout starts at the moment from which nothing can reach that end.
  */
 import assert from 'node:assert/strict';
 import type { Cancel } from '#contracts/host.ts';
@@ -18,30 +17,30 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { CloseReason, Link, LinkEvents } from '#contracts/transport.ts';
 import type { Scheduler } from '../scheduler.ts';
 
-/** One direction between two addresses, as the network rules it at this moment. */
+/** One direction between two addresses, under the current conditions of the network. */
 export interface Path {
-  /** Nothing passes: blocked, or every frame is dropped. */
+  /** Whether nothing passes, because the direction is blocked or every frame is dropped. */
   cutOff(): boolean;
   bytesPerSecondMax(): number;
-  /** Puts one frame on the way. False: it is dropped, and nothing else happens. */
+  /** Sends one frame. Returns false if it is dropped at once, and then `delivery` is not called. */
   carry(frame: Uint8Array, delivery: Delivery): boolean;
-  /** The last leg of the handshake: before any frame. It is repeated, so only a cut-off fails it. */
+  /** Sends the last handshake message, before any frame. It counts as retransmitted, so it fails only if `cutOff`. */
   carryFirst(done: (arrived: boolean) => void): void;
-  /** A goodbye: behind all that is on the way. Lost as frames are, and nobody is told. */
+  /** Sends a goodbye, which arrives after all frames in flight. It can be lost like a frame, without a notification. */
   carryLast(arrive: () => void): void;
-  /** A frame that was accepted. */
+  /** Counts a frame that `send` has accepted. */
   countSent(frame: Uint8Array): void;
-  /** A frame that will never be put on the way. */
+  /** Counts an accepted frame that will never be sent. */
   countDropped(frame: Uint8Array): void;
-  /** Where one frame is cut when it is handed over: parts, in order. */
+  /** Splits a frame into the chunks that the receiver gets, in order. */
   cut(frame: Uint8Array): readonly Uint8Array[];
 }
 
-/** How a frame's time on the way may end. */
+/** The callbacks for the outcome of a frame in flight. */
 export interface Delivery {
-  /** It is there, or a second copy of it is. False: nobody was there to take it. */
+  /** Called when the frame or a duplicate of it arrives. Returns false if there is no receiver. */
   arrive(duplicate: boolean): boolean;
-  /** The frame itself (not a copy) was dropped on the way. */
+  /** Called when the frame itself (not a duplicate) is dropped in flight. */
   vanish(): void;
 }
 
@@ -54,32 +53,32 @@ export interface LinkSettings {
   readonly windowBytes: number;
 }
 
-/** What one end is born with. */
+/** The values with which one end of a link is created. */
 export interface EndIdentity {
   readonly side: 'dialler' | 'listener';
   readonly proven: Did | undefined;
   readonly binding: string;
   readonly remoteAddress: string;
-  /** From this end to the other. */
+  /** The path from this end to the other. */
   readonly path: Path;
-  /** The end is over: take it off the lists. */
+  /** Called when this end has ended, so that the endpoint can forget it. */
   readonly ended: () => void;
 }
 
 /** One end, as the network sees it. */
 export interface LinkEnd {
   readonly link: Link;
-  /** Both ends must know each other before anything else happens. */
+  /** Connects this end to the other one. The caller must do this for both ends before it uses either. */
   join(peer: LinkEnd): void;
-  /** Takes a frame from the pipe, and the room it holds in the window; false: nobody is here. */
+  /** Receives a frame that occupies `windowBytes` of the sender's window. Returns false if this end has ended. */
   arrive(frame: Uint8Array, windowBytes: number): boolean;
-  /** The peer has read this many bytes: there is room in the window. */
+  /** Frees this many bytes of the window, because the peer has read them. */
   read(byteCount: number): void;
-  /** Whether anything from the peer could reach this end may have changed. */
+  /** Starts or stops the silence timeout. Call it when the peer's ability to reach this end may have changed. */
   reviewSilence(): void;
-  /** The end is over, with a word to its owner. */
+  /** Ends this end, and reports `closed` to its owner. */
   end(reason: CloseReason): void;
-  /** The owner's process is gone: no event any more, no goodbye. */
+  /** Ends this end because its owner's process has died. It reports no further event, and sends no goodbye. */
   vanish(): void;
   readonly over: boolean;
   readonly path: Path;
@@ -94,7 +93,7 @@ export const createLinkEnd = (settings: LinkSettings, identity: EndIdentity): Li
   const { scheduler } = settings;
   const { path } = identity;
   const queue: Uint8Array[] = [];
-  /** What arrived before `open`. */
+  /** The frames that arrived before `open`. */
   const inbox: Arrival[] = [];
   let peer: LinkEnd | undefined;
   let events: LinkEvents | undefined;
@@ -141,7 +140,7 @@ export const createLinkEnd = (settings: LinkSettings, identity: EndIdentity): Li
     if (underWay) windowBytes += size;
     if (!drainedOwed || unsentBytes > settings.unsentBytesMax / 2) return;
     drainedOwed = false;
-    // On its own turn: `drained` inside `send` would surprise its caller.
+    // `drained` is reported in a later turn, because the caller of `send` does not expect it during that call.
     scheduler.after(0, () => {
       if (over === undefined) events?.drained();
     });
@@ -184,7 +183,7 @@ export const createLinkEnd = (settings: LinkSettings, identity: EndIdentity): Li
 
   const handOver = ({ frame, windowBytes: held }: Arrival): void => {
     for (const part of path.cut(frame)) {
-      // The link may have ended while its owner held an earlier part.
+      // The link may have ended while its owner handled an earlier chunk.
       if (!told && over !== 'vanished') events!.received(part);
     }
     if (held > 0) peer!.read(held);

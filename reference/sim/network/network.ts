@@ -1,32 +1,32 @@
 /**
- * A network in one process: a `Transport` for each address, over virtual time.
+ * The simulator's network: a `Transport` for each address, in one process and in virtual time.
  *
- * Each `send` carries one frame. Frames are delayed, dropped, doubled, overtaken and cut; addresses are
- * parted from each other, in one direction or both; bandwidth is limited (`Conditions`). All of it may
- * be changed at any moment and is drawn from the seed.
+ * Each `send` carries one frame. Frames can be delayed, dropped, duplicated, reordered and cut into chunks. Addresses
+ * can be partitioned, in one direction or both, and bandwidth can be limited (`Conditions`). All of this may change at
+ * any moment, and all random choices follow from the seed.
  *
- * Fault model, harsher than QUIC on purpose: QUIC repeats what is lost, or ends the connection; here a
- * frame may vanish from the middle of a link that lives on. Gossip may not rely on more than its own
- * acknowledgements, and the shortest way to see that is to break the promise. (With the default
- * conditions a link keeps all of the contract, and passes the suite that QUIC passes.) Frames vanish
- * whole: a link's bytes still have edges, as they would after any reconnection.
+ * The fault model is harsher than QUIC on purpose. QUIC retransmits what is lost, or ends the connection. Here a frame
+ * may vanish from the middle of a link that stays open. Gossip may rely only on its own acknowledgements, and breaking
+ * the transport's guarantee is the simplest way to test that. (With the default conditions a link keeps the whole
+ * contract, and passes the same tests as QUIC.) Only whole frames vanish, so the frame boundaries stay intact, as they
+ * would after any reconnection.
  *
- *   parted while under way   the frame is dropped, even when the partition heals before its time
- *   dropped, doubled         frames and goodbyes; a handshake is repeated until the dial times out, so
- *                            that only a direction which is cut off fails it
- *   crashed                  the links vanish without goodbye; the other ends hear nothing from then on
- *   silence                  an end that nothing could reach for `silenceMs` takes its link for `lost`
+ *   partitioned in flight   the frame is dropped if its direction is blocked at the time of its arrival
+ *   dropped, duplicated     frames can be both, and goodbyes can be dropped; a handshake is repeated until the dial
+ *                           times out, so it fails only if a direction is cut off
+ *   crashed                 the links vanish without a goodbye; the other ends receive nothing from then on
+ *   silence                 an end that nothing could reach for `silenceMs` reports its link as `lost`
  *
- * Identity: the simulated handshake proves the DID that the network was told for an address. Nobody
- * can lie to it: lying about identity is tried with records and sessions, not here.
+ * The simulated handshake proves the DID that the network was given for an address, and cannot be forged. False
+ * identities are tested with records and sessions, not here.
  *
- * A promise of a transport's `close` is kept by virtual time: run the scheduler before awaiting it.
+ * The promise of a transport's `close` resolves in virtual time, so run the scheduler before you await it.
  *
  *   endpoint.ts  one node: it listens, dials, and has its end of each link
  *   link.ts      two ends, with a queue and a window in each direction
  *   topology.ts  which address reaches which, and under which conditions (`conditions.ts`)
- *   path.ts      what becomes of one frame on its way
- *   traffic.ts   what is counted
+ *   path.ts      what happens to one frame in flight
+ *   traffic.ts   the counters of frames and bytes
  */
 import assert from 'node:assert/strict';
 import type { Did } from '#contracts/identifiers.ts';
@@ -45,17 +45,17 @@ export type { TrafficCounter, FrameCounts } from './traffic.ts';
 export interface NetworkOptions {
   readonly scheduler: Scheduler;
   readonly random: Random;
-  /** Where they differ from a short cable without faults. */
+  /** The conditions that differ from the defaults, which are a fast network without faults. */
   readonly conditions?: Partial<Conditions>;
-  /** Until an end that hears nothing takes its link for lost. 3 000. */
+  /** The time until an end that nothing can reach reports its link as lost. The default is 3 000. */
   readonly silenceMs?: number;
-  /** Until a dial that nobody answers is `unreachable`. 5 000. */
+  /** The time until a dial without an answer is `unreachable`. The default is 5 000. */
   readonly dialTimeoutMs?: number;
-  /** How long `close` waits for frames that were accepted. 1 000. */
+  /** How long `close` waits for frames that were accepted. The default is 1 000. */
   readonly flushMs?: number;
-  /** From here on `send` answers `full`. 1 048 576. */
+  /** With this many unsent bytes or more, `send` returns `full`. The default is 1 048 576. */
   readonly unsentBytesMax?: number;
-  /** What is on its way, or waits for `open`, before the sender feels it. 1 048 576. */
+  /** How many bytes may be in flight or wait for `open` before the sender must queue. The default is 1 048 576. */
   readonly windowBytes?: number;
 }
 
@@ -63,11 +63,11 @@ export interface NetworkOptions {
 export interface SimulatedNetwork extends Omit<Topology, 'path' | 'travel'> {
   /** The transport of a node that starts at this address; `did` is what its handshakes will prove. */
   transport(address: string, did?: Did): Transport;
-  /** The node at this address is gone without a word; a new transport may start there. */
+  /** Crashes the transport at this address without notifying its peers. A new transport may then start there. */
   crash(address: string): void;
-  /** Live counters of one address, or of all; they go on over a crash. */
+  /** The live counters of one address, or of all. A crash does not reset them. */
   traffic(address?: string): FrameCounts;
-  /** Links that the node at this address has, and the bytes that it has said and they have not taken. */
+  /** The number of links of the node at this address, and the bytes that wait in their send queues. */
   load(address: string): { readonly links: number; readonly unsentBytes: number };
 }
 

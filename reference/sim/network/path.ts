@@ -1,7 +1,6 @@
 /**
- * One direction of one link through the weather of the network: each frame is dropped, delayed,
- * doubled and overtaken by chance. Chance has one stream per purpose, so that a network that begins
- * to drop frames delays the others exactly as before.
+ * One direction of one link in the simulated network. It drops, delays, duplicates and reorders frames at random. Each
+ * of these purposes has its own random stream, so that turning on loss does not change the sequence of delays.
  */
 import type { Conditions } from './conditions.ts';
 import type { Path } from './link.ts';
@@ -90,7 +89,7 @@ export const createPath = (options: PathOptions): Path => {
 export const drawDelayMs = (conditions: Conditions, chance: Random): number =>
   conditions.delayMsMin + chance.next() * (conditions.delayMsMax - conditions.delayMsMin);
 
-/** Two to four pieces, each of a byte at least where there are bytes enough. */
+/** Cuts a frame into two to four chunks of at least one byte each, or into fewer if the bytes run out. */
 const pieces = (frame: Uint8Array, chance: Random): Uint8Array[] => {
   const parts: Uint8Array[] = [];
   let rest = frame;

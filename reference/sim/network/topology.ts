@@ -1,8 +1,8 @@
 /**
  * The topology of a simulated network: which address reaches which, and what happens to frames between them.
  *
- * Every direction has conditions of its own (`conditions.ts`). Beside them, blocks may cut directions off
- * altogether: a partition is blocks in both.
+ * Every direction has conditions of its own (`conditions.ts`). In addition, a _block_ cuts a direction off completely.
+ * A partition consists of blocks in both directions.
  */
 import { createConditionTable, type Conditions } from './conditions.ts';
 import type { Path } from './link.ts';
@@ -11,23 +11,23 @@ import type { Random } from '../random.ts';
 import type { Scheduler } from '../scheduler.ts';
 import type { TrafficBook } from './traffic.ts';
 
-/** Ends one partition or block; harmless when it was ended before. */
+/** Ends one partition or block. A second call does no harm. */
 export type Heal = () => void;
 
 export interface Topology {
-  /** Changes conditions for all; pairs keep what they override. */
+  /** Changes the conditions of the whole network. The overrides of pairs stay. */
   set(conditions: Partial<Conditions>): void;
-  /** Overrides conditions from one address to another; undefined lifts it. */
+  /** Overrides conditions from one address to another. Undefined removes the overrides. */
   setPair(from: string, to: string, conditions: Partial<Conditions> | undefined): void;
   /** Nothing passes between two addresses of different sets; an address in no set reaches all. */
   partition(...sets: readonly (readonly string[])[]): Heal;
-  /** Nothing passes from any of these to any of those; the other direction is as it was. */
+  /** Blocks everything from the addresses in `from` to those in `to`. The other direction does not change. */
   block(from: readonly string[], to: readonly string[]): Heal;
   /** Ends every partition and block. */
   heal(): void;
   /** One direction of a new link. */
   path(from: string, to: string): Path;
-  /** One leg of a handshake. It arrives unless the direction is cut off. */
+  /** Sends one handshake message. It arrives unless the direction is cut off. */
   travel(from: string, to: string, arrive: () => void): void;
 }
 
@@ -36,7 +36,7 @@ export interface TopologyOptions {
   readonly random: Random;
   readonly conditions: Partial<Conditions>;
   readonly traffic: TrafficBook;
-  /** Called when somebody may have become reachable, or not. */
+  /** Called when an address may have become reachable or unreachable. */
   readonly changed: () => void;
 }
 

@@ -1,19 +1,21 @@
-/** What a network counted: for each address, and in all. */
+/** Counts the frames and bytes in the simulated network, for each address and in total. */
 
 export interface TrafficCounter {
   frames: number;
   bytes: number;
 }
 
-/** Sent and duplicated are delivered, dropped or still under way: no frame is counted away. */
+/**
+ * The traffic counters. In the totals, `sent` + `duplicated` = `delivered` + `dropped` + the frames still under way.
+ */
 export interface FrameCounts {
-  /** Accepted by `send` at this address. */
+  /** The frames that `send` has accepted at this address. */
   readonly sent: TrafficCounter;
-  /** Second copies of what was sent at this address. */
+  /** The second copies of frames that were sent from this address. */
   readonly duplicated: TrafficCounter;
-  /** Of what was sent to this address. */
+  /** The frames that were delivered to this address. */
   readonly delivered: TrafficCounter;
-  /** Of what was sent at this address, whatever the cause. */
+  /** The frames that were sent from this address and lost, whatever the cause. */
   readonly dropped: TrafficCounter;
 }
 
