@@ -1,4 +1,7 @@
-/** Why a run fails: a law is broken, or the code of a node does what no node may do. */
+/**
+ * The errors with which a run of `explore`, the simulator for any protocol, fails: a property ("law") is violated, or
+ * the code of a node throws or misuses its host.
+ */
 
 /** A stack frame of the simulator, of a package or of Node.js, and so not of the user. A test counts as the user. */
 const FOREIGN_FRAME =
@@ -12,7 +15,7 @@ const placeIn = (error: unknown): string | undefined =>
     .map((frame) => frame.replace(/^\s+at (?:.*? \((.*)\)|(.*))$/, '$1$2'))
     .at(0);
 
-/** Ends a run. */
+/** The error that ends a failing run. `law` names the violated property, and `saw` describes what was observed. */
 export class Broken extends Error {
   readonly law: string;
   readonly saw: string | undefined;
@@ -28,7 +31,9 @@ export class Broken extends Error {
     return placeIn(this.cause);
   }
 
-  /** A law that is broken and the same law with a bug of its own are two failures. */
+  /**
+   * Whether both are the same failure. A violated property differs from the same property throwing because of a bug.
+   */
   isSameAs(other: Broken | undefined): boolean {
     return other?.law === this.law && other.cause?.constructor === this.cause?.constructor;
   }
@@ -54,6 +59,6 @@ export const COMES_TO_REST = 'the nodes come to rest';
 export const endless = (saw: string): Broken =>
   new Broken(COMES_TO_REST, 'The nodes never come to rest', saw);
 
-/** What a handler that is not synchronous is told. */
+/** The error for a handler that is not synchronous. */
 export const promiseMisuse = (): Misuse =>
   new Misuse('makes a promise. A node is synchronous: it cannot use async, await or then');

@@ -1,6 +1,6 @@
 /**
- * Random numbers for the world of `explore`: Tommy Ettinger's generator Mulberry32. A replay names only the seed of
- * `host.random`, so the sequence of a seed must never change.
+ * Random numbers for `explore`, the simulator for any protocol: Tommy Ettinger's generator Mulberry32. A replay names
+ * only the seed of `host.random`, so the sequence of a seed must never change.
  */
 
 /** Each call gives the next number, at least 0 and below 1. */
@@ -16,7 +16,7 @@ export const chanceOf = (seed: number): Chance => {
   };
 };
 
-/** One seed for several parts, by the hash function FNV-1a. */
+/** Combines several values into one seed, with the hash function FNV-1a. */
 export const seedOf = (...parts: readonly (string | number)[]): number => {
   const text = parts.join(' ');
   let hash = 0x811c9dc5;

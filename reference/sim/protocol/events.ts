@@ -1,22 +1,25 @@
-/** What happens in a run. A _turn_ is one call of a node's code: an event that causes it, then its effects. */
+/**
+ * The types of the messages and events in a run of `explore`, the simulator for any protocol. A _turn_ is one call of a
+ * node's code: an event that causes it, then its effects.
+ */
 
 export interface Message {
   readonly from: string;
   readonly to: string;
-  /** The number of this pair of sender and receiver, counted by sender first. */
+  /** The number of this pair of nodes: the sender's index times the number of nodes, plus the receiver's index. */
   readonly link: number;
-  /** The first message on a link has 1. */
+  /** The number of the message on its link, counted from 1. */
   readonly serial: number;
-  /** A copy that no node has. */
+  /** A private copy of the content, which no node can change. */
   readonly body: unknown;
-  /** The places among the events at which the sender's turn began, and at which the message was sent. */
+  /** The indices of the events at which the sender's turn began, and at which the message was sent. */
   readonly turnAt: number;
   readonly sentAt: number;
-  /** The scheduler holds it back. */
+  /** Whether the scheduler holds the message back. */
   isHeld: boolean;
 }
 
-/** What comes to a node from outside. */
+/** An event that reaches a node from outside. */
 export type Cause =
   | { readonly on: 'start' | 'stop' | 'restart' }
   | { readonly on: 'calm'; readonly down: readonly string[] }
@@ -33,7 +36,7 @@ export type Action =
   | { readonly on: 'store' | 'emit'; readonly value: unknown }
   | { readonly on: 'answer'; readonly value: unknown; readonly invokedAt: number };
 
-/** Only a run that is shown has a `view`, when it has changed, and what the code of a lab prints. */
+/** A result of a turn. Only a run that is shown records a changed `view`, and what the code of a lab prints. */
 export type Effect =
   | Action
   | { readonly on: 'crash' }

@@ -1,11 +1,14 @@
-/** The host that a node gets. It checks every argument, because a wrong one would otherwise fail far from its line. */
+/**
+ * The host that a node gets in `explore`, the simulator for any protocol. It checks every argument, because a wrong one
+ * would otherwise fail far from the line that passed it.
+ */
 import { Misuse } from './broken.ts';
 import type { Chance } from './chance.ts';
 import { copyIfAny, copyOf, NoJson } from './json.ts';
 import type { Member } from './member.ts';
 import type { Protocol, ProtocolHost } from '#contracts/protocol.ts';
 
-/** As for `setTimeout`: almost 25 days. */
+/** The longest delay of a timer. As for `setTimeout`, it is almost 25 days. */
 const DELAY_MS_MAX = 2 ** 31 - 1;
 
 /** What one start of a node can do to the world. After its crash, all of it does nothing. */

@@ -1,4 +1,4 @@
-/** A node's data is copied as JSON would copy it, and shown in few words. */
+/** Copies a node's data as JSON would, and formats it as short text, for `explore`, the simulator for any protocol. */
 
 const DEPTH_MAX = 100;
 const TEXT_LENGTH_MAX = 200;
@@ -7,7 +7,7 @@ const TEXT_LENGTH_MAX = 200;
 export class NoJson extends Error {
   readonly path: (string | number)[] = [];
 
-  /** `votes is an instance of Set` */
+  /** The problem in words, such as `votes is an instance of Set`. */
   get reason(): string {
     if (this.path.length > DEPTH_MAX) return `it has a cycle, or more than ${DEPTH_MAX} levels`;
     return `${this.path.join('.') || 'it'} is ${this.message}`;
@@ -48,7 +48,7 @@ export const copyOf = (value: unknown, depth = 0): unknown => {
   return copy;
 };
 
-/** The same for an answer, a view or a disk, which may be undefined. */
+/** Like `copyOf`, but allows undefined, as an answer, a view or a disk may be. */
 export const copyIfAny = (value: unknown): unknown => (value === undefined ? value : copyOf(value));
 
 export const isRecord = (value: unknown): value is Record<string, unknown> =>
@@ -68,7 +68,7 @@ export const tagOf = (value: unknown): string | undefined => {
   return field && (value[field] as string);
 };
 
-/** A word that nobody takes for another kind of value needs no quotes. */
+/** Puts a string in quotes, unless it is one word that cannot be mistaken for another kind of value. */
 const quoted = (text: string): string =>
   /^(?!(?:true|false|null|undefined)$)\p{L}[\p{L}\p{N}_#.-]*$/u.test(text)
     ? text
@@ -93,7 +93,7 @@ const cut = (text: string): string =>
     ? `${Array.from(text).slice(0, TEXT_LENGTH_MAX).join('')}...`
     : text;
 
-/** `prepare {ballot: 3}` for `{ type: 'prepare', ballot: 3 }`. A long text is cut. */
+/** A value as text: `prepare {ballot: 3}` for `{ type: 'prepare', ballot: 3 }`. A long text is cut. */
 export const valueText = (value: unknown): string => cut(wholeText(value));
 
 /** A line for each field of an object, or one line for another value. */

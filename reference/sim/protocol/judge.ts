@@ -1,4 +1,4 @@
-/** Checks laws against what has happened so far. */
+/** Checks the properties ("laws") of a protocol against a run of `explore` so far. */
 import { brokenLaw } from './broken.ts';
 import type { Event } from './events.ts';
 import type { Nodes } from './nodes.ts';
@@ -15,7 +15,7 @@ const reachOf = (events: readonly Event[], { node, invokedAt }: ProtocolCall) =>
   return reached;
 };
 
-/** The place of the answer or the crash that ends a call. */
+/** The index of the event that ends a call: its answer, or the crash of its node. */
 const endOf = (events: readonly Event[], call: ProtocolCall): number => {
   if (!call.crashed) return call.response?.at ?? Infinity;
   return events.findIndex(
@@ -24,10 +24,10 @@ const endOf = (events: readonly Event[], call: ProtocolCall): number => {
   );
 };
 
-/** A law cannot be checked as it is written. That is no failure of a run, so it ends the search. */
+/** Thrown if a property cannot be checked as it is written. That is no failure of a run, so it ends the search. */
 class Unusable extends TypeError {}
 
-/** A law gets copies of the lists, so it may sort them. */
+/** The run as a property sees it. The lists are copies, so the property may sort them. */
 const runOf = (nodes: Nodes, faultless: boolean, hasViews: boolean): ProtocolRun => {
   const reaches = new Map<number, ReadonlyMap<string, number>>();
   return {
@@ -53,7 +53,7 @@ const runOf = (nodes: Nodes, faultless: boolean, hasViews: boolean): ProtocolRun
   };
 };
 
-/** What an assertion says is what the law saw. Any other exception may be a bug in the law. */
+/** The message of an assertion describes the violation. Any other exception may be a bug in the property. */
 const thrownText = (thrown: unknown): string =>
   thrown instanceof Error && /^(?:Assertion|JestExtend)?Error$/.test(thrown.name)
     ? thrown.message
@@ -65,7 +65,7 @@ const kindText = (value: unknown): string => {
   return Array.isArray(value) ? 'a list' : 'an object';
 };
 
-/** Throws `Broken` for the first law that is broken. */
+/** Throws `Broken` for the first property that is violated. */
 export const judge = (
   laws: Laws<ProtocolRun> | undefined,
   nodes: Nodes,

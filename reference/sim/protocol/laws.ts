@@ -1,4 +1,4 @@
-/** Two laws that many protocols have: their answers are linearizable, and every request gets one. */
+/** Two ready-made properties ("laws") for `explore`: the answers are linearizable, and every request gets one. */
 import { checkLinearizability, type Model } from '../linearizability/check.ts';
 import { valueText } from './json.ts';
 import type { ProtocolCall } from '#contracts/protocol.ts';

@@ -1,4 +1,4 @@
-/** What the world knows of one node, across its crashes. */
+/** The state of one node in `explore`, the simulator for any protocol: its disk, clock, timers and open requests. */
 import type { Message } from './events.ts';
 import type { ProtocolCall, ProtocolHandlers, ProtocolRole } from '#contracts/protocol.ts';
 
@@ -13,11 +13,11 @@ export class Member {
   open: readonly Call[] = [];
   /** The messages that have been delivered, of which the network may have a copy. */
   readonly delivered: Message[] = [];
-  /** Undefined while the node is down. */
+  /** The handlers of the running node. Undefined while the node is down. */
   handlers: ProtocolHandlers | undefined;
   disk: unknown;
   crashes = 0;
-  /** The node crashes after so many more actions. */
+  /** The node crashes after this many more actions. */
   actionsLeft = Infinity;
   aheadMs = 0;
   rate = 1;
@@ -47,7 +47,7 @@ export class Member {
     this.timers.set(name, isEarly ? dueMs + Math.ceil(1 / this.rate) : dueMs);
   }
 
-  /** Loses all but the disk. */
+  /** Crashes the node, which loses its memory and timers but keeps its disk. */
   crash(): void {
     for (const call of this.open) call.crashed = true;
     this.open = [];

@@ -1,4 +1,7 @@
-/** Runs the code of the nodes, one turn at a time, and notes what they do. */
+/**
+ * Runs the code of the nodes in `explore`, the simulator for any protocol, and records what they do. It runs one turn
+ * (one call of a node's code) at a time.
+ */
 import { brokenByCode, Misuse, promiseMisuse } from './broken.ts';
 import { chanceOf, seedOf } from './chance.ts';
 import type { Action, Cause, Effect, Event, Message } from './events.ts';
@@ -7,7 +10,7 @@ import { copyIfAny, copyOf } from './json.ts';
 import { Member, type Call } from './member.ts';
 import type { Protocol, ProtocolHandlers } from '#contracts/protocol.ts';
 
-/** More actions in one turn are taken for an endless loop. */
+/** More actions than this in one turn count as an endless loop. */
 const ACTIONS_MAX = 10_000;
 
 /** Whether the node crashes now, between the actions that it has `done` in this turn and the `next` one. */
@@ -51,7 +54,7 @@ export class Nodes {
     return this.members[this.names.indexOf(name)];
   }
 
-  /** Returns the place of the event. */
+  /** Records an event, and returns its index. */
   note(node: string, what: Cause | Effect): number {
     return this.events.push({ node, atMs: this.nowMs, what }) - 1;
   }

@@ -1,6 +1,7 @@
 /**
- * The steps of a run, and the text that replays them: `v1 936; ask a "run"; pass a c 1; stop c`. The number after the
- * version is the seed of `host.random`. Every later release reads version 1.
+ * The steps of a run of `explore`, the simulator for any protocol, and the text that replays them:
+ * `v1 936; ask a "run"; pass a c 1; stop c`. The number after the version is the seed of `host.random`. Every later
+ * release reads version 1.
  */
 import type { Message } from './events.ts';
 
@@ -10,7 +11,7 @@ export interface Move {
   readonly from: string;
   readonly to: string;
   readonly serial: number;
-  /** The message that it was in an earlier run. Shrinking changes the numbers, so it goes by content. */
+  /** The message that this step moved in an earlier run. Shrinking changes the numbers, so it matches by content. */
   readonly like?: Message | undefined;
 }
 
@@ -21,7 +22,7 @@ export type Step =
   /** Time passes and timers run out, while messages stay in the network. */
   | { readonly verb: 'wait'; readonly ms: number }
   | { readonly verb: 'stop' | 'restart'; readonly node: string }
-  /** The node will crash after so many more actions, or after so many of its first start. */
+  /** The node will crash after this many more actions. `trip-at-start` counts from the node's first start. */
   | { readonly verb: 'trip' | 'trip-at-start'; readonly node: string; readonly actions: number }
   | {
       readonly verb: 'clock';
@@ -38,7 +39,7 @@ export interface Replay {
   readonly steps: readonly Step[];
 }
 
-/** A semicolon would end the step, and the others cannot be printed. In JSON they stand only inside strings. */
+/** Escapes semicolons, which would end the step, and unprintable characters. JSON has them only inside strings. */
 const escaped = (json: string): string =>
   json.replaceAll(
     /[;\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu,

@@ -1,4 +1,4 @@
-/** Refuses a protocol that would be tested for less than its author thinks. */
+/** Validates the protocol that is given to `explore`, so that a mistake in it does not silently weaken the test. */
 import type { Protocol, ProtocolFault } from '#contracts/protocol.ts';
 
 const NODES_MAX = 32;
@@ -11,7 +11,7 @@ const demand = (isMet: boolean, place: string, expected: string, given: unknown)
   if (!isMet) throw new RangeError(`${place}: expected ${expected}, got ${String(given)}`);
 };
 
-/** A misspelled field would silently do nothing. */
+/** Throws a `RangeError` for an unknown field, because a misspelled one would silently do nothing. */
 export const demandFields = (place: string, value: object, known: readonly string[]): void => {
   for (const field of Object.keys(value))
     demand(known.includes(field), place, `only the fields ${known.join(', ')}`, field);

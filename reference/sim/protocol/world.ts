@@ -1,11 +1,11 @@
 /**
- * A world for any protocol, which is played step by step. It takes no step that the protocol's faults do not allow, so
- * a run from which steps are cut is still a run that the protocol must survive. `contracts/protocol.ts` has what the
- * user writes.
+ * The core of `explore`, the simulator for any protocol. A `World` is one run, which is played step by step. It takes
+ * no step that the protocol's faults do not allow, so a run from which steps are cut is still a run that the protocol
+ * must survive. `contracts/protocol.ts` has the types that the user writes against.
  *
- *   nodes.ts, host.ts          the turns of the nodes
+ *   nodes.ts, host.ts          run the code of the nodes
  *   steps.ts                   the steps, and the text that replays them
- *   judge.ts, laws.ts          the laws
+ *   judge.ts, laws.ts          the properties ("laws")
  *   search/                    chooses steps until a run fails, and shrinks that run
  *   show/                      a failing run as text and as a picture
  */
@@ -38,7 +38,7 @@ export const operationJson = (operation: unknown, node: string): string => {
   }
 };
 
-/** Whether all nodes run in a sound network after this step. That also holds before the first step. */
+/** Whether all nodes run in a network without faults after this step. That also holds before the first step. */
 const isSound = (step: Step | undefined): boolean =>
   !step || (step.verb === 'calm' && step.down.length === 0);
 
@@ -48,18 +48,18 @@ export class World {
   readonly nodes: Nodes;
   /** The steps that were taken. */
   readonly steps: Step[] = [];
-  /** The same with each `calm` replaced by its single steps. Only a world that is shown has them. */
+  /** The steps, with each `calm` replaced by its single steps. Only a world that is shown has them. */
   readonly singleSteps: Step[] = [];
-  /** Why the run has ended early, or which law its end breaks. */
+  /** The failure that has ended the run early, or the property that its end violates. */
   broken: Broken | undefined;
-  /** The run fails in its last turn, and not by what has never happened. */
+  /** Whether the run fails in its last turn. False if it passes, or fails because something has never happened. */
   endsInTurn = true;
 
   /** The latest view of each node as JSON, in a world that is shown. */
   private readonly views: Map<string, string | undefined> | undefined;
   private phase: 'new' | 'starting' | 'faulty' | 'calm' = 'new';
   private isFaultless = true;
-  /** The place of the first event of the current step. */
+  /** The index of the first event of the current step. */
   private stepAt = 0;
 
   constructor(subject: Subject, seed: number, isShown = false) {
@@ -153,7 +153,7 @@ export class World {
     this.carry(verb, message);
   }
 
-  /** The same for a message that has been taken out of the network. */
+  /** Like `move`, but does not remove the message from the network. The caller must have done that. */
   private carry(verb: Move['verb'], message: Message): void {
     const { from, to, serial } = message;
     this.begin({ verb, from, to, serial, like: message });
@@ -320,7 +320,7 @@ export class World {
     }
   }
 
-  /** After each turn. */
+  /** Records the views and checks the invariants. Called after each turn. */
   private inspect(): void {
     this.noteViews();
     const { invariants } = this.subject.protocol;

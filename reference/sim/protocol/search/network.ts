@@ -1,4 +1,4 @@
-/** Decides which messages can arrive now: it holds single ones back, and cuts links. */
+/** The network in the search of `explore`: decides which messages can arrive now, holds some back, and cuts links. */
 import { pickFrom, type Chance } from '../chance.ts';
 import type { Message } from '../events.ts';
 import type { World } from '../world.ts';
@@ -8,7 +8,7 @@ export class Network {
   private readonly world: World;
   private readonly tactics: Tactics;
   private readonly chance: Chance;
-  /** By the number of the link. */
+  /** Whether a link is cut, by the number of the link. */
   private isCut: readonly boolean[] = [];
 
   constructor(world: World, tactics: Tactics, chance: Chance) {
@@ -29,14 +29,16 @@ export class Network {
     return this.world.nodes.waiting.filter(({ isHeld }) => isHeld);
   }
 
-  /** Holds or cuts off what a node has just sent. */
+  /** At random, holds back messages that a node has just sent, or interrupts its broadcast. */
   aimAt(sent: readonly Message[]): void {
     const { chance, tactics } = this;
     for (const message of sent) message.isHeld = chance() < tactics.holdShare;
     if (sent.length > 1 && chance() < tactics.cutShare) this.cutBroadcast(sent);
   }
 
-  /** Holds what a node has sent before the event at this place, because it has ended a phase without them. */
+  /**
+   * May hold back the messages that a node sent before the event `before`, because it has ended a phase without them.
+   */
   holdStragglers(node: string, before: number): void {
     for (const message of this.world.nodes.waiting)
       if (message.from === node && message.sentAt < before)

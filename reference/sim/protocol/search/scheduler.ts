@@ -1,6 +1,7 @@
 /**
- * Chooses the steps of one run from what waits now. It knows no protocol and reads no message. Faults at random moments
- * rarely hit, so it aims them at the node that acts, and at what that node has just sent.
+ * Chooses the steps of one run in the search of `explore`: deliveries, requests, timeouts and faults. It knows no
+ * protocol and reads no message. Faults at random moments rarely expose a bug, so it aims them at the node that acts,
+ * and at the messages which that node has just sent.
  */
 import { pickFrom, type Chance } from '../chance.ts';
 import type { Member } from '../member.ts';
@@ -18,7 +19,7 @@ export class Scheduler {
   private readonly users: Users;
   /** The node that has sent last. */
   private sender: Member;
-  /** Until so many steps, few nodes crash, so that a retry can end. */
+  /** Few nodes crash until the run has this many steps, so that a retry can finish. */
   private sparedUntil = 0;
 
   /** `run` counts the runs of a search from 0. */
@@ -30,7 +31,7 @@ export class Scheduler {
     this.sender = pickFrom(chance, world.nodes.members);
   }
 
-  /** The faults end early once the run has so many events. */
+  /** Chooses and takes the steps of the run. The faults end early once the run has more than `eventsMax` events. */
   drive(eventsMax: number): void {
     const { world, tactics, chance } = this;
     for (const step of tactics.clocks) world.perform(step);
@@ -48,7 +49,7 @@ export class Scheduler {
     world.perform({ verb: 'calm', down: tactics.dying.map(({ name }) => name) });
   }
 
-  /** Whether the node crashes now, if this is the share of the turns in which it does. */
+  /** Decides at random whether the node crashes now. `share` is the probability. */
   private crashes(member: Member, share: number): boolean {
     const { world, tactics } = this;
     if (share === 0 || !(world.allows('crash') || tactics.dying.includes(member))) return false;
@@ -63,11 +64,11 @@ export class Scheduler {
     if (hasTold && next === 'store') return this.crashes(member, beforeStoreShare);
     if (steps.length < this.sparedUntil) return false;
     const share = hasTold && next === 'send' ? inBroadcastShare : anywhereShare;
-    // A request that has reached nobody teaches little.
+    // A crash is rarer here, because a request that has reached no other node tests little.
     return this.crashes(member, steps.at(-1)?.verb === 'ask' ? share / 4 : share);
   };
 
-  /** Takes a step in which this node acts, and then aims at it. */
+  /** Takes a step in which this node acts, and then aims faults at the node and its new messages. */
   private turn(member: Member, takeStep: () => void): void {
     const { world, chance, tactics } = this;
     const { events, waiting } = world.nodes;
@@ -115,7 +116,7 @@ export class Scheduler {
     return true;
   }
 
-  /** The latest message arrives again, or a stretch of old ones, which meets a node that has moved on. */
+  /** Delivers a node's latest message again, or a few consecutive old ones, which reach it in a later state. */
   private copy(): void {
     const { world, chance } = this;
     const member = chance() < 0.3 ? pickFrom(chance, world.nodes.members) : this.sender;
@@ -160,7 +161,7 @@ export class Scheduler {
     if (others.length > 0) this.ask(this.users.next(others));
   }
 
-  /** Mostly until the next timer runs out. Other times follow `settleMs`, which tells how slow the protocol is. */
+  /** Lets time pass, mostly until the next timer. Other delays scale with `settleMs`, the protocol's time scale. */
   private wait(): void {
     const { world, chance } = this;
     const timer = world.nodes.nextTimer();

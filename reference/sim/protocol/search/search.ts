@@ -1,11 +1,14 @@
-/** Searches for a failing run, and plays a given one again. */
+/** The search of `explore`, the simulator for any protocol: looks for a failing run, or replays a given one. */
 import { chanceOf, seedOf } from '../chance.ts';
 import { parseReplay, replayText, stepText, type Replay } from '../steps.ts';
 import { World, type Subject } from '../world.ts';
 import { Scheduler } from './scheduler.ts';
 import { shrink } from './shrink.ts';
 
-/** Shrinking can end at a long run. Then a search goes on for so many runs, or until so many more have failed. */
+/**
+ * If a shrunk run has more than `SHORT_STEPS_MAX` steps, the search goes on for `MORE_RUNS` runs, or until
+ * `MORE_FAILURES` more have failed.
+ */
 const [SHORT_STEPS_MAX, MORE_RUNS, MORE_FAILURES] = [12, 300, 3];
 
 /** Plays the run with this number, which depends on nothing but the subject and the seed. */
@@ -20,7 +23,7 @@ export const attempt = (
   return world.play(() => new Scheduler(world, chance, run).drive(eventsMax));
 };
 
-/** To leave out a step that cannot be taken would play another run, and a test would pass for no reason. */
+/** Plays exactly these steps. Skipping an impossible one would play another run, and a test could pass wrongly. */
 const playExactly = (subject: Subject, { seed, steps }: Replay): World =>
   new World(subject, seed, true).play((world) => {
     for (const [place, step] of steps.entries()) {
@@ -38,13 +41,13 @@ export const replay = (subject: Subject, given: Replay): World => {
   const { always = {}, invariants } = subject.protocol;
   const law = whole.broken?.law;
   if (law === undefined || !Object.hasOwn(always, law)) return whole;
-  // As an invariant, the law ends the run at the turn that breaks it.
+  // As an invariant, the property ends the run at the turn that violates it.
   const protocol = { ...subject.protocol, invariants: { ...invariants, [law]: always[law]! } };
   const cutOff = playExactly({ ...subject, protocol }, given);
   return whole.broken!.isSameAs(cutOff.broken) ? cutOff : whole;
 };
 
-/** The smallest form of a failing run, played from its text as the user will play it. */
+/** Shrinks a failing run, and plays the result from its replay text, as the user will. */
 export const smallest = (failing: World): World => {
   let cause;
   try {
@@ -74,7 +77,10 @@ const shortest = (first: World, seed: string, firstRun: number, runs: number): W
   return best;
 };
 
-/** A failing run among so many, shrunk. Throws if nothing happens in any run, because every law then holds. */
+/**
+ * Tries up to `runs` runs, and returns a failing one, shrunk. Throws if nothing happens in any run, because every
+ * property then holds trivially.
+ */
 export const search = (subject: Subject, seed: string, runs: number): World | undefined => {
   let isIdle = true;
   for (let run = 0; run < runs; run++) {

@@ -1,12 +1,12 @@
 /**
- * Makes a failing run smaller until no single change below keeps it failing in the same way. The result is a local
- * minimum: a smaller run of another shape may exist.
+ * Shrinks a failing run of `explore` until none of the changes in this file gives a smaller run that fails in the same
+ * way. The result is a local minimum: a smaller run of another shape may exist.
  */
 import { COMES_TO_REST } from '../broken.ts';
 import type { Step } from '../steps.ts';
 import { World } from '../world.ts';
 
-/** Shrinking ends when its runs have had so many events, because the runs of some protocols are very long. */
+/** Shrinking ends after this many events in all its runs, because the runs of some protocols are very long. */
 const EVENTS_MAX = 3_000_000;
 
 /** Plays the steps that can be taken, and leaves the others out. */
@@ -31,7 +31,7 @@ const isAt = (step: Step, name: string): boolean =>
 const shorter = (ms: number, next: Step | undefined): (Step | undefined)[][] =>
   [0.9, 0.5].map((share) => [{ verb: 'wait', ms: Math.floor((ms * share) / 100) * 100 }, next]);
 
-/** Lighter steps that may do the same as this one and the next. */
+/** Simpler replacements, with a lower weight, that may have the same effect as this step and the next. */
 const simplerPairs = (step: Step, next: Step | undefined): (Step | undefined)[][] => {
   if (step.verb === 'calm') return [[{ ...step, down: [] }, next]];
   if (step.verb === 'trip') return [[next, { verb: 'stop', node: step.node }]];
@@ -43,7 +43,10 @@ const simplerPairs = (step: Step, next: Step | undefined): (Step | undefined)[][
   return shorter(step.ms, next);
 };
 
-/** Large cuts first, beginning with all but the first steps and the last. Each is made from the steps that are best at that time. */
+/**
+ * Yields the lists of steps to try, each made from the best run at that time. Large cuts come first, beginning with
+ * those that keep only the first few steps and the last one.
+ */
 function* candidates(best: () => World): Generator<readonly Step[]> {
   const steps = (): readonly Step[] => best().steps;
   for (const size of [1, 3]) yield steps().toSpliced(size, Math.max(0, steps().length - size - 1));
@@ -82,7 +85,7 @@ export const shrink = (failing: World, eventsMax = EVENTS_MAX): World => {
   const small = shrinkSteps(failing, eventsMax);
   const needsCalm = !small.endsInTurn || small.broken!.law === COMES_TO_REST;
   if (needsCalm || small.steps.at(-1)?.verb !== 'calm') return small;
-  // A safety law that breaks after the faults have ended needs only a few of the messages that `calm` delivers.
+  // A safety property that is violated after the faults needs only a few of the messages that `calm` delivers.
   const unfolded = playSteps(small, playSteps(small, small.steps, true).singleSteps);
   return failing.broken!.isSameAs(unfolded.broken) ? shrinkSteps(unfolded, eventsMax) : small;
 };

@@ -1,6 +1,7 @@
 /**
- * The mixture of one run. Each run has its own, and most leave several kinds of trouble out (_swarm testing_, Groce
- * and others, ISSTA 2012), because a run with all of them at once makes too little progress to reach a bug.
+ * Chooses the kinds and probabilities of faults for one run in the search of `explore`. Most runs leave several kinds
+ * out (_swarm testing_, Groce and others, ISSTA 2012), because a run with all of them at once makes too little progress
+ * to reach a bug.
  */
 import { pickFrom, type Chance } from '../chance.ts';
 import type { Member } from '../member.ts';
@@ -22,35 +23,35 @@ export interface Tactics {
   /** The nodes that are down in the end. */
   readonly dying: readonly Member[];
 
-  /** Something else comes before a message that could arrive. */
+  /** The probability that something else happens although a message could arrive. */
   readonly overlapShare: number;
   readonly loseShare: number;
   readonly copyShare: number;
-  /** A new message is held back. */
+  /** The probability that a new message is held back. */
   readonly holdShare: number;
-  /** Of a broadcast, only one message gets through. */
+  /** The probability that a broadcast is interrupted: only one message gets through, or its sender is cut off. */
   readonly cutShare: number;
-  /** The newest messages go first and the stragglers are held, so that a bare quorum ends a phase. */
+  /** The probability that the newest messages go first and late ones are held, so that a bare quorum ends a phase. */
   readonly newestShare: number;
-  /** A partition loses messages. Otherwise it holds them. */
+  /** Whether a partition loses messages. Otherwise it holds them back. */
   readonly isLossy: boolean;
 
-  /** The node crashes after a turn. */
+  /** The probability that the node crashes after a turn. */
   readonly crashShareOf: (member: Member) => number;
-  /** A node crashes before a store that follows a send or an answer: it has promised what it does not remember. */
+  /** The probability of a crash before a store that follows a send or an answer. The node then forgets its promise. */
   readonly beforeStoreShare: number;
-  /** It crashes between two sends, and between any other two actions. */
+  /** The probability of a crash between two sends. `anywhereShare` is that between any other two actions. */
   readonly inBroadcastShare: number;
   readonly anywhereShare: number;
-  /** A crashed node does not restart at once. */
+  /** The probability that a crashed node does not restart at once. */
   readonly downShare: number;
 
-  /** Two users ask at the same moment. */
+  /** The probability that two users make requests at the same moment. */
   readonly burstShare: number;
-  /** Users wait while their node has so many open requests. */
+  /** Users wait while their node has this many open requests. */
   readonly openRequestsMax: number;
 
-  /** Time leaps past all timeouts. */
+  /** The probability that time leaps past all timeouts. */
   readonly leapShare: number;
   readonly waitWeight: number;
   readonly releaseWeight: number;
@@ -78,7 +79,10 @@ const dyingOf = (world: World, chance: Chance): Member[] =>
 export const drawTactics = (world: World, chance: Chance, run: number): Tactics => {
   const isFaultless = run < FAULTLESS_RUNS;
   const oneOf = (...choices: number[]): number => pickFrom(chance, choices);
-  /** Trouble is 0 in a faultless run, and where the protocol does not claim to survive it. */
+  /**
+   * Picks one of the choices. Returns 0 in a faultless run, and for a fault that the protocol does not claim to
+   * survive.
+   */
   const trouble = (isAllowed: boolean, ...choices: number[]): number =>
     isAllowed && !isFaultless ? oneOf(...choices) : 0;
 
@@ -86,7 +90,7 @@ export const drawTactics = (world: World, chance: Chance, run: number): Tactics 
   const canCrash = world.allows('crash') || dying.length > 0;
   const crashShare = trouble(canCrash, 0, 0, 0, 0.03, 0.15);
   const victim = pickFrom(chance, world.nodes.members);
-  // Crashes hit anybody, one node, one role, or nodes without an open request, which stops no progress.
+  // Crashes hit any node, one node, one role, or only nodes without an open request, so that requests still finish.
   const aims: readonly ((member: Member) => number)[] = [
     () => 1,
     (member) => Number(member === victim),

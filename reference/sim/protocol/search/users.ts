@@ -1,6 +1,6 @@
 /**
- * Chooses requests as users make them: each run prefers some nodes and some kinds of request, and asks in streaks. A
- * streak of reads sees a stale value that a write in between would hide.
+ * Chooses the requests in the search of `explore`, as users make them: each run prefers some nodes and some kinds of
+ * request, and has streaks of one kind. A streak of reads sees a stale value that a write in between would hide.
  */
 import { pickFrom, type Chance } from '../chance.ts';
 import type { Member } from '../member.ts';

@@ -1,4 +1,4 @@
-/** A run as a recording, from which `picture/` draws it. */
+/** Converts a run of `explore`, the simulator for any protocol, into the recording from which `picture/` draws it. */
 import type { Card, Event, Found, Happening, Recording } from '#reference/picture/recording.ts';
 import type { Cause, Effect, Message } from '../events.ts';
 import { tagOf, valueLines, valueText } from '../json.ts';
@@ -12,7 +12,9 @@ const cardAfter = (card: Card, effect: Effect): Card => {
   return effect.on === 'emit' ? { ...card, emitted: valueText(effect.value) } : card;
 };
 
-/** What becomes of each message first. One without a fate is still in the network when the run ends. */
+/**
+ * The first outcome of each message, such as `receive` or `lose`. One without it is still in the network at the end.
+ */
 const fatesIn = (causes: readonly (Cause | Effect | undefined)[]): ReadonlyMap<Message, string> =>
   new Map(
     causes
@@ -25,21 +27,23 @@ const fatesIn = (causes: readonly (Cause | Effect | undefined)[]): ReadonlyMap<M
 const breaksAlways = ({ subject, broken }: World): boolean =>
   broken !== undefined && Object.hasOwn(subject.protocol.always ?? {}, broken.law);
 
-/** The nodes that take part, because the others would only take room. A law that reads views is about all nodes. */
+/**
+ * The nodes that take part, because the others would only take room. A property that reads views is about all nodes.
+ */
 const namesIn = (world: World, { turns }: Story): readonly string[] => {
   const active = new Set(turns.flatMap((turn) => [turn.node, ...sentIn(turn).map(({ to }) => to)]));
   const kept = world.nodes.names.filter((name) => active.has(name));
   return breaksAlways(world) && kept.length > 0 ? kept : world.nodes.names;
 };
 
-/** `lastTurn` has the place of that turn among the events, and its node. */
+/** Describes the failure of the run. `lastTurn` has the index of that turn in `events`, and its node. */
 const foundIn = (
   world: World,
   events: readonly Event[],
   lastTurn: { readonly at: number; readonly node: string | undefined },
 ): Found => {
   const { message: headline, saw, where } = world.broken!;
-  // Laws see answers and outputs, so the last of these in the turn is what breaks one.
+  // Properties see answers and outputs, so the last of these in the turn is the one that violates the property.
   const seenAt = events.findLastIndex(
     (event) => event.on === 'return' || (event.on === 'act' && event.reaction.effect === 'emit'),
   );
@@ -48,7 +52,7 @@ const foundIn = (
   return {
     headline,
     ...(saw !== undefined && { saw }),
-    // People pass pages on, so a page names no folder.
+    // The folder is removed from the path, because people share these pages.
     ...(where !== undefined && { where: where.replace(/^.*[\\/]/, '') }),
     ...(world.endsInTurn &&
       node && { about: { node, event: isSeen ? seenAt : events.length - 1 } }),
@@ -69,7 +73,9 @@ export const recordingOf = (world: World, stepsAt?: readonly number[]): Recordin
   const trueFates = fatesIn(world.nodes.events.map(({ what }) => what));
   const shownFates = fatesIn(story.turns.map(({ cause }) => cause));
   const events: Event[] = [];
-  /** The places in the recording of messages, and of the causes of turns by their place in the run. */
+  /**
+   * The index in the recording of each message, and of the cause of each turn. A turn's key is its index in the run.
+   */
   const places = new Map<Message | number, number>();
   let atMs = 0;
   const add = (happening: Happening): number => events.push({ atMs, ...happening }) - 1;
@@ -80,7 +86,7 @@ export const recordingOf = (world: World, stepsAt?: readonly number[]): Recordin
     return trueFates.get(message) === 'lose' && !shownFates.has(message) ? 'is lost' : 'arrives';
   };
 
-  /** Notes the sending, which may belong to a turn that is left out. */
+  /** The index of a message's sending in the recording. Adds it if it is missing, as when its turn is left out. */
   const placeOf = (message: Message): number => {
     const { from: node, to, body } = message;
     const text = valueText(body);

@@ -1,19 +1,25 @@
-/** The turns of a run that a reader needs, in words. The text and the picture tell the same story. */
+/**
+ * Selects the turns of a run of `explore` that a reader needs (the "story"), and puts them into words. A turn is one
+ * call of a node's code. The text report and the picture both use this selection.
+ */
 import { counted } from '#reference/terminal/printable.ts';
 import { isAction, type Cause, type Effect, type Event, type Message } from '../events.ts';
 import { valueText } from '../json.ts';
 import type { World } from '../world.ts';
 
-/** Timers and the time after the faults can have thousands of turns. So many of those with news are shown. */
+/** Timers and the time after the faults can have thousands of turns. At most this many distinct ones are shown. */
 const OPTIONAL_TURNS_MAX = 24;
-/** Of more turns before the faults end, the first and the last are shown. Only a run that is not shrunk has so many. */
+/**
+ * If there are more turns before the faults end, only the first and last ones are shown. Only a run that is not shrunk
+ * has so many.
+ */
 const EARLY_TURNS_MAX = 600;
 
 /** An event and what the node does because of it. A view can also change by time alone. */
 export interface Turn {
   readonly node: string;
   readonly atMs: number;
-  /** The place of its first event. */
+  /** The index of its first event. */
   readonly at: number;
   readonly cause: Cause | undefined;
   readonly effects: Effect[];
@@ -23,7 +29,7 @@ export interface Story {
   readonly turns: readonly Turn[];
   /** The first starts that do nothing but store and show a view. */
   readonly starts: readonly Turn[];
-  /** Says how many turns are left out, and stands before the turn with this place. */
+  /** A text that says how many turns are left out, and the index of the turn before which it stands. */
   readonly gap: { readonly words: string; readonly before: number } | undefined;
 }
 
@@ -60,7 +66,7 @@ export const causeText = (node: string, cause: Cause): string => {
   }
 };
 
-/** What follows the name of the node. */
+/** An effect in words, which continue a sentence that begins with the node's name. */
 export const effectText = (effect: Effect): string => {
   if (effect.on === 'crash') return 'crashes';
   if (effect.on === 'print') return `prints: ${effect.text}`;
@@ -91,7 +97,10 @@ export const sentIn = ({ effects }: Turn): Message[] =>
 const has = ({ effects }: Turn, ...kinds: Effect['on'][]): boolean =>
   effects.some(({ on }) => kinds.includes(on));
 
-/** The steps of the run with the timers that they depend on, its last turn, and the last change of each node's card. */
+/**
+ * The turns that must be shown: the steps of the run with the timers that they depend on, its last turn, and each
+ * node's last change of its view, disk and output.
+ */
 const neededIn = (
   turns: readonly Turn[],
   endsInTurn: boolean,

@@ -1,4 +1,4 @@
-/** A failing run as text: what is wrong, a line for each turn, and the option that plays it again. */
+/** Formats a failing run of `explore` as text: what is wrong, a line for each turn, and the option that replays it. */
 import { printable } from '#reference/terminal/printable.ts';
 import type { Effect } from '../events.ts';
 import { valueText } from '../json.ts';
@@ -7,7 +7,7 @@ import type { World } from '../world.ts';
 import { causeText, effectText, storyOf, type Turn } from './story.ts';
 
 const COLUMNS = 80;
-/** More losses in a row are one line. */
+/** More consecutive losses than this are printed as one line. */
 const LOSSES_MAX = 4;
 
 /** The sends of a broadcast are one phrase. */
@@ -33,7 +33,7 @@ const turnLines = ({ node, cause, effects }: Turn, room: number): string[] => {
   return whole.length <= room ? [whole] : [head, ...phrases.map((phrase) => `  ${phrase}`)];
 };
 
-/** Says for all of many losses in a row what the first one stands for, and nothing for the others. */
+/** In a long series of losses, the first turn gets one summary line and the others get none. Otherwise undefined. */
 const lossLines = (turns: readonly Turn[], place: number): string[] | undefined => {
   const isOther = ({ cause }: Turn): boolean => cause?.on !== 'lose';
   const first = turns.findLastIndex((turn, at) => at <= place && isOther(turn)) + 1;
@@ -61,7 +61,9 @@ const traceLines = (world: World): string[] => {
   return blocks.flat();
 };
 
-/** A liveness law judges the end of the run. */
+/**
+ * The final views of the nodes. They are printed if a liveness property fails, because it judges the end of the run.
+ */
 const endLines = ({ endsInTurn, nodes }: World): string[] =>
   endsInTurn
     ? []
