@@ -1,18 +1,18 @@
 /**
- * The checkers stand outside and watch laws. They ask every node what an operator could ask, and
- * compare the answers with what the run knows it did; they share no code with what they check. The
- * witness (`witness.ts`) watches the laws for which one must have seen everything.
+ * Checks the properties ("laws") of a simulated cluster from outside the nodes. The checkers ask every node what an
+ * operator could ask, and compare the answers with the simulator's own record of the run. They share no code with what
+ * they check. `witness.ts` checks the properties for which every event must be observed.
  *
  *   conserved   on every node, at every moment, each currency sums to zero
- *   kept        what was acknowledged to a payer is on every node in the end, and never lost where it was
+ *   kept        a record that was acknowledged to a payer is on every node in the end, and no node loses it
  *   genuine     no node holds a record that nobody authored
  *   agreed      in the end all nodes export the same bytes and show the same balances
  *   alike       no two nodes give one record different verdicts
- *   causal      no node delivers a record before what it names
- *   single      no honest author signs one number twice
- *   calm        no node takes itself for a copy, or its disk for damaged, when neither is so
- *   bounded     nothing waits for ancestors in the end, and no queue is ever longer than it may be
- *   quiet       who agrees has little left to say
+ *   causal      no node delivers a record before its parents
+ *   single      no honest author signs one sequence number twice
+ *   calm        no node wrongly reports a copied data directory or a damaged disk
+ *   bounded     no record waits for ancestors in the end, and no queue ever exceeds its limit
+ *   quiet       nodes that agree send few frames
  *   safe        no number has two certificates, and a quorum has approved each one (`council/audit.ts`)
  *   live        the council decides what a quorum has approved (`council/council.ts`)
  *
@@ -21,10 +21,10 @@
  */
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 
-/** What a node keeps waiting or has set going at this moment, as the world around it sees it. */
+/** The resources that a node uses at this moment, as its simulated network and host measure them. */
 export interface Load {
   readonly links: number;
-  /** Bytes said that its links have not taken. */
+  /** The bytes that wait in the send queues of its links. */
   readonly unsentBytes: number;
   readonly timers: number;
   /** Frames sent since the beginning. */
@@ -41,7 +41,7 @@ export interface Observed {
     readonly fingerprint: string;
   }[];
   balances(topic: Topic): ReadonlyMap<Did, bigint>;
-  /** Canonical records, one a line. */
+  /** The records in canonical form, one for each line. */
   exported(topic: Topic): Iterable<string>;
   /** The status of a record's verdict. */
   verdict(id: RecordId): string | undefined;
@@ -70,7 +70,7 @@ export interface Violation {
   readonly detail: string;
 }
 
-/** What no node may ever exceed. */
+/** The limits that no node may ever exceed. */
 export interface Bounds {
   readonly waitingMax: number;
   readonly unsentBytesMax: number;
@@ -78,16 +78,16 @@ export interface Bounds {
 }
 
 /**
- * Each member of a cluster is somebody to dial, a link and its Hello, a subscription: about six timers,
- * and twice that while an old link gives way to a new one.
+ * For each member of a cluster, a node needs about six timers: for dialling, for the link and its Hello, and for a
+ * subscription. It needs twice as many while a new link replaces an old one.
  */
 const TIMERS_PER_MEMBER = 16;
-/** Of a topic: digest, pull, wants. */
+/** The allowance for the gossip timers of a topic: `digest`, `pull` and `wants`. */
 const TIMERS_PER_NODE = 16;
-/** A link takes a mebibyte and the frame on top of it. */
+/** The send queue of a link holds a mebibyte, plus the frame that crosses this limit. */
 const UNSENT_BYTES_PER_LINK = 2 * 1_048_576;
 
-/** Bounds for a node among so many members. */
+/** The limits for a node in a cluster with this many members. */
 export const boundsFor = (members: number, waitingMax: number): Bounds => ({
   waitingMax,
   unsentBytesMax: 2 * members * UNSENT_BYTES_PER_LINK,
@@ -101,7 +101,7 @@ const exceeding = (node: Observed, topics: Topics, bounds: Bounds): string[] => 
   const figures: readonly (readonly [what: string, figure: number, max: number])[] = [
     ...topics.flatMap(({ topic, waiting, missing }): [string, number, number][] => [
       [`records of ${topic} wait for ancestors`, waiting, bounds.waitingMax],
-      // Each that waits lacks no more than its own links: 16 parents and the one before.
+      // A waiting record lacks at most the 17 records that it names: 16 parents and `previous`.
       [`ancestors in ${topic} are missing`, missing, 17 * bounds.waitingMax],
     ]),
     ['bytes wait for links', unsentBytes, bounds.unsentBytesMax],
@@ -112,7 +112,7 @@ const exceeding = (node: Observed, topics: Topics, bounds: Bounds): string[] => 
     .map(([what, figure, max]) => `${figure} ${what}, at most ${max} may`);
 };
 
-/** At every moment. */
+/** Checks the properties that must hold at every moment: `bounded` and `conserved`. */
 export const checkAlways = (node: Observed, bounds: Bounds): Violation[] => {
   const topics = node.topics();
   const violations = exceeding(node, topics, bounds).map((detail): Violation => ({
@@ -136,7 +136,7 @@ interface Line {
 
 const idOf = (line: string): RecordId => (JSON.parse(line) as Line).id;
 
-/** Whether all nodes show the same fingerprints: when the run may end and be checked in full. */
+/** Whether all nodes show the same fingerprints. Then the run may end and be checked in full. */
 export const agreed = (nodes: readonly Observed[]): boolean => {
   const shownBy = (node: Observed): string =>
     node
@@ -185,11 +185,11 @@ export interface History {
   readonly authored: ReadonlySet<RecordId>;
   /** Records that only members who left for good have stored. Each may wait on a node for another one of them. */
   readonly gone: ReadonlySet<RecordId>;
-  /** A liar signed records on top of a record that no honest node got. They wait until they are given up, minutes later. */
+  /** Whether a liar may have signed descendants of a record that no honest node got. They expire only after minutes. */
   readonly mayWait: boolean;
 }
 
-/** When all faults have ended and there was time to repair. */
+/** Checks the properties of the end of a run. Call it when all faults have ended and the nodes had time to repair. */
 export const checkFinally = (
   nodes: readonly Observed[],
   { acknowledged, authored, gone, mayWait }: History,

@@ -1,12 +1,14 @@
 /**
- * A cluster in one process: real nodes, each on a simulated machine, over one simulated network and one
- * virtual clock. Nodes may crash and restart from their disks, be paused, and have clocks that are wrong;
- * everything follows from the seed. Some members may be liars: they have a place, a key and a grant like
- * everybody, and no node; who speaks for them is not decided here.
+ * The simulator's cluster: real nodes in one process, each on a simulated machine, with one simulated network and one
+ * virtual clock. Nodes may crash and restart from their disks, be paused, and have wrong clocks. The seed determines
+ * everything.
+ *
+ * Each member has a _place_: an index, a key and a disk. Some members may be Byzantine ("liars"). They have a place and
+ * a grant like the others, but no node. The caller decides what they send.
  *
  *   founding.ts   the cooperative: keys, genesis, trust
  *   machine.ts    one place: a disk, and the node that runs there
- *   network/      what lies between them
+ *   network/      the network between the machines
  */
 import { createHash } from 'node:crypto';
 import type { RecordId } from '#contracts/identifiers.ts';
@@ -36,7 +38,7 @@ export interface Cluster {
   readonly scheduler: Scheduler;
   readonly network: SimulatedNetwork;
   readonly random: Random;
-  /** Nodes first, then liars. */
+  /** The places of all members: first the nodes, then the liars. */
   readonly places: readonly NodePlace[];
   readonly honest: readonly NodePlace[];
   readonly liars: readonly NodePlace[];
@@ -45,29 +47,29 @@ export interface Cluster {
   readonly acknowledged: ReadonlySet<RecordId>;
   /** Records that somebody signed, acknowledged or not. */
   readonly authored: ReadonlySet<RecordId>;
-  /** Starts a node where none runs, from whatever its disk holds, and what a snapshot kept. */
+  /** Starts the node of a place that is down, from its disk. `coordination` is the state that a snapshot saved. */
   start(index: number, coordination?: CoordinationState): Promise<void>;
-  /** Ends a node as a power cut would; `survivors` as for the disk. */
+  /** Stops a node as a power cut would. The first `survivors` of its pending commits become durable anyway. */
   crash(index: number, survivors?: number): void;
   /** A place whose node is down gets another address. */
   move(index: number, address: string): void;
   /** Nothing reaches the node until it is resumed. */
   pause(index: number): void;
   resume(index: number): void;
-  /** How far the node's wall clock is ahead of virtual time, over all its starts. */
+  /** Sets how far the node's wall clock is ahead of virtual time. The offset survives restarts. */
   setClock(index: number, offsetMs: number): void;
-  /** Its wall clock stands still, or runs again. */
+  /** Stops the node's wall clock, or lets it run again. */
   freezeClock(index: number, isFrozen: boolean): void;
-  /** Somebody signed this outside of any node. */
+  /** Adds a record to `authored` that was signed outside of any node. */
   signed(id: RecordId): void;
-  /** The place acknowledges a debt to another, if it is up and its own ledger allows. */
+  /** Makes a payment between two places, if the payer's node is running and its own ledger allows it. */
   pay(from: number, to: number, amount: bigint): void;
   runFor(milliseconds: number): void;
-  /** SHA-256 over every delivery, its time and place: equal for equal runs. */
+  /** The SHA-256 hash of all deliveries, each with its time and place. Equal runs have equal hashes. */
   traceHash(): string;
 }
 
-/** A cluster of which nothing runs yet: start its places, then let time pass. */
+/** Makes a cluster in which no node runs yet. Start its places, then let time pass. */
 export const createCluster = (options: ClusterOptions): Cluster => {
   const { nodes, neighboursOf, conditions, dials = () => true } = options;
   const random = createRandom(options.seed);
@@ -80,12 +82,12 @@ export const createCluster = (options: ClusterOptions): Cluster => {
   let starts = 0;
   const nextStart = (): number => starts++;
 
-  /** Notes what the cluster promises to know, and tells whoever watches. */
+  /** Updates `authored` and the trace, and passes each event on to the caller's hooks. */
   const programs: Programs = {
     ...options,
     started(place) {
       for (const { topic } of place.topics()) {
-        // Signed, and durable although nobody was told so.
+        // A crash can leave a signed record on the disk that no event has reported.
         const own = place.node?.knowledge(topic).run(place.did, 1, Infinity) ?? [];
         for (const id of own) authored.add(id);
       }

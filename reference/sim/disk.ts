@@ -1,17 +1,20 @@
 /**
- * A disk that forgets what it had not yet promised. It outlives the node: `open` gives the store to
- * one owner at a time, and after a `crash` the next owner finds what was durable and nothing else.
+ * A simulated disk for the store of a node. A crash loses the commits that are not yet durable. The disk outlives the
+ * node: `open` gives the store to one owner at a time, and after a `crash` the next owner finds only what was durable.
  *
- * A commit is nowhere until its sync delay has passed; then all its writes appear at once and only
- * then `done` is called. Commits become durable in the order of the calls, however the delays fall.
+ * A commit is invisible until its sync delay has passed. Then all its writes appear at once, and only then is `done`
+ * called. Commits become durable in the order of the calls, whatever their delays are.
  *
- * Fault model: the end of a process or of the power (`crash`), at any point between two operations
- * (`atOperation`, `atNext`), of which any first part of what was under way may turn out to be durable;
- * an error of the device (`failNext`, `fail`), after which the store takes nothing more until it is
- * opened again, because nobody knows what a failed sync has left: nothing, or all of it. A commit that
- * is torn by a crash is lost whole: that is the promise of the log of the engine below, which
- * test/reference/host/stores.test.ts and the kill -9 tests try for real. `load` answers by promises but never
- * waits for virtual time.
+ * The fault model:
+ *
+ * - The process dies or the power fails (`crash`), at any point between two operations (`atOperation`, `atNext`). Any
+ *   prefix of the pending commits may turn out to be durable.
+ * - The device reports an error (`failNext`, `fail`). The store then accepts no commit until it is opened again,
+ *   because it is unknown whether the failed sync has stored nothing or everything.
+ *
+ * A commit that is torn by a crash is lost as a whole. The log of the real storage engine promises that, and
+ * test/reference/host/stores.test.ts and the kill -9 tests check it there. `load` answers by promises but never waits
+ * for virtual time.
  */
 import assert from 'node:assert/strict';
 import { Fault } from '#contracts/faults.ts';
@@ -22,7 +25,7 @@ import type { Scheduler } from './scheduler.ts';
 export interface DiskOptions {
   readonly scheduler: Scheduler;
   readonly random: Random;
-  /** The shortest and longest time from a commit until it is durable: 0.1 and 5 unless told. */
+  /** The shortest and longest time from a commit until it is durable. The defaults are 0.1 and 5. */
   readonly syncDelayMsMin?: number;
   readonly syncDelayMsMax?: number;
 }
@@ -34,31 +37,31 @@ export interface Disk {
   /** Throws the Fault `store_locked` while another owner has it. */
   open(): DurableStore;
   /**
-   * The lock is free and no `done` is called any more. Of the commits that are not durable the first
-   * `survivors` became so all the same (0 unless told); the others are lost whole.
+   * Frees the lock, and calls no further `done`. The first `survivors` of the pending commits (by default 0) become
+   * durable anyway. The others are lost completely.
    */
   crash(survivors?: number): void;
   /** A backup: everything that is durable now. */
   copy(): ReadonlyMap<string, string>;
-  /** After a crash: the disk holds that backup and nothing else. */
+  /** Replaces the content of the disk by a backup. The store must not be open. */
   restore(backup: ReadonlyMap<string, string>): void;
-  /** The next commit that would become durable fails with a Fault `store_failed`, whose cause this is. */
+  /** Makes the next commit that would become durable fail with a Fault `store_failed`, whose cause is `error`. */
   failNext(error: Error): void;
   /**
-   * As `failNext`, for every commit until `repair`. `kept`: the writes are there all the same, as after a
-   * failed fsync whose pages reached the platter.
+   * Like `failNext`, but for every commit until `repair`. With `kept`, the writes are stored anyway, as after a failed
+   * fsync whose pages reached the disk.
    */
   fail(error: Error, kept: boolean): void;
-  /** The device works again, and nothing waits for its next operation any more. */
+  /** Ends all errors of the device, and removes the callbacks that `atNext` has registered. */
   repair(): void;
   /**
-   * Operations so far. Each commit is two: it was asked for, and it became durable. Between them lies
-   * every point at which a crash makes a difference.
+   * The number of operations so far. Each commit is two: it was asked for, and it became durable. Every point at which
+   * a crash makes a difference lies between two operations.
    */
   readonly operations: number;
   /** Calls `run` right after operation `count`; for a durable commit that is before its `done`. */
   atOperation(count: number, run: () => void): void;
-  /** The same for the next operation of this kind, whatever its number. */
+  /** Calls `run` right after the next operation of this kind. */
   atNext(kind: DiskOperation, run: () => void): void;
 }
 
@@ -81,7 +84,7 @@ export const createDisk = (options: DiskOptions): Disk => {
     if (due >= 0) awaited.splice(due, 1)[0]?.run();
   };
 
-  /** What is wrong with the device at this moment. */
+  /** The error of the device at this moment, if any. An error from `failNext` is returned only once. */
   const trouble = (): { readonly error: Error; readonly kept: boolean } | undefined => {
     if (failure === undefined) return lasting;
     const found = { error: failure, kept: false };
@@ -213,7 +216,7 @@ export const createDisk = (options: DiskOptions): Disk => {
 const failed = (cause: Error): Fault =>
   new Fault('store_failed', `The simulated disk could not write: ${cause.message}.`, { cause });
 
-/** By UTF-8 bytes, as LevelDB sorts: UTF-16 order differs above U+FFFF. */
+/** The entries with this prefix, sorted by UTF-8 bytes as in LevelDB. The order of UTF-16 differs above U+FFFF. */
 const listed = (entries: Map<string, string>, prefix: string): [string, string][] =>
   [...entries]
     .filter(([key]) => key.startsWith(prefix))

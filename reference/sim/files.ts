@@ -1,13 +1,13 @@
 /**
- * Files whose disk can lose power at any moment. What programs see is one thing; what is left after a
- * crash is another, and there is more than one way it can be.
+ * A simulated file system for tests of crash consistency. Its disk can lose power at any moment. What is left then can
+ * differ from what programs saw, and several results are possible.
  *
- * The fault model is that of `power-cut.ts`. `imagesAfter` lists all disks for a moment of a run, so a test can go
- * through every one.
+ * The fault model is that of `power-cut.ts`. `imagesAfter` lists all possible disk images for a moment of a run, so a
+ * test can go through every one.
  *
- * An error is played by `failAt`: an operation that fails does nothing, except that a write may have taken half, and
- * that a sync may have lost what was written. What a process alone can lose (SIGKILL) is the image in which all names
- * and bytes are there.
+ * `failAt` injects an I/O error. An operation that fails does nothing, except that a write may have written a part, and
+ * that a sync may have lost what was written. If only the process dies (SIGKILL), the result is the image that has all
+ * names and bytes.
  */
 import assert from 'node:assert/strict';
 import { dirname } from 'node:path';
@@ -20,22 +20,22 @@ export type { DiskImage, FileOperation } from './power-cut.ts';
 export type FileCall = keyof Files | keyof NewFile | keyof OldFile;
 
 export interface SimulatedFilesOptions {
-  /** Empty unless told. */
+  /** The initial content of the disk. By default it is empty. */
   readonly image?: DiskImage;
-  /** Bytes that one write takes; all unless told. */
+  /** The most bytes that one write accepts. By default there is no limit. */
   readonly writeBytesMax?: number;
 }
 
 export interface SimulatedFiles extends Files {
-  /** What has changed the disk so far. */
+  /** The operations that have changed the disk so far. */
   readonly operations: readonly FileOperation[];
-  /** What was called so far, whether it worked or not. */
+  /** All calls so far, including those that failed. */
   readonly calls: readonly FileCall[];
   /** What programs see now. */
   image(): DiskImage;
-  /** The disk as it may be after a crash that comes right behind the first `count` operations. */
+  /** The possible images of the disk after a crash that comes right after the first `count` operations. */
   imagesAfter(count: number): readonly DiskImage[];
-  /** The call of that number fails with this code; a write takes `taken` bytes before, none unless told. */
+  /** Makes the call with this number fail with this code. A write first writes `taken` bytes, by default none. */
   failAt(call: number, code: string, taken?: number): void;
 }
 
@@ -55,7 +55,7 @@ export const createFiles = (options: SimulatedFilesOptions = {}): SimulatedFiles
   const fail = (code: string, path: string): never => {
     throw Object.assign(new Error(`${code}: simulated, ${path}`), { code });
   };
-  /** Notes a call, and fails it where that was asked for. */
+  /** Records a call, and throws if `failAt` has chosen it. */
   const called = (call: FileCall, path: string): void => {
     const failure = failures.get(calls.push(call) - 1);
     if (failure) fail(failure.code, path);
@@ -70,7 +70,7 @@ export const createFiles = (options: SimulatedFilesOptions = {}): SimulatedFiles
     async write(bytes, position) {
       const failure = failures.get(calls.length);
       const takenMax = Math.min(failure?.taken ?? bytes.length, writeBytesMax);
-      const taken = new Uint8Array(bytes.subarray(0, takenMax)); // A copy, as the system makes one.
+      const taken = new Uint8Array(bytes.subarray(0, takenMax)); // The operating system also copies them.
       if (taken.length > 0) apply({ operation: 'write', file, position, bytes: taken });
       called('write', path);
       return taken.length;
@@ -132,7 +132,7 @@ export const createFiles = (options: SimulatedFilesOptions = {}): SimulatedFiles
     },
     async stamp(path) {
       called('stamp', path);
-      // Nothing here changes a file that is not written, and what is written is known by its inode.
+      // Only a write changes a file here, and the inode identifies a written file, so it also serves as `changed`.
       return { inode: String(fileAt(path)), changed: String(fileAt(path)) };
     },
     async rename(from, to) {

@@ -1,8 +1,9 @@
 /**
- * The founding of a simulated cooperative: the keys of its members, its genesis, and one verifier for all.
+ * Founds a simulated cooperative: makes the keys of its members, its genesis (the founding document), and one signature
+ * verifier for all nodes.
  *
- * Signatures are checked once per record for the whole cluster: the answer of the strict verifier is
- * remembered by key, message and signature. Each node still asks.
+ * Each signature is verified only once for the whole cluster, because the result of the strict verifier is cached by
+ * key, message and signature. Each node still calls the verifier.
  */
 import { createHash } from 'node:crypto';
 import type { Genesis, Grant } from '#contracts/genesis.ts';
@@ -25,26 +26,28 @@ export const TOPIC: Topic = ledgerTopic(CURRENCY);
 export interface Membership {
   readonly seed: string;
   readonly nodes: number;
-  /** The first so many places are the stewards; their quorum is the smallest safe one. The default is 1. */
+  /** How many of the first nodes are stewards. Their quorum is the smallest safe one. The default is 1. */
   readonly stewards?: number;
-  /** The first so many of the liars are stewards too. The default is 0. */
+  /** How many of the liars, counted from the first, are stewards too. The default is 0. */
   readonly lyingStewards?: number;
-  /** The last so many of the nodes have no grant of the genesis. The default is 0. */
+  /** How many of the last nodes have no grant in the genesis. The default is 0. */
   readonly newcomers?: number;
-  /** The last so many of the nodes have no grant and no trust in the genesis: it does not name them. The default is 0. */
+  /**
+   * How many of the last nodes the genesis does not name, so that they have no grant and no trust. The default is 0.
+   */
   readonly unlisted?: number;
-  /** Members without a node, the last ones of `places`. The default is 0. */
+  /** The number of Byzantine members. They have no node, and come last in `places`. The default is 0. */
   readonly liars?: number;
   /** The names of the first places in the founding document. By default nobody has a name there. */
   readonly names?: readonly string[];
   /** What every member may owe, in minor units. By default a limit grows with what the member has provided. */
   readonly fixedLimit?: number;
-  /** The places that a node is told of at each start, by default all. Places that meet trust each other. */
+  /** The places whose addresses a node gets at each start, by default all. Neighbours trust each other. */
   readonly neighboursOf?: (index: number) => readonly number[];
 }
 
 export interface Founded {
-  /** Nodes first, then liars. */
+  /** The keys of all members: first the nodes, then the liars. */
   readonly signers: readonly Signer[];
   readonly cooperative: Cooperative;
   readonly verify: Records['verify'];
@@ -81,7 +84,7 @@ export const foundCooperative = (membership: Membership, layers: NodeLayers): Fo
     grants: usual.grants.map((grant) => ({ ...grant, ...limit })),
     names,
   };
-  // Where everybody is told of everybody, they trust each other like the members of any new cooperative.
+  // Without `neighboursOf`, the members trust each other like those of any new cooperative.
   const founded = neighboursOf ? accepted(genesis) : withFoundingTrust(genesis, listed);
   if (!founded.ok) throw new Error(`no such cooperative: ${founded.reason}`);
   const { verify } = layers.records({ content, network: '' as NetworkId });
@@ -105,7 +108,7 @@ export const grantFor = (account: Did): Grant => ({
   untilSequence: Number.MAX_SAFE_INTEGER,
 });
 
-/** Everybody but newcomers holds the default grant; those who meet trust each other as Partners. */
+/** A genesis in which all but newcomers hold the default grant, and neighbours trust each other as Partners. */
 const genesisOf = (
   dids: readonly Did[],
   stewards: readonly Did[],
@@ -125,7 +128,7 @@ const genesisOf = (
   ),
 });
 
-/** The strict verifier with a memory: see the first lines of this file. */
+/** Wraps the strict verifier with a cache of its results. */
 const rememberedVerify = (verify: Records['verify']): Records['verify'] => {
   const answers = new Map<string, boolean>();
   return (did, message, signature) => {

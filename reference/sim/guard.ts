@@ -1,7 +1,7 @@
 /**
- * A guard around a simulation: while it runs, whoever asks the real world for the time, for chance or for
- * a timer is stopped at once, because the answer would not come from the seed. A run never gives the stack
- * back to the event loop, so nobody else's question is met.
+ * Keeps a simulation deterministic. While the guard is active, code that uses the real clock, real random numbers or a
+ * real timer throws at once, because the result would not follow from the seed. A run never returns to the event loop,
+ * so code outside the simulation is not affected.
  */
 
 const stopping = (advice: string) => (name: string) => (): never => {
@@ -10,7 +10,7 @@ const stopping = (advice: string) => (name: string) => (): never => {
   );
 };
 
-/** The clock that dates are made of; a date of given numbers is none. */
+/** A `Date` that throws when it would read the clock. A date that is constructed from arguments is allowed. */
 const guardedDate = (real: DateConstructor, stop: ReturnType<typeof stopping>): DateConstructor =>
   new Proxy(real, {
     apply: stop('Date'),
@@ -20,7 +20,7 @@ const guardedDate = (real: DateConstructor, stop: ReturnType<typeof stopping>): 
       key === 'now' ? stop('Date.now') : (Reflect.get(target, key, receiver) as unknown),
   });
 
-/** Replaces properties; gives what puts them back. */
+/** Replaces properties of an object, and returns a function that restores them. */
 const replace = (object: object, replacements: { readonly [name: string]: unknown }) => {
   const before = Object.keys(replacements).map(
     (name) => [name, Object.getOwnPropertyDescriptor(object, name)] as const,
@@ -36,9 +36,9 @@ const replace = (object: object, replacements: { readonly [name: string]: unknow
   };
 };
 
-/** Begins to guard; gives what ends it. `advice` ends each error. */
+/** Activates the guard, and returns a function that ends it. `advice` is appended to each error message. */
 export const guard = (advice = 'Take time and chance from the simulation'): (() => void) => {
-  // The process in which labs are graded has neither clock nor chance, and is frozen.
+  // The process in which labs are graded has no clock and no random numbers, and its globals are frozen.
   if (Object.isFrozen(globalThis)) return () => undefined;
   const stop = stopping(advice);
   const undo = [
@@ -60,7 +60,7 @@ export const guard = (advice = 'Take time and chance from the simulation'): (() 
   };
 };
 
-/** Runs something that must not ask the real world for anything. */
+/** Calls `run` with the guard active. */
 export const guarded = async <Value>(run: () => Promise<Value>): Promise<Value> => {
   const end = guard();
   try {

@@ -1,9 +1,9 @@
 /**
- * A node's world under the simulator: virtual time, seeded chance, a simulated disk and network.
+ * The `Host` of a node in the simulator: virtual time, seeded random numbers, and a simulated disk and network.
  *
- * The wall clock is virtual time plus an offset that a test may change at any moment, backwards too, and
- * it may stand still; intervals never see it. `halt` is the end of the process: timers of a crashed node never fire,
- * whatever it had asked for. The disk and the network are crashed beside it by whoever owns them.
+ * The wall clock is virtual time plus an offset that a test may change at any moment, backwards too. It may also stand
+ * still. Neither affects timers or the monotonic clock. `halt` simulates the end of the process, after which no timer
+ * of the node fires. The caller must crash the disk and the network separately.
  */
 import type { DurableStore, Host, LogLevel } from '#contracts/host.ts';
 import { noTelemetry, type Telemetry } from '#contracts/telemetry.ts';
@@ -11,9 +11,9 @@ import type { Transport } from '#contracts/transport.ts';
 import type { Random } from './random.ts';
 import type { Scheduler } from './scheduler.ts';
 
-/** One thing a simulated node had to say. */
+/** One line of a simulated node's log. */
 export interface LogLine {
-  /** Virtual time, without the node's own offset: lines of several nodes sort by it. */
+  /** The virtual time without the node's clock offset, so that the lines of several nodes can be sorted by it. */
   readonly timeMs: number;
   readonly level: LogLevel;
   readonly event: string;
@@ -22,20 +22,20 @@ export interface LogLine {
 
 export interface SimulatedHostOptions {
   readonly scheduler: Scheduler;
-  /** This node's own stream; purposes are forked from it. */
+  /** The node's own random stream. The host forks one stream from it for each purpose. */
   readonly random: Random;
   readonly store: DurableStore;
   readonly transport: Transport;
-  /** Nothing is counted unless told. */
+  /** Receives the node's metrics. By default nothing is counted. */
   readonly telemetry?: Telemetry;
-  /** How far the node's wall clock is ahead of virtual time; 0 unless told. */
+  /** How far the node's wall clock is ahead of virtual time. The default is 0. */
   readonly clockOffsetMs?: number;
-  /** Nothing is kept unless told. */
+  /** Receives the node's log lines. By default they are dropped. */
   readonly log?: (line: LogLine) => void;
 }
 
 export interface SimulatedHost extends Host {
-  /** Sets the wall clock's distance from virtual time; a negative one is behind. */
+  /** Sets how far the wall clock is ahead of virtual time. With a negative offset it is behind. */
   setClockOffset(clockOffsetMs: number): void;
   /** The wall clock stands still, or runs again from where it would be. */
   freezeClock(isFrozen: boolean): void;

@@ -1,5 +1,6 @@
 /**
- * A machine of a simulated cluster: a disk, notes and an identity, and the node that runs on them.
+ * One machine of a simulated cluster: a disk, the note that a node keeps next to its store (`notes.ts`), a key, and the
+ * node that runs on them.
  *
  * The node may crash and be started again from the disk, be paused, and have a clock that is wrong.
  */
@@ -28,38 +29,38 @@ export interface NodePlace extends Observed {
   readonly index: number;
   readonly did: Did;
   readonly address: string;
-  /** Its key: who wants to see a liar signs with it what the node would not. */
+  /** The member's key. To simulate a Byzantine member, use it to sign records that the node would not sign. */
   readonly signer: Signer;
   readonly disk: Disk;
-  /** What is noted beside the disk; it stays when the disk alone is put back from a backup. */
+  /** The note next to the store. It does not change when only the disk is restored from a backup. */
   readonly notes: SimulatedNotes;
-  /** undefined while it is down. */
+  /** The running node. Undefined while it is down. */
   readonly node: Node | undefined;
-  /** The node runs and can promise nothing any more: its store failed. */
+  /** Whether the node still runs but its store has failed, so that it can acknowledge nothing more. */
   readonly failed: boolean;
-  /** Payments that the running node was asked for and has neither promised nor refused. */
+  /** The number of payments that the running node was asked for and has neither acknowledged nor refused. */
   readonly unanswered: number;
 }
 
 /** What runs on the machines of a cluster, and who watches it. */
 export interface Programs {
   readonly settings: NodeSettings;
-  /** Layers of each node, by its index: a graft or a planted fault sits in one of them. */
+  /** The layers of the node with this index. One of them may be a learner's layer (a graft), or have a planted bug. */
   readonly layersOf: (index: number) => NodeLayers;
-  /** The program that runs at a place: its `createNode`. This version's where nothing is given. */
+  /** The `createNode` that runs at a place. The default is that of this version. */
   readonly programOf?: (index: number) => typeof createNode | undefined;
-  /** Where a planted fault sits below the layers: the host that a node is given instead of its own. */
+  /** Replaces the host that a node gets, to plant a bug below the layers. */
   readonly hostOf?: (index: number, host: Host) => Host;
-  /** Where a node keeps its snapshots, asked at each start; nowhere unless told. */
+  /** The store for a node's snapshots, requested at each start. By default a node keeps no snapshots. */
   readonly snapshotsOf?: (index: number) => SnapshotStore;
   readonly log?: (node: string, line: LogLine) => void;
-  /** What all nodes together count; nothing unless told. */
+  /** Receives the metrics of all nodes together. By default nothing is counted. */
   readonly telemetry?: Telemetry;
-  /** A node was started from what its disk held; nothing has happened to it yet. */
+  /** Called when a node has been loaded from its disk, before it handles any event. */
   readonly started?: (place: NodePlace) => void;
-  /** A node ended as a power cut ends it. */
+  /** Called when a running node crashes. */
   readonly stopped?: (index: number) => void;
-  /** Told of everything that happens on any node, as it happens. */
+  /** Called for every event on any node, as it happens. */
   readonly happened?: (place: NodePlace, event: NodeEvent) => void;
 }
 
@@ -70,15 +71,15 @@ export interface Surroundings {
   readonly network: SimulatedNetwork;
   readonly cooperative: Cooperative;
   readonly verify: Records['verify'];
-  /** Counts the starts of all machines: each has chance of its own. */
+  /** Numbers the starts of all machines, so that each start gets its own random stream. */
   readonly nextStart: () => number;
 }
 
 export interface Machine {
   readonly place: NodePlace;
-  /** Starts a node where none runs, from whatever the disk holds, and tells it of these peers. */
+  /** Starts the node from its disk, and gives it the addresses of these peers. The node must be down. */
   start(peers: readonly Candidate[], coordination?: CoordinationState): Promise<void>;
-  /** Ends the node as a power cut would; `survivors` as for the disk. */
+  /** Stops the node as a power cut would. The first `survivors` of its pending commits become durable anyway. */
   crash(survivors: number): void;
   /** The next start is at this address. Throws if a node runs. */
   move(address: string): void;
@@ -224,7 +225,7 @@ export const createMachine = (
       if (!asked) return;
       unanswered += 1;
       const answered = (): void => {
-        // A node that was started since is asked for payments of its own.
+        // After a restart, `unanswered` counts only the payments of the new node.
         if (running === asked) unanswered -= 1;
       };
       void asked.node.pay({ currency: CURRENCY, to, amount }).then(
@@ -232,7 +233,7 @@ export const createMachine = (
           if (outcome.ok) promised(outcome.value);
           answered();
         },
-        answered, // Its store failed: nothing was promised.
+        answered, // The store has failed, so the payment was not acknowledged.
       );
     },
   };

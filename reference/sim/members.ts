@@ -23,7 +23,7 @@ export interface Turnover extends Arrivals {
 
 export interface MembersOptions extends Pick<NewcomersOptions, 'later'> {
   readonly cluster: Cluster;
-  /** The last so many nodes are no members until they join. */
+  /** How many of the last nodes are not members until they join. */
   readonly newcomers: number;
   /** Members whose nodes never start. They count as members who have left for good. */
   readonly absent?: readonly number[] | undefined;
@@ -44,11 +44,11 @@ export interface Members {
   haveAllPaid(): boolean;
   /** The records that only members who left for good have stored. No remaining node can get them. */
   gone(): ReadonlySet<RecordId>;
-  /** The caller starts the node. */
+  /** Makes a newcomer a member. The caller must start the node. */
   join(fault: Extract<FaultAction, { do: 'join' }>): void;
   /** Stops the node. */
   leave(index: number, isForGood: boolean): void;
-  /** The caller starts the node. */
+  /** Marks a member who was away as present. The caller must start the node. */
   comeBack(index: number): void;
   turnover(): Turnover;
 }

@@ -1,11 +1,12 @@
 /**
- * Takes newcomers from an empty store to their first payment, with the steps that people take in a real cooperative:
+ * Takes the newcomers of a simulation with churn from an empty store to their first payment, with the steps that people
+ * take in a real cooperative:
  *
  * 1. The node of the newcomer starts with the founding document, which does not name its key, and catches up.
  * 2. Meanwhile the steward proposes a grant of credit for the newcomer, and votes for it.
  * 3. When the node has caught up and has received the grant, the newcomer pays.
  *
- * A crash can undo a step. So each review reads from the nodes which step is next.
+ * A crash can undo a step. So a periodic review reads from the nodes which step is next.
  */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';

@@ -1,17 +1,18 @@
 /**
- * The notes of a simulated home. They outlive the node, as its disk does.
+ * Simulates the note that a node keeps next to its store, to detect lost records and a copied data directory (see
+ * `contracts/acknowledged.ts`). The note outlives the node, as its disk does.
  *
- * What is noted is durable at once: a crash between a commit and its note is one right behind the commit, and
- * the disk has that. What a crash makes of the file itself is tried with `files.ts`.
+ * A note is durable at once. A crash between a commit and its note is the same as a crash right after the commit, which
+ * `disk.ts` simulates. The effect of a crash on the note's file is tested with `files.ts`.
  */
 import type { HomeNotes } from '#contracts/acknowledged.ts';
 import type { Json } from '#contracts/identifiers.ts';
 
 export interface SimulatedNotes {
   open(): HomeNotes;
-  /** What is noted now: a backup. */
+  /** The current note, as a backup. */
   copy(): Json | undefined;
-  /** A backup was put back, or copied to this machine: the home stands elsewhere than it notes. */
+  /** Restores a backup of the note. If there is one, the node will see its data directory as copied or restored. */
   restore(backup: Json | undefined): void;
 }
 

@@ -1,9 +1,9 @@
 /**
- * Pauses a node: while it is paused, no callback reaches it, and all of them wait in order.
+ * Pauses a simulated node: while it is paused, no callback reaches it, and all of them wait in order.
  *
- * That is a process stopped by SIGSTOP, or a machine whose lid was closed. Timers run out, bytes and confirmations of
- * the disk arrive, and the node gets all of it in one burst when it resumes. The wall clock and intervals have gone on
- * meanwhile. What the node had sent before the pause is on its way.
+ * This models a process that is stopped by SIGSTOP, or a laptop whose lid is closed. Timers expire, bytes and
+ * confirmations of the disk arrive, and the node gets all of it in one burst when it resumes. The wall clock and the
+ * monotonic clock keep running. What the node had sent before the pause stays in flight.
  */
 import type { DurableStore, Host } from '#contracts/host.ts';
 import type { DialResult, Link, LinkEvents, Transport } from '#contracts/transport.ts';
@@ -12,7 +12,7 @@ export interface Pauser {
   /** The same host, whose callbacks wait during a pause. */
   wrap<Wrapped extends Host>(host: Wrapped): Wrapped;
   pause(): void;
-  /** Hands over what waited, in the order in which it came. */
+  /** Runs the callbacks that have waited, in the order of their arrival. */
   resume(): void;
   readonly isPaused: boolean;
 }
@@ -82,7 +82,7 @@ export const createPauser = (): Pauser => {
           };
         },
       };
-      // By its prototype, so that counters of the host stay live.
+      // The wrapper inherits from the host, so that the host's counters stay up to date.
       return Object.assign(Object.create(host) as typeof host, guarded);
     },
     pause() {
@@ -92,7 +92,7 @@ export const createPauser = (): Pauser => {
       isPaused = false;
       if (draining) return;
       draining = true;
-      // What runs may pause the node again: the rest stays in its place.
+      // A callback may pause the node again. The remaining callbacks then stay in the queue.
       for (
         let run = waiting.shift();
         run !== undefined;

@@ -1,19 +1,20 @@
 /**
- * What a disk can hold after a power cut, for every program that writes files.
+ * Computes the states in which a power cut can leave a disk. The simulated file system (`files.ts`) and lab 10
+ * (snapshots and crash consistency) use it.
  *
  * The fault model is that of Pillai and others, "All File Systems Are Not Created Equal" (OSDI 2014):
  *
  *   names      each creation, rename, link and removal since the last sync of the folder is on the disk
- *              or not, one regardless of the other; a rename is one step
- *   bytes      of a file that was not synced since it was written: none, some of them, or as many zeros;
- *              also cut behind the first byte that changes, where a new number meets an old text
- *   synced     is there
+ *              or not, independently of the others; a rename is atomic
+ *   bytes      a write that was not synced leaves nothing, a part, all, or as many zeros; one such part ends
+ *              after the first byte that changes, so that a new number can stand before an old text
+ *   synced     everything that was synced is on the disk
  *
  * After a sync that failed, the system may have dropped what was not written (Rebello and others, "Can Applications
  * Recover from fsync Failures?", 2020): a later sync that works does not bring it back.
  *
- * `imagesOf` lists them all for a moment of a run, so a test can go through every one. It is a list
- * that doubles with each unsynced name: programs that sync seldom are cut into small runs.
+ * `imagesOf` lists all these states for a moment of a run, so a test can go through every one. The list doubles with
+ * each unsynced name, so a program that rarely syncs must be tested in short runs.
  */
 import assert from 'node:assert/strict';
 import { dirname } from 'node:path';
@@ -51,10 +52,10 @@ export type FileOperation =
 /** A disk on which nothing was ever written. */
 export const EMPTY: DiskImage = { names: new Map(), contents: new Map() };
 const NOTHING = new Uint8Array();
-/** 4 096 images, times those of the bytes. */
+/** The limit for unsynced changes of names. 12 give 4 096 images, multiplied by the variants of the files' contents. */
 const UNSYNCED_NAMES_MAX = 12;
 
-/** What an operation does to names. */
+/** Applies an operation to the table of names. */
 const applyName = (names: Map<string, number>, operation: FileOperation): void => {
   switch (operation.operation) {
     case 'create':
@@ -84,7 +85,7 @@ const overwritten = (before: Uint8Array, position: number, bytes: Uint8Array): U
   return after;
 };
 
-/** What programs see of a disk while it has power: every operation is there at once. */
+/** The disk as programs see it while it has power: every operation takes effect at once. */
 export const createView = (initial: DiskImage) => {
   const names = new Map(initial.names);
   const contents = new Map(initial.contents);
@@ -109,7 +110,7 @@ const folderOf = (operation: FileOperation): string | undefined => {
   return 'to' in operation ? dirname(operation.to) : undefined;
 };
 
-/** All that the disk may hold after these operations and a power cut. */
+/** All images that the disk may hold after these operations and a power cut. */
 export const imagesOf = (initial: DiskImage, operations: readonly FileOperation[]): DiskImage[] => {
   const durable = new Map(initial.names);
   let unsynced: FileOperation[] = [];
@@ -147,13 +148,13 @@ export const imagesOf = (initial: DiskImage, operations: readonly FileOperation[
   return images;
 };
 
-/** What one file may hold: what was synced, and of every later write nothing, a piece, zeros or all. */
+/** The possible contents of one file: the synced bytes, and of a later write nothing, a part, zeros or all. */
 const contentsAfter = (
   initial: DiskImage,
   operations: readonly FileOperation[],
   file: number,
 ): Uint8Array[] => {
-  /** What can be on the disk if nothing of the later writes is there. More than one only after a failed sync. */
+  /** The possible contents without the later writes. There is more than one only after a failed sync. */
   let settled = [initial.contents.get(file) ?? NOTHING];
   let writes: Written[] = [];
   const possible = (): Uint8Array[] => settled.flatMap((before) => partsOf(before, writes));
@@ -174,7 +175,7 @@ type Written = { readonly position: number; readonly bytes: Uint8Array };
 const write = (before: Uint8Array, { position, bytes }: Written): Uint8Array =>
   overwritten(before, position, bytes);
 
-/** What writes without a sync can have left of a file. */
+/** The contents that a file can have after writes without a sync. */
 const partsOf = (before: Uint8Array, writes: readonly Written[]): Uint8Array[] => {
   let whole = before;
   const possible = [whole];
