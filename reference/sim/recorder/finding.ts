@@ -1,4 +1,7 @@
-/** What a simulation found, in the words of a recording. */
+/**
+ * Turns the result of a simulation into the finding of its recording: which property ("law") was violated, on which
+ * node, and by which entry.
+ */
 import { saidIn } from '#reference/picture/lookahead.ts';
 import type { About, Entry, Event, Found } from '#reference/picture/recording.ts';
 import type { Violation } from '../checkers.ts';
@@ -8,7 +11,7 @@ import { hoursText } from './words.ts';
 
 type Law = Violation['law'];
 
-/** The laws of `checkers.ts`, as what must be. */
+/** The properties of `checkers.ts`, each worded as a requirement. */
 const LAWS: { readonly [law in Law]: string } = {
   conserved: 'on every node, all balances must add up to zero',
   kept: 'an entry whose author was told that it is safe must reach every node and stay there',
@@ -24,7 +27,10 @@ const LAWS: { readonly [law in Law]: string } = {
   live: 'the council must decide what a quorum has approved',
 };
 
-/** What the node did, from what the checker saw and the entries that this names. */
+/**
+ * The headline for each property: what the node did. It is made from the checker's text and the entries that this text
+ * names.
+ */
 const DID: {
   readonly [law in Law]: (node: string, saw: string, entries: readonly Entry[]) => string;
 } = {
@@ -45,14 +51,14 @@ const DID: {
   live: () => 'the council does not decide',
 };
 
-/** Laws of which the headline does not say all that was seen. */
+/** The properties whose headline leaves out details, so that the finding also carries the checker's text. */
 const IN_SHORT: readonly Law[] = ['agreed', 'calm', 'bounded', 'quiet', 'safe', 'live'];
 
 type Taking = Extract<Event, { readonly on: 'store' | 'deliver' | 'forget' }>;
 
 const isTaking = (event: Event): event is Taking => event.on === 'deliver';
 
-/** The first entry that some remaining node lacks in the end, and that node. */
+/** The first entry that a remaining node has not delivered by the end of the run, and that node. */
 const lackIn = (events: readonly Event[], left: ReadonlySet<string>): About | undefined => {
   const taken = events.filter(isTaking).filter(({ node }) => !left.has(node));
   const nodes = [...new Set(taken.map(({ node }) => node))];
@@ -67,7 +73,7 @@ const lackIn = (events: readonly Event[], left: ReadonlySet<string>): About | un
   return undefined;
 };
 
-/** Laws that one event breaks: the one in which the node takes the entry. */
+/** The properties that a single event violates: the one in which the node delivers the entry. */
 const OF_A_MOMENT: readonly Law[] = ['genuine', 'alike', 'causal', 'single'];
 
 const aboutOf = (
@@ -76,7 +82,7 @@ const aboutOf = (
   named: readonly Entry[],
   events: readonly Event[],
 ): About => {
-  // Of two entries under one number, the second one is wrong.
+  // Of two entries with the same sequence number, the second one is the violation.
   const entry = law === 'single' ? named.at(-1) : named[0];
   if (entry === undefined) return { node };
   const event = OF_A_MOMENT.includes(law)
@@ -85,7 +91,7 @@ const aboutOf = (
   return { node, entry, ...(event >= 0 && { event }) };
 };
 
-/** An entry that is missing has arrived, or it has not. */
+/** The headline for a missing entry. It distinguishes an entry that arrived at the node from one that never did. */
 const missingText = ({ node, entry = '' }: About, events: readonly Event[]): string => {
   const hasArrived = events.some(
     (event) =>
@@ -96,7 +102,10 @@ const missingText = ({ node, entry = '' }: About, events: readonly Event[]): str
   return hasArrived ? `${node} never takes ${entry}` : `${entry} never reaches ${node}`;
 };
 
-/** The first law that was broken, after what the node did; undefined if every law held. `left` names the nodes that left for good. */
+/**
+ * The finding for the first violated property, with what the node did as its headline; undefined if every property
+ * held. `left` names the nodes that left permanently.
+ */
 export const findingOf = (
   { verdict, violations, members }: SimulationReport,
   names: Names,

@@ -1,6 +1,7 @@
 /**
- * As much of a long run as a page can show: its end, because a run ends soon after a law is broken. What the
- * nodes hold when this part begins is told by events of its first moment.
+ * Shortens the recording of a long simulation to the number of events that a page can show. It keeps the end, because a
+ * run ends soon after a property is violated. Extra events at the start of that part give the nodes the entries that
+ * they have at that time.
  */
 import type { About, Event, Pair, Recording } from '#reference/picture/recording.ts';
 
@@ -8,7 +9,10 @@ const EVENTS_MAX = 9_000;
 
 const secondsOf = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
 
-/** What these events have led to: as one step, and as what each node takes. */
+/**
+ * Summarises these events: one step with the remaining cuts and stopped nodes, then events that give each node its
+ * entries.
+ */
 const outcomeOf = (events: readonly Event[]): readonly Event[] => {
   const atMs = events.at(-1)?.atMs ?? 0;
   const cuts = new Map<string, Pair>();
@@ -33,7 +37,10 @@ const outcomeOf = (events: readonly Event[]): readonly Event[] => {
   ];
 };
 
-/** Events from this place on, after others. Of a message that was sent before, only the effects are there. */
+/**
+ * The events of `before`, followed by the events from index `from` on. The arrival of a message that was sent before
+ * `from` is left out, and only its effects remain.
+ */
 const endingOf = (events: readonly Event[], from: number, before: readonly Event[]): Event[] => {
   const places = new Map<number, number>();
   const ending = [...before];
@@ -46,7 +53,10 @@ const endingOf = (events: readonly Event[], from: number, before: readonly Event
   return ending;
 };
 
-/** A recording of at most so many events: itself, its end, or the beginning of one with too many entries. */
+/**
+ * Shortens a recording to at most `eventsMax` events. It keeps the end, or the beginning if the nodes have too many
+ * entries to summarise.
+ */
 export const fitting = (recording: Recording, eventsMax = EVENTS_MAX): Recording => {
   const { events, endMs, title, finding } = recording;
   if (events.length <= eventsMax) return recording;
@@ -68,7 +78,10 @@ export const fitting = (recording: Recording, eventsMax = EVENTS_MAX): Recording
   };
 };
 
-/** For the last moment that is shown: what was kept in the end, nobody sees there. */
+/**
+ * The text for the last moment of a picture that stops early. It claims no result, because the end of the run is not
+ * shown.
+ */
 const endingText = (shownMs: number, endMs: number): string =>
   `the picture ends after ${secondsOf(shownMs)}, and the run goes on for ${secondsOf(endMs - shownMs)}`;
 

@@ -1,26 +1,29 @@
-/** The events of a recorded simulation in order, and which message is heard where. */
+/**
+ * Puts the events of a recorded simulation in order, and matches each received message with the event that sent it. A
+ * "letter" is one sent message.
+ */
 import type { TopicMessage } from '#contracts/messages.ts';
 import type { Event, Fate, Said } from '#reference/picture/recording.ts';
 import { idsIn, keyOf } from './said.ts';
 
-/** Who sends a message to whom. */
+/** The time at which a message is sent or received, its sender and its receiver. */
 export interface Way {
   readonly atMs: number;
   readonly node: string;
   readonly to: string;
 }
 
-/** A message with the times at which it was heard. */
+/** A sent message, with the times at which it was received. */
 interface Letter {
   readonly key: string;
   readonly way: Way;
   readonly message: TopicMessage;
   readonly heardMs: number[];
-  /** It was sent together with a later one: see `joined`. */
+  /** Whether the message was merged with others into one announcement: see `joined`. */
   isPart: boolean;
 }
 
-/** An event before its place is known; or a message, or the hearing of one. */
+/** An event, or the sending or receiving of a message, before its index in the recording is known. */
 type Noted =
   | { readonly atMs: number; readonly event: Event }
   | { readonly atMs: number; readonly letter: Letter; readonly isHeard: boolean };
@@ -28,11 +31,11 @@ type Noted =
 export interface Letters {
   note(event: Event): void;
   say(way: Way, message: TopicMessage): void;
-  /** A node hears a message. One that no recorded node sent is noted as sent now. */
+  /** Notes that a node receives a message. A message that no recorded node sent is noted as sent now. */
   hear(way: Way, message: TopicMessage): void;
   /**
-   * Everything in order, with these steps between. What may still be under way at the end is left out. Messages get
-   * their words here, because many entries get their names after they were sent.
+   * All events in order of time, merged with `steps`. Messages that may still be in flight at the end are left out.
+   * Messages are described only here, because many entries get their names after they were sent.
    */
   events(
     steps: readonly Event[],
@@ -51,7 +54,9 @@ const fateOf = ({ way, heardMs }: Letter): Fate => {
   return first - way.atMs > LATE_MS ? 'comes late' : 'arrives';
 };
 
-/** The newest letters that together have exactly these entries in them; none if there are none. */
+/**
+ * The newest letters, not yet received, that together contain exactly the entries of `message`; [] if there are none.
+ */
 const partsOf = (letters: readonly Letter[], message: TopicMessage): readonly Letter[] => {
   const rest = [...idsIn(message)];
   const parts: Letter[] = [];
@@ -68,7 +73,7 @@ const partsOf = (letters: readonly Letter[], message: TopicMessage): readonly Le
 
 export const createLetters = (): Letters => {
   const noted: Noted[] = [];
-  /** By sender and receiver, oldest first. */
+  /** The letters for each pair of sender and receiver, oldest first. */
   const sent = new Map<string, Letter[]>();
 
   const post = (way: Way, message: TopicMessage): Letter => {
@@ -80,7 +85,10 @@ export const createLetters = (): Letters => {
     return letter;
   };
 
-  /** A node that waits for its disk sends announcements together: they are one message, sent with the last. */
+  /**
+   * A node that waits for its disk merges its announcements. They are recorded as one message, sent at the time of the
+   * last.
+   */
   const joined = (letters: readonly Letter[], message: TopicMessage): Letter | undefined => {
     const parts = message.type === 'announce' ? partsOf(letters, message) : [];
     const [last] = parts;
@@ -95,7 +103,7 @@ export const createLetters = (): Letters => {
     hear(heard, message) {
       const { atMs, node, to } = heard;
       const key = keyOf(message);
-      // The fastest link takes a millisecond: what is said at this moment is another copy.
+      // The fastest link takes a millisecond, so a message that is sent at this moment cannot be the one that arrives.
       const letters = (sent.get(`${node} ${to}`) ?? []).filter(
         ({ way, isPart }) => way.atMs < atMs && !isPart,
       );

@@ -3,25 +3,28 @@ import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import type { Entry } from '#reference/picture/recording.ts';
 
-/** The name of a place, counted from 0: nodes first, then liars. */
+/** The name of the member with this index, counted from 0. Honest nodes come first, then Byzantine ones (`liar1`). */
 export const placeName = (index: number, nodes: number): string =>
   index < nodes ? `n${index + 1}` : `liar${index - nodes + 1}`;
 
 export interface Names {
-  /** Of a member; `stranger` for everybody else. */
+  /** The name of a member, or `stranger` for any other DID. */
   member(did: Did): string;
-  /** Of an entry that was noted; any other, which no node ever took, by the first letters of its id. */
+  /**
+   * The name of an entry that was noted. Any other entry, which no node ever stored, is named by the beginning of its
+   * id.
+   */
   entry(id: RecordId): Entry;
-  /** Gives an entry its name. The second entry under one number gets a letter: `n1#3b`. */
+  /** Gives an entry its name. A second entry with the same author and sequence number gets a letter: `n1#3b`. */
   note(record: Pick<SignedRecord, 'id' | 'author' | 'sequence'>): Entry;
-  /** A text in which ids and DIDs stand, with names in their place. */
+  /** Replaces the ids and DIDs in a text by their short names. */
   inText(text: string): string;
 }
 
 export const createNames = (dids: readonly Did[], nodes: number): Names => {
   const members = new Map(dids.map((did, index) => [did, placeName(index, nodes)]));
   const entries = new Map<RecordId, Entry>();
-  /** How many entries have one number. */
+  /** The number of entries for each author and sequence number. */
   const alike = new Map<Entry, number>();
   const member = (did: Did): string => members.get(did) ?? 'stranger';
 

@@ -1,14 +1,14 @@
 /**
- * Records a run of the simulator for a picture, from the outside: the gossip of every node is wrapped, and
- * nothing that a node does depends on it. So a recorded run is the same run.
+ * Records a run of the simulator, so that `npm run sim` can draw it. The recorder wraps the gossip layer of every node
+ * and only observes it, so recording does not change the run.
  *
  *   names.ts     short names of nodes and entries
- *   said.ts      messages in words
- *   steps.ts     what the plan does, as steps
- *   words.ts     the same in words
- *   letters.ts   which message is heard where, and which was lost
- *   finding.ts   the law that was broken, and where
- *   fitting.ts   as much of a long run as a page can show
+ *   said.ts      descriptions of messages
+ *   steps.ts     the faults of the plan, as steps of the recording
+ *   words.ts     the sentences for those steps
+ *   letters.ts   which message was received where, and which was lost
+ *   finding.ts   the property that was violated, and where
+ *   fitting.ts   shortens a long run to what a page can show
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { CreateGossip, Gossip } from '#contracts/gossip.ts';
@@ -31,15 +31,15 @@ import { saidIn } from './said.ts';
 import { entryText } from './words.ts';
 
 export interface Recorder {
-  /** The same layers, with gossip that is recorded: for `layersOf` of a simulation. */
+  /** Returns the same layers, with a gossip layer that is recorded. It is meant for `layersOf` of a simulation. */
   layers(index: number, layers: NodeLayers): NodeLayers;
-  /** Notes that a node starts with this host, as it is before any fault is planted there: for `hostOf`. */
+  /** Notes that a node starts with this host. Call it from `hostOf`, before any fault is planted in the host. */
   started(index: number, host: Host): void;
-  /** Notes that a node has crashed: for `stopped`. */
+  /** Notes that a node has crashed. It is meant for `stopped` of a simulation. */
   stopped(index: number): void;
-  /** Notes that a member comes or goes: for `moved`. */
+  /** Notes that a member joins, leaves or returns. It is meant for `moved` of a simulation. */
   moved(index: number, move: Move): void;
-  /** What has been recorded, when the run is over. */
+  /** Returns the recording. Call it when the run is over. */
   recording(title: string, report: SimulationReport): Recording;
 }
 
@@ -56,14 +56,14 @@ export const createRecorder = (plan: Plan, founding: NodeLayers): Recorder => {
   const letters = createLetters();
   /** The first host was made when the run began, and its monotonic clock survives the node. */
   let first: Host | undefined;
-  /** When nodes were down. */
+  /** The periods in which nodes were down. */
   const downs: { readonly index: number; readonly fromMs: number; untilMs: number }[] = [];
   /** The nodes that left for good. */
   const left = new Set<string>();
   const nowMs = (): number => Math.round(first?.monotonic() ?? 0);
   const note = (happening: Happening): void => letters.note({ atMs: nowMs(), ...happening });
 
-  /** Whether the node was down at some time between these two, counted from the beginning of the faults. */
+  /** Whether the node was down at some time in this period. Times count from the beginning of the faults. */
   const isDown: IsDown = (node, fromMs, untilMs) =>
     downs.some(
       ({ index, fromMs: downMs, untilMs: upMs }) =>
@@ -162,7 +162,7 @@ export const createRecorder = (plan: Plan, founding: NodeLayers): Recorder => {
         left: (now, peer) => noting(gossip.left(now, peer)),
         receive(now, peer, message) {
           letters.hear({ atMs: nowMs(), node: names.member(peer), to: node }, message);
-          // Only the number that wait afterwards tells which entries the node threw away.
+          // The state is noted again, because only the number of waiting entries shows which ones the node has dropped.
           if ('records' in message) shown = '';
           return noting(gossip.receive(now, peer, message));
         },

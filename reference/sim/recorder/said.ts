@@ -1,10 +1,10 @@
-/** Messages of gossip in the words of a recording. */
+/** Describes gossip messages for the recording of a simulation, with short names in place of ids and DIDs. */
 import type { Json, RecordId } from '#contracts/identifiers.ts';
 import type { PullRequest, PullResponse, TopicMessage } from '#contracts/messages.ts';
 import type { Said } from '#reference/picture/recording.ts';
 import type { Names } from './names.ts';
 
-/** The id that a claim gives itself. */
+/** The id that an unverified entry claims to have. */
 const idOf = (claim: Json): string => {
   const id = (claim as { readonly id?: Json } | null)?.id;
   return typeof id === 'string' ? id : 'without id';
@@ -60,13 +60,13 @@ export const saidIn = (message: TopicMessage, { member, entry }: Names): Said =>
   }
 };
 
-/** The entries in a message, whole ones first. */
+/** The ids of the entries in a message: first the entries that it carries, then those that it only names. */
 export const idsIn = (message: TopicMessage): readonly string[] => [
   ...('records' in message ? message.records.map(idOf) : []),
   ...('ids' in message ? message.ids : 'missing' in message ? message.missing : []),
 ];
 
-/** What tells a message from others between the same two: its nonce, and the ids in it. */
+/** A key that distinguishes a message from others between the same two nodes. It includes the nonce and the ids. */
 export const keyOf = (message: TopicMessage): string => {
   const nonce = 'nonce' in message ? message.nonce : '';
   const whole = 'records' in message ? message.records.length : 0;

@@ -1,4 +1,4 @@
-/** What a plan does to nodes and network, as steps of a recording. */
+/** Turns the faults in the plan of a simulation, such as partitions and pauses, into the steps of its recording. */
 import type { StepEvent, Pair } from '#reference/picture/recording.ts';
 import type { Action, FaultAction, Plan } from '../nemesis/plan.ts';
 import { placeName } from './names.ts';
@@ -10,10 +10,12 @@ export interface Timed {
   readonly step: StepEvent;
 }
 
-/** Whether a node was down at some time between these two, counted as the plan counts. */
+/**
+ * Whether a node was down at some time in this period. As in the plan, times count from the beginning of the faults.
+ */
 export type IsDown = (node: number, fromMs: number, untilMs: number) => boolean;
 
-/** One direction between two places. */
+/** One direction of the link between two members, given by their indexes. */
 type Way = readonly [from: number, to: number];
 
 interface Change {
@@ -25,7 +27,9 @@ interface Change {
   readonly started?: number;
 }
 
-/** When something is over that lasts so long: with the faults at the latest, unless it begins after them. */
+/**
+ * The time at which a fault ends. That is the end of the fault phase at the latest, unless the fault begins after it.
+ */
 const overAt = (atMs: number, forMs: number, { spanMs }: Plan): number =>
   atMs < spanMs ? Math.min(atMs + forMs, spanMs) : atMs + forMs;
 
@@ -45,7 +49,10 @@ const partingIn = (
   ];
 };
 
-/** The same times as in `nemesis/inject.ts`. */
+/**
+ * The changes of a swizzle, which cuts nodes off one by one and then reconnects them. The times are those of
+ * `nemesis/inject.ts`.
+ */
 const swizzleIn = (
   { clog, free, stepMs, holdMs }: Extract<FaultAction, { do: 'swizzle' }>,
   atMs: number,
@@ -102,13 +109,16 @@ const changesOf = (
   }
 };
 
-/** Pairs between which nothing goes in either direction; faults overlap, so they are counted. */
+/**
+ * Tracks the pairs of nodes that are cut in both directions. Faults overlap, so the blocks of each direction are
+ * counted.
+ */
 const createPairs = (nameOf: (index: number) => string) => {
   const blocks = new Map<string, number>();
   const countOf = (from: number, to: number): number => blocks.get(`${from} ${to}`) ?? 0;
   const isCut = ([one, other]: Way): boolean => countOf(one, other) > 0 && countOf(other, one) > 0;
 
-  /** Blocks or frees ways. Gives the pairs that are cut now and were not, or the other way round. */
+  /** Blocks (1) or frees (-1) these directions. Returns the pairs that this has cut or reconnected. */
   return (ways: readonly Way[], by: 1 | -1): readonly Pair[] => {
     const pairs = new Map(
       ways.map(([from, to]): [string, Way] => {
@@ -124,7 +134,7 @@ const createPairs = (nameOf: (index: number) => string) => {
   };
 };
 
-/** All that a plan does, in order of time, without what it would have done to nodes that were down. */
+/** The steps of a plan in order of time, without the pauses that would have hit a node while it was down. */
 export const stepsOf = (plan: Plan, isDown: IsDown): readonly Timed[] => {
   const nameOf = (index: number): string => placeName(index, plan.nodes);
   const change = createPairs(nameOf);

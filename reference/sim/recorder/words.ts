@@ -1,4 +1,7 @@
-/** Actions of a plan, and payments, as sentences of a recording: without a capital at the beginning and a full stop. */
+/**
+ * Describes the faults and payments of a simulation as sentences for its recording. The sentences have no capital at
+ * the beginning and no full stop.
+ */
 import { amountOf, type SignedRecord } from '#contracts/records.ts';
 import { listed, spanned } from '#reference/picture/sentences.ts';
 import { LIES } from '../adversary/lies.ts';
@@ -9,7 +12,7 @@ import type { Names } from './names.ts';
 
 type NameOf = (index: number) => string;
 
-/** Who owes whom more by an entry: `n4 owes n2 10.83 hours more`. */
+/** Describes the debt that an entry adds: `n4 owes n2 10.83 hours more`. */
 export const entryText = (
   { author, body }: Pick<SignedRecord, 'author' | 'body'>,
   { member }: Pick<Names, 'member'>,
@@ -20,7 +23,7 @@ export const entryText = (
   return `${member(author)} owes ${member(line.account)} ${hoursText(amountOf(line))} more`;
 };
 
-/** An amount, which is counted in hundredths. */
+/** Formats an amount, which is given in hundredths of an hour. */
 export const hoursText = (amount: bigint): string =>
   `${(Number(amount) / 100).toFixed(2)} ${CURRENCY}`;
 
@@ -38,7 +41,7 @@ const conditionsText = (conditions: Partial<Conditions>): string => {
   ]);
 };
 
-/** An action that writes nothing, changes no link and stops no node. */
+/** Describes a fault that writes no entry, cuts no link and stops no node. */
 export const faultText = (
   fault: Exclude<
     FaultAction,
@@ -78,7 +81,7 @@ const isOpposite =
   (other: Cut): boolean =>
     other.from.join() === to.join() && other.to.join() === from.join();
 
-/** The beginning and the end of a time in which some of so many nodes do not reach others. */
+/** The sentences for the beginning and the end of a partition. `nodes` is the number of all nodes. */
 export const partingText = (
   cuts: readonly Cut[],
   nodes: number,
