@@ -1,38 +1,37 @@
 /**
- * Chance that repeats. One seed names a whole tree of streams: `fork` gives the stream of a purpose,
- * and what is drawn from it depends on the seed and the names alone, never on how much was drawn
- * elsewhere. So a new use of chance leaves every other one as it was, and an old seed still shows
- * the old failure.
+ * Seeded random numbers for the simulator. One seed defines a whole tree of streams: `fork` returns the stream for one
+ * purpose, and its numbers depend only on the seed and the names, never on how much was drawn from other streams. So a
+ * new use of randomness changes no other one, and an old seed still reproduces the old failure.
  *
- * The generator is xoshiro128** 1.1 (Blackman and Vigna, "Scrambled Linear Pseudorandom Number
- * Generators", ACM TOMS 47:4, 2021; prng.di.unimi.it/xoshiro128starstar.c): 128 bits of state, 32-bit
- * operations only, which is what JavaScript does fast. The state is the beginning of SHA-256 over the
- * names, so that near-by seeds (`1`, `2`, ...) give unrelated streams; a weaker mixer such as
- * splitmix32 has 32 bits of state, and two of 65 000 streams would be expected to be the same.
+ * The generator is xoshiro128** 1.1 (Blackman and Vigna, "Scrambled Linear Pseudorandom Number Generators", ACM TOMS
+ * 47:4, 2021; prng.di.unimi.it/xoshiro128starstar.c). It has 128 bits of state and uses only 32-bit operations, which
+ * are fast in JavaScript. The state is the beginning of the SHA-256 hash of the names, so that similar seeds (`1`, `2`,
+ * ...) give unrelated streams. A weaker mixer such as splitmix32 has 32 bits of state, and two of 65 000 streams would
+ * be expected to be the same.
  *
- * Not for keys: whoever sees a few outputs can compute the rest.
+ * Do not use it for keys: anybody who sees a few outputs can compute the rest.
  */
 import assert from 'node:assert/strict';
 import { sha256 } from '@noble/hashes/sha2.js';
 
 export interface Random {
-  /** Uniform in [0, 1), 53 bits. */
+  /** A uniform number in [0, 1), with 53 random bits. */
   next(): number;
-  /** Uniform integer from 0 up to and without `belowMax`. */
+  /** A uniform integer from 0 to `belowMax - 1`. */
   integer(belowMax: number): number;
   bytes(length: number): Uint8Array;
-  /** One of a list that is not empty. */
+  /** A random item of the list, which must not be empty. */
   pick<Item>(list: readonly Item[]): Item;
-  /** A new list, every order equally likely (Fisher and Yates). */
+  /** A shuffled copy of the list. Every order is equally likely (Fisher-Yates shuffle). */
   shuffle<Item>(list: readonly Item[]): Item[];
-  /** The stream of that name below this one; the same however often and whenever it is asked for. */
+  /** Creates the child stream with this name. Every call with the same name gives the same sequence of numbers. */
   fork(name: string): Random;
 }
 
 export const createRandom = (seed: string): Random => createStream([seed]);
 
 const createStream = (names: readonly string[]): Random => {
-  // JSON keeps ['a', 'b'] and ['a/b'] apart, as joining with any sign would not.
+  // JSON keeps ['a', 'b'] and ['a/b'] apart. Joining the names with a separator would confuse some lists.
   const digest = sha256(new TextEncoder().encode(JSON.stringify(names)));
   const words = new DataView(digest.buffer, digest.byteOffset, 16);
   const word = xoshiro128starstar([
@@ -69,7 +68,10 @@ const createStream = (names: readonly string[]): Random => {
   };
 };
 
-/** The bare generator: each call gives the next 32-bit word. Exported for its published vectors. */
+/**
+ * The bare generator: each call returns the next 32-bit word. It is exported to be checked against the published test
+ * vectors.
+ */
 export const xoshiro128starstar = (
   state: readonly [number, number, number, number],
 ): (() => number) => {

@@ -1,42 +1,42 @@
 /**
- * Virtual time. Nothing waits: the clock jumps to the next thing that was asked for, so an hour of a
- * cluster's life takes as long as its events take to run.
+ * The virtual clock and event queue of the simulator. Nothing waits: the clock jumps to the next scheduled callback, so
+ * an hour of simulated time takes only as long as its callbacks take to run.
  *
- * A binary heap ordered by (time, order of asking): two things due at one moment run in the order in
- * which they were asked for, so a run is a function of its seed. Everything happens on one stack;
- * promises are kept out because their turn would depend on what else the process does.
+ * The queue is a binary heap, ordered by time and then by order of scheduling. Two callbacks that are due at the same
+ * moment run in the order in which they were scheduled, so a run is a function of its seed. Everything runs
+ * synchronously. Promises are not used, because their order would depend on what else the process does.
  *
- * A cancelled entry stays in the heap, empty, until its time: removing it would cost a search, and
- * most timers are cancelled.
+ * A cancelled entry stays in the heap, empty, until its time: removing it would cost a search, and most timers are
+ * cancelled.
  */
 import assert from 'node:assert/strict';
 import type { Cancel } from '#contracts/host.ts';
 
 export interface Scheduler {
-  /** Virtual milliseconds; may be a fraction; never goes back. */
+  /** The virtual time in milliseconds. It may be a fraction, and never goes back. */
   now(): number;
   after(delayMs: number, run: () => void): Cancel;
-  /** The same by absolute time, for callers that must keep an order exactly: no sum is rounded. */
+  /** Like `after`, but with an absolute time. No sum is rounded, so a caller can keep an exact order. */
   at(timeMs: number, run: () => void): Cancel;
   /**
-   * Runs all that is due up to and with `timeMs`, then the clock stands there. `stop` is asked after each
-   * thing that ran: true leaves the clock where it is.
+   * Runs all callbacks that are due up to and including `timeMs`, then sets the clock to that time. `stop` is called
+   * after each callback. If it returns true, the run ends and the clock stays where it is.
    */
   runUntil(timeMs: number, stop?: () => boolean): void;
-  /** Runs the next thing, at its time. False: nothing is left. */
+  /** Runs the next callback, at its time. Returns false if none is left. */
   step(): boolean;
-  /** How many things are still to run. */
+  /** The number of callbacks that are still to run. */
   readonly pending: number;
 }
 
 interface Entry {
   readonly timeMs: number;
   readonly order: number;
-  /** undefined once it ran or was cancelled: what it held is free to go. */
+  /** The callback. It is undefined once it has run or was cancelled, so that its closure can be garbage collected. */
   run: (() => void) | undefined;
 }
 
-/** A clock that stands at `startMs` until somebody runs it. */
+/** Creates a scheduler whose clock starts at `startMs`, and advances only in `runUntil` and `step`. */
 export const createScheduler = (startMs: number): Scheduler => {
   const heap: Entry[] = [];
   let nowMs = startMs;

@@ -1,13 +1,15 @@
 /**
- * A simulation: a cluster, a plan of payments and faults, and the checkers.
+ * Runs one simulation: a cluster of nodes goes through a plan of payments and faults, and checkers test its properties
+ * ("laws").
  *
- * Two phases. *Safety*: everything in the plan is done while members pay each other; laws that hold at
- * every moment are checked every virtual second. *Liveness*: the faults end (but for lies that were to
- * last), everybody is started again, and the cluster must agree before the deadline and then fall quiet.
- * Then the final laws are checked.
+ * There are two phases. *Safety*: the plan is carried out while members pay each other, and the invariants are checked
+ * every virtual second. *Liveness*: the faults end (except Byzantine behaviour that the plan makes permanent), stopped
+ * nodes are restarted, and the cluster must converge before the deadline and then send few messages. After that the
+ * final properties are checked.
  *
- * A run ends at the first moment at which a law is broken. The verdict keeps apart what went wrong: `broken` says that a law was, which no waiting repairs;
- * `stalled` that nothing was but that they never came to agree; `unknown` that nothing was tried.
+ * A run ends as soon as a property is violated. The verdict distinguishes what went wrong: `broken` means a violation
+ * that no waiting repairs, `stalled` that there was none but the nodes never converged, and `unknown` that the run
+ * tested nothing.
  */
 import { readSettings } from '#reference/config.ts';
 import { createLiar, type Liar } from './adversary/liar.ts';
@@ -27,10 +29,10 @@ export interface SimulationOptions extends Pick<
   'layersOf' | 'programOf' | 'hostOf' | 'stopped' | 'log'
 > {
   readonly plan: Plan;
-  /** For layers that may send more than those of the reference, and for longer after all agree. */
+  /** Other limits, for layers that may send more than those of the reference, and for longer after all nodes agree. */
   readonly pace?: { readonly framesPerLinkSecondMax: number; readonly drainMs: number };
   readonly moved?: MembersOptions['moved'];
-  /** Called often while the run goes on. It must not change the run. */
+  /** Receives the progress often during the run. It must not change the run. */
   readonly progressed?: ((progress: Progress) => void) | undefined;
 }
 
@@ -38,7 +40,7 @@ export interface SimulationOptions extends Pick<
 export interface Progress {
   readonly phase: 'linking' | 'faults' | 'healing' | 'quiet';
   readonly elapsedMs: number;
-  /** The length of the phase; undefined if it is not known before. */
+  /** The length of the phase; undefined if it is not known in advance. */
   readonly spanMs: number | undefined;
 }
 
@@ -51,7 +53,9 @@ export interface SimulationReport {
   readonly violations: readonly Violation[];
   readonly records: number;
   readonly acknowledged: number;
-  /** Acknowledged records that were on every node at one time, and how long that took. */
+  /**
+   * The number of acknowledged records that were on every node at the same time. `latencies` says how long that took.
+   */
   readonly stable: number;
   readonly latencies: Latencies | undefined;
   /** Virtual time of the safety phase. */
@@ -60,30 +64,30 @@ export interface SimulationReport {
   readonly healedMs: number | undefined;
   readonly frames: number;
   readonly bytes: number;
-  /** The most frames that one node said in one second, for each of its links. */
+  /** The most frames per link that one node sent in one second. */
   readonly busiest: number;
   readonly traceHash: string;
-  /** Only in a run with churn. */
+  /** The changes of membership. Only a run with churn has this field. */
   readonly members?: Turnover;
-  /** Only in a run of the council. */
+  /** The results of the stewards' council. Only a run with a council has this field. */
   readonly council?: CouncilReport;
 }
 
-/** A cluster that has healed must agree within this: a few times the longest digest interval. */
+/** A cluster that has healed must converge within this time, which is a few times the longest digest interval. */
 const LIVENESS_MS = 240_000;
-/** Connections are made before the first payment. */
+/** The time in which the nodes connect, before the first payment. */
 export const SETTLE_MS = 3_000;
-/** Between two turns of those who wait for a promise. */
+/** The longest virtual time for which the clock runs before pending promises get a turn. */
 const TURN_MS = 250;
-/** A node whose store failed is started again by its operator this often, until that helps. */
+/** The simulated operator restarts a node whose store has failed at this interval, until that helps. */
 const OPERATOR_MS = 2_000;
-/** Never more than this is said, whatever happens: a node answers, and does not echo. */
+/** The default limit on what a node sends, also under faults. A node should answer messages, and not echo them. */
 const FRAMES_PER_LINK_SECOND_MAX = 100;
-/** How long silence is listened to, and how many frames a second a link may still carry in it. */
+/** How long traffic is measured after the nodes agree, and how many frames a second a link may carry in that time. */
 const QUIET_MS = 4_000;
 const QUIET_FRAMES_PER_LINK_SECOND_MAX = 4;
 
-/** Frames arrive in pieces, at all times. */
+/** The network without faults. Even then, frames arrive in pieces. */
 const CALM: Partial<Conditions> = {
   dropRate: 0,
   duplicateRate: 0,
@@ -94,7 +98,10 @@ const CALM: Partial<Conditions> = {
   cut: true,
 };
 
-/** Things to do between two steps, at their times, causes before effects; nothing more once `isOver`. */
+/**
+ * A queue of timed tasks, which may be async. They run in order between two steps of the scheduler. The clock is not
+ * advanced once `isOver` returns true.
+ */
 const createTaskQueue = (
   cluster: Cluster,
   isOver: () => boolean,
@@ -102,7 +109,7 @@ const createTaskQueue = (
 ) => {
   const { scheduler } = cluster;
   let reportProgress = (): void => {};
-  /** A phase of the run begins now. */
+  /** Starts a new phase in the progress reports. */
   const begin = (phase: Progress['phase'], spanMs?: number): void => {
     const beganMs = scheduler.now();
     reportProgress = () => progressed?.({ phase, elapsedMs: scheduler.now() - beganMs, spanMs });
@@ -111,7 +118,7 @@ const createTaskQueue = (
   const later = (delayMs: number, run: () => void | Promise<void>): void =>
     void scheduler.after(delayMs, () => due.push(run));
 
-  /** Runs the clock; stops for everything that is due, and now and then for promises. */
+  /** Advances the clock by `forMs`. It pauses for each task that is due, and regularly so that promises can settle. */
   const run = async (forMs: number): Promise<void> => {
     const isDue = (): boolean => {
       reportProgress();
@@ -127,7 +134,10 @@ const createTaskQueue = (
   return { begin, later, run };
 };
 
-/** Whether one place dials another. A liar has no node, and every node dials it. */
+/**
+ * Whether the member with index `from` dials the one with index `to`. A Byzantine member runs no node, and every node
+ * dials it.
+ */
 const diallingIn =
   ({ nodes, peers }: Plan) =>
   (from: number, to: number): boolean =>
@@ -137,7 +147,7 @@ const createWorld = (options: SimulationOptions) => {
   const { plan, moved, progressed, ...given } = options;
   const { newcomers = 0 } = plan;
   const dials = diallingIn(plan);
-  // Where frames are lost, three silent intervals in a row do not say yet that a peer is dead.
+  // On a network that loses frames, three missed pings in a row do not prove that a peer is dead.
   const settings = readSettings({ pingMissesMax: 10 });
   const witness = createWitness(
     () => cluster.scheduler.now(),
@@ -166,7 +176,7 @@ const createWorld = (options: SimulationOptions) => {
       council?.happened(place, event);
     },
   });
-  /** Laws that were broken so far; one is enough, and ends the run. */
+  /** The violations so far. The first one ends the run. */
   const violations: Violation[] = [];
   const isOver = (): boolean => violations.length > 0 || witness.violations.length > 0;
   const tasks = createTaskQueue(cluster, isOver, progressed);
@@ -209,7 +219,7 @@ const createWorld = (options: SimulationOptions) => {
     later: tasks.later,
     liarAt: (index) => liars[index]!,
   });
-  /** For each node, the number of places that it can have a link with. Its limits depend on this number. */
+  /** For each node, the number of members that it can have a connection with. Its limits depend on this number. */
   const links = cluster.honest.map(
     (own) =>
       cluster.places.filter(({ index }) => dials(own.index, index) || dials(index, own.index))
@@ -220,7 +230,7 @@ const createWorld = (options: SimulationOptions) => {
 };
 type World = ReturnType<typeof createWorld>;
 
-/** Who keeps an eye on the machines: laws of every moment are checked, and failed nodes started again. */
+/** Supervises the cluster: checks the invariants every virtual second, and restarts failed nodes. */
 const superviseIn = (
   { cluster, members, witness, tasks, links, bounds, violations }: World,
   rateMax = FRAMES_PER_LINK_SECOND_MAX,
@@ -232,7 +242,7 @@ const superviseIn = (
   };
   const sentBefore = new Map<number, number>();
   let busiest = 0;
-  /** Frames that a node said in the last second, for each of its links. */
+  /** Checks how many frames per link each node has sent in the last second. */
   const checkPace = (): void => {
     for (const place of cluster.honest) {
       const { frames } = place.load();
@@ -275,7 +285,7 @@ const superviseIn = (
   };
 };
 
-/** Everything in the plan is done. Gives the virtual time it took. */
+/** Carries out the plan. Returns the virtual time that this took. */
 const runSafety = async ({ cluster, tasks, injector }: World, plan: Plan): Promise<number> => {
   const beganMs = cluster.scheduler.now();
   tasks.begin('faults', plan.spanMs);
@@ -284,7 +294,10 @@ const runSafety = async ({ cluster, tasks, injector }: World, plan: Plan): Promi
   return cluster.scheduler.now() - beganMs;
 };
 
-/** The faults end. Gives the time until a council has decided, newcomers have paid and all agree, if that happens. */
+/**
+ * Ends the faults. Returns the time until the council (if any) has decided, newcomers have paid and all nodes agree;
+ * undefined if that does not happen.
+ */
 const runLiveness = async (
   { cluster, council, members, tasks, injector, isOver }: World,
   restartAll: () => Promise<void>,
@@ -304,7 +317,7 @@ const runLiveness = async (
     const current = members.current();
     const isUp = current.every(({ node, failed }) => node !== undefined && !failed);
     const isAnswered = current.every(({ unanswered }) => unanswered === 0) && members.haveAllPaid();
-    // Everybody must be back in touch before silence can mean agreement.
+    // All nodes must be back in contact before a lack of messages can mean agreement.
     if (elapsedMs >= 1_000 && isUp && isAnswered && agreed(current)) return elapsedMs;
     if (elapsedMs >= deadlineMs || isOver()) return undefined;
     await tasks.run(TURN_MS);
@@ -312,12 +325,12 @@ const runLiveness = async (
   }
 };
 
-/** Who agrees has little left to say. */
+/** Checks that the nodes send few frames once they agree. */
 const runQuiet = async (world: World, drainMs = QUIET_MS / 2): Promise<Violation[]> => {
   const { cluster, tasks, links } = world;
   tasks.begin('quiet', drainMs + QUIET_MS);
   const framesOf = (): number[] => cluster.honest.map((place) => place.load().frames);
-  // What was under way when they agreed is said first.
+  // Messages that were pending when the nodes agreed are sent first, and are not counted.
   await tasks.run(drainMs);
   const before = framesOf();
   await tasks.run(QUIET_MS);
@@ -336,7 +349,7 @@ const verdictOf = (
   achieved: number,
 ): SimulationVerdict => {
   if (healedMs === undefined) {
-    // What is missing where nobody agrees yet is missing for that reason: only other laws are broken.
+    // These three properties fail merely because the nodes have not converged. Only a violation of another one counts.
     const consequences: readonly Violation['law'][] = ['agreed', 'kept', 'bounded'];
     const isStalled = violations.every(({ law }) => consequences.includes(law));
     return isStalled ? 'stalled' : 'broken';
@@ -394,6 +407,6 @@ const run = async (options: SimulationOptions): Promise<SimulationReport> => {
   };
 };
 
-/** Runs a plan. Rejects with what a broken assertion threw. */
+/** Runs a plan. If an assertion fails, it rejects with that error. */
 export const simulate = (options: SimulationOptions): Promise<SimulationReport> =>
   guarded(() => run(options));

@@ -1,15 +1,15 @@
 /**
- * The witness sees everything that happens on every node, as it happens, and remembers what an operator
- * of all of them at once would know. From that it watches laws of a run as a whole:
+ * The witness is the global observer of a simulation: it sees the events of every node as they happen. It checks the
+ * properties that concern a run as a whole:
  *
- *   causal   no node delivers a record before all that it names
+ *   causal   no node delivers a record before all its parents
  *   alike    no two nodes give one record different verdicts
- *   single   no honest author signs one number twice, whatever became of its disk
- *   calm     no crash makes a node believe that it lost something, or that its home is a copy
- *   kept     what a node once had, and somebody was promised, it has for ever ("set-full" of Jepsen:
- *            an entry is stable when every node has it, lost when a later look misses it)
+ *   single   no honest author signs one sequence number twice, whatever happened to its disk
+ *   calm     no crash makes a node believe that it lost data, or that its data directory is a copy
+ *   kept     a node that once had an acknowledged entry has it for ever ("set-full" of Jepsen:
+ *            an entry is stable when every node has it, and lost when a later check misses it)
  *
- * Each is reported once for a node, so that one mistake does not bury the others.
+ * Each property is reported once for a node, so that one mistake does not hide the others.
  */
 import type { HomeStatus } from '#contracts/acknowledged.ts';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
@@ -19,7 +19,7 @@ import type { Node, NodeEvent } from '#contracts/node.ts';
 import type { Violation } from './checkers.ts';
 import type { NodePlace } from './cluster.ts';
 
-/** Milliseconds at which so great a share of all entries had reached every node. */
+/** The milliseconds that entries took to reach every node: the median, the 95th percentile and the maximum. */
 export interface Latencies {
   readonly median: number;
   readonly most: number;
@@ -29,16 +29,19 @@ export interface Latencies {
 export interface Witness {
   started(place: NodePlace): void;
   happened(place: NodePlace, event: NodeEvent): void;
-  /** The place has gone back to a backup. It may lack what it had, and may report that its home is a copy. */
+  /**
+   * Notes that a node was restored from a backup. It may lack entries that it had, and may report that its data
+   * directory is a copy.
+   */
   restored(place: NodePlace): void;
-  /** Looks at every member whose node is up. */
+  /** Checks that no running member has lost an acknowledged entry, and notes which entries have become stable. */
   look(members: readonly NodePlace[], acknowledged: ReadonlySet<RecordId>): void;
-  /** The records that at least one of these places has stored, and no other place. */
+  /** The records that at least one of these members has stored, and no other member. */
   storedOnlyBy(places: ReadonlySet<number>): ReadonlySet<RecordId>;
   readonly violations: readonly Violation[];
-  /** Deliveries seen on all nodes; 0 says that nothing was tried. */
+  /** The number of deliveries on all nodes. 0 means that the run tested nothing. */
   readonly deliveries: number;
-  /** Entries that every member had at one time. */
+  /** The number of acknowledged entries that every member had at the same time. */
   readonly stable: number;
   latencies(): Latencies | undefined;
 }
@@ -53,7 +56,7 @@ interface Life {
 export const createWitness = (now: () => number, liars: () => ReadonlySet<Did>): Witness => {
   const violations: Violation[] = [];
   const told = new Set<string>();
-  /** Per place: what its running node holds, restored or delivered. */
+  /** For each member, the records that its running node has loaded at its start or delivered since. */
   const held = new Map<number, Set<RecordId>>();
   const verdicts = new Map<RecordId, { readonly status: string; readonly by: string }>();
   const numbers = new Map<string, RecordId>();
@@ -96,7 +99,7 @@ export const createWitness = (now: () => number, liars: () => ReadonlySet<Did>):
     report('alike', place, `${id} is ${status} here and ${known.status} on ${known.by}`);
   };
 
-  /** Whether a restore explains why a node does not sign, or that it signs again. */
+  /** Whether a restore from a backup explains why a node has stopped signing, or that it signs again. */
   const isExplained = (place: NodePlace, status: HomeStatus | undefined): boolean =>
     restored.has(place) && (status === undefined || status === 'home_copied');
 
@@ -109,7 +112,7 @@ export const createWitness = (now: () => number, liars: () => ReadonlySet<Did>):
       return stable;
     },
     started(place) {
-      // A node of an earlier version does not say.
+      // A node of an earlier version has no `home` method.
       const { loss, objection } = (place.node as Partial<Node> | undefined)?.home?.() ?? {};
       const alarm =
         loss?.reason ?? (isExplained(place, objection?.status) ? undefined : objection?.reason);
