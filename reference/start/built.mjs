@@ -1,14 +1,13 @@
 /**
- * Programs as scripts for plain `node`, built once and kept under `.state/built/`.
+ * Bundles the programs of the kit into scripts for plain `node`, and caches them under `.state/built/`.
  *
- * Started file by file through a loader, a command costs a second of a processor (`npm run node help`:
- * 1.1 s); as a script it costs 0.2 s, of which Node takes 0.09 s. What is imported when it is needed
- * stays a file of its own beside the script. A manifest lists the files a program was made of, with their
- * sizes and times of change: it is built anew as soon as one of them differs, and only then. Two that
- * build at once do not meet: each writes a folder of its own, and the manifest names one of them.
+ * Started file by file through a loader, a command costs a second of processor time (`npm run node help`: 1.1 s). As a
+ * script it costs 0.2 s, of which Node.js takes 0.09 s. A module that is imported lazily stays a separate file beside
+ * the script. A manifest lists the sources of a program, with their sizes and modification times. The program is
+ * rebuilt as soon as one of them differs, and only then. Concurrent builds do not conflict: each writes its own folder,
+ * and the manifest names one of them.
  *
- * The project may be moved, or copied with its times of change. So what is kept names every place by the
- * way that leads there from the script.
+ * The project may be moved, or copied with its modification times. So the cache uses only relative paths.
  */
 import { randomUUID } from 'node:crypto';
 import {
@@ -28,7 +27,7 @@ import { fallbackFolder } from './fallback-folder.mjs';
 
 export { ROOT };
 
-/** The folder of what a person has: what the kit remembers is in `.state` there. */
+/** The folder with the user's own work. The kit stores its state in `.state` there. */
 export const COURSE = ROOT;
 
 /** Holds a folder for each lab, with the learner's files. */
@@ -37,17 +36,17 @@ export const MINE = path.join(ROOT, 'labs', 'mine');
 /** Files that decide how the others are built. */
 const ALWAYS = ['package.json', 'package-lock.json', 'reference/start/bundle.mjs'];
 
-/** @param {string} file from the root */
+/** @param {string} file relative to the root */
 const signatureOf = (file) => {
   const { size, mtimeMs } = statSync(path.join(ROOT, file));
   return `${size} ${mtimeMs}`;
 };
 
-/** A file that changed later than this before a build began may or may not be in it. */
+/** A file that changed less than this before a build began may be in the build in its old or its new version. */
 const MARGIN_MS = 50;
 
 /**
- * The signature of a file that went into a build; none for one that changed meanwhile.
+ * The size and modification time of a source of a build; '' if the file may have changed during the build.
  *
  * @param {string} file
  * @param {number} startedMs
@@ -56,8 +55,8 @@ const signatureSince = (file, startedMs) =>
   statSync(path.join(ROOT, file)).mtimeMs < startedMs - MARGIN_MS ? signatureOf(file) : '';
 
 /**
- * What is kept of a program: the name of its folder, the way from there to the project's root, and what
- * it was made of.
+ * The manifest of a cached program: the name of its folder, the relative path from there to the project's root, and its
+ * sources.
  *
  * @typedef {{
  *   readonly folder: string,
@@ -68,19 +67,20 @@ const signatureSince = (file, startedMs) =>
 
 const SCRIPT = 'program.mjs';
 
-/** Inputs of a build that are texts, not files. */
+/** Matches the inputs of a build that are generated text, not files. */
 const NO_FILE = /^(?:<program>$|at-first-call:|required:)/;
 
 /**
- * The way to the project's root, as a script in that folder finds it: Node.js tells a script where it
- * really is, whatever links led there.
+ * The relative path from a script in that folder to the project's root. Symbolic links are resolved, because Node.js
+ * gives a script its real path.
  *
  * @param {string} folder
  */
 const wayToRoot = (folder) => path.relative(realpathSync(folder), ROOT);
 
 /**
- * The script that is kept, if nothing has changed since. Waits for nothing: most starts end here.
+ * The cached script, if no source has changed since its build. It is synchronous, because most starts need nothing
+ * else.
  *
  * @param {string} folder
  * @param {string} name
@@ -102,8 +102,8 @@ const kept = (folder, name) => {
 
 /**
  * @param {string} contents a module that starts the program
- * @param {string} outdir where it will lie
- * @param {string} toRoot the way from there
+ * @param {string} outdir the folder of the script
+ * @param {string} toRoot the relative path from there to the root
  */
 const build = async (contents, outdir, toRoot) => {
   const startedMs = Date.now();
@@ -122,15 +122,15 @@ const build = async (contents, outdir, toRoot) => {
   };
 };
 
-/** Who was started from what was replaced may still load a part of it, or start it again. */
+/** How long an old build is kept. A process that was started from it may still load a part of it, or start it again. */
 const SPARED_MS = 86_400_000;
-/** Of one program. */
+/** The most builds of one program that are kept, apart from very recent ones. */
 const SPARED_MAX = 8;
-/** It may be in the making. */
+/** A build that is younger than this is kept, because another process may still be writing it. */
 const RECENT_MS = 60_000;
 
 /**
- * Removes what was replaced long ago, or too often.
+ * Removes the replaced builds of a program that are too old or too many.
  *
  * @param {string} folder
  * @param {string} name of the program
@@ -149,7 +149,7 @@ const tidy = (folder, name) => {
 };
 
 /**
- * 0 for what another process has tidied away meanwhile.
+ * The modification time of a build; 0 if another process has removed it meanwhile.
  *
  * @param {string} place
  */
@@ -167,18 +167,18 @@ const builtIn = async (name, contents, folder) => {
   if (found !== undefined) return found;
   const latest = `${name}.${randomUUID()}`;
   const outdir = path.join(folder, latest);
-  // First, for a folder that nothing can be written to is known before the work is done.
+  // The folder is made first, so that an unwritable location is noticed before the work is done.
   mkdirSync(outdir, { recursive: true });
   const toRoot = wayToRoot(outdir);
   try {
     const { outputs, files } = await build(contents, outdir, toRoot);
     for (const { path: file, contents: bytes } of outputs) writeFileSync(file, bytes);
-    // Another one may be reading it: the manifest is there whole, or not at all.
+    // Another process may be reading the manifest, so it is replaced by an atomic rename.
     const fresh = path.join(outdir, 'manifest.json');
     writeFileSync(fresh, JSON.stringify({ folder: latest, toRoot, files }));
     renameSync(fresh, path.join(folder, `${name}.json`));
   } catch (error) {
-    // A full disk is not filled further with each start.
+    // The failed build is removed, so that each start does not fill a full disk further.
     discardFolder(outdir);
     throw error;
   }
@@ -186,7 +186,10 @@ const builtIn = async (name, contents, folder) => {
   return path.join(outdir, SCRIPT);
 };
 
-/** What a disk says that keeps nothing; anything else is a defect. On a read-only one `mkdir` says ENOENT. */
+/**
+ * The error codes which mean that a script cannot be stored. Any other is a defect. On a read-only disk, `mkdir` fails
+ * with ENOENT.
+ */
 const UNKEPT = /^(?:EACCES|EPERM|EROFS|ENOENT|ENOSPC|EDQUOT|ENOTDIR|EEXIST)$/;
 
 /** @param {unknown} error */
@@ -212,10 +215,10 @@ export const built = async (name, contents, folder) => {
 };
 
 /**
- * The words after which `node` runs a file of the project: its script, or the file itself through the
- * loader where no script can be kept.
+ * The arguments with which `node` runs a file of the project: its script, or the loader and the file itself if no
+ * script can be stored.
  *
- * @param {string} file from the root; it starts what it does when it is imported
+ * @param {string} file relative to the root; importing it starts its work
  * @param {string} [folder] where scripts are kept
  * @returns {Promise<readonly [...flags: string[], script: string]>}
  */

@@ -1,4 +1,7 @@
-/** How sources become scripts for plain `node`: those that a clone keeps, and those of the package. */
+/**
+ * The esbuild options and plugins that bundle the kit's sources into scripts for plain `node`, both for the cache of a
+ * clone and for the npm package.
+ */
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -7,11 +10,14 @@ import { oldPaths } from './old-paths.mjs';
 /** The folder of the kit: a clone, or an installed package. */
 export const ROOT = path.resolve(fileURLToPath(new URL('../..', import.meta.url)));
 
-/** The name of the script that runs a file; the file is named from the root. */
+/** The name of the script that runs a file. `file` is relative to the root. */
 export const programOf = (/** @type {string} */ file) =>
   file.replace(/\.ts$/, '').replaceAll(/[^\w-]+/g, '.');
 
-/** Packages with native code or files of their own beside them, or guarded from inside, stay where they are. */
+/**
+ * These packages are not bundled: they have native code, need files beside them, or the kit guards their internals
+ * (WebTransport).
+ */
 const EXTERNAL = [
   '@chainsafe/*',
   '@fails-components/webtransport',
@@ -26,7 +32,7 @@ const EXTERNAL = [
 ];
 
 /**
- * A module knows its own place, and still does in a script elsewhere: it asks `$place` of the banner.
+ * Keeps a bundled module's URL pointing at its source file, by replacing it with a call of `$place` from the banner.
  *
  * @type {import('esbuild').Plugin}
  */
@@ -37,14 +43,14 @@ const ownPlaces = {
       const text = await readFile(args.path, 'utf8');
       if (!text.includes('import.meta.')) return undefined;
       const url = `$place(${JSON.stringify(path.relative(ROOT, args.path).replaceAll('\\', '/'))})`;
-      // A pattern that does not match itself: this file is part of programs that build others.
+      // The pattern must not match its own text, because this file is bundled into programs that build others.
       const contents = text.replaceAll(/\bimport\.meta\.url\b/g, () => url);
       return { contents, loader: args.path.endsWith('.ts') ? 'ts' : 'js' };
     });
   },
 };
 
-/** Packages that are one function, each with the module that takes its place and loads it at the first need. */
+/** Packages that export one function, each with a wrapper module that loads the package when it is first needed. */
 const AT_FIRST_CALL = new Map([
   [
     'string-width',
@@ -55,14 +61,15 @@ const AT_FIRST_CALL = new Map([
 ]);
 
 /**
- * These packages build tables of Unicode when they are loaded: 40 ms of every start, and most commands print only ASCII.
+ * Loads the packages of `AT_FIRST_CALL` lazily. They build Unicode tables when they are loaded, which would cost 40 ms
+ * at every start, and most commands print only ASCII.
  *
  * @type {import('esbuild').Plugin}
  */
 const atFirstCall = {
   name: 'at first call',
   setup(build) {
-    // Only esbuild can give `require` a module of ECMAScript on every version of Node.js.
+    // The wrappers `require` an ES module. That works on every version of Node.js only if esbuild bundles the package.
     if (build.initialOptions.packages === 'external') return;
     const namespace = 'at-first-call';
     const filter = new RegExp(`^(${[...AT_FIRST_CALL.keys()].join('|')})$`);
@@ -96,7 +103,7 @@ const requiredCompiler = {
 };
 
 /**
- * The first lines of each script. Packages written for `require` find it there.
+ * The first lines of each script. They define `$place`, and `require` for CommonJS packages.
  *
  * @param {string} toRoot
  */
@@ -110,8 +117,8 @@ const require = $create($place('package.json'));`;
 /**
  * The options of esbuild for every script. A module that is loaded by `import()` becomes a file next to the script.
  *
- * @param {string} outdir where the scripts will lie
- * @param {string} toRoot the way from there to the root
+ * @param {string} outdir the folder of the scripts
+ * @param {string} toRoot the relative path from there to the root
  */
 export const scriptOptions = (outdir, toRoot) =>
   /** @type {const} @satisfies {import('esbuild').BuildOptions} */ ({
@@ -122,7 +129,7 @@ export const scriptOptions = (outdir, toRoot) =>
     splitting: true,
     write: false,
     metafile: true,
-    // An error names the file and line that a person wrote.
+    // With source maps, an error names the file and line of the source.
     sourcemap: 'linked',
     sourcesContent: false,
     format: 'esm',
@@ -132,7 +139,8 @@ export const scriptOptions = (outdir, toRoot) =>
     legalComments: 'none',
     logLevel: 'silent',
     external: EXTERNAL,
-    // V8 builds the tables of such a literal when it reads the script; `new RegExp` waits until it is called.
+    // V8 builds the tables of a regular expression with the flag `v` when it parses the literal. A call of `new RegExp`
+    // delays that work until it runs.
     supported: { 'regexp-set-notation': false },
     plugins: [ownPlaces, atFirstCall, requiredCompiler, oldPaths(ROOT)],
     banner: { js: bannerOf(toRoot) },

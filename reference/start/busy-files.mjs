@@ -1,7 +1,7 @@
 /**
- * Files that are busy for a moment. Windows refuses to replace a file while any program has it open, such as a reader,
- * a virus scanner or the search index. It can also refuse to open a file that is being replaced. So these operations
- * are tried again there. On other systems, the same errors are permanent.
+ * File operations that are retried while a file is busy. Windows refuses to replace a file while any program has it
+ * open, such as a reader, a virus scanner or the search index. It can also refuse to open a file that is being
+ * replaced. So these operations are tried again there. On other systems, the same errors are permanent.
  */
 import fs from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
  * The nth pause takes n ms, so the tries never fall into step with a reader that polls. Together the pauses take 2 s.
  */
 const PAUSES = 63;
-/** 0.9 s, for a caller that blocks its thread: after 2 s, a graft would report an endless loop. */
+/**
+ * A caller that blocks its thread pauses for only 0.9 s in total. After 2 s, a graft (a real node with a learner's
+ * layer) would report an endless loop.
+ */
 const BLOCKING_PAUSES = 42;
 
 /** @type {(error: unknown) => string} */
@@ -41,7 +44,7 @@ export const retryWhileBusy = async (operation, isBusy = hasBusyCode) => {
 };
 
 /**
- * As `retryWhileBusy`, but the pauses block the thread.
+ * Works like `retryWhileBusy`, but the pauses block the thread.
  *
  * @template Value
  * @param {() => Value} operation

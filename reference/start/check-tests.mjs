@@ -1,6 +1,6 @@
 /**
- * Ends with 4 if the tests could not run here: vitest must load, and it writes files next to the packages. The word
- * `system` after `vitest` asks for the system tests.
+ * Checks that the kit's tests can run here, and exits with code 4 if not: vitest must load, and must be able to write
+ * files in `node_modules`. The argument `system` after `vitest` asks for the system tests.
  */
 import path from 'node:path';
 import { ROOT } from './built.mjs';

@@ -1,5 +1,5 @@
 /**
- * Ends the process of esbuild quietly, with this one.
+ * Kills the child process of esbuild when this process exits, so that it prints no error.
  *
  * That process sends a ping each second. If its input closes while a ping is unanswered, it prints "fatal error: all
  * goroutines are asleep" to the user's terminal. esbuild's own `stop` closes the input before it sends a signal, so it
@@ -9,7 +9,7 @@ import { subscribe } from 'node:diagnostics_channel';
 
 let isWatching = false;
 
-/** Call this before the first use of esbuild, which gives its process to nobody. */
+/** Call this before the first use of esbuild. esbuild does not expose its process, so this watches it being spawned. */
 export const endEsbuildAtExit = () => {
   if (isWatching) return;
   isWatching = true;

@@ -1,11 +1,11 @@
 /**
- * A command that `npm run` or `npx` started ends when npm ends.
+ * Makes a command that `npm run` or `npx` started end when npm ends.
  *
  * npm passes SIGTERM to the shell that it started the command with. Some shells end then and do not pass it on, such as
- * dash, the `sh` of Debian and Ubuntu. After SIGHUP and SIGKILL npm ends without a word to anybody. So the command
+ * dash, the `sh` of Debian and Ubuntu. After SIGHUP and SIGKILL, npm ends without sending any signal. So the command
  * watches its parents, and sends itself SIGTERM when one of them is gone.
  *
- * Not on Windows: a process keeps the number of its parent there.
+ * This does not work on Windows, where a process keeps the id of a parent that has ended.
  */
 import { readFileSync } from 'node:fs';
 import { isByNpm } from './typed-in-clone.mjs';
@@ -13,7 +13,7 @@ import { isByNpm } from './typed-in-clone.mjs';
 const LOOK_MS = 250;
 
 /**
- * What Linux tells about a process; '' on other systems, and for one that is gone.
+ * Reads a file of `/proc` about a process. Returns '' on systems other than Linux, and for a process that is gone.
  *
  * @param {number} pid
  * @param {'cmdline' | 'stat'} what
@@ -27,13 +27,13 @@ const factOf = (pid, what) => {
 };
 
 /**
- * `PID (NAME) STATE PARENT ...`, and a name may have brackets.
+ * The id of the parent process. The format of `stat` is `PID (NAME) STATE PARENT ...`, and NAME may contain brackets.
  *
  * @param {number} pid
  */
 const parentOf = (pid) => factOf(pid, 'stat').split(') ').at(-1)?.split(' ')[1];
 
-/** Remembers whether the command was told to end: a second signal could cut its closing short. */
+/** Tracks whether the command has received a signal to end, because a second signal could interrupt its shutdown. */
 const listenForSignals = () => {
   let told = false;
   const emit = process.emit;
@@ -59,7 +59,7 @@ export const endWithNpm = (name) => {
   if (!script || !isByNpm(name) || process.platform === 'win32' || isWatching) return;
   isWatching = true;
   const parent = process.ppid;
-  // Other shells give their process to the command: then the parent is npm, and whose child that is does not matter.
+  // Some shells replace themselves with the command (`exec`). Then the parent is npm, and its parent does not matter.
   const isShell = factOf(parent, 'cmdline').includes(script);
   const grandparent = isShell ? parentOf(parent) : undefined;
   const wasTold = listenForSignals();

@@ -1,6 +1,6 @@
 /**
- * A folder for scripts where the kit's own cannot be written: a kit that a teacher shares, or one on a read-only disk.
- * It lies among the temporary files of this user, a folder for each kit.
+ * Provides a folder for built scripts if the kit's own folder cannot be written, as in a kit that a teacher shares or
+ * one on a read-only disk. It is in the temporary directory, and there is one for each user and kit.
  */
 import { createHash } from 'node:crypto';
 import { lstatSync, mkdirSync, symlinkSync } from 'node:fs';
@@ -19,7 +19,7 @@ export const fallbackFolder = (root) => {
     const name = createHash('sha256').update(`${user} ${root}`).digest('hex').slice(0, 16);
     const folder = path.join(tmpdir(), `murmuration-built-${name}`);
     mkdirSync(folder, { recursive: true, mode: 0o700 });
-    // Everybody may write among temporary files: what somebody else has put there is not run.
+    // Every user may write to the temporary directory, and scripts that somebody else has put there must not be run.
     const found = lstatSync(folder);
     const isOwn = user === '' || (found.uid === user && (found.mode & 0o77) === 0);
     if (!isOwn || !found.isDirectory()) return undefined;

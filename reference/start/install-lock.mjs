@@ -55,7 +55,7 @@ export const unlock = () => void errorOf(() => removeFile(LOCK));
 
 const create = () => errorOf(() => writeFileSync(LOCK, String(process.pid), { flag: 'wx' }));
 
-/** Takes the lock, also a stale one. Returns false if another command holds it. */
+/** Takes the lock, and replaces a stale one. Returns false if another command holds it. */
 export const lock = () => {
   if (create() !== 'EEXIST') return true;
   if (isLocked()) return false;

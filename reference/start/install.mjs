@@ -1,6 +1,6 @@
 /**
- * Installs the packages of a clone if any are missing, also over an incomplete installation. `npm test` begins with this
- * file, and so does `npm start`, whose word `demo` asks only for the packages of a node.
+ * Installs the packages of a clone if any are missing or the installation is incomplete. `npm test` begins with this
+ * file. So does `npm start`, whose argument `demo` requires only the packages that a node needs.
  *
  * Old versions of Node.js read this file too. Only what `import()` loads may be written for new ones.
  */
@@ -8,7 +8,7 @@ import { areMissing, isNewEnough } from './needs.mjs';
 
 const isNode = process.argv[2] === 'demo';
 
-// With a Node.js that is too old, start.mjs comes next and says so.
+// If Node.js is too old, start.mjs runs next and reports that.
 if (isNewEnough(process.versions.node) && areMissing(isNode)) {
   void import('./installation.mjs').then(async ({ install }) => {
     process.exitCode = await install(isNode);

@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 /**
- * `murmuration-kit`, the command of the npm package. It says so if this computer cannot read the programs of the kit.
+ * The entry point of `murmuration-kit`, the command of the npm package. It starts the built program, or explains why
+ * this computer cannot run it.
  *
  * Old versions of Node.js read this file too. Only what `import()` loads may be written for new ones.
  */
@@ -16,7 +17,9 @@ const SOURCE = 'labs/harness/course/command.ts';
 const PROGRAM = 'dist/labs.harness.course.command.mjs';
 const ROOT = resolve(fileURLToPath(new URL('../..', import.meta.url)));
 
-/** A packed file helps wherever the kit came from: no installer has to run git or a script for it. */
+/**
+ * The advice is to pack a file, which works wherever the kit came from: no installer has to run git or a script for it.
+ */
 const NOT_BUILT = [
   'The programs of the kit are not built.',
   'To build them, type in a clone:',
@@ -28,7 +31,10 @@ const NOT_BUILT = [
   'npx --package=FILE murmuration-kit new NAME',
 ];
 
-/** `npm link`, and `npm install` of a folder, lead to a clone. npm packs no such file. */
+/**
+ * `npm link`, and `npm install` of a folder, lead to a clone. Only a clone has a lock file, because npm does not pack
+ * it.
+ */
 const isClone = existsSync(join(ROOT, 'package-lock.json'));
 const install = isClone ? `npm ci --prefix "${ROOT}"` : INSTALL;
 
@@ -59,8 +65,9 @@ const problem = () => {
 };
 
 /**
- * A clone answers these flags from its sources, without a build. Only the command knows whether such a word is a value,
- * and would then run. Outside of the clone it must not, so there only the places before any value count.
+ * Whether a clone can answer `--help` or `--version` from its sources, without a build. Such an argument may also be
+ * the value of an option, and then the command would really run. Outside of the clone it must not, so there only the
+ * first two arguments count, which come before any value.
  */
 const isAnsweredBySources = () =>
   isClone &&
@@ -79,7 +86,7 @@ if (['-v', '--version'].includes(command)) {
   for (const line of lines) console.error(line);
   process.exitCode = 4;
 } else {
-  // What Node.js gives for a program that has nothing left to wait for and is not at its end.
+  // Node.js exits with this code if a top-level `await` never settles.
   const UNSETTLED = 13;
   process.exitCode = UNSETTLED;
   void import(new URL(`../../${PROGRAM}`, import.meta.url).href).then(() => {

@@ -1,5 +1,6 @@
 /**
- * What a computer needs before it can read the programs of the kit: a Node.js that is new enough, and the packages.
+ * Checks what a computer needs before it can run the programs of the kit: a Node.js that is new enough, and the
+ * packages.
  *
  * Old versions of Node.js read this file too, so it is written for Node.js 12.
  */
@@ -12,7 +13,8 @@ import { fileURLToPath } from 'url';
 export const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
 /**
- * A file of the project as its root names it. A service starts the kit from another folder, with whole paths.
+ * Makes the path of a file relative to the project's root. A service starts the kit from another folder, with absolute
+ * paths.
  *
  * @param {string} file from the root, or absolute
  */
@@ -69,13 +71,13 @@ export const missingPackages = (isNode) => {
   );
 };
 
-/** What npm should install, and its note of what it has installed. */
+/** The lock file lists what npm should install. npm's hidden lock file lists what it has installed. */
 const WANTED = 'package-lock.json';
 const INSTALLED = 'node_modules/.package-lock.json';
 
 /**
- * Whether npm was ended before it had installed everything: it makes the folder `.bin` near the end, and its note last.
- * Other programs that install packages leave no note.
+ * Whether npm was ended before it had installed everything: it makes the folder `.bin` near the end, and writes
+ * `INSTALLED` last. Other installers do not write that file.
  */
 export const isHalfInstalled = () =>
   existsSync(join(ROOT, 'node_modules')) &&
@@ -94,7 +96,7 @@ const changedAt = (file) => statSync(join(ROOT, file)).mtimeMs;
 /** Whether an update of the kit brought other versions of packages than those that npm has installed. */
 export const areOtherVersions = () => {
   try {
-    // Most starts end here: to read both files takes a millisecond.
+    // Most starts return here, which saves the millisecond that reading both files takes.
     if (changedAt(WANTED) <= changedAt(INSTALLED)) return false;
     const wanted = read(WANTED).packages;
     const installed = read(INSTALLED).packages;
@@ -102,7 +104,7 @@ export const areOtherVersions = () => {
       (name) => wanted[name] && wanted[name].version !== installed[name].version,
     );
   } catch {
-    // Another program than npm has installed them.
+    // An installer other than npm has installed the packages.
     return false;
   }
 };

@@ -1,6 +1,6 @@
 /**
- * Files of the kit that have moved since a release. package.json lists their old paths, so imports with `#` find them.
- * This file does the same for the relative imports and the catalogue rows of labs that teachers wrote.
+ * Resolves the old paths of files that have moved since a release. package.json lists these paths, so imports with `#`
+ * find them. This file does the same for the relative imports and the catalogue rows of labs that teachers wrote.
  */
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -1,6 +1,7 @@
 /**
- * The kinds of packages that npm leaves out here, by its setting `omit` or because NODE_ENV is `production`. Advice to
- * install must ask for them, or it changes nothing. Written for Node.js 12, as needs.mjs is.
+ * Finds the kinds of packages that npm leaves out here, because of its setting `omit` or because NODE_ENV is
+ * `production`. An install command that the kit suggests must include them, or it changes nothing. Like needs.mjs, this
+ * file is written for Node.js 12.
  */
 
 /** The playground of the site reads this file in a browser. */

@@ -1,6 +1,6 @@
 /**
- * Takes the place of `built.mjs` in the package: there every program is a finished script in `dist/`, and the
- * person's own files lie outside of the kit.
+ * Replaces `built.mjs` in the npm package. There every program is a finished script in `dist/`, and the user's own
+ * files are outside of the kit.
  */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
@@ -9,11 +9,14 @@ import { SCRIPT } from './typed-in-package.mjs';
 
 export { ROOT };
 
-/** Programs of the kit may start others inside of it. That is no project of a person. */
+/**
+ * Whether a folder is inside `node_modules`. Programs of the kit may start others there, but it is not the user's
+ * project.
+ */
 const isInstalled = (/** @type {string} */ folder) =>
   folder.split(path.sep).includes('node_modules');
 
-/** The nearest folder from here upwards that is a project of npm; the folder of the command, if there is none. */
+/** The nearest npm project from the working folder upwards, or the working folder if there is none. */
 const nearestProject = () => {
   for (let folder = process.cwd(); ; folder = path.dirname(folder)) {
     if (!isInstalled(folder) && existsSync(path.join(folder, 'package.json'))) return folder;

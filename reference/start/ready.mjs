@@ -1,14 +1,14 @@
 /**
- * Whether this computer can read the programs of the kit, in words. Written for Node.js 12, as needs.mjs is.
+ * Explains why this computer cannot run the programs of the kit: Node.js is too old, or packages are missing. Like
+ * needs.mjs, this file is written for Node.js 12.
  */
 import { isNewEnough, missingPackages, NODE_ADVISED, nodeMinFor } from './needs.mjs';
 
-/** Where more are missing, their names tell nobody anything. */
+/** If more packages than this are missing, a list of their names does not help. */
 const NAMED_MAX = 3;
 
 /**
- * What keeps a file of the project from being read, and what to do; [] if nothing does. The lines also fit a terminal
- * of 40 columns.
+ * Why a file of the project cannot run, and what to do; [] if it can. The lines also fit a terminal of 40 columns.
  *
  * @param {string} file from the root
  * @param {string} install the command that installs packages

@@ -16,7 +16,8 @@ endWithNpm(file);
 const report = (error) => {
   const advice = systemAdvice(error);
   if (advice !== undefined) return [advice];
-  // Where the packages are at fault, esbuild itself does not run, or finds another version than it should.
+  // An error in the sources has `errors`. If the packages are the cause, esbuild does not run at all, or finds a wrong
+  // version of one.
   const isOfFiles = error instanceof Error && 'errors' in error;
   if (isOfFiles && !areOtherVersions()) return undefined;
   return ['The installed packages do not fit this computer or this kit.', `Type: ${INSTALL}`];
@@ -36,7 +37,7 @@ if (words[0] === '--import') {
 }
 enterWorkingFolder();
 process.argv.splice(1, Infinity, script, ...typed);
-/** What Node.js gives for a program that has nothing left to wait for and is not at its end. */
+/** Node.js exits with this code if a top-level `await` never settles. */
 const UNSETTLED = 13;
 process.exitCode = UNSETTLED;
 await import(pathToFileURL(script).href);

@@ -1,5 +1,5 @@
 /**
- * Makes the stack of an error name the files and lines that a person wrote, not those of a script.
+ * Makes stack traces name the files and lines of the sources, not those of a bundled script.
  *
  * `--enable-source-maps` does the same, but reads every map at the start: 6 % of the time of `npm run lab 07`.
  */
@@ -22,7 +22,7 @@ const readMap = (url) => {
     if (inside) return new SourceMap(JSON.parse(Buffer.from(inside, 'base64').toString()));
     if (beside) return new SourceMap(JSON.parse(readFileSync(new URL(beside, url), 'utf8')));
   } catch {
-    // The place in the script is better than a second error.
+    // A position in the bundled script is better than a second error.
   }
   return undefined;
 };
@@ -35,7 +35,7 @@ const asWritten = (place, url, line, column) => {
   if (!maps.has(url)) maps.set(url, readMap(url));
   const entry = maps.get(url)?.findEntry(Number(line) - 1, Number(column) - 1);
   if (!entry || !('originalSource' in entry)) return place;
-  // A source that no file has, such as `kit:NAME`, keeps its name.
+  // A source that is not a file, such as `kit:NAME`, keeps its name.
   const source = new URL(entry.originalSource, url);
   const file = source.protocol === 'file:' ? fileURLToPath(source) : entry.originalSource;
   return `${file}:${entry.originalLine + 1}:${entry.originalColumn + 1}`;
@@ -44,7 +44,7 @@ const asWritten = (place, url, line, column) => {
 /** From now on, a map is read when a stack first needs it. */
 export const mapStacks = () => {
   const format = Error.prepareStackTrace?.bind(Error);
-  // Early versions of Node.js 21 do not offer their own format.
+  // Early versions of Node.js 21 have no default `Error.prepareStackTrace` to wrap.
   if (!format) process.setSourceMapsEnabled(true);
   else Error.prepareStackTrace = (...given) => String(format(...given)).replace(PLACE, asWritten);
 };

@@ -1,10 +1,10 @@
 /**
- * Starts a file of the project in this process, if this computer can read it:
+ * The launcher of the kit's npm scripts. It starts a file of the project in this process, if this computer can run it:
  *
  *   node reference/start/start.mjs reference/main.ts demo
  *
- * In a fresh clone, a command that npm starts installs the packages first. Without a file it only looks for the
- * packages, and with the word `vitest` also whether the tests could run.
+ * In a fresh clone, a command that npm starts installs the packages first. Without a file it only checks the packages,
+ * and with the argument `vitest` it also checks whether the tests could run.
  *
  * Old versions of Node.js read this file too. Only what `import()` loads may be written for new ones.
  */

@@ -1,9 +1,9 @@
-/** The folder `.state`, in which the kit stores what it remembers for a person. */
+/** Creates the folder `.state`, in which the kit stores a user's state between commands. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
 /**
- * Makes the folder, if it is not there. Git takes nothing of a new one.
+ * Makes the folder, if it is not there. A new one gets a `.gitignore` that ignores all its files.
  *
  * @param {string} folder
  */

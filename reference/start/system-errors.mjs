@@ -1,16 +1,19 @@
-/** Errors whose cause is the computer and not the kit: in words, with what a person can do. */
+/** Recognises errors whose cause is the computer and not the kit, such as a full disk, and turns them into advice. */
 import { INSTALL, PROJECT, REINSTALL } from './typed-in-clone.mjs';
 
-/** Of a package, not of a file of the kit: `zod`, `@noble/hashes/sha2.js`. esbuild says `The package "..."`. */
+/**
+ * Matches an error about a missing package (`zod`, `@noble/hashes/sha2.js`), but not about a missing file of the kit.
+ * esbuild writes `The package "..."`.
+ */
 const PACKAGE =
   /(?:Cannot find (?:package|module)|Could not resolve|The package) ['"]((?:@[\w.-]+\/)?\w[\w.-]*)/;
 
-/** What systems, LevelDB and esbuild say where a disk or a quota is full. */
+/** Matches the errors of operating systems, LevelDB and esbuild for a full disk or quota. */
 export const DISK_FULL =
   /ENOSPC|EDQUOT|No space left|quota exceeded|not enough space on the disk|: (?:The disk is|Disk) full\./i;
 
 /**
- * Whether this text of an error says that Windows keeps a file for another program.
+ * Whether this error text means that Windows has locked a file for another program.
  *
  * @param {string} text
  * @returns {boolean}
@@ -30,8 +33,8 @@ const ADVICE = [
     wordsFor: () => `no program can be started from this folder: copy ${PROJECT} to another disk`,
   },
   {
-    // Of a file Node.js says "EACCES: permission denied, open", but of a port "listen EACCES: permission denied".
-    // Where a disk is read-only, it says ENOENT of a folder that it should make.
+    // Node.js reports "EACCES: permission denied, open" for a file, but "listen EACCES: permission denied" for a port.
+    // On a read-only disk, `mkdir` fails with ENOENT.
     codes: /\b(?:EROFS|EACCES|EPERM): [^,]*, \w|\bENOENT\b.*, mkdir\b/,
     wordsFor: (place) =>
       `${place || 'a file'} cannot be written: copy ${PROJECT} to a folder that is yours, and work there`,
@@ -71,7 +74,7 @@ export const systemAdvice = (error) => {
     ? `another program has ${dest || 'a file'} open: close it there, then try again`
     : ADVICE.find(({ codes }) => codes.test(text))?.wordsFor(dest);
   const cause = /\bE[A-Z]+\b/.exec(text)?.[0];
-  // "No such file" would only puzzle: the advice is about a folder that cannot be made.
+  // The code ENOENT ("no such file") would only confuse, because the advice is about a folder that cannot be made.
   return advice && (!cause || cause === 'ENOENT' ? advice : `${advice} (${cause})`);
 };
 

@@ -1,4 +1,4 @@
-/** Whether files can be written to a folder. */
+/** Tests whether files can be written to a folder. */
 import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { removeFile } from './busy-files.mjs';
@@ -7,10 +7,10 @@ import { removeFile } from './busy-files.mjs';
 const TRIED_BYTES = 65_536;
 
 /**
- * Writes a file into the folder, or into the one in which it would be made, and removes it.
+ * Writes a file into the folder, or into its nearest existing parent, and removes it.
  *
  * @param {string} folder
- * @throws {Error} that of the system, with the folder as its `path`
+ * @throws {Error} the system's error, with the folder as its `path`
  */
 export const tryWriting = (folder) => {
   if (!existsSync(folder)) {

@@ -1,6 +1,6 @@
 /**
- * What a person types in a clone of the kit, and how npm starts it. In the package, typed-in-package.mjs takes the
- * place of this file.
+ * The commands that messages suggest in a clone of the kit, and a test for whether npm started the process. In the npm
+ * package, typed-in-package.mjs replaces this file.
  *
  * Old versions of Node.js read both files too, so they are written for Node.js 12.
  */

@@ -1,6 +1,6 @@
 /**
- * What a person types in a project that has the kit as a package, and how npm starts it. Written for Node.js 12, as
- * typed-in-clone.mjs is, which explains each name.
+ * The commands that messages suggest in a project that has the kit as a package, and a test for whether npm started the
+ * process. typed-in-clone.mjs explains each name. Both files are written for Node.js 12.
  */
 import { INCLUDE } from './omitted.mjs';
 
@@ -14,13 +14,15 @@ export const SCRIPT = 'murmuration-kit ';
 
 const { npm_lifecycle_event: event, npm_lifecycle_script: script = '' } = process.env;
 
-/** What `npx murmuration-kit ...` gives as the script, without what follows: npm 10 writes no quotes. */
+/**
+ * Matches the script that `npx murmuration-kit ...` reports, which has no arguments. npm 10 writes it without quotes.
+ */
 const BY_NPX = /^(['"]?)murmuration-kit\1$/;
 
 /** @param {string} name of the command */
 export const isByNpm = (name) => script.startsWith(SCRIPT + name) || BY_NPX.test(script);
 
-/** What a course folder has as the script that npm runs now. */
+/** The text that the currently running npm script has in a course folder. */
 const inCourse = SCRIPT + (event === 'test' ? 'lab test' : event === 'docs' ? 'lab read' : event);
 
 /**

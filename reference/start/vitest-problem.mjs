@@ -1,10 +1,13 @@
-/** What vitest needs beyond the rest of the kit. The kit's tests and a learner's own tests ask here first. */
+/**
+ * Checks that vitest can run, which needs more than the rest of the kit does. The check comes before the kit's tests
+ * and before a learner's own tests.
+ */
 import { createRequire } from 'node:module';
 import { isAtLeast, NODE_ADVISED } from './needs.mjs';
 import { INCLUDE } from './omitted.mjs';
 import { REINSTALL } from './typed-in-clone.mjs';
 
-/** Older ones lack the reporter `tree`. */
+/** Older versions lack the reporter `tree`. */
 const VITEST_MIN = '4';
 
 /**

@@ -1,6 +1,6 @@
 /**
- * The working folder of a command is the one in which it was typed, so that paths count from there. `npm run` starts
- * every script in the project's root, and names the other folder in INIT_CWD. `npx` changes no folder.
+ * Makes the folder in which a command was typed its working folder, so that paths are relative to it. `npm run` starts
+ * every script in the project's root, and names the original folder in INIT_CWD. `npx` does not change the folder.
  */
 import { existsSync, realpathSync } from 'node:fs';
 import path from 'node:path';
@@ -16,20 +16,23 @@ const typedIn = () => {
 /** @param {string} folder */
 const isHere = (folder) => path.relative(realpathSync(folder), realpathSync('.')) === '';
 
-/** Goes to the folder in which the command was typed. Whoever starts it with a working folder keeps that. */
+/**
+ * Changes to the folder in which the command was typed. A process that was started outside of the project's root keeps
+ * its working folder.
+ */
 export const enterWorkingFolder = () => {
   const folder = typedIn();
   if (folder === undefined || !isHere(COURSE)) return;
   try {
     process.chdir(folder);
   } catch {
-    // The folder was removed or closed meanwhile: the root is as good as any other.
+    // The folder was removed or became inaccessible meanwhile, so the command stays in the root.
   }
 };
 
 /**
- * A relative path as released versions read it: from the project's root, also if the command was typed elsewhere.
- * undefined if nothing is there, or if both ways lead to one place.
+ * Resolves a relative path as released versions do: from the project's root, even if the command was typed elsewhere.
+ * Returns undefined if nothing is there, or if the working folder gives the same path.
  *
  * @param {string} typed
  * @returns {string | undefined} an absolute path
