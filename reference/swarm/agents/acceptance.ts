@@ -1,4 +1,7 @@
-/** The part of an agent that depends on the rule of acceptance: what it stores, sends and accepts. */
+/**
+ * The interface of an acceptance rule in the swarm simulator: the part of an agent that decides what it stores, sends
+ * and accepts. The file also has helpers for bit sets of voters.
+ */
 import type {
   AgentNumber,
   Equivocation,
@@ -19,7 +22,7 @@ export interface Payload {
   readonly votes: readonly Vote[];
 }
 
-/** What a payload brought. 'false' means that no correct agent would have sent it. */
+/** The result of merging a payload. 'false' means that no correct agent would have sent it. */
 export type MergeResult = 'news' | 'nothing_new' | 'false';
 
 export interface Acceptance {
@@ -75,7 +78,7 @@ export const votersLacking = (ours: Uint8Array, theirs: Uint8Array): readonly Ag
   return lacking;
 };
 
-/** Whether there is such a voter. */
+/** Whether any voter is in `ours` and not in `theirs`. */
 export const hasMore = (ours: Uint8Array, theirs: Uint8Array): boolean => {
   for (let at = 0; at < ours.length; at++) if (ours[at]! & ~(theirs[at] ?? 0)) return true;
   return false;

@@ -1,9 +1,10 @@
 /**
- * Liars as data: a run names a lie and who tells it, and the same data gives the same lies.
+ * The Byzantine agents ("liars") of the swarm's message engine. A run names an attack ("lie") and the agents that carry
+ * it out, and the same description gives the same behaviour.
  *
- * They act together, know every correct agent, call whomever they like as often as they like, and tell
- * different things to different agents. They sign with their own keys and no others: the engine hands
- * them no more. What correct agents say to each other they can neither delay nor change.
+ * Byzantine agents collude, know every correct agent, contact any agent as often as they like, and send different
+ * things to different agents. They sign only with their own keys, because the engine gives them no others. They can
+ * neither delay nor change the messages between correct agents.
  */
 import {
   LIES,
@@ -33,18 +34,18 @@ export const hasLyingWriter = (lie: SwarmLie | undefined): boolean =>
 /** Who lies in a run, and how. */
 export interface Adversary {
   readonly lie: SwarmLie;
-  /** Sorted. If the writer lies, it is the first of them. */
+  /** The Byzantine agents, sorted. If the writer is Byzantine, it is the first of them. */
   readonly liars: readonly AgentNumber[];
-  /** equivocate: who is shown the first state; unless told, every other correct agent. */
+  /** The agents to which `equivocate` shows the first state. By default, that is every second correct agent. */
   readonly shownFirst?: readonly AgentNumber[];
-  /** equivocate: everybody is shown the first state until this round, and the second from it on. */
+  /** If this is set, `equivocate` shows every agent the first state before this round, and the second from then on. */
   readonly lateRound?: number;
   /**
-   * equivocate: makes the values of the two states, so that in half of the seeds the second one has the smaller id. By
-   * default the values are the same in every run, and the second state has the greater id.
+   * The seed for the values of the two states of `equivocate`. For half of the seeds, the second state has the smaller
+   * id. By default the values are the same in every run, and the second state has the greater id.
    */
   readonly valueSeed?: number;
-  /** flood: contacts that each liar opens with each correct agent in each round. */
+  /** The contacts that each Byzantine agent of `flood` opens with each correct agent in each round. */
   readonly callsPerVictim?: number;
 }
 
@@ -54,13 +55,13 @@ export interface LiarContext {
   readonly agents: number;
   readonly start: Standing;
   readonly correct: readonly AgentNumber[];
-  /** Whose votes count. */
+  /** The agents whose votes count. */
   readonly voters: readonly AgentNumber[];
-  /** They sign for the liars alone. */
+  /** These keys can sign only for the Byzantine agents. */
   readonly keys: SwarmKeys;
 }
 
-/** A liar calls whom it likes beside those whom the draws give it. */
+/** A Byzantine agent. `calls` returns the agents that it contacts in addition to its randomly drawn peers. */
 export interface Liar extends SwarmAgent {
   calls(round: number): Iterable<AgentNumber>;
 }
@@ -112,7 +113,7 @@ interface Script {
   overheard?: (message: SwarmMessage) => void;
 }
 
-/** A liar that keeps to the form of a contact: it lures with a digest and sends its payload. */
+/** A Byzantine agent that follows the message sequence of a contact: it advertises a digest, and sends its payload. */
 const createLiar = ({ start }: LiarContext, { show, calls, overheard }: Script): Liar => {
   let now = 0;
   return {
@@ -139,8 +140,9 @@ const createLiar = ({ start }: LiarContext, { show, calls, overheard }: Script):
 const createSilent = (scene: LiarContext): Liar => createLiar(scene, { show: () => undefined });
 
 /**
- * Invent a state and everybody's votes for it. Where only the hash is looked at, the highest number
- * there is; elsewhere the next version in the writer's name, signed with the key they have: their own.
+ * Creates agents that forge a state and everybody's votes for it. Under `highest-version`, which checks only hashes,
+ * the state has the highest possible version. Under the other rules it is the next version in the writer's name, but
+ * signed with a forger's own key.
  */
 const createForgers = (
   liars: readonly AgentNumber[],
@@ -170,7 +172,7 @@ const createForgers = (
   return liars.map(() => createLiar(scene, { show: () => shown, calls: () => calls }));
 };
 
-/** Hands on a true state with another value under it. */
+/** Creates an agent that forwards a correctly signed state with a different value. */
 const createSwapper = (scene: LiarContext): Liar => {
   let shown: Show | undefined;
   return createLiar(scene, {
@@ -186,9 +188,10 @@ const createSwapper = (scene: LiarContext): Liar => {
 };
 
 /**
- * The writer signs two states, all liars vote for both, and each correct agent is shown one. The liars
- * have one mind: in the first round the writer makes everybody vote, in the second it gathers the votes,
- * and another liar hands each half its own before the halves have spoken with each other.
+ * The writer signs two states, all Byzantine voters vote for both, and each correct agent is shown one. The Byzantine
+ * agents share what they learn. In the first round the writer makes everybody vote. In the second it collects the
+ * votes, and another Byzantine agent gives each half the votes for its state, before the halves have exchanged
+ * messages.
  */
 const createEquivocators = (adversary: Adversary, scene: LiarContext): readonly Liar[] => {
   const { liars, lateRound, valueSeed } = adversary;
@@ -239,7 +242,7 @@ const createThreeStates = (liars: readonly AgentNumber[], scene: LiarContext): r
   );
 };
 
-/** One of the two states, with all votes for it that the liars have or heard. */
+/** One of the two states, with all votes for it that the Byzantine agents have signed or received. */
 const createStory = ({ agents }: LiarContext, proposal: Proposal, own: readonly Vote[]) => {
   const votes = new Map(own.map((vote) => [vote.voter, vote]));
   let shown: Show | undefined;
@@ -259,8 +262,8 @@ const createStory = ({ agents }: LiarContext, proposal: Proposal, own: readonly 
 };
 
 /**
- * Two states of one version. Without a seed the second has the greater id: where ids are compared, it wins. With one,
- * either may have it.
+ * Two states of one version. Without a seed the second has the greater id, so it wins under a rule that compares ids.
+ * With a seed, either may have the greater id.
  */
 export const pairOf = (
   keys: SwarmKeys,

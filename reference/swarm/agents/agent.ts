@@ -1,11 +1,11 @@
 /**
- * A correct agent: it exchanges digests first, and payloads only where the digests differ. Its `Acceptance` decides
- * what it stores and when it accepts a state.
+ * A correct agent of the swarm simulator: it exchanges digests first, and payloads only where the digests differ. Its
+ * `Acceptance` decides what it stores and when it accepts a state.
  *
  * The work that others can cause in one round is bounded. Each sender may open one contact, and all together
  * `inboxMax`. The agent takes one push from each agent that it asked and none from others, and it serves one pull for
- * each contact that it opened. Those contacts do not count against the inbox, so liars that fill it cannot keep the
- * agent from asking (Bortnikov et al., "Brahms", 2009, limit pushes for this reason).
+ * each contact that it opened. Those contacts do not count against the inbox, so Byzantine agents that fill it cannot
+ * keep the agent from asking (Bortnikov et al., "Brahms", 2009, limit pushes for this reason).
  */
 import type { AgentNumber, SwarmAgent, SwarmDigest, SwarmMessage } from '#contracts/swarm.ts';
 import type { Payload, Acceptance, MergeResult } from './acceptance.ts';
@@ -24,7 +24,7 @@ export interface AgentOptions {
   readonly acceptance: Acceptance;
   /** Contacts that others may open in one round. */
   readonly inboxMax: number;
-  /** If messages take time, an answer is also accepted in a later round than its question. */
+  /** Whether an answer is also accepted in a later round than its request. This is needed if messages take time. */
   readonly isPatient?: boolean;
   readonly dropped?: (why: Drop) => void;
   readonly shuns?: (whom: AgentNumber) => void;

@@ -1,6 +1,7 @@
 /**
- * The three rules without votes: an agent accepts what it receives, or counts who holds a version. Each rule adds one
- * check to the one before. None of them survives a liar: they are here to show how they fail.
+ * The swarm's three acceptance rules without signed votes: an agent accepts what it receives, or counts the agents that
+ * hold a version. Each rule adds one check to the one before. None of them tolerates a Byzantine agent: they are here
+ * to show how they fail.
  */
 import type {
   AcceptanceRule,
@@ -34,7 +35,7 @@ export const createPlainAcceptance = (
   const isBetter = ({ state }: Proposal): boolean => {
     const { version, id } = standingOf(held);
     if (rule === 'highest-version') return state.version > version;
-    // The ids of one version are compared: all end with the same one. And nothing is ever final.
+    // Within one version the greater id wins, so all agents end with the same state. But no state is ever final.
     return state.version > version || (state.version === version && state.id > id);
   };
 
@@ -77,7 +78,7 @@ export const createPlainAcceptance = (
       if (rule === 'version-votes') return other.version > 0 && !claims.has(from);
       const { version, id } = standingOf(held);
       if (rule === 'highest-version') return other.version > version;
-      // One above or beside: a number that leaps is not even asked about.
+      // The agent does not even ask for a state that skips a version.
       if (other.version > start.version + 1) return false;
       return other.version > version || (other.version === version && other.id > id);
     },

@@ -1,12 +1,13 @@
 /**
- * The six rules of acceptance, the weakest first, each with the liar that breaks it or with its price.
+ * Selects one of the six rules by which an agent of the swarm accepts a state. Here they are, the weakest first, each
+ * with the attack that breaks it or with its cost.
  *
  *   highest-version   one forger breaks it: a hash proves integrity, never authority
- *   signed-writer     a writer that signs twice breaks it: an agent replaces the state that it had accepted
- *   version-votes     never begins, and where it has begun it mixes votes for two values
+ *   signed-writer     a writer that equivocates breaks it: an agent replaces the state that it had accepted
+ *   version-votes     never gets started, and if it is given a start it mixes votes for two values
  *   direct-votes      is safe; each vote comes from its voter: 7, 79, 745 rounds at 10, 100, 1 000 agents
  *   relayed-votes     is safe; 4, 7, 8 rounds, and 64 bytes for each voter in every agent's memory
- *   committee         is safe while few enough lie; only a sample votes, so it suits swarms of any size
+ *   committee         is safe while few enough are Byzantine; only a sample votes, so it suits swarms of any size
  */
 import type { AcceptanceRule, Proposal } from '#contracts/swarm.ts';
 import type { Acceptance, AgentConfig } from './acceptance.ts';
