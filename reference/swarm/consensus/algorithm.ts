@@ -19,7 +19,7 @@ export interface ReplicaContext<Sent extends Message = Message> extends Signing 
   readonly votesMin: number;
   /** How long an agent waits for a leader at first. */
   readonly timeoutRounds: number;
-  /** For gossip: the agents that an agent contacts at a time. */
+  /** The number of peers that an agent contacts at a time. Only gossip uses it. */
   readonly fanOut: number;
   /** The request that this agent proposes when it is the leader. */
   readonly request: ClientRequest;
@@ -41,7 +41,10 @@ export interface Replica<Received extends Message = Message, Disk = unknown> {
   readonly disk: Disk;
   /** Called at the start of each round. */
   tick(): void;
-  /** Links are authenticated: `from` is the true sender. A message has the right types, as after a decoder. */
+  /**
+   * Receives a message. Links are authenticated: `from` is the true sender. A message has the right types, as if a
+   * decoder had checked it.
+   */
   hear(from: AgentNumber, message: Received): void;
 }
 
@@ -51,13 +54,13 @@ export interface Algorithm<Sent extends Message = Message, Disk = unknown> {
   /** The size of a message on a wire. */
   bytesOf(message: Sent): number;
   /**
-   * For a liar: signs a changed message again, as far as the agent's own key can. If a signature covers something that
-   * the message leaves out, that is taken from `seen`.
+   * Signs a message that a Byzantine agent has changed, as far as the agent's own key can. If a signature covers
+   * something that the message leaves out, that is taken from `seen`.
    */
   resign(context: ReplicaContext<Sent>, message: Sent, seen: Sent): Sent;
 }
 
-/** The type and the length of a message, and its view. */
+/** The bytes for the type, the length and the view of a message. */
 export const HEADER_BYTES = 8;
 
 /** In PBFT and HotStuff, the agents lead in turn. */

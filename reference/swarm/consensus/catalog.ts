@@ -1,4 +1,7 @@
-/** The four algorithms: what each one promises, how a liar plays it, and the bugs that can be planted in it. */
+/**
+ * The catalogue of the swarm's four consensus algorithms: the faults that each one tolerates, the variant that a
+ * Byzantine agent ("liar") runs, and the bugs ("canaries") that can be planted in it.
+ */
 import { MESSAGE_AGENTS_MAX } from '../engines/options.ts';
 import { blake3, toHex } from '#reference/layers/swarm/hash.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
@@ -103,7 +106,7 @@ export const CATALOG: Readonly<Record<AlgorithmName, AlgorithmEntry>> = {
 export interface Canary {
   readonly summary: string;
   readonly algorithms: readonly AlgorithmName[];
-  /** The bug is in the format of the messages, so liars have it too. */
+  /** Whether the bug is in the format of the messages, so that Byzantine agents have it too. */
   readonly isInFormat?: boolean;
   plant(honest: Algorithm): Algorithm;
 }

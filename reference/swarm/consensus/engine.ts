@@ -1,8 +1,9 @@
 /**
- * The message engine for consensus algorithms. A run is a pure function of its options.
+ * The engine that runs a consensus algorithm in the swarm simulator, message by message. A run is a pure function of
+ * its options.
  *
  * A round has three steps: timers tick, waiting messages are sent, and messages arrive. So an answer leaves in the next
- * round. A run ends when all correct agents have decided, when a law is broken, or after `roundsMaxOf`.
+ * round. A run ends when all correct agents have decided, when a safety property is violated, or after `roundsMaxOf`.
  */
 import assert from 'node:assert/strict';
 import type { AgentNumber } from '#contracts/swarm.ts';
@@ -28,7 +29,7 @@ import { withTampering } from './tampering.ts';
 /** A role at run time. */
 interface Actor extends Role {
   readonly algorithm: Algorithm;
-  /** Undefined while the agent is down. */
+  /** The running agent; undefined while it is down. */
   replica: Replica | undefined;
   disk: unknown;
   /** The messages for the next round. `to` is undefined for a broadcast. */
@@ -204,7 +205,10 @@ const algorithmOf = ({ lie }: Role, options: RunOptions): Algorithm => {
   return canary?.isInFormat ? canary.plant(liar) : liar;
 };
 
-/** With a spread of the role, V8 gives each actor a shape of its own, and a large run of PBFT takes twice as long. */
+/**
+ * Copies the role field by field. With a spread, V8 gives each actor its own hidden class, and a large run of PBFT
+ * takes twice as long.
+ */
 const actorOf = ({ agent, lie, side, request }: Role, algorithm: Algorithm): Actor => ({
   agent,
   lie,
@@ -220,7 +224,7 @@ const actorOf = ({ agent, lie, side, request }: Role, algorithm: Algorithm): Act
   checks: 0,
 });
 
-/** An agent would not check its own messages, so those checks are not counted. */
+/** Delivers an agent's messages to itself. A real agent would not verify them, so those checks are not counted. */
 const hearSelf = (actor: Actor): void => {
   const { checks, toSelf, replica, agent } = actor;
   while (toSelf.length > 0) replica!.hear(agent, toSelf.shift()!);

@@ -1,4 +1,7 @@
-/** The faults of a run as data: who lies, and what the network does until it is calm. The seed draws the details. */
+/**
+ * Describes and draws the faults of a consensus run in the swarm: which agents are Byzantine ("liars"), and which
+ * losses, delays, partitions and crashes happen before `calmRound`. The details are drawn from the seed.
+ */
 import { LIES, type AgentNumber } from '#contracts/swarm.ts';
 import { nextWord, streamOf } from '../engines/draws.ts';
 import type { Bounds } from './catalog.ts';
@@ -32,7 +35,9 @@ export interface Disturbances {
   readonly delayRounds: number;
   readonly partitions: readonly Partition[];
   readonly crashes: readonly Crash[];
-  /** When the first agent decides, the messages in flight are lost, and that agent is cut off until the calm. */
+  /**
+   * If true, the messages in flight are lost when the first agent decides, and that agent is cut off until `calmRound`.
+   */
   readonly isolates: boolean;
   /** From this round on, all agents run and every new message arrives. */
   readonly calmRound: number;
@@ -59,8 +64,8 @@ export const chanceOf = (
 };
 
 /**
- * Liars at equal distances, so that few of them lead one after another. Silent liars are followers. Every other lie needs
- * a leader, so agent 0 is one of those liars.
+ * Places Byzantine agents at equal distances, so that few of them lead one after another. Silent ones are followers.
+ * Every other attack needs a leader, so agent 0 is then one of them.
  */
 export const spreadLiars = (agents: number, count: number, lie: AlgorithmLie): Liar[] =>
   Array.from({ length: count }, (_, index) => ({

@@ -1,5 +1,6 @@
 /**
- * Gossip behind the interface of the other algorithms: the swarm's own agent, with the rule `relayed-votes`.
+ * Adapts gossip to the interface of the consensus algorithms. It runs the swarm's own agent, with the rule
+ * `relayed-votes`.
  *
  * Agent 0 is the writer, and signs a state whose value is its request. Nobody replaces the writer. An agent opens its
  * contacts in every second round, because a message and its answer take two rounds.
@@ -25,7 +26,7 @@ interface Disk {
 }
 
 export interface GossipRules {
-  /** The agents that an agent contacts in this round after its start. */
+  /** The peers that an agent contacts in this round. Rounds count from the agent's start. */
   contacts(context: ReplicaContext, round: number): readonly AgentNumber[];
 }
 

@@ -89,7 +89,7 @@ const start = (
   /** The last message of each agent for a view that this agent has not reached. */
   const early = new Map<AgentNumber, HotStuffMessage>();
   let waitedRounds = 0;
-  /** For the leader: the senders of new-view, their highest certificate, and the proposed branch. */
+  /** The state of a leader: the senders of new-view, their highest certificate, and the proposed branch. */
   let leading: { readonly senders: Set<AgentNumber>; high: Certificate; branch?: Branch };
 
   const leader = (): AgentNumber => leaderOf(disk.view, agents);

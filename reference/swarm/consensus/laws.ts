@@ -1,4 +1,7 @@
-/** The laws of consensus. They see only the decisions of the correct agents, so they are the same for all algorithms. */
+/**
+ * Checks the properties ("laws") of consensus in a run of the swarm. The checks see only the decisions of the correct
+ * agents, so they are the same for all algorithms.
+ */
 import type { AgentNumber } from '#contracts/swarm.ts';
 
 export const LAWS = {
@@ -18,7 +21,7 @@ export interface Judge {
   note(agent: AgentNumber, value: string): boolean;
   /** The number of correct agents that have decided. */
   decided(): number;
-  /** For each value, the agents whose first decision it was. */
+  /** For each value, the number of agents whose first decision it was. */
   decisions(): { readonly [value: string]: number };
   /** The first violation of agreement or validity. */
   unsafe(): Violation | undefined;

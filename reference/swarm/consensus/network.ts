@@ -1,4 +1,7 @@
-/** The links of a run: a message arrives at the end of the round in which it is sent, or later, or never. */
+/**
+ * The simulated network of a consensus run in the swarm: a message ("parcel") arrives at the end of the round in which
+ * it is sent, or later, or never.
+ */
 import type { AgentNumber } from '#contracts/swarm.ts';
 import { chanceOf, SLOW_ROUNDS, type Faults } from './faults.ts';
 
@@ -8,7 +11,7 @@ export interface ConsensusNetwork<Parcel> {
   send(from: AgentNumber, to: AgentNumber, parcel: Parcel | undefined): number | undefined;
   /** Takes the parcels that arrive in this round. */
   arrivals(): Iterable<Parcel>;
-  /** Loses every parcel in flight, and cuts the agent off until the calm. Returns the number of lost parcels. */
+  /** Drops every parcel in flight, and cuts the agent off until `calmRound`. Returns the number of lost parcels. */
   isolate(agent: AgentNumber): number;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Raft: Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014, figure 2 and sections 5.2 to
- * 5.4. Fewer than half of the agents may crash. It trusts every message, so it survives no liar.
+ * Raft for the swarm simulator: Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014,
+ * figure 2 and sections 5.2 to 5.4. Fewer than half of the agents may crash. It trusts every message, so it tolerates
+ * no Byzantine agent.
  *
  * Each new leader appends its request to the log. The decision is the first committed entry. Agent 0 starts as the
  * elected leader of term 1. Snapshots and changes of membership are left out.
@@ -66,11 +67,11 @@ const start = (
   const { log } = disk;
   let role: 'follower' | 'candidate' | 'leader' = 'follower';
   let commitIndex = 0;
-  /** Until the next election. For a leader: until the next heartbeat. */
+  /** The rounds until the next election or, for a leader, until the next heartbeat. */
   let roundsLeft = 0;
-  /** For a candidate: its voters. For a leader: the agents that have stored its whole log. */
+  /** The voters of a candidate or, for a leader, the agents that have stored its whole log. */
   let supporters = new Set<AgentNumber>();
-  /** For a leader: the index after which each follower needs entries. */
+  /** The index after which each follower needs entries. Only a leader uses it. */
   let sentAfter: number[] = [];
 
   const positionAt = (index: number): Position => ({ index, term: log[index - 1]?.term ?? 0 });

@@ -1,5 +1,6 @@
 /**
- * Who takes part in a run. Every liar runs the code of the algorithm, so the same lies fit all algorithms.
+ * Assigns the agents of a consensus run their roles: correct, or Byzantine with one of the attacks ("lies") below.
+ * Byzantine agents run the code of the algorithm too, so the same attacks work for all algorithms.
  *
  *   silent       does not run
  *   forge        proposes a request that it signed itself
@@ -17,7 +18,7 @@ import type { ClientRequest, Signatures } from './signing.ts';
 /** One running copy of an agent. */
 export interface Role {
   readonly agent: AgentNumber;
-  /** Undefined for a correct agent. */
+  /** The attack of a Byzantine agent; undefined for a correct agent. */
   readonly lie: AlgorithmLie | undefined;
   /** A copy of an equivocating liar reaches only the roles with the same side. */
   readonly side: 0 | 1;
@@ -25,7 +26,7 @@ export interface Role {
 }
 
 export interface Roles {
-  /** By the number of the agent: none, one or two. */
+  /** The roles of each agent, indexed by its number. An agent has none, one or two. */
   readonly byAgent: readonly (readonly Role[])[];
   /** The values that the client signed. */
   readonly requested: ReadonlySet<string>;

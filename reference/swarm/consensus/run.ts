@@ -1,4 +1,7 @@
-/** The settings of a run of a consensus algorithm, its events, and its result. */
+/**
+ * The options, events and result of a consensus run in the swarm, and the conditions under which the run must make
+ * progress.
+ */
 import type { AgentNumber, SwarmKeys } from '#contracts/swarm.ts';
 import { CATALOG, type AlgorithmName, type CanaryName } from './catalog.ts';
 import type { Faults } from './faults.ts';
@@ -15,7 +18,7 @@ export interface RunOptions {
   readonly timeoutRounds?: number;
   readonly fanOut?: number;
   readonly canary?: CanaryName;
-  /** From `createSharedKeys`, if several runs share them. */
+  /** Keys from `createSharedKeys`, if several runs share them. */
   readonly keys?: SwarmKeys;
   readonly observe?: (event: RunEvent) => void;
 }
@@ -63,7 +66,7 @@ export interface ConsensusRun {
   readonly violation: Violation | undefined;
   /** The last view that a correct agent entered. */
   readonly views: number;
-  /** Of all agents, including liars and lost messages. */
+  /** The messages that all agents sent, including those of Byzantine agents and those that were lost. */
   readonly messages: number;
   readonly bytes: number;
   /** The most messages that one correct agent sent and received. */
@@ -96,14 +99,14 @@ export const breaksPromise = (options: RunOptions, { violation }: ConsensusRun):
   return violation.law === 'progress' ? excuse === undefined : excuse !== 'too-many-liars';
 };
 
-/** A run without a promise of progress waits this many time-outs after the calm. */
+/** A run without a promise of progress waits this many time-outs after `calmRound`. */
 const TIMEOUTS_WAITED = 8;
 /** The limit grows for at most this many faulty leaders in a row. */
 const DOUBLINGS_MAX = 10;
 
 /**
- * The round after which progress counts as broken. Time-outs double, so a view after the calm is about as long as all
- * rounds before it. Each faulty leader in a row doubles that again.
+ * The round after which progress counts as violated. Time-outs double, so a view after `calmRound` is about as long as
+ * all rounds before it. Each faulty leader in a row doubles that again.
  */
 export const roundsMaxOf = (options: RunOptions): number => {
   const { agents, faults, timeoutRounds = 0 } = options;

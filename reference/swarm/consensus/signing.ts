@@ -1,5 +1,5 @@
 /**
- * The signatures of a run: Ed25519 with the keys of the swarm, and the signed requests of the client.
+ * Signing and verifying in a consensus run: Ed25519 with the keys of the swarm, and the signed requests of the client.
  *
  * Each signature is really verified once. `checked` still counts every check that an agent asks for, because each agent
  * on a real machine would make its own.
@@ -44,7 +44,7 @@ export interface Signatures {
   signingOf(agent: AgentNumber, checked: (signatures: number) => void): Signing;
 }
 
-/** The signer's number and the signature. */
+/** The bytes of a signer's number and its signature. */
 export const SIGNED_BYTES = 4 + SIGNATURE_BYTES;
 
 export const requestBytes = ({ value }: ClientRequest): number => value.length + SIGNATURE_BYTES;

@@ -1,9 +1,10 @@
 /**
- * The lie `tamper`: a liar that changes, splices, replays and re-signs messages. It knows no algorithm and no bug.
+ * The attack `tamper` in a consensus run: a Byzantine agent changes, splices, replays and re-signs messages. It knows
+ * nothing about a particular algorithm or bug.
  *
- * The liar runs the algorithm, so that it has valid messages to start from. Each receiver first gets some tampered
- * copies of a message, and then perhaps the original. In each round, the liar also replays a message that it has seen
- * to one agent, in the same way.
+ * The agent runs the algorithm, so that it has valid messages to start from. Each receiver first gets some tampered
+ * copies of a message, and then perhaps the unchanged message. In each round, the agent also replays a message that it
+ * has seen to one agent, in the same way.
  *
  * It is close to ByzzFuzz: Winter and others, "Randomized Testing of Byzantine Fault Tolerant Algorithms", 2023.
  */
