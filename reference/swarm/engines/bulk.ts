@@ -1,17 +1,19 @@
 /**
- * The bulk engine: one state among up to a million agents, in bits.
+ * The bulk engine of the swarm simulator: spreads one state by push-pull gossip among up to a million agents, which it
+ * keeps in bit sets.
  *
- * `knew` has a bit for every agent that knew the state at the end of the round before, `knows` for every
- * one that knows it now; at the end of a round the second becomes the first. So nobody tells in a round
- * what it has heard in it. A contact costs a draw and one random read of a bit: of a million agents they
- * are 125 KB, which stay in the second-level cache where a byte an agent would not. 32 contacts are
- * drawn and read before anything is decided, so that the reads overlap, and one XOR with the agents' own
- * word says in which of them one side knew and the other did not. Most contacts of most rounds end there.
+ * `knew` has a bit for every agent that knew the state at the end of the previous round, and `knows` for every agent
+ * that knows it now. At the end of a round, `knows` is copied to `knew`. So no agent passes the state on in the round
+ * in which it learned it. A contact costs a draw and one random read of a bit. The bits of a million agents take 125 KB
+ * and stay in the second-level cache, where a byte for each agent would not. 32 contacts are drawn and read before
+ * anything is decided, so that the reads overlap. One XOR with the agents' own word then shows in which of them only
+ * one side knew the state. Most contacts of most rounds need no more work.
  *
- * What the processor cannot foresee is arithmetic, not a branch: who of the two hears, whether it is news.
- * With branches in their place, on bytes, a run took twice as long. `npm run bench swarm` measures it.
+ * Decisions that the processor cannot predict are computed by arithmetic, not by branches: which of the two agents
+ * receives the state, and whether it is new there. With branches, and bytes in place of bits, a run took twice as long.
+ * `npm run bench swarm` measures it.
  *
- * `stamps[i]` is the round in which agent i learned the state: written once, and hashed as the trace.
+ * `stamps[i]` is the round in which agent i learned the state. It is set once, and the hash of all stamps is the trace.
  */
 import { blake3 } from '@noble/hashes/blake3.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
@@ -23,40 +25,40 @@ import { ROUNDS_MAX } from '../sizing/oracle.ts';
 import { levelSpan } from '../telemetry/reports.ts';
 import { noSwarmTelemetry, type SwarmTelemetry } from '../telemetry/signals.ts';
 
-/** Has not learned it. */
+/** The stamp of an agent that has not learned the state. */
 export const NEVER = 255;
-/** Neither asks nor answers. */
+/** The stamp of an agent that neither asks nor answers. */
 export const SILENT = 254;
 
 export interface BulkOptions extends Drawing {
-  /** Who holds the state at first. */
+  /** The agent that holds the state at first. */
   readonly source: AgentNumber;
-  /** Who neither asks nor answers; not the source. */
+  /** The agents that neither ask nor answer. The source must not be among them. */
   readonly silent: Uint32Array;
-  /** At most ROUNDS_MAX. */
+  /** The most rounds to play. `ROUNDS_MAX` is the limit even if this is greater. */
   readonly roundsMax: number;
-  /** Asked before each acceptance: whether the state is what its id says. */
+  /** Checks that the state matches its id. It is called before each acceptance. */
   readonly verify?: () => boolean;
   readonly telemetry?: SwarmTelemetry;
 }
 
 export interface BulkRound extends RoundReport {
-  /** Contacts in which one side had the state and the other, not silent, had not: the body travels. */
+  /** The contacts in which the state is sent: one side had it, and the other lacked it and is not silent. */
   readonly transfers: number;
 }
 
 export interface BulkRun {
-  /** Plays one round for each that is asked for; ends when all correct agents know, or at the bound. */
+  /** Plays one round for each iteration. It ends when all correct agents know the state, or at the limit of rounds. */
   rounds(): Generator<BulkRound>;
-  /** Agents that are not silent. */
+  /** The number of agents that are not silent. */
   readonly correct: number;
-  /** In which round an agent learned it; undefined: not yet, or silent. */
+  /** The round in which an agent learned the state; undefined if it has not learned it, or is silent. */
   learnedIn(agent: AgentNumber): number | undefined;
-  /** BLAKE3 over who learned in which round, 64 hex digits. */
+  /** The BLAKE3 hash of the rounds in which the agents learned the state, in 64 hex digits. */
   traceHash(): string;
 }
 
-/** How many of a level's places are held by an agent that calls somebody: each round the same. */
+/** The number of a level's members that contact a peer. It is the same in every round. */
 const callersIn = ({ members, groupStarts }: Level, stamps: Uint8Array): number => {
   let callers = 0;
   for (let group = 0; group + 1 < groupStarts.length; group++) {
@@ -101,8 +103,8 @@ export const bulkRun = (options: BulkOptions): BulkRun => {
   let transfers = 0;
 
   /**
-   * One of the two knew, and tells the other. Who hears it twice in a round is counted once by arithmetic,
-   * and stamped again with the same stamp: no branch waits here for memory.
+   * Passes the state from the one of the two agents that knew it to the other. An agent that receives it twice in a
+   * round is counted once by arithmetic, and gets the same stamp again, so that no branch waits for that memory read.
    */
   const tell = (agent: AgentNumber, peer: AgentNumber): void => {
     const hearer = agent + (peer - agent) * bitOf(knew, agent);
@@ -114,11 +116,11 @@ export const bulkRun = (options: BulkOptions): BulkRun => {
     stamps[hearer] = round;
   };
 
-  /** A group of neighbours by number, word by word of their bits. */
+  /** Plays the contacts of a group of agents with consecutive numbers, one word of their bits at a time. */
   const sweepNeighbours = (start: number, end: number): void => {
-    // Locals: a variable of the closure is read again in every turn of the loop.
+    // These are copied to locals, because a variable of the closure is read again in every iteration of the loop.
     const [bits, called, others] = [knew, peers, end - start - 1];
-    // So is a function of another file. With these three locals, a run takes 15 % less time.
+    // The same holds for an imported function. With these three locals, a run takes 15 % less time.
     const next = nextWord;
     const peerOf = peerAt;
     const bitAt = bitOf;
@@ -142,7 +144,10 @@ export const bulkRun = (options: BulkOptions): BulkRun => {
     word = drawn;
   };
 
-  /** The same where numbers and places differ: an agent in a hundred or so, so contact by contact. */
+  /**
+   * Plays the contacts of a group that is given as a list of members. That concerns about one agent in a hundred, so it
+   * goes contact by contact.
+   */
   const sweepMembers = (members: Uint32Array, start: number, end: number): void => {
     const others = end - start - 1;
     for (let at = start; at < end; at++) {
@@ -155,7 +160,7 @@ export const bulkRun = (options: BulkOptions): BulkRun => {
   const sweepGroups = ({ members, groupStarts }: Level): void => {
     for (let group = 0; group + 1 < groupStarts.length; group++) {
       const [start, end] = [groupStarts[group]!, groupStarts[group + 1]!];
-      if (end - start < 2) continue; // Alone: nobody to draw.
+      if (end - start < 2) continue; // An agent that is alone has no peer to draw.
       for (let slot = 0; slot < fanOut; slot++) {
         if (members) sweepMembers(members, start, end);
         else sweepNeighbours(start, end);

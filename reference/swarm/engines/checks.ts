@@ -1,9 +1,9 @@
 /**
- * Checks of signatures, each made once for the whole run.
+ * Verifies the signatures of the swarm's proposals and votes, each only once in a run.
  *
- * Whether a signature is right is a pure function of its bytes, and what agents hand each other here is
- * one and the same frozen object. So the answer is kept with the object, and two things are counted: what
- * was asked, which is what a thousand agents on a thousand machines would pay, and what was done.
+ * Whether a signature is valid is a pure function of its bytes, and the agents pass each other the very same frozen
+ * object. So the result is cached for that object. Two numbers are counted: the verifications that agents asked for,
+ * which is what a thousand agents on a thousand machines would pay, and those that were really made.
  */
 import type { Proposal, SwarmKeys, Vote } from '#contracts/swarm.ts';
 import { blake3, toHex } from '#reference/layers/swarm/hash.ts';
@@ -19,13 +19,13 @@ export interface CheckCosts {
 }
 
 export interface Checks {
-  /** Whether the value is that of the state, the id that of its fields, and the writer signed it. */
+  /** Whether the value matches the state's hash, the id matches the state's fields, and the writer signed it. */
   proposal(proposal: Proposal): boolean;
   vote(vote: Vote): boolean;
   costs(): CheckCosts;
 }
 
-/** The memory goes with the objects. */
+/** Creates the checks of one run. A cached result is freed together with its object. */
 export const createChecks = (keys: SwarmKeys, telemetry = noSwarmTelemetry): Checks => {
   const answers = new WeakMap<object, boolean>();
   let [asked, made] = [0, 0];
@@ -50,6 +50,6 @@ export const createChecks = (keys: SwarmKeys, telemetry = noSwarmTelemetry): Che
   };
 };
 
-/** Integrity alone: whether the value is the one that the state names. */
+/** Whether the value matches the hash in the state. This checks only integrity, not the signature. */
 export const isValueOf = ({ state, value }: Proposal): boolean =>
   toHex(blake3(value)) === state.valueHash;

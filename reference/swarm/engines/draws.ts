@@ -1,13 +1,14 @@
 /**
- * Draws: whom an agent contacts. The bulk engine and the message engine take them from here in the same
- * order, so they play the same contacts.
+ * Draws the random peers that the agents of a swarm contact. The bulk engine and the message engine draw them in the
+ * same order, so they play the same contacts.
  *
- * A round has a stream of its own, named by seed and round. Group by group, `fanOut` times over: every
- * member draws one peer, whether it is silent or not. Levels above follow, each in the order of its
- * members; who is alone in a group has nobody to draw. The generator is xorshift32 (Marsaglia, 2003):
- * one word of state, three shifts. Measured against a hash of (seed, round, agent, slot), which costs
- * twice as much in the inner loop, it gives the same mean of rounds within its standard error.
- * Its seeds must be scrambled: near-by ones give correlated streams.
+ * Each round has its own random stream, derived from the seed and the round. In each group, `fanOut` times over, every
+ * member draws one peer, whether it is silent or not. The higher levels follow, each in the order of its members. An
+ * agent that is alone in its group draws nothing.
+ *
+ * The generator is xorshift32 (Marsaglia, 2003), with one word of state and three shifts. It gives the same mean number
+ * of rounds, within the standard error, as a hash of (seed, round, agent, slot), which costs twice as much in the inner
+ * loop. Its seeds must be scrambled, because similar ones give correlated streams.
  */
 import type { Overlay } from '#contracts/hierarchy.ts';
 import type { AgentNumber } from '#contracts/swarm.ts';
@@ -24,7 +25,7 @@ const scramble = (word: number): number => {
 export const streamOf = (seed: number, round: number): number =>
   scramble(scramble(seed) ^ Math.imul(round + 1, 0x9e37_79b9)) || 1;
 
-/** The state that follows: xorshift32. Signed, as JavaScript's shifts leave it. */
+/** The next state of xorshift32. It is a signed integer, as JavaScript's shifts leave it. */
 export const nextWord = (state: number): number => {
   let word = state;
   word ^= word << 13;
@@ -33,30 +34,30 @@ export const nextWord = (state: number): number => {
 };
 
 /**
- * One of `others` places, all but its own, for the agent at `place`: no draw is thrown away, and none
- * of a million is likelier than another by more than one in four thousand. Whether to step over its own
- * place is the sign of a difference: a branch on it, which no processor can foresee, costs as much as
- * all the rest of a contact (5.3 ns beside 2.2).
+ * Chooses one of the `others` other indexes for the agent at index `place`. No draw is rejected, and among a million
+ * indexes none is likelier than another by more than one part in four thousand. The agent's own index is skipped by
+ * using the sign of a difference. A branch would be unpredictable for the processor, and cost as much as all the rest
+ * of a contact (5.3 ns instead of 2.2).
  */
 export const peerAt = (word: number, place: number, others: number): number => {
-  const drawn = ((word >>> 0) * (others / 2 ** 32)) | 0; // Math.floor costs half as much again.
+  const drawn = ((word >>> 0) * (others / 2 ** 32)) | 0; // Math.floor is 50 % slower.
   return drawn + 1 - ((drawn - place) >>> 31);
 };
 
-/** Everybody in one group: the flat swarm. */
+/** The overlay of a flat swarm, in which all agents are one group. */
 export const flatOverlay = (agents: number): Overlay => ({
   agents,
   levels: [{ members: undefined, groupStarts: Uint32Array.of(0, agents) }],
 });
 
-/** Whose streams these are, and how many contacts everybody makes in every level that it is in. */
+/** The inputs of the draws: the groups, the contacts that an agent makes in each of its levels, and the seed. */
 export interface Drawing {
   readonly overlay: Overlay;
   readonly fanOut: number;
   readonly seed: number;
 }
 
-/** All contacts of a round, in the order of their draws: what the bulk engine sweeps without a call each. */
+/** All contacts of a round, in the order of their draws. The bulk engine plays the same contacts in an inlined loop. */
 export function* contactsOf(
   { overlay, fanOut, seed }: Drawing,
   round: number,
@@ -66,7 +67,7 @@ export function* contactsOf(
     for (let group = 0; group + 1 < groupStarts.length; group++) {
       const [start, end] = [groupStarts[group]!, groupStarts[group + 1]!];
       const others = end - start - 1;
-      if (others < 1) continue; // Alone: nobody to draw.
+      if (others < 1) continue; // An agent that is alone has no peer to draw.
       for (let slot = 0; slot < fanOut; slot++) {
         for (let at = start; at < end; at++) {
           word = nextWord(word);
@@ -79,8 +80,8 @@ export function* contactsOf(
 }
 
 /**
- * So many of the agents, all but `spared`, drawn by the seed and sorted (Knuth, selection sampling):
- * who is silent, or lies. A stream of its own, before the first round.
+ * Chooses `count` agents other than `spared`, in ascending order (Knuth, selection sampling). This picks the silent or
+ * Byzantine agents. It uses its own stream of the seed, apart from those of the rounds.
  */
 export const chosenAgents = (
   agents: number,

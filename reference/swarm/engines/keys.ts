@@ -1,6 +1,6 @@
 /**
- * Keys of a whole swarm: Ed25519 by OpenSSL. An agent has the same key in every run, made when it is first
- * needed: to make a thousand takes longer than to play a run with them.
+ * The Ed25519 keys of the swarm's agents, computed by OpenSSL. An agent has the same key in every run. A key is made
+ * when it is first needed, because making a thousand takes longer than a run with them.
  */
 import assert from 'node:assert/strict';
 import { createPrivateKey, createPublicKey, sign, verify, type KeyObject } from 'node:crypto';
@@ -8,7 +8,9 @@ import type { AgentNumber, SwarmKeys } from '#contracts/swarm.ts';
 import { SIGNATURE_BYTES } from '../certificate.ts';
 import { blake3 } from '#reference/layers/swarm/hash.ts';
 
-/** Keys for `agents`, all of them in one hand: what an agent may sign with is up to who hands them on. */
+/**
+ * Keys that can sign for any of the agents. The caller restricts them with `keysOf` before it gives them to an agent.
+ */
 export const createKeys = (agents: number): SwarmKeys => {
   assert(agents <= KEYS_MAX, `expected at most ${KEYS_MAX} agents, came ${agents}`);
 
@@ -33,7 +35,7 @@ export const createKeys = (agents: number): SwarmKeys => {
   };
 };
 
-/** The same keys, with which only these agents sign: nobody holds another's secret. */
+/** Restricts the keys so that they sign only for `owners`, because no agent may have another's secret key. */
 export const keysOf = (keys: SwarmKeys, owners: ReadonlySet<AgentNumber>): SwarmKeys => ({
   sign(agent, message) {
     if (!owners.has(agent)) throw new RangeError(`the key of agent ${agent} is not in this hand`);
@@ -76,7 +78,7 @@ const createPair = (name: string): Pair => {
   return { privateKey, publicKey: createPublicKey(privateKey) };
 };
 
-/** What stands before the 32 bytes of an Ed25519 secret in PKCS #8 (RFC 8410, 7). */
+/** The bytes before the 32 bytes of an Ed25519 secret key in PKCS #8 (RFC 8410, 7). */
 const PKCS8_PREFIX = Buffer.from('302e020100300506032b657004220420', 'hex');
 /** The bytes before an Ed25519 public key in a SubjectPublicKeyInfo (RFC 8410, 4). */
 const SPKI_PREFIX = Buffer.from('302a300506032b6570032100', 'hex');

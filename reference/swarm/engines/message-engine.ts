@@ -1,10 +1,10 @@
 /**
- * The message engine: a whole swarm of agents that send real messages with real signatures, liars among
- * them, up to about a thousand. A run is a pure function of its options.
+ * The message engine of the swarm simulator: up to about a thousand agents, some of them Byzantine, exchange real
+ * messages with real signatures. A run is a pure function of its options.
  *
- * Rounds are strictly synchronous: all agents begin a round before the first contact of it, and tell in
- * it what they knew then. An engine that lets them tell what they have learned since is up to a third
- * faster than it may be. The contacts are those of the bulk engine, draw by draw.
+ * Rounds are strictly synchronous: all agents begin a round before its first contact, and send only what they knew at
+ * that time. An engine that let them pass on what they learn during the round would converge up to a third faster than
+ * the model allows. The contacts are those of the bulk engine, draw by draw.
  */
 import type { AgentNumber, SwarmMessage } from '#contracts/swarm.ts';
 import { contactsOf, flatOverlay } from './draws.ts';
@@ -14,7 +14,7 @@ import { summarize, type SwarmRun } from './run.ts';
 import { createStage, type SwarmStage } from './stage.ts';
 import { noSwarmTelemetry } from '../telemetry/signals.ts';
 
-/** Messages in one contact; correct agents need four. */
+/** The most messages in one contact. Correct agents need four. */
 const CONTACT_MESSAGES_MAX = 8;
 
 /** Plays a run to its end. */
@@ -26,7 +26,7 @@ export const runMessages = (options: MessageOptions): SwarmRun => {
   }
 };
 
-/** Plays a run, and shows each round as it ends. */
+/** Plays a run, and yields each round as it ends. */
 export function* playMessages(options: MessageOptions): Generator<MessageRound, SwarmRun> {
   const telemetry = options.telemetry ?? noSwarmTelemetry;
   const ready = telemetry.span('swarm.setup');
@@ -57,7 +57,7 @@ const drawn = ({ agents, fanOut, seed, overlay }: MessageOptions, round: number)
 
 type Carry = (from: AgentNumber, to: AgentNumber, message: SwarmMessage) => () => void;
 
-/** One contact, with all that is said in it. */
+/** Plays one contact, with all its messages. */
 const meet = (
   { everybody, telemetry }: SwarmStage,
   carry: Carry,

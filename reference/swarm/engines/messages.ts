@@ -1,15 +1,15 @@
-/** How many bytes a message takes: the engine hands objects over, and counts what a wire would carry. */
+/** Computes the size of a swarm message. The engine passes objects, and counts the bytes that a network would carry. */
 import type { SwarmDigest, SwarmMessage } from '#contracts/swarm.ts';
 import { HASH_BYTES } from '#reference/layers/swarm/blake3.ts';
 import { SIGNATURE_BYTES, STATE_BYTES } from '../certificate.ts';
 
-/** Type, length, epoch. */
+/** The bytes for the type, the length and the epoch. */
 const FRAME_BYTES = 4;
 const VERSION_BYTES = 4;
-/** Voter and signature; which state it is for is said once. */
+/** The bytes for the voter and the signature. The state that votes are for is named only once. */
 const VOTE_BYTES = 4 + SIGNATURE_BYTES;
 
-/** Bytes on a wire. A digest of nothing under vote takes 40. */
+/** The size of a message on a network. A message with a digest without candidates takes 40 bytes. */
 export const messageBytes = (message: SwarmMessage): number => {
   switch (message.type) {
     case 'ack':

@@ -1,4 +1,7 @@
-/** What the message engine counts of a round, tells its watchers, and folds into the trace of the run. */
+/**
+ * Measures the rounds of the swarm's message engine: counts contacts, messages and bytes, reports them to telemetry,
+ * and adds them to the trace hash of the run.
+ */
 import { blake3 } from '@noble/hashes/blake3.js';
 import type { AgentNumber, RoundReport, SwarmMessage, SwarmMessageType } from '#contracts/swarm.ts';
 import type { MessageOptions } from './options.ts';
@@ -12,21 +15,24 @@ import { createTracker, type Convergence } from '../tracker.ts';
 export interface MessageRound extends RoundReport {
   readonly messages: Readonly<Record<SwarmMessageType, number>>;
   readonly bytes: number;
-  /** What liars said beside the contacts that were drawn. */
+  /** The messages of the contacts that Byzantine agents opened in addition to the drawn ones. */
   readonly liarsMessages: number;
   readonly convergence: Convergence;
 }
 
 export interface Meter {
-  /** A round begins; what is returned ends it. */
+  /** Begins a round, and returns the function that ends it. */
   begin(round: number): () => MessageRound;
-  /** A contact begins; what is returned carries its messages. */
+  /** Begins a contact, and returns the function that counts its messages. */
   contact(): Carry;
-  /** Carries what liars say beside the drawn contacts. */
+  /** Counts a message of a contact that a Byzantine agent opened in addition to the drawn ones. */
   readonly liarsSay: Carry;
-  /** The last round has ended. */
+  /** Reports the load of the agents. Call it after the last round. */
   finish(): void;
-  /** 64 hex digits: equal if and only if two runs went alike, agent by agent and round by round. */
+  /**
+   * The hash of the run, in 64 hex digits. Two runs have the same one if and only if they went alike, agent by agent
+   * and round by round.
+   */
   traceHash(): string;
 }
 
@@ -125,7 +131,7 @@ const nothing = () => ({
   messages: { push_pull: 0, pull: 0, push: 0, ack: 0 },
 });
 
-/** Correct agents with the expected state; where the writer lies, with any. */
+/** The number of correct agents with the expected state or, if the writer is Byzantine, with any new state. */
 const informedOf = (
   { holders }: Convergence,
   expected: string | undefined,
@@ -141,7 +147,10 @@ const settled = ({ telemetry: _telemetry, overlay, ...options }: MessageOptions)
   groups: overlay?.levels.map(({ groupStarts }) => groupStarts.length - 1),
 });
 
-/** Tells the contacts of groups and of ambassadors apart, by their place among the draws of a round. */
+/**
+ * Attributes each contact to its level of the hierarchy (groups or super-peers), by its position among the draws of a
+ * round.
+ */
 const createLevels = ({ overlay, fanOut, contacts }: MessageOptions, telemetry: SwarmTelemetry) => {
   const ends: number[] = [];
   for (const { groupStarts } of contacts === undefined ? (overlay?.levels ?? []) : []) {

@@ -1,4 +1,4 @@
-/** What a run of the message engine depends on: all of it, and nothing else. */
+/** The options of the swarm's message engine, and their validation. A run depends on nothing else. */
 import assert from 'node:assert/strict';
 import type { Overlay } from '#contracts/hierarchy.ts';
 import type { AcceptanceRule, AgentNumber, Proposal } from '#contracts/swarm.ts';
@@ -6,7 +6,7 @@ import { hasLyingWriter, type Adversary } from '../agents/adversaries.ts';
 import type { Acceptance, AgentConfig } from '../agents/acceptance.ts';
 import type { SwarmTelemetry } from '../telemetry/signals.ts';
 
-/** More agents than that are for the bulk engine. */
+/** A swarm with more agents needs the bulk engine. */
 export const MESSAGE_AGENTS_MAX = 2_000;
 
 export interface MessageOptions {
@@ -14,26 +14,26 @@ export interface MessageOptions {
   readonly fanOut: number;
   readonly seed: number;
   readonly rule: AcceptanceRule;
-  /** The run ends here at the latest. */
+  /** The run ends after this round at the latest. */
   readonly roundsMax: number;
-  /** Unless told, the first liar where it equivocates, and else agent 0. */
+  /** The writer. By default it is agent 0, or the first Byzantine agent if the attack needs a Byzantine writer. */
   readonly writer?: AgentNumber;
   readonly adversary?: Adversary;
-  /** Who votes where the rule is `committee`. */
+  /** The agents that vote under the rule `committee`. */
   readonly committee?: readonly AgentNumber[];
-  /** Who holds the writer's (first) state before the first round, as the writer does. */
+  /** The agents that hold the writer's (first) state before the first round, as the writer does. */
   readonly holders?: readonly AgentNumber[];
   readonly overlay?: Overlay;
-  /** Whom agents contact, in the place of the even draws. */
+  /** The contacts of each round, in place of the uniform draws. */
   readonly contacts?: (round: number) => Iterable<readonly [AgentNumber, AgentNumber]>;
   /** Contacts that an agent lets others open in one round. */
   readonly inboxMax?: number;
   readonly telemetry?: SwarmTelemetry;
-  /** What correct agents know and accept; by default that of the rule. */
+  /** Creates the `Acceptance` of each correct agent. By default, the rule decides which one. */
   readonly holding?: (config: AgentConfig, first: Proposal | undefined) => Acceptance;
 }
 
-/** Stops where a run would mean nothing. */
+/** Throws if the options describe no meaningful run. */
 export const refuseNonsense = (options: MessageOptions): void => {
   const { agents, fanOut, roundsMax, rule, adversary, committee } = options;
   const isWhole = (value: number, min: number, max: number): boolean =>

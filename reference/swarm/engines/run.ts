@@ -1,4 +1,4 @@
-/** What came of a run. */
+/** The result of a run of the swarm's message engine, and the function that computes it from the agents. */
 import type { Equivocation, QuorumCertificate, Standing, StateId } from '#contracts/swarm.ts';
 import type { Drop } from '../agents/agent.ts';
 import type { CheckCosts } from './checks.ts';
@@ -10,25 +10,25 @@ export interface SwarmRun {
   readonly seed: number;
   readonly rounds: readonly MessageRound[];
   readonly correct: number;
-  /** Of the correct agents, how many accepted each state. */
+  /** For each state, the number of correct agents that accepted it. */
   readonly accepted: ReadonlyMap<StateId, number>;
   /** The state that each agent reports at the end, by its number. A liar reports version 0. */
   readonly held: readonly Standing[];
-  /** No two correct agents accepted different states of one version. */
+  /** Whether no two correct agents accepted different states of one version. */
   readonly isSafe: boolean;
-  /** All correct agents accepted what the writer proposed. Of a writer that lies nobody promises it. */
+  /** Whether all correct agents accepted the writer's proposal. That is not promised for a Byzantine writer. */
   readonly isLive: boolean;
-  /** One piece of evidence for each that signed two words, by their numbers. */
+  /** One proof for each agent that equivocated, sorted by the agent's number. */
   readonly evidence: readonly Equivocation[];
-  /** What convinces whoever has the keys: of the first correct agent that has one. */
+  /** The quorum certificate of the first correct agent that has one. Anybody with the public keys can verify it. */
   readonly certificate: QuorumCertificate | undefined;
-  /** What was not listened to. */
+  /** The number of messages that correct agents ignored, for each reason. */
   readonly drops: ReadonlyMap<Drop, number>;
   readonly checks: CheckCosts;
   readonly traceHash: string;
 }
 
-/** Looks at the correct agents when a run is over. */
+/** Computes the result from the correct agents when a run is over. */
 export const summarize = (
   { seed }: MessageOptions,
   { everybody, correct, proposal, checks, drops, start }: SwarmStage,

@@ -1,4 +1,7 @@
-/** Who plays in a run of the message engine: keys, correct agents, liars, and when it is over. */
+/**
+ * Sets up a run of the swarm's message engine: creates the keys, the correct agents and the Byzantine ones ("liars"),
+ * and defines when the run is over.
+ */
 import type { AgentNumber, Proposal, Standing, SwarmAgent, SwarmKeys } from '#contracts/swarm.ts';
 import { createLiars, hasLyingWriter, pairOf, propose, type Liar } from '../agents/adversaries.ts';
 import { createAgent, type CorrectAgent, type Drop } from '../agents/agent.ts';
@@ -12,11 +15,11 @@ import { genesis } from '#reference/layers/swarm/state.ts';
 import type { SwarmTelemetry } from '../telemetry/signals.ts';
 
 export interface SwarmStage {
-  /** By number. */
+  /** All agents, indexed by their numbers. */
   readonly everybody: readonly SwarmAgent[];
   readonly correct: ReadonlyMap<AgentNumber, CorrectAgent>;
   readonly liars: readonly AgentNumber[];
-  /** What a correct writer proposed; undefined: the writer lies. */
+  /** The proposal of a correct writer; undefined if the writer is Byzantine. */
   readonly proposal: Proposal | undefined;
   readonly start: Standing;
   readonly checks: Checks;
@@ -27,14 +30,14 @@ export interface SwarmStage {
   isOver(round: number): boolean;
 }
 
-/** Contacts in the inbox of a round: a sender in ten million is turned away at a fan-out of 1 (Poisson). */
+/** The default size of the inbox. At a fan-out of 1, it turns away fewer than one sender in ten million (Poisson). */
 const inboxOf = (fanOut: number): number => 4 * fanOut + 32;
 
 /** The state that a correct writer proposes in every run. */
 export const proposalAfter = (start: Standing, keys: SwarmKeys): Proposal =>
   propose(keys, start, Buffer.from('proposed'));
 
-/** Sets the stage. */
+/** Creates the agents of a run. Throws if the options are invalid. */
 export const createStage = (options: MessageOptions, telemetry: SwarmTelemetry): SwarmStage => {
   refuseNonsense(options);
   const { agents, fanOut, rule, adversary } = options;
@@ -50,7 +53,7 @@ export const createStage = (options: MessageOptions, telemetry: SwarmTelemetry):
   const voters = committee ?? numbers;
   const quorum = quorumOf(voters.length);
   const proposal = isLiar.has(writer) ? undefined : proposalAfter(start, keys);
-  // Of a writer that lies, the first of its states: before it changed its mind.
+  // If the writer is Byzantine, the holders begin with the first of its two states.
   const held = proposal ?? pairOf(keys, start, adversary?.valueSeed)[0];
   const holders = new Set([writer, ...(options.holders ?? [])]);
   const drops = new Map<Drop, number>();
