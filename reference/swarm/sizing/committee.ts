@@ -1,29 +1,34 @@
 /**
- * The committee: a few agents decide for all, and gossip spreads what they signed.
+ * Computes the size of a safe committee for a swarm, and draws its members. The committee decides for all agents, and
+ * gossip spreads what it signed.
  *
- * Deterministic agreement among a million with a third of liars takes more than (f / 2)^2 messages,
- * 2.8 * 10^10 (Dolev and Reischuk, 1985). A sample drawn after the liars were is as good as all but for
- * a chance that is computed here, exactly: that more of it lie than its quorum allows for. The price is
- * slack: near a third no size is safe, and from 0.30 on none is offered.
+ * Deterministic agreement among a million agents, of which a third are Byzantine, takes more than (f / 2)^2 messages,
+ * 2.8 * 10^10 (Dolev and Reischuk, 1985). A sample that is drawn after the Byzantine agents are fixed is as good as the
+ * whole swarm, unless it has more of them than its quorum tolerates. That probability is computed here exactly. The
+ * price is a safety margin: if their share is near a third, no size is safe, and from 0.30 on no committee is offered.
  */
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import type { AgentNumber } from '#contracts/swarm.ts';
 import { blake3 } from '#reference/layers/swarm/blake3.ts';
 
-/** From this share of liars on, a committee is refused: for 10^-9 it would be larger than 6 800. */
+/**
+ * From this share of Byzantine agents on, a committee is refused: for a risk of 10^-9 it would need over 6 800 members.
+ */
 export const LIAR_SHARE_BOUND = 0.3;
 
 /** The chance that a committee's quorum fails, at most. */
 export const COMMITTEE_CHANCE_MAX = 1e-9;
 
-/** log of "count out of total", the binomial coefficient: a sum of count terms, so exact enough for tails of 1e-300. */
+/**
+ * The logarithm of the binomial coefficient. It is a sum of `count` terms, which is exact enough for tails of 1e-300.
+ */
 const logChoose = (total: number, count: number): number => {
   let sum = 0;
   for (let each = 0; each < count; each++) sum += Math.log((total - each) / (each + 1));
   return sum;
 };
 
-/** How many of a quorum's members may lie: floor((members - 1) / 3), as in the contract. */
+/** The most Byzantine members that a committee tolerates: floor((members - 1) / 3), as in the contract. */
 const faultsMaxOf = (members: number): number => Math.floor((members - 1) / 3);
 
 /**
@@ -47,18 +52,18 @@ export const unsafeChance = (agents: number, liars: number, members: number): nu
   return Math.min(1, sum);
 };
 
-/** What a committee must hold against. */
+/** The requirements for a committee. */
 export interface CommitteeNeed {
   readonly agents: number;
-  /** At most so many of them lie. */
+  /** The most agents of the swarm that may be Byzantine. */
   readonly liars: number;
   /** The chance of an unsafe committee is at most this. */
   readonly chanceMax: number;
 }
 
 /**
- * The smallest safe committee. Of three sizes in a row the smallest, 3 f + 1, tolerates as many liars
- * as the others, so only those are tried; in the end it is everybody.
+ * The size of the smallest safe committee, or of the whole swarm if no smaller one is safe. Only sizes 3f + 1 are
+ * tried, because the next two sizes tolerate no more Byzantine members.
  */
 export const smallestCommittee = ({
   agents,
@@ -80,15 +85,15 @@ export const smallestCommittee = ({
 
 const TAG = new TextEncoder().encode('murmuration/committee/1');
 
-/** What the draw of a committee depends on: the seed is fixed after the liars are. */
+/** The inputs for the draw of a committee. The seed is fixed only after the Byzantine agents are. */
 export interface Sortition {
   readonly seed: number;
   readonly epoch: number;
 }
 
 /**
- * The members: those whose BLAKE3 of (seed, epoch, agent) is smallest, sorted by number. Anybody can
- * recompute it. Compared are the first 53 bits, as a number; equal ones go by the agent's.
+ * The members of the committee, sorted by number: the agents with the smallest BLAKE3 hashes of (seed, epoch, agent).
+ * Anybody can recompute it. The first 53 bits are compared as a number, and the agent's number breaks a tie.
  */
 export const committeeOf = (
   agents: number,

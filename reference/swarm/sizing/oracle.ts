@@ -1,38 +1,39 @@
 /**
- * The oracle: how many rounds push-pull takes, without running it.
+ * Predicts how many rounds push-pull gossip takes in a swarm, without running it. Tests of the engines use this as
+ * their oracle.
  *
- * The mean field of the model in the contract: what is true of the average agent is taken to be true
- * of all. Chance is left at the two ends of a run, where few agents decide. Without silent ones, and
- * with a hundred agents or more, it moves no run by more than two rounds; of 150 000 runs among ten, 69
- * were three late and one four.
+ * It is a mean-field approximation of the model in the contract: what is true of the average agent is taken to be true
+ * of all. Randomness still matters at the beginning and at the end of a run, where the outcome depends on few agents.
+ * Without silent agents, and with a hundred agents or more, it moves no run by more than two rounds. Of 150 000 runs
+ * with ten agents, 69 were three rounds late and one was four.
  *
- * Silent agents leave a tail at both ends, and it is the same one. The writer stays alone for a round
- * if all its calls reach silent agents and nobody calls it; the last agent that does not know stays so
- * for the same reason (`idleChance`, q: 0.30 for half of them silent and fan-out 1, 0.17 for a third).
- * Each waits a number of rounds that is geometric in q, so a run is later by more than x with a chance
- * of about x q^(x - 1); the factor before it was 0.05 to 0.25 in 138 500 runs, wherever ten of them or
- * more were that late. Earlier than by two at each end no run was. One that is faster still is wrong: most likely it lets a rumour travel several hops in
- * one round.
+ * Silent agents add a tail with the same distribution at both ends. The writer stays alone for a round if all its calls
+ * reach silent agents and nobody calls it. The last uninformed agent stays uninformed for the same reason
+ * (`idleChance`, q: 0.30 with half of the agents silent and fan-out 1, 0.17 with a third). Each of the two waits is
+ * geometric in q, so a run is more than x rounds late with a probability on the order of x q^(x - 1). In 138 500 runs,
+ * the measured factor in front of that term was 0.05 to 0.25, wherever ten or more runs were that late. No run was more
+ * than two rounds early at each end. An engine that is faster still is wrong: most likely it lets a rumor travel
+ * several hops in one round.
  */
 
 /** A swarm as the oracle sees it. */
 export interface Spreading {
   readonly agents: number;
   readonly fanOut: number;
-  /** Of all agents, how many neither answer nor tell; below 1. */
+  /** The share of all agents that neither answer nor send. It must be below 1. */
   readonly silentShare: number;
 }
 
-/** Nothing spreads for longer: the stamps of the bulk engine are bytes. */
+/** The most rounds of a run. The bulk engine stores the number of a round in a byte. */
 export const ROUNDS_MAX = 250;
 
-/** Rounds by which chance moves a run at either end of it. */
+/** The rounds by which randomness may move a run at either of its ends, apart from the tail that silent agents add. */
 export const ORACLE_ROUNDS_OFF_MAX = 2;
 
-/** Below this many agents both ends of a run are one and the same. */
+/** With fewer agents than this, the random beginning and the random end of a run overlap. */
 const AGENTS_FEW = 100;
 
-/** Correct agents that do not know, on average, when the mean field is at its end. */
+/** The prediction ends when the expected number of uninformed correct agents has fallen to this. */
 const LEFT_MAX = 0.5;
 
 /**
@@ -57,11 +58,17 @@ export const expectedShares = ({ agents, fanOut, silentShare }: Spreading): read
 /** Rounds until every correct agent is informed. */
 export const expectedRounds = (spreading: Spreading): number => expectedShares(spreading).length;
 
-/** For people: rounds without silent agents, within one of the recurrence (Karp et al., 2000, for fan-out 1). */
+/**
+ * A closed formula for people to read: the rounds without silent agents, within one round of the recurrence (Karp et
+ * al., 2000, for fan-out 1).
+ */
 export const closedFormRounds = (agents: number, fanOut: number): number =>
   Math.log(agents) / Math.log(2 * fanOut + 1) + Math.log(Math.log(agents)) / Math.log(fanOut + 1);
 
-/** The chance that one that does not know stays so for a round among all who do; and that the writer stays alone. */
+/**
+ * The probability that the last uninformed agent stays uninformed for a round. The writer stays alone with the same
+ * one.
+ */
 export const idleChance = ({ agents, fanOut, silentShare }: Spreading): number => {
   const others = agents - 1;
   const reachesSilent = (silentShare * agents) / others;
@@ -69,14 +76,14 @@ export const idleChance = ({ agents, fanOut, silentShare }: Spreading): number =
   return (reachesSilent * isNotCalled) ** fanOut;
 };
 
-/** The chance, at most, that a run among silent agents is later than the oracle by more than so many rounds. */
+/** An upper bound for the probability that a run with silent agents is more than `rounds` later than predicted. */
 export const lateChance = (spreading: Spreading, rounds: number): number =>
   Math.min(1, rounds * idleChance(spreading) ** (rounds - 1));
 
 /** Of a million runs among silent agents, fewer than one is cut short. */
 const CUT_SHORT_CHANCE = 1e-6;
 
-/** When to stop, since no agent sees that all the others are informed. */
+/** The number of rounds after which to stop. It is needed because no agent can see that all the others are informed. */
 export const roundBudget = (spreading: Spreading): number => {
   const expected = expectedRounds(spreading);
   let late = ORACLE_ROUNDS_OFF_MAX * (spreading.agents < AGENTS_FEW ? 2 : 1);

@@ -1,9 +1,9 @@
 /**
- * Chooses a consensus algorithm for a size, a deadline and a kind of fault, by a cost model.
+ * Chooses a consensus algorithm for a swarm by a cost model, given its size, a deadline and a kind of fault.
  *
  * The model counts what one decision without faults costs, and tests compare these counts with runs. Prices turn the
  * counts into a time. Every algorithm is estimated twice: all agents vote, or a committee votes and gossip spreads the
- * result. Of the estimates that fit, the strategy chooses the one that promises most.
+ * result. Of the estimates that fit, the strategy chooses the one with the strongest guarantees.
  */
 import assert from 'node:assert/strict';
 import { ALGORITHMS, CATALOG, type AlgorithmName } from '../consensus/catalog.ts';
@@ -11,7 +11,7 @@ import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { COMMITTEE_CHANCE_MAX, smallestCommittee } from './committee.ts';
 import { closedFormRounds } from './oracle.ts';
 
-/** crash: agents stop. byzantine: they lie. */
+/** Under `crash`, faulty agents stop. Under `byzantine`, they may behave in any way. */
 export const FAULT_MODELS = ['crash', 'byzantine'] as const;
 export type FaultModel = (typeof FAULT_MODELS)[number];
 
@@ -36,7 +36,7 @@ interface Electorate {
 interface Work {
   /** Message delays, one after another, until the last agent has decided. */
   readonly delays: number;
-  /** Of all agents together. */
+  /** The messages of all agents together. */
   readonly messages: number;
   /** Messages that the busiest agent sends and receives. */
   readonly peakLoad: number;
@@ -50,7 +50,10 @@ export interface Cost extends Work, Electorate {
 }
 
 export interface Candidate extends Cost {
-  /** `unsafe`: it does not survive liars. `needless`: it pays for liars, and there are none. */
+  /**
+   * `unsafe` means that it does not tolerate Byzantine agents, and `needless` that it pays for them although there are
+   * none.
+   */
   readonly fit: 'fits' | 'too-slow' | 'too-many-messages' | 'unsafe' | 'needless';
 }
 
@@ -65,9 +68,9 @@ export interface Strategy extends Cost {
 /** Assumptions about the machines. A run does not measure them. */
 export interface Prices {
   readonly roundTripMs: number;
-  /** To send or receive one message: system call, framing, authentication code. */
+  /** The time to send or receive one message: system call, framing, authentication code. */
   readonly messageMs: number;
-  /** To verify one Ed25519 signature in Node. */
+  /** The time to verify one Ed25519 signature in Node.js. */
   readonly checkMs: number;
   /** A decision must cost fewer messages than this for each agent. PBFT does so up to a thousand agents. */
   readonly messagesPerAgentBound: number;
@@ -168,9 +171,9 @@ const fitOf = (cost: Cost, demand: Demand, prices: Prices): Candidate['fit'] => 
 
 const NO_WORK: Work = { delays: 0, messages: 0, peakLoad: 0, peakChecks: 0 };
 
-/** What a vote among so many agents costs. */
+/** The cost of a vote in each algorithm, by the number of voters. */
 export const VOTES: Readonly<Record<AlgorithmName, (voters: number) => Work>> = {
-  /** The entry, the replies, and the message that tells the followers about the commit. */
+  /** The messages are the entry, the replies, and the one that tells the followers about the commit. */
   raft: (voters) => {
     const messages = 3 * (voters - 1);
     return { delays: 3, messages, peakLoad: messages, peakChecks: 0 };
@@ -182,7 +185,7 @@ export const VOTES: Readonly<Record<AlgorithmName, (voters: number) => Work>> = 
     peakLoad: 4 * (voters - 1),
     peakChecks: 2 * quorumOf(voters).votesMin - 1,
   }),
-  /** Four exchanges with the leader. An agent checks the request and three certificates. */
+  /** There are four exchanges with the leader. An agent checks the request and three certificates. */
   hotstuff: (voters) => {
     const messages = 8 * (voters - 1);
     const peakChecks = 3 * quorumOf(voters).votesMin + 1;
@@ -200,7 +203,7 @@ export const DELAYS_PER_GOSSIP_ROUND = 2.4;
 
 const VOTE_FAN_OUT = 3;
 
-/** Up to a size, a fan-out. */
+/** Pairs of a swarm size and the fan-out that is used up to that size. */
 const FAN_OUTS = [
   [10, 3],
   [100, 5],
@@ -227,7 +230,7 @@ export const votePlanOf = (voters: number): GossipPlan => ({
   rounds: Math.ceil(2 * closedFormRounds(voters, VOTE_FAN_OUT)),
 });
 
-/** A digest and an answer for each contact. */
+/** The cost of gossip, with a digest and an answer for each contact. */
 const gossipWork = (agents: number, { fanOut, rounds }: GossipPlan): Work => ({
   delays: Math.ceil(DELAYS_PER_GOSSIP_ROUND * rounds),
   messages: 2 * agents * fanOut * rounds,
