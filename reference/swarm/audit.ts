@@ -1,12 +1,13 @@
 /**
- * The audit proof: that an aggregator counted this agent with this state. Below a kibibyte for a swarm
- * of any size: 752 bytes for a million agents, 640 of them the path.
+ * Encodes and verifies the swarm's audit proof: a Merkle proof that an aggregator counted an agent with a certain
+ * state. It is smaller than a kibibyte for a swarm of any size: 752 bytes for a million agents, of which 640 are the
+ * path.
  *
- * It shows what the aggregator was told, not that it is right: where all agree all leaves are alike but
- * for the number. Agreement is what the certificate is for.
+ * It shows what was reported to the aggregator, not that the report is right. If all agents agree, the leaves differ
+ * only in the agent's number. The quorum certificate is what proves agreement.
  *
- * Layout: state id 32, version 8, siblings 32 each, leaf number 4, number of leaves 4, the aggregator's
- * signature 64. The leaf is (agent, version, id), so no field stands outside what is signed.
+ * The layout, in bytes: state id 32, version 8, siblings 32 each, leaf number 4, number of leaves 4, the aggregator's
+ * signature 64. The leaf is (agent, version, id), so the signature covers every field.
  */
 import type { AgentNumber, StateId, SwarmKeys } from '#contracts/swarm.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
@@ -28,7 +29,7 @@ export interface Report {
   readonly id: StateId;
 }
 
-/** The bytes of a leaf: the hash of RFC 6962 comes on top. */
+/** The bytes of a leaf, before the tree hashes them as in RFC 6962. */
 export const reportLeaf = ({ agent, version, id }: Report): Uint8Array => {
   // `allocUnsafe` takes the bytes from a pool, which is faster for a million leaves.
   const bytes = Buffer.allocUnsafe(4 + 8 + HASH_BYTES).fill(0);
@@ -47,7 +48,7 @@ export const rootMessage = (root: Uint8Array, leaves: number): Uint8Array => {
   return bytes;
 };
 
-/** Bytes of the longest proof among so many agents; 112 beside the path. */
+/** The size of the longest proof in a swarm of this size: 112 bytes plus the path. */
 export const auditBytesMax = (agents: number): number =>
   FIXED_BYTES + HASH_BYTES * Math.ceil(Math.log2(agents));
 
@@ -80,11 +81,11 @@ export const proveReport = (
   return encodeAudit(tree, reportOf(agent), sign(rootMessage(tree.root, agents)));
 };
 
-/** Why a proof proves nothing, in order of precedence. */
+/** The reasons for which a proof is invalid, in order of precedence. */
 export const AUDIT_STATUSES = ['length_wrong', 'leaf_out_of_range', 'signature_invalid'] as const;
 export type AuditStatus = (typeof AUDIT_STATUSES)[number];
 
-/** Reads a proof and checks it: what came out was signed by the aggregator, or nothing comes out. */
+/** Decodes and verifies a proof. Returns the report only if the aggregator has signed it, and otherwise a refusal. */
 export const openAudit = (
   keys: Pick<SwarmKeys, 'verify'>,
   aggregator: AgentNumber,

@@ -1,6 +1,7 @@
 /**
- * Where the correct agents stand. What liars report does not count: in the original four correct agents
- * and three liars for one state, and three correct ones for another, are "converged" at ten.
+ * Tracks how far the correct agents of a swarm have converged on one state. Reports of Byzantine agents do not count,
+ * because they could make a divided swarm look converged: among ten agents, four correct and three Byzantine ones are a
+ * quorum for one state, while three correct ones may hold another.
  */
 import type { AgentNumber, ConvergenceState, StateId } from '#contracts/swarm.ts';
 
@@ -8,34 +9,36 @@ import type { AgentNumber, ConvergenceState, StateId } from '#contracts/swarm.ts
 export interface Convergence {
   readonly round: number;
   readonly state: ConvergenceState;
-  /** Of the correct agents, how many hold each state, most first. */
+  /** For each state, the number of correct agents that hold it. The most common state is first. */
   readonly holders: ReadonlyMap<StateId, number>;
-  /** Those who hold the expected state, or, if none is expected, the one most have. */
+  /** The percentage of the correct agents that hold the expected state or, if none is expected, the most common one. */
   readonly percentage: number;
 }
 
 export interface Tracker {
-  /** One agent's word; a liar's, or a stranger's, is not taken. */
+  /**
+   * Notes the state that an agent holds. Returns false, and ignores it, if the agent is not one of the correct agents.
+   */
   report(agent: AgentNumber, held: StateId): boolean;
-  /** Looks, and keeps what it saw. */
+  /** Computes the convergence from the latest reports, and adds it to the history. */
   check(round: number): Convergence;
-  /** The last ones, oldest first. */
+  /** The latest results of `check`, oldest first. */
   history(): readonly Convergence[];
 }
 
 export interface TrackerOptions {
   readonly correct: readonly AgentNumber[];
-  /** What all should hold; undefined: whatever most hold. */
+  /** The state that all agents should hold. By default, it is the most common one. */
   readonly expected?: StateId;
-  /** Rounds to remember. */
+  /** The most rounds that the history keeps. */
   readonly historyMax?: number;
 }
 
-/** Half of them, and it is partly there. */
+/** From this percentage on, convergence counts as `partial`. */
 const PARTIAL_PERCENTAGE_MIN = 50;
 const HISTORY_MAX_DEFAULT = 1_000;
 
-/** See the head of the file. */
+/** Creates a tracker that counts only the reports of the `correct` agents. */
 export const createTracker = ({
   correct,
   expected,

@@ -1,4 +1,4 @@
-/** A vote: one member vouches for one state of a version, with its signature. */
+/** Signs and verifies the swarm's votes. A vote is one member's signature for one state of a version. */
 import type { AgentNumber, SignedState, SwarmKeys, Vote } from '#contracts/swarm.ts';
 import { fromHex, HASH_BYTES, isHash } from '#reference/layers/swarm/hash.ts';
 import { MEMBERS_MAX } from '#reference/layers/swarm/quorum.ts';
@@ -19,7 +19,7 @@ export const voteMessage = ({
   return bytes;
 };
 
-/** The voter puts its name to a state. */
+/** Creates the signed vote of `voter` for a state. */
 export const signVote = (
   keys: SwarmKeys,
   voter: AgentNumber,
@@ -39,7 +39,7 @@ export const isVoteWellFormed = (vote: Vote): boolean =>
   isHash(vote.id) &&
   isCount(vote.voter, MEMBERS_MAX - 1);
 
-/** Whether the voter signed it. Whether it is a member is not asked. */
+/** Whether the voter signed the vote. It does not check that the voter is a member. */
 export const isVoteAuthentic = (keys: SwarmKeys, vote: Vote): boolean =>
   isVoteWellFormed(vote) && keys.verify(vote.voter, voteMessage(vote), vote.signature);
 

@@ -1,4 +1,7 @@
-/** Turns the events of a run of a consensus algorithm into signals. An agent is informed when it has decided. */
+/**
+ * Turns the events of a consensus run in the swarm into metrics, spans and telemetry events. An agent counts as
+ * informed when it has decided.
+ */
 import type { ConsensusRun, RunEvent, RunOptions } from '../consensus/run.ts';
 import { reportBrokenLaw, roundReporter } from './reports.ts';
 import type { SwarmTelemetry } from './signals.ts';

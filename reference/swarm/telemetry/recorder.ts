@@ -1,5 +1,5 @@
 /**
- * Keeps the signals of one run in memory. It stores only the first spans and events of each name, and no span
+ * Records the telemetry of one swarm run in memory. It stores only the first spans and events of each name, and no span
  * whose parent is left out. Metrics and totals cover the whole run.
  */
 import type { Attributes, Distribution } from '#contracts/telemetry.ts';
@@ -46,14 +46,14 @@ export interface RecordedSpan {
 export interface Total {
   count: number;
   stored: number;
-  /** For spans: their time without the time of the spans inside them. */
+  /** The time of the spans, without the time of the spans inside them. It is 0 for events. */
   selfMs: number;
 }
 
 export interface Recording {
-  /** Only metrics that were reported: a figure that the engine does not have is missing, not 0. */
+  /** The metrics that were reported. A figure that the engine does not have is missing, not 0. */
   readonly metrics: readonly RecordedMetric[];
-  /** In the order of their start, so `swarm.run` is first. */
+  /** The spans in the order of their start, so `swarm.run` is first. */
   readonly spans: readonly RecordedSpan[];
   readonly events: readonly RecordedEvent[];
   readonly spanTotals: ReadonlyMap<SwarmSpan, Total>;

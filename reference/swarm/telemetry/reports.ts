@@ -1,4 +1,4 @@
-/** Signals that several engines report in the same way: rounds, levels and broken laws. */
+/** Reports the telemetry that several engines of the swarm share: rounds, levels and violated properties ("laws"). */
 import type { SwarmTelemetry } from './signals.ts';
 
 /** Who plays a round: the committee, or all agents. */
@@ -8,7 +8,7 @@ interface Round {
   readonly round: number;
   readonly informed: number;
   readonly bytes: number;
-  /** Missing if the algorithm has no contacts. */
+  /** The contacts of the round. It is missing if the algorithm has no contacts. */
   readonly contacts?: number;
 }
 

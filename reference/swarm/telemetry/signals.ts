@@ -8,7 +8,7 @@
 import type { Attributes } from '#contracts/telemetry.ts';
 
 export interface SwarmInstrument {
-  /** In UCUM, as OpenTelemetry writes units. */
+  /** The unit in UCUM notation, as OpenTelemetry writes units. */
   readonly unit: string;
   readonly brief: string;
   readonly label?: string;

@@ -1,4 +1,7 @@
-/** Virtual time in whole milliseconds. Actions of the same millisecond run in the order in which they were added. */
+/**
+ * The event queue of a swarm that runs in virtual time, in whole milliseconds. Actions of the same millisecond run in
+ * the order in which they were added.
+ */
 
 export interface EventQueue {
   /** Adds an action. Its time must be after the time that was reached. */

@@ -1,4 +1,7 @@
-/** The faults of a run in a world: which agents are silent or unreliable, and when agents leave, return and join. */
+/**
+ * Draws the faults for a swarm run in a world (a model of network delays): which agents are silent or unreliable, and
+ * when agents leave, return and join.
+ */
 import type { AgentNumber } from '#contracts/swarm.ts';
 import { chosenAgents, streamOf } from '../engines/draws.ts';
 import { fractionOf, seedFor } from './worlds.ts';

@@ -1,4 +1,7 @@
-/** Finds the nearest agents on the plane with a grid. The cost of a search does not grow with the number of agents. */
+/**
+ * Finds the nearest agents in the swarm's world `plane`, with a grid. The cost of a search does not grow with the
+ * number of agents.
+ */
 import type { AgentNumber } from '#contracts/swarm.ts';
 
 /** A point of the unit square. Both coordinates are below 1. */

@@ -1,7 +1,8 @@
 /**
- * The near peers of all agents, and the success rates that the agents learn about them.
+ * Chooses near peers for the agents of a swarm with network delays, and tracks the success rates that the agents learn
+ * about them.
  *
- * An agent keeps rates only for its near peers. It meets any other agent too seldom to learn something about it.
+ * An agent keeps rates only for its near peers. It contacts any other agent too rarely to learn something about it.
  */
 import type { AgentNumber } from '#contracts/swarm.ts';
 import { fractionOf, type SwarmWorld } from './worlds.ts';

@@ -1,5 +1,5 @@
 /**
- * One state on its way from agent 0 through a world, by push-pull gossip in virtual time.
+ * Spreads one state from agent 0 through a swarm with network delays (a "world"), by push-pull gossip in virtual time.
  *
  * All agents begin a round at a fixed interval, without waiting for answers. A request carries the state if its sender
  * holds it when the request leaves. An answer carries the state if its sender holds it when the request arrives.
@@ -26,7 +26,10 @@ export interface SpreadOptions {
   readonly fanOut: number;
   readonly peers: PeerChoice;
   readonly learning: boolean;
-  /** An agent makes `fanOut` contacts in each of its groups. By default, all agents are one group. Needs uniform peers. */
+  /**
+   * An agent makes `fanOut` contacts in each of its groups. By default, all agents are one group. With groups, `peers`
+   * must be `uniform`.
+   */
   readonly groups?: readonly (readonly AgentNumber[])[] | undefined;
   readonly seed: number;
 }

@@ -1,4 +1,7 @@
-/** Worlds: where the agents are, and how long a message takes from one agent to another. */
+/**
+ * The worlds of the swarm simulator. A world defines where the agents are, and how long a message takes from one agent
+ * to another.
+ */
 import type { AgentNumber } from '#contracts/swarm.ts';
 import { nextWord, peerAt, streamOf } from '../engines/draws.ts';
 import { nearestAmong, type Point } from './nearest.ts';
@@ -19,10 +22,10 @@ export interface SwarmWorld {
   nearest(agent: AgentNumber, count: number): readonly AgentNumber[];
 }
 
-/** Each use of chance has a seed of its own. So one more fault does not move the agents, for example. */
+/** Each use of randomness has its own seed, so that one more fault does not move the agents, for example. */
 const USES = ['places', 'delays', 'nearest', 'unreliable', 'churn', 'times', 'rounds'] as const;
 
-/** The seed for one use of chance in a run. */
+/** The seed for one use of randomness in a run. */
 export const seedFor = (use: (typeof USES)[number], seed: number): number =>
   streamOf(seed, USES.indexOf(use));
 
