@@ -1,10 +1,11 @@
 /**
- * Commands in texts for people, as they are typed here. The kit names them as a clone has them, `npm run lab 07`. A
- * project that has the kit as a package may lack these scripts: there it is `npx murmuration-kit lab 07`.
+ * Rewrites the commands that messages suggest, so that the user can type them as printed. The kit's texts have them in
+ * the form for a clone, `npm run lab 07`. A project that has the kit as a package may lack these scripts: there it is
+ * `npx murmuration-kit lab 07`.
  *
- * A command of `node` also names the data directory of the command that advises it, and its `with mine`.
+ * A suggested `node` command also gets the data directory of the command that is running, and its `with mine`.
  *
- * What a person has written stays as it is: `asWritten` marks it before it goes into a line.
+ * Text that a user has written is not changed: `asWritten` marks it before it goes into a line.
  */
 import { Fault } from '#contracts/faults.ts';
 import { RUN } from '#start/typed-in-clone.mjs';
@@ -12,20 +13,20 @@ import { quoted } from './quoted.ts';
 
 const IN_CLONE = 'npm run';
 
-/** `-s` keeps npm quiet, and npx is quiet. */
+/** The flag `-s` is dropped too: it silences npm, and npx needs no such flag. */
 const COMMAND = /\bnpm run (?:-s )?(?=(?:demo|grade|lab|node|sim|swarm)\b)/g;
 
-/** Takes no room on a screen. */
+/** An invisible character that keeps a command in a user's text from being rewritten. */
 const MARK = '\u2060';
 const MARKED = `npm${MARK} run`;
 
-/** Such as ` data ./alice`, while `advisingWith` runs a command. */
+/** The arguments for the data directory, such as ` data ./alice`, while `advisingWith` runs a command. */
 let dataWords: string | undefined;
 
 /** What follows `with` in that command, such as `mine`. */
 let ownLayers: string | undefined;
 
-/** The commands on the way to a running node, unless they name layers. */
+/** Matches the commands that lead to a running node, unless they already name layers. */
 const TOWARDS_START =
   /\bnpm run node (?:init|invite|join (?:"[^"]*"|'[^']*'|\S+)|start)(?=[\s"]|$)(?! with )/g;
 
@@ -44,14 +45,15 @@ const NOT_FOR_READER =
 /** These words follow a command for another computer. */
 const ELSEWHERE = /^" (?:prints it )?there\b/;
 
-/** A text in quotes is no word of the command. */
+/** Whether a command has the option `data`. Quoted text does not count. */
 const hasDataWord = (command: string): boolean =>
   command.replaceAll(/"[^"]*"|'[^']*'/g, '').includes(' data ');
 
 /** Adds these words to every command of `node` that the reader of a text types, unless it names a directory. */
 export const withDataWords = (text: string, words: string): string =>
   text.replaceAll(OF_NODE, (command: string, at: number) => {
-    // A node does not know its directory, and `claim` is always about the one that refuses to sign.
+    // A node does not know its directory, so it writes `data DIR`. `claim` is always meant for the node that refuses to
+    // sign.
     if (/ claim (?:anyway )?data DIR$/.test(command))
       return command.replace(' data DIR', () => words);
     const [before, after] = [text.slice(0, at), text.slice(at + command.length)];
@@ -59,17 +61,22 @@ export const withDataWords = (text: string, words: string): string =>
     return isComplete ? command : `${command}${words}`;
   });
 
-/** A text of the kit with its commands as they are typed here. */
+/** Rewrites the commands in a text of the kit to the form that works here: `npm run` or `npx`. */
 export const commandsHere = (text: string, run = RUN): string =>
   (run === IN_CLONE ? text : text.replace(COMMAND, `${run} `)).replaceAll(MARKED, IN_CLONE);
 
-/** A message whose commands can be typed as they stand: here, and for the same data directory. */
+/**
+ * Rewrites the commands in a message so that they work here, and use the same data directory as the running command.
+ */
 export const advised = (message: string): string =>
   commandsHere(
     dataWords === undefined ? message : withDataWords(withOwnLayers(message), dataWords),
   );
 
-/** Runs a command of `node`. What it advises meanwhile, or in the Fault that it throws, gets these words and layers. */
+/**
+ * Runs a command of `node`. The commands that it suggests meanwhile, or in a Fault that it throws, get these words and
+ * layers.
+ */
 export const advisingWith = async (
   words: string,
   run: () => Promise<number>,
@@ -88,6 +95,6 @@ export const advisingWith = async (
   }
 };
 
-/** A text of a person, which `commandsHere` and `advised` leave as it is. */
+/** Marks a user's text, so that `commandsHere` and `advised` leave it as it is. */
 export const asWritten = (text: string, run = RUN): string =>
   run === IN_CLONE && dataWords === undefined ? text : text.replaceAll(IN_CLONE, MARKED);

@@ -1,10 +1,11 @@
 /**
- * The word `envelope`: `lab`, `grade`, `sim` and `swarm` answer with one line of JSON, in the shape that `node` has.
+ * Implements the option `envelope`, with which `lab`, `grade`, `sim` and `swarm` print one line of JSON, in the same
+ * shape as `node` does.
  *
  *   {"ok":true,"result":R}                            the exit code is 0
  *   {"ok":false,"status":S,"reason":TEXT,"result":R}  any other exit code; `result` only if there is one
  *
- * R is what the word `json` prints without `envelope`. A process has one standard output, so it has one envelope: the
+ * R is what the option `json` prints without `envelope`. A process has one standard output, so it has one envelope: the
  * main file opens and closes it, and the command calls `printJson` and `giveReason` in between.
  */
 import { constants } from 'node:os';
@@ -50,7 +51,7 @@ interface Contents {
   status?: EnvelopeStatus | undefined;
 }
 
-/** undefined: no envelope was asked for. */
+/** The contents of the envelope; undefined if none was asked for. */
 let contents: Contents | undefined;
 /** After a signal the command goes on for a moment. It must not print a second line. */
 let isPrinted = false;
@@ -72,8 +73,8 @@ export const printJson = (
 };
 
 /**
- * For a command that can still fail after it has its result. An envelope gets the result at once. Call `printJson` at
- * the end, so that no `"ok":true` comes before a failure.
+ * Puts the result into an open envelope at once, for a command that can still fail after it has its result. Call
+ * `printJson` at the end, so that no `"ok":true` comes before a failure.
  */
 export const holdJson = (result: unknown): void => {
   if (contents) contents.result = result;

@@ -1,4 +1,4 @@
-/** Exit codes, the same for every command, and the one way in which a command fails. */
+/** The exit codes that all commands share, and the functions that turn an error into a message and an exit code. */
 import chalk from 'chalk';
 import { Fault, messageOf, type FaultCode } from '#contracts/faults.ts';
 import { systemAdvice } from '#start/system-errors.mjs';
@@ -8,21 +8,21 @@ import { printable } from './text.ts';
 
 export const EXIT = {
   ok: 0,
-  /** Failed or refused. */
+  /** The command failed or was refused. */
   failed: 1,
-  /** Unknown or blocked. */
+  /** The result is unknown, or the command was blocked. */
   inconclusive: 2,
-  /** Still a stub. */
+  /** The learner's code is still a stub. */
   unfinished: 3,
-  /** The environment cannot run it. */
+  /** The environment cannot run the command. */
   environment: 4,
   /** A defect of the kit itself. */
   defect: 5,
-  /** Nothing that was forbidden happened, and what should have happened never did: a simulated cluster. */
+  /** A simulated cluster violated no safety property, but what should have happened never did. */
   stalled: 6,
   /** Wrong usage. */
   usage: 64,
-  /** Ended by Ctrl-C before it was done: 128 and the number of SIGINT, as shells count. */
+  /** Ctrl-C ended the command before it was done. As in shells, the code is 128 plus the number of SIGINT. */
   interrupted: 130,
 } as const;
 
@@ -41,7 +41,10 @@ const OTHERS: { readonly [status: string]: number } = {
 export const exitOf = (status: string): number =>
   Object.hasOwn(OTHERS, status) ? OTHERS[status]! : EXIT.failed;
 
-/** The error, or a Fault in its place where the computer is its cause: a full disk is no defect. */
+/**
+ * Replaces an error that the computer caused by the Fault `environment`, because a full disk is not a defect of the
+ * kit.
+ */
 export const explained = (error: unknown): unknown => {
   const advice = error instanceof Fault ? undefined : systemAdvice(error);
   return advice === undefined ? error : new Fault('environment', advice, { cause: error });

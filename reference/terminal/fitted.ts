@@ -1,21 +1,24 @@
-/** Help and messages in lines that fit the terminal, so that no word is cut in two. */
+/** Wraps help texts and messages to the width of the terminal, so that no word is cut in two. */
 import type { WriteStream } from 'node:tty';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 import { commandsHere } from './commands-here.ts';
 
-/** The columns of the terminal; no limit elsewhere. */
+/** The width of the terminal; Infinity if the stream is not a terminal. */
 export const terminalColumns = (stream: WriteStream = process.stdout): number =>
   (stream.isTTY && stream.columns) || Infinity;
 
-/** What is explained in fewer columns than these stands below its name, not beside it. */
+/** If fewer columns than this are left for a summary, it goes below its name, not beside it. */
 const EXPLAINED_COLUMNS_MIN = 24;
 const INDENT = 4;
 const UNBROKEN_SPACE = '\u00A0';
 /** The space in `5 996`, at which a line must not end. */
 const THOUSANDS = /(?<=\d)[ \u00A0](?=\d{3}\b)/g;
 
-/** Text in lines of at most `columns`. All lines begin with as many spaces as the text, the later ones with `more`. */
+/**
+ * Wraps a text at `columns`. All lines keep the indentation of the text, and those after the first get `more` extra
+ * spaces.
+ */
 const wrapped = (text: string, columns: number, more = 0): string[] => {
   const indent = text.length - text.trimStart().length;
   const unbroken = text.trimStart().replace(THOUSANDS, UNBROKEN_SPACE);
@@ -27,7 +30,10 @@ const wrapped = (text: string, columns: number, more = 0): string[] => {
   ];
 };
 
-/** A word or a command and what it does: side by side with others of that width, or one below the other. */
+/**
+ * The help lines for an option or a command. The summary goes beside a name column of this `width`, or below the name
+ * if there is no room.
+ */
 export const explained = (
   name: string,
   summary: string,
@@ -47,16 +53,16 @@ export const explained = (
   return [`${named}${first.slice(named.length)}`, ...rest];
 };
 
-/** Other lines of a help. */
+/** Wraps lines of a help that are plain text. */
 export const fitted = (lines: readonly string[], columns = terminalColumns()): string[] =>
   lines.flatMap((line) => wrapped(commandsHere(line), columns));
 
 /** A command in a message: up to the end of its quotes, which may hold quoted words, or of the line. */
 const COMMAND = /(?<=")(?:npm|npx|kill)(?= )(?: "[^"]*"|[^"])*(?=")|(?:npm run|npx) .*/g;
-/** What a person copies from a line of its own stands behind as many spaces. */
+/** A line with this indentation is meant to be copied, and is not wrapped. */
 const COPIED = /^ {4}/;
 
-/** A message without line ends inside a command, so that it can be copied whole. */
+/** Wraps a message, but not inside a command, so that the command can be copied whole. */
 export const fittedMessage = (message: string, columns: number): string =>
   message
     .split('\n')

@@ -1,11 +1,12 @@
 /**
- * Lists in one word of a command: `02,07`.
+ * Parses a list that is given as one argument of a command: `02,07`.
  *
- * PowerShell reads such a word as an array. The script `npm.ps1` of npm 10.8 passes it on as one word with spaces in
- * place of the commas. With every npm, a number in it loses its leading zeros. So `02,07` can arrive as `2 7`.
+ * PowerShell reads such an argument as an array. The script `npm.ps1` of npm 10.8 passes it on as one argument with
+ * spaces in place of the commas. With every npm, a number in it loses its leading zeros. So `02,07` can arrive as
+ * `2 7`.
  */
 
-/** A name has at most 64 characters. */
+/** A name has at most 64 characters, and so at most this many words. */
 const ITEM_WORDS_MAX = 32;
 
 /** The items that these words spell; undefined if there is no way to group them, or more than one. */
@@ -13,7 +14,7 @@ const grouped = (
   words: readonly string[],
   isItem: (text: string) => boolean,
 ): string[] | undefined => {
-  /** At index n: up to two ways to group the first n words. */
+  /** Element n holds up to two ways to group the first n words. */
   const ways: string[][][] = [[[]]];
   for (let end = 1; end <= words.length; end++) {
     const found: string[][] = [];
@@ -43,6 +44,6 @@ export const listed = (text: string, isItem?: (text: string) => boolean): string
   return isItem(whole) ? [whole] : (grouped(words, isItem) ?? [whole]);
 };
 
-/** For a text that may be one value with spaces, or a list whose commas are lost. */
+/** The advice for a text that may be one value with spaces, or a list whose commas are lost. */
 export const quotesAdvice = (text: string): string =>
   `If it is a list, type it with commas and in quotes: "${listed(text).join(',')}"`;

@@ -1,6 +1,6 @@
 /**
- * Letters that look like others. An editor or a mail program puts them into a text, nobody sees them, and the document
- * gets another id.
+ * Warns about characters in a user's file that look like others. An editor or a mail program can put them into a text
+ * without anybody noticing, and the document then gets a different id.
  */
 import chalk from 'chalk';
 import { printError } from './print.ts';

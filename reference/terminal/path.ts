@@ -1,12 +1,14 @@
-/** Paths as people type them. */
+/**
+ * Interprets the paths that users type on the command line: expands `~`, and detects Windows paths on other systems.
+ */
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { Fault } from '#contracts/faults.ts';
 
-/** Whether the help calls a word so that a path may stand there. */
+/** Whether this usage text has a placeholder for a path. */
 export const mayBePath = (usage: string): boolean => /\b(?:DIR|FILE|PATH)\b/.test(usage);
 
-/** `.\alice`, `C:\data`, and `C:data`, which is what a shell on Linux leaves of it. */
+/** Matches Windows paths: `.\alice`, `C:\data`, and `C:data`, which is what a shell on Linux makes of `C:\data`. */
 const OF_WINDOWS = /^[A-Za-z]:(?!\/\/)|\\/;
 
 /**

@@ -1,6 +1,6 @@
-/** Words of a printed command, quoted for the shells of this system. */
+/** Quotes the arguments of a printed command for the shells of this system. */
 
-/** Characters that bash and zsh do not read as their own. Of the signs of currencies, only `$` is such a character. */
+/** Matches a word without characters that are special to bash and zsh. Among currency signs, only `$` is special. */
 const PLAIN = /^(?:[\w./~:@+,-]|(?!\$)\p{Sc})+$/u;
 
 /** bash and zsh expand some characters in double quotes too, and take `~ann` for the home of a user. */
@@ -22,8 +22,8 @@ const NO_COMMON_FORM = /[`"“”„]|\$[$?^:{(]/;
 const SPECIAL = /[^\p{L}\p{N}_./]*[^\p{L}\p{N}_./:\\-]/gu;
 
 /**
- * For cmd.exe and PowerShell, or for PowerShell alone if no form fits both. A path with backslashes gets quotes, so that
- * Git Bash keeps them.
+ * Quotes a word for cmd.exe and PowerShell, or for PowerShell alone if no form fits both. A path with backslashes gets
+ * quotes, so that Git Bash keeps them.
  */
 const forWindows = (word: string): string => {
   if (PLAIN.test(word) && !POWERSHELL_SYNTAX.test(word)) return word;

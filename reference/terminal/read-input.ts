@@ -1,13 +1,16 @@
 /**
- * Reads what a person named or piped: a file, a pipe, a device. It may be larger than memory, or never
- * end, so each reader has its bound.
+ * Reads the input of a command from a file, a pipe or a device. The input may be larger than memory, or never end, so
+ * each reader has a size limit.
  */
 import { isUtf8 } from 'node:buffer';
 import { createReadStream } from 'node:fs';
 import { whyUnreadable } from '#reference/host/file-reason.ts';
 import { plainText } from '#reference/host/plain-text.ts';
 
-/** Everything up to `bytesMax`, and one byte more where there is more: whoever reads it refuses that. */
+/**
+ * Reads up to `bytesMax` bytes, and one more if the input is longer. The caller must check for that byte, and refuse
+ * the input.
+ */
 export const readAll = async (
   input: AsyncIterable<string | Buffer>,
   bytesMax: number,
@@ -34,7 +37,7 @@ const readWhole = async (input: AsyncIterable<Buffer>, bytesMax: number): Promis
 export const readNamed = (path: string, bytesMax: number): Promise<Buffer> =>
   readWhole(createReadStream(path), bytesMax);
 
-/** The same of a text, as UTF-8 whatever an editor made of it. Rejects if nobody can tell its letters. */
+/** Like `readNamed`, for a text file, which is converted to UTF-8. Rejects if its encoding is not recognised. */
 export const readNamedText = async (path: string, bytesMax: number): Promise<Buffer> => {
   const bytes = await readWhole(plainText(createReadStream(path)), bytesMax);
   if (isUtf8(bytes)) return bytes;
@@ -45,8 +48,8 @@ export const readNamedText = async (path: string, bytesMax: number): Promise<Buf
 const NEWLINE = 0x0a;
 
 /**
- * Lines as they come, empty ones too; one that is longer than `bytesMax` comes as soon
- * as that is known, cut, and its rest is passed over: it may never end.
+ * Yields the lines as they arrive, including empty ones. A line that is longer than `bytesMax` is yielded, incomplete,
+ * as soon as that is known. Its rest is skipped, because it may never end.
  */
 export async function* readLines(
   input: AsyncIterable<string | Buffer>,

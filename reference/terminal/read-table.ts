@@ -13,32 +13,35 @@ import { readNamedText } from './read-input.ts';
 const BYTES_MAX = 4_194_304;
 const ROWS_MAX = 10_000;
 const COLUMNS_MAX = 1_000;
-/** Lines that are not empty, the heading included. */
+/** The heading must be among this many lines. Empty lines do not count. */
 const TITLE_LINES_MAX = 20;
 const SEPARATORS = [',', ';', '\t'] as const;
 
 export interface Row {
-  /** Where it begins in the file. */
+  /** The line of the file at which the row begins. */
   readonly line: number;
-  /** One for each column, without the spaces around it. */
+  /** One cell for each column, without the spaces around it. */
   readonly cells: readonly string[];
-  /** As it stands in the file. */
+  /** The row exactly as it is in the file. */
   readonly text: string;
-  /** The cells of the lines inside its quoted cells that read like rows: a quotation mark may not be closed. */
+  /**
+   * The lines inside the row's quoted cells that look like rows, split into cells. They suggest an unclosed quotation
+   * mark.
+   */
   readonly inner: readonly (readonly string[])[];
 }
 
 export interface Heading {
   readonly line: number;
   readonly separator: string;
-  /** In lower case; '' for a column without a name. */
+  /** The names of the columns, in lower case; '' for a column without a name. */
   readonly columns: readonly string[];
 }
 
 export interface Table extends Heading {
   /** The words above the heading. */
   readonly title: string;
-  /** Without the empty ones. */
+  /** The rows that are not empty. */
   readonly rows: readonly Row[];
 }
 
@@ -47,7 +50,10 @@ export interface TableKind {
   readonly needed: readonly string[];
   /** Tells a row from a title, or from the second line of a long cell. */
   readonly isRow: (cellOf: (column: string) => string) => boolean;
-  /** `isRow` is true for ordinary text too, so the caller judges `inner`. Otherwise a row with one is refused. */
+  /**
+   * If true, the caller judges `inner`, because `isRow` also accepts ordinary text. Otherwise a row with `inner` lines
+   * is refused.
+   */
   readonly keepsInner?: boolean;
 }
 
@@ -98,7 +104,10 @@ const findHeading = (lines: readonly string[], { needed }: TableKind): Heading |
   return undefined;
 };
 
-/** The lines, with a heading whose quoted cell has several lines in the first of them. Line numbers stay. */
+/**
+ * Joins the lines of a heading that has a line break in a quoted cell. Empty lines are left behind, so line numbers do
+ * not change.
+ */
 const withWholeHeading = (lines: readonly string[], kind: TableKind): readonly string[] => {
   const isOpen = (text: string): boolean => text.split('"').length % 2 === 0;
   const found = findHeading(lines, kind)?.line ?? TITLE_LINES_MAX;
@@ -180,7 +189,7 @@ const titleOf = (lines: readonly string[]): string =>
 
 /** The table in a text; undefined if no line names the needed columns. Throws an Error that names the line. */
 export const readTable = (text: string, kind: TableKind): Table | undefined => {
-  // What is copied from a page or a chat may have a fence of Markdown around it.
+  // Text that is copied from a page or a chat may have a Markdown code fence around it.
   const unfenced = linesOf(text).map((line) => (/^```\w*$/.test(line) ? '' : line));
   const lines = withWholeHeading(unfenced, kind);
   const heading = findHeading(lines, kind);

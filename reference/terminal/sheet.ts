@@ -1,8 +1,9 @@
 /**
- * Tables for spreadsheets: CSV as in RFC 4180. The mark at the beginning tells Excel that the text is UTF-8.
+ * Writes tables for spreadsheets, as CSV (RFC 4180). A byte order mark at the beginning tells Excel that the text is
+ * UTF-8.
  *
- * A text that begins like a formula gets a `'` before it, also where a spreadsheet that expects other separators would
- * begin a cell.
+ * A text that begins like a formula gets a `'` before it. So does a part of a text that would be a cell of its own in a
+ * spreadsheet that expects other separators.
  */
 import { textKind, type OutputKind } from '#reference/host/output-file.ts';
 import { printable } from './text.ts';
@@ -10,12 +11,12 @@ import { printable } from './text.ts';
 /** A text, or an amount such as `+10.50`. */
 export type Cell = string | { readonly amount: string };
 
-/** Begins a file, never what a terminal shows. */
+/** The byte order mark. It begins a file, but never the output on a terminal. */
 export const MARK = '\u{feff}';
 const LINE_END = '\r\n';
 const FORMULA = /(^|[,;\t\r\n])(?="*[=+\-@\t\r＝＋－＠])/g;
 
-/** Without formulas, and without characters that would move the cursor of a terminal. */
+/** Escapes formulas, and replaces characters that would move the cursor of a terminal. */
 const harmless = (text: string): string =>
   text.replace(/[^\t\r\n]+/g, (part) => printable(part)).replace(FORMULA, "$1'");
 

@@ -1,4 +1,4 @@
-/** Lines and columns for people's eyes. */
+/** Formats the output of commands for people: tables, lists of names with values, and times. */
 import chalk from 'chalk';
 import stringWidth from 'string-width';
 import { terminalColumns } from './fitted.ts';
@@ -8,7 +8,10 @@ import { asWritten } from './commands-here.ts';
 export { counted, printable, time };
 export { quoted } from './quoted.ts';
 
-/** Fields of answers with sentences of the kit, and so with commands of it. In all others, commands are people's text. */
+/**
+ * The fields of answers that hold the kit's own sentences, whose commands are rewritten. All other fields may hold a
+ * user's text.
+ */
 const OF_KIT = [
   'command',
   'commandThere',
@@ -22,7 +25,7 @@ const OF_KIT = [
   'risks',
 ];
 
-/** A JSON value in which every text can stand in a line of ours, the names of fields too. */
+/** Makes every string in a JSON value safe to print inside a line, including the names of fields. */
 export const allPrintable = <Value>(value: Value, field = ''): Value => {
   if (typeof value === 'string') {
     const text = printableInLine(value);
@@ -46,10 +49,10 @@ export const text = (value: unknown): string => {
 /** A date and time in a sentence: the Z stands for UTC. */
 export const timeInText = (milliseconds: number): string => `${time(milliseconds)}Z`;
 
-/** The date and time now, as a line of events begins: a node may run for days. */
+/** The current date and time, for the beginning of an event's line. It has the date because a node may run for days. */
 export const timeNow = (): string => timeInText(Date.now());
 
-/** Spaces up to a width in columns of the terminal: 李 takes two, and an accent of its own none. */
+/** The spaces that pad a cell to a width in terminal columns. 李 takes two columns, and a combining accent none. */
 const spacesFor = (cell: string, width: number): string =>
   ' '.repeat(Math.max(0, width - stringWidth(cell)));
 
@@ -96,7 +99,7 @@ export const table = (
   return [...lines(headings).map((line) => chalk.dim(line)), ...texts.flatMap(lines)];
 };
 
-/** A line for each fact that is there. */
+/** One line with the name and the value for each field that is neither null nor undefined. */
 export const pairs = (facts: object): string[] => {
   const known = Object.entries(facts as { readonly [name: string]: unknown }).filter(
     ([, each]) => each !== null && each !== undefined,

@@ -1,10 +1,10 @@
 /**
- * Words: the options of a command line.
+ * Parses the options of a command line, which the kit calls words.
  *
  * npm takes a `--flag` for itself unless `--` comes before it, so every option is a plain word: `nodes 5 loss 0.2`. A
- * flag that does arrive is another spelling of its word, see `readFlags`. A command declares the words it knows; what
- * it does not know is refused with the nearest one it does. A known word that has no effect gets a warning, see
- * `withoutIdle`.
+ * flag that does arrive is another spelling of its word, see `readFlags`. A command declares the words that it knows.
+ * An unknown word is refused, and the most similar known one is suggested. A known word that has no effect gets a
+ * warning, see `withoutIdle`.
  */
 import { Fault } from '#contracts/faults.ts';
 import { explained } from './fitted.ts';
@@ -20,9 +20,12 @@ export interface Word {
   readonly value?: string;
   readonly summary: string;
   readonly byDefault?: string;
-  /** Earlier versions do not know it. So people and scripts may have it as the TEXT after another word, or as a name. */
+  /**
+   * Whether earlier versions lack this option. Users and scripts may then use the word as the TEXT of another option,
+   * or as a name.
+   */
   readonly isNewer?: boolean;
-  /** After a word that needs a value, it is that value: `seed envelope`. */
+  /** Whether this word is read as a value if it follows an option that needs one: `seed envelope`. */
   readonly mayBeValue?: boolean;
 }
 
@@ -34,10 +37,12 @@ export interface ParsedArgs {
   readonly rest: readonly string[];
 }
 
-/** How to type a name that is also a word: names are found in any case, and words are not. */
+/**
+ * Capitalises a name that is also an option, so that it can be typed: options are case-sensitive, and names are not.
+ */
 export const capital = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
-/** Edits between two words, to find what was meant; two letters that changed places are one (optimal string alignment). */
+/** The edit distance between two words. Swapping two adjacent letters counts as one edit (optimal string alignment). */
 export const distance = (left: string, right: string): number => {
   let above: number[] = [];
   let row = Array.from({ length: right.length + 1 }, (_, index) => index);
@@ -79,7 +84,7 @@ export const withoutValueMark = (word: string): string => word.replace(VALUE_MAR
 
 /** A command line whose flags are turned into words. */
 export interface Flags {
-  /** For `readWords`. The value of a flag never equals a word, so it is safe to look for `json` here. */
+  /** The arguments for `readWords`. The value of a flag never equals a word, so it is safe to look for `json` here. */
   readonly words: readonly string[];
   /** What to print in place of running the command. */
   readonly asksFor: 'help' | 'version' | undefined;
@@ -133,10 +138,10 @@ const unknownFlag = (name: string, optionSpec: OptionSpec): string => {
 };
 
 /**
- * Reads words against an option spec. At most `restMax` words may be none of it: names, files, DIDs.
- * Throws Fault `usage`: an unknown word, a word with two values or without its value. A value
- * is no word of the option spec: whoever means it says more than that one word, or `./data` of a file.
- * `endsWithText`: the last of the rest is a text, which people forget to put in quotes.
+ * Parses the arguments against an option spec. At most `restMax` of them may be operands, such as names, files or DIDs.
+ * Throws Fault `usage` for an unknown word, and for a word with two values or without its value. A value normally must
+ * not be the name of an option: the user must then write a longer text, or `./data` for a file. `endsWithText` means
+ * that the last operand is a text, which people forget to put in quotes.
  */
 export const readWords = (
   typed: readonly string[],
@@ -161,7 +166,8 @@ export const readWords = (
     const mayBeName = known.isNewer && rest.length === 0 && !word.includes('-');
     const way = mayBeName ? `. If it is a name, type "${capital(word)}"` : '';
     if (value === undefined) throw usage(`"${word}" needs a value (${known.value})${way}`);
-    // Else `pay bob 10 memo data DIR` would say "data", and take the directory for a currency.
+    // An option is refused as a value. Otherwise `pay bob 10 memo data DIR` would have the memo "data", and take the
+    // directory for a currency.
     const isText = known.value === 'TEXT' && optionSpec[value]?.isNewer === true;
     if (Object.hasOwn(optionSpec, value) && !isText && !optionSpec[value]!.mayBeValue) {
       throw usage(`"${word}" needs a value (${known.value}), but "${value}" is an option${way}`);
@@ -171,7 +177,7 @@ export const readWords = (
     if (values.get(word) === meant) printWarning(`"${word}" has no effect the second time`);
     else if (values.has(word)) throw usage(`"${word}" was given twice, with different values`);
     values.set(word, meant);
-    // A list goes on behind a comma, and a space after that ends the word.
+    // A value that ends with a comma is probably a list that a space has cut in two.
     text = known.value === 'TEXT' || value.endsWith(',') ? plain : undefined;
   }
   return { values, rest };
@@ -213,7 +219,9 @@ export const withoutIdle = (
 export const wordsBesides = ({ values }: ParsedArgs, used: readonly string[]): readonly string[] =>
   [...values.keys()].filter((word) => !used.includes(word));
 
-/** One of a closed list; undefined where the word was not said. Throws Fault `usage`. */
+/**
+ * The value of an option, which must be one of `choices`; undefined if the option was not typed. Throws Fault `usage`.
+ */
 export const oneOf = <Choice extends string>(
   { values }: ParsedArgs,
   word: string,
@@ -261,7 +269,7 @@ export const share = (
 export const shareText = (number: number): string =>
   number.toLocaleString('en', { maximumSignificantDigits: 17 });
 
-/** The help of an option spec: a line a word. */
+/** The help for an option spec, with one entry for each option. */
 export const describeWords = (optionSpec: OptionSpec, columns?: number): string[] => {
   const rows = Object.entries(optionSpec).map(([word, { value, summary, byDefault }]) => [
     value === undefined ? word : `${word} ${value}`,
