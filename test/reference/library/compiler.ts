@@ -14,12 +14,12 @@ export const LIBRARY: readonly string[] = Object.entries(exports)
   .filter(([, target]) => typeof target === 'object' && target.types?.includes('/library/'))
   .map(([name]) => name.slice(2));
 
-/** As the compiler writes places, also on Windows. */
+/** The absolute path of a file, with forward slashes as the compiler writes it, also on Windows. */
 const placeOf = (file: string): string => path.join(ROOT, file).replaceAll('\\', '/');
 const sourceOf = (name: string): string => placeOf(`reference/library/${name}.ts`);
 const exampleOf = (name: string): string => placeOf(`test/reference/library/example-${name}.mts`);
 
-/** In memory, at places from which their imports are found. */
+/** The examples as files in memory, at paths from which their imports are found. */
 const exampleFiles = new Map(examples.map(({ name, code }) => [exampleOf(name), code]));
 
 /** What users may have set, in a clone: `murmuration-kit/clocks` is `reference/library/clocks.ts`. */
@@ -33,7 +33,7 @@ const options: ts.CompilerOptions = {
   noEmit: true,
   allowImportingTsExtensions: true,
   skipLibCheck: true,
-  // Else a union is printed in the order in which its members were met.
+  // Without this option, a union is printed in the order in which its members were met.
   stableTypeOrdering: true,
   paths: { 'murmuration-kit/*': [sourceOf('*')] },
 };

@@ -11,7 +11,7 @@ export interface Example {
   readonly code: string;
   /** Exactly what it prints. */
   readonly output: string;
-  /** 1 for a test that is meant to fail. */
+  /** The expected exit code: 1 for a test that is meant to fail. */
   readonly exitCode: number;
 }
 

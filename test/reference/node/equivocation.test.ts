@@ -100,7 +100,7 @@ describe('an author who signs two children of one record and tells each to anoth
       // The smaller one counts, once.
       expect(balancesOf(cluster, ann)[LIAR]).toBe(-5_100n);
 
-      // Frozen: nothing it signs after that counts, on either branch.
+      // The author is frozen: nothing that it signs after the fork counts, on either branch.
       const before = balancesOf(cluster, ann);
       const more = [smaller!, larger!].map((after) => liar.sign({ after, to: cem, amount: 100 }));
       liar.tell(ann, [announce(...more)]);
@@ -121,7 +121,7 @@ describe('a node whose own key signed two records after one, as a copy of its fo
     const pair = [ann, ben].map((to) => liar.sign({ after: first, to, amount: 100 }));
     liar.tell(ann, [announce(...pair)]);
     await run(cluster, 2_000);
-    cluster.crash(LIAR); // The liar, who has sat there since.
+    cluster.crash(LIAR); // This stops the liar, which has been using this address.
     await cluster.start(LIAR);
     const place = cluster.places[LIAR]!;
     const knowsIt = () => nodeOf(place).topics()[0]!.forked.length === 1;
@@ -152,7 +152,7 @@ describe('an author who signs many children of one record', () => {
       const last = children.at(-1)!;
       liar.tell(honest[0]!, [announce(last)]);
       await run(cluster, 1_000);
-      // An honest payment that has seen the largest of them: it must stay for good.
+      // This honest payment has seen the child with the largest id, so that child must stay for good.
       cluster.pay(1, 0, 100n);
       await run(cluster, 1_000);
       const shuffled = cluster.random.fork(seed).shuffle(children.slice(0, -1));

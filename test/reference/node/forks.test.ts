@@ -35,7 +35,7 @@ describe('the children of a fork', () => {
       const last = children.at(-1)!;
       tell(honest[0]!, last);
       await run(cluster, 1_000);
-      // An honest payment that has seen the largest of them: it must stay for good.
+      // This honest payment has seen the child with the largest id, so that child must stay for good.
       cluster.pay(1, 0, 100n);
       await run(cluster, 1_000);
       const shuffled = cluster.random.fork(seed).shuffle(children.slice(0, -1));

@@ -65,7 +65,7 @@ describe('gossip persistence', () => {
     const cluster = await opened(directory, topic);
     await nodeOf(cluster.places[0]).keep();
 
-    // Another node of the same key, while the first one lives: only the folder is shared.
+    // Another node with the same key starts while the first one runs. They share only the folder.
     const other = proofCluster(directory);
     await other.start(0);
     const restored = nodeOf(other.places[0]);
@@ -79,7 +79,7 @@ describe('gossip persistence', () => {
     const directory = folder();
     const cluster = await opened(directory, topic);
     const expected = expectedOf(cluster, topic);
-    // A clean end: it saves by itself. Then its disk, its links and its memory are gone.
+    // The node stops cleanly, so it saves by itself. Then its disk, its links and its memory are gone.
     await settled(cluster, nodeOf(cluster.places[0]).stop());
 
     const again = proofCluster(directory);
@@ -228,7 +228,7 @@ describe('one number, one record (F18)', () => {
 
     let runs = 0;
     for (let at = 1; at <= operations; at++) {
-      // The oldest and the newest of what the disk may hold.
+      // The node restarts from the oldest and from the newest image that the disk may hold.
       for (const choose of [0, -1]) {
         const each = publishing();
         let images: readonly DiskImage[] = [];

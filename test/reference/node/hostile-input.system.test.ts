@@ -126,7 +126,7 @@ describe('F17: clocks of many authors', () => {
   it('are refused beyond so many components, before anything is asked of them', () => {
     const frames = referenceLayers.frames({ content });
     const { did } = mallory;
-    // Names that differ in one letter: no key, and nobody may look.
+    // These names differ only in their last characters and are not keys. The decoder must not get as far as them.
     const clockOf = (size: number) =>
       Object.fromEntries(
         Array.from({ length: size }, (_, index) => [

@@ -272,7 +272,7 @@ describe('F8: a wall clock', () => {
       expect(new Set(right.statuses.map((line) => line.split(' ').at(-1)))).toEqual(
         new Set(['accepted']),
       );
-      // The pace, too: intervals never see the wall clock.
+      // The pace is the same too, because intervals never use the wall clock.
       expect(await under(CLOCKS[what]!)).toEqual(right);
       expect(patient.gossip.digestIntervalMs).toBe(10_000);
     },

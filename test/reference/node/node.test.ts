@@ -94,7 +94,7 @@ describe('three nodes', () => {
         () => allAgree(cluster) && recordsOf(cluster.places[ALICE]!).length === 2,
       ),
     )
-      // A push, not a digest.
+      // The records arrive by a push, without waiting for a digest.
       .toBeLessThanOrEqual(300);
     expect(cluster.scheduler.now()).toBeGreaterThan(before);
   });
@@ -126,7 +126,7 @@ describe('an import', () => {
     const claims = claimsOf(cluster.places[ALICE]!);
     const orders = [claims, claims.toReversed(), createRandom('order').shuffle(claims)];
     for (const order of orders) {
-      // The same cooperative with empty disks.
+      // The same seed gives the same cooperative, with empty disks.
       const empty = await startCluster('import', 3);
       const taking = nodeOf(empty.places[BOB]).imported(TOPIC, order);
       await run(empty, 3_000);
@@ -180,7 +180,7 @@ describe('a crash', () => {
     await run(cluster, 1_500);
     for (const [from, to, amount] of PAYMENTS) {
       cluster.pay(from, to, amount);
-      // Short enough that several commits are under way at once.
+      // The pause is so short that several commits are under way at once.
       await run(cluster, 4, 4);
     }
     await run(cluster, 500);

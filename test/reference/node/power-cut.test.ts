@@ -28,7 +28,7 @@ const live = async (strike: Strike) => {
   await run(cluster, 1_500);
   for (let round = 0; round < 4; round++) {
     cluster.pay(round % 2, (round + 1) % 2, 10n);
-    // Short enough that several commits are under way at once.
+    // The pause is so short that several commits are under way at once.
     await run(cluster, 3, 3);
   }
   const lost: string[] = [];

@@ -102,7 +102,7 @@ describe('a newcomer', () => {
     const report = await run(
       planWithSteps([0, muted(2_500)], [100, pay(2)], [500, JOIN], [2_000, pay(3)]),
     );
-    // Two payments, the proposal of the grant, and the vote for it.
+    // The four records are two payments, the proposal of the grant, and the vote for it.
     expect(report).toMatchObject({ verdict: 'held', records: 4, acknowledged: 2, stable: 2 });
     expect(report.members).toMatchObject({ joined: 1, caughtUp: 1, paid: 1 });
     expect(report.members?.catchUpMs?.all).toBeGreaterThan(2_000);

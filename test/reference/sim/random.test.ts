@@ -20,7 +20,7 @@ const correlation = (left: readonly number[], right: readonly number[]): number 
 
 describe('seeded chance', () => {
   it('is xoshiro128** 1.1, as its authors publish it', () => {
-    // From the authors' C program with the state {1, 2, 3, 4}, as in the tests of rand_xoshiro (Rust).
+    // The values are from the authors' C program with the state {1, 2, 3, 4}, as in the tests of rand_xoshiro (Rust).
     const word = xoshiro128starstar([1, 2, 3, 4]);
     const words = Array.from({ length: 10 }, () => word());
     expect(words).toEqual([
@@ -78,7 +78,7 @@ describe('seeded chance', () => {
     const streams = Array.from({ length: 8 }, (_, index) => draws(root.fork(`${index}`), 4_000));
     for (const [at, left] of streams.entries()) {
       for (const right of streams.slice(at + 1)) {
-        // Five standard deviations of the correlation of 4 000 independent pairs.
+        // The bound is five standard deviations of the correlation of 4 000 independent pairs.
         expect(Math.abs(correlation(left, right))).toBeLessThan(5 / Math.sqrt(4_000));
       }
     }

@@ -8,7 +8,7 @@ describe('virtual time', () => {
     const scheduler = createScheduler(1_000);
     const ran: { timeMs: number; order: number }[] = [];
     for (let order = 0; order < 2_000; order++) {
-      // Few distinct times, so that most are shared.
+      // There are few distinct times, so that most are shared.
       const timeMs = 1_000 + random.integer(50);
       scheduler.at(timeMs, () => ran.push({ timeMs, order }));
     }
@@ -101,7 +101,7 @@ describe('virtual time', () => {
       const scheduler = createScheduler(0);
       let asked = 0;
       const time = (): number => random.next() * 1_000;
-      // A number whose every use is counted.
+      // Each time is an object that acts as a number and counts its uses.
       for (let index = 0; index < count; index++) {
         const timeMs = time();
         const counted = {

@@ -143,7 +143,7 @@ it('waits for npm after Ctrl-C, and reports no failure', async () => {
   const { server, env } = await brokenRegistry();
   const program = join(cloneWithoutPackages(), 'reference/start/install.mjs');
   const { child, ended } = launch(process.execPath, [program], { env, detached: true });
-  // Before the connection is reset, so npm is still at work.
+  // The signal is sent before the connection is reset, so npm is still at work.
   server.prependOnceListener('connection', () => process.kill(-child.pid!, 'SIGINT'));
   const { code, err } = await ended;
   expect([code, child.signalCode]).toEqual([130, null]);

@@ -124,7 +124,7 @@ describe('a node that has been through everything', () => {
     await run(cluster, 3_000);
     await partAndHeal(cluster);
     await lie(cluster);
-    // What the simulator has no way to: a disk that fails, a topic that is no ledger, an operator.
+    // The simulator cannot produce these cases: a disk that fails, a topic that is not a ledger, an operator.
     const record = { id: 'x', topic: 'garden:plans', author: node.did, sequence: 1 };
     const others: NodeEvent[] = [
       { event: 'failed', reason: 'no space left on device' },
@@ -160,7 +160,7 @@ describe('a node that has been through everything', () => {
     await control.close();
     observeProcess(store);
     listen(store.readings());
-    // Parts that not every node has: what they would be asked.
+    // Not every node has these parts, so stand-ins answer what the gauges would ask them.
     registerGauges({
       telemetry: store,
       gossips: new Map(),

@@ -68,7 +68,7 @@ describe('notices', () => {
 
   test('that contradict an earlier one count for nothing; the same again does', () => {
     expect(factsOf(notice, replaced(alice, two), notice)).toEqual(['1 alice one', '3 alice one']);
-    // One key for two members, and a way back to a key that was replaced.
+    // The later notices give one key to two members, and lead back to a key that was replaced.
     expect(factsOf(notice, replaced(bob, one), replaced(one, alice))).toEqual(['1 alice one']);
     expect(factsOf(notice, replaced(one, two), replaced(two, three))).toHaveLength(3);
   });

@@ -87,7 +87,7 @@ describe('discovery', () => {
   it.each([0, 15])('a liar who speaks every 10 s does not hide a peer that comes at %i s', (at) => {
     expect(hiddenSeconds(at, () => '10.0.0.66:7001')).toBe(0);
     expect(hiddenSeconds(at, (second) => `10.0.0.66:${7_000 + second}`)).toBe(0);
-    // On the computer of the peer itself.
+    // Here the false addresses are on the peer's own computer.
     expect(hiddenSeconds(0, (second) => `10.0.0.7:${8_000 + second}`)).toBe(0);
   });
 

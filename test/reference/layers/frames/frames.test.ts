@@ -24,7 +24,7 @@ const nonce = 'AAAAAAAAAAAAAAAAAAAAAA';
 const topic = 'ledger:hours';
 
 /**
- * One of every type.
+ * One message of every type.
  *
  * @typeTest
  */

@@ -128,7 +128,7 @@ describe('a packed body', () => {
       const [outcome] = frames.decoder().push(packedOf(Buffer.alloc(bytes, digits(40_000))));
       return outcome?.ok === false ? outcome.reason : '';
     };
-    // Read, and then found to be no JSON.
+    // The longest body is read, and is then refused because it is not JSON.
     expect(reasonOf(FRAME_BYTES_MAX)).toContain('json_malformed');
     expect(reasonOf(FRAME_BYTES_MAX + 1)).toContain(`expected at most ${FRAME_BYTES_MAX} bytes`);
   });

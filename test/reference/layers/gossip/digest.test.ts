@@ -81,7 +81,7 @@ describe('the interval between digests', () => {
       village.advance(500);
     }
     const during = saidOf(village, 'digest', ann).length;
-    // 50 s at about 10 s.
+    // The loop takes 50 s, and Ann sends a digest about every 10 s.
     expect(during - before).toBeGreaterThanOrEqual(4);
     expect(during - before).toBeLessThanOrEqual(7);
   });
@@ -110,7 +110,7 @@ describe('our own digests', () => {
       ann.hears(mallory.did, announce(orphan));
       village.advance(500);
     }
-    // 50 s: two at once, and one every five seconds after that.
+    // In these 50 s, Ann may send two digests at once, and one every five seconds after that.
     const digests = saidOf(village, 'digest').length;
     expect(digests).toBeGreaterThan(5);
     expect(digests).toBeLessThanOrEqual(2 + 10);

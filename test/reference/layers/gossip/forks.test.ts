@@ -36,7 +36,7 @@ describe('forks', () => {
     }
     const before = village.said.length;
     village.advance(800_000);
-    // Nothing differs: about ten digests each at the longest interval.
+    // Nothing differs, so each member sends about ten digests, at the longest interval.
     expect(village.said.length - before).toBeLessThan(30);
   });
 
@@ -153,7 +153,7 @@ describe('forks', () => {
               for (const _ of history) takes(member, random.shuffle(pastOf(record, history)));
             }
           });
-        // And everybody has heard a share of the rest, in an order of its own.
+        // Each member has also received a share of the other records, in an order of its own.
         for (const member of village.members) {
           for (const record of random.shuffle(history)) {
             if (random.next() < 0.5) takes(member, [record]);
@@ -251,7 +251,7 @@ describe('forks', () => {
     for (let order = 0; order < 60; order++) {
       const { ann } = facing();
       ann.carry(ann.gossip.import(0, [a, b].map(asJson)));
-      // One at a time, again and again, as answers to its questions come.
+      // The records arrive one at a time and repeatedly, as the answers to Ann's requests would.
       for (let round = 0; round < 3; round++) {
         for (const record of random.shuffle(records)) {
           ann.carry(ann.gossip.import(0, [asJson(record)]));

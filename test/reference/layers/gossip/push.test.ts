@@ -26,7 +26,7 @@ describe('push', () => {
     const record = village.members[0]!.publish();
     village.settle();
     const before = saidOf(village, 'announce').length;
-    // One announcement for each who saw it first, to all the others but the one it came from.
+    // Each member announces the record once, when it first sees it, to all peers but the one that it came from.
     expect(before).toBeLessThanOrEqual(3 + 3 * 2);
     for (const member of village.members.slice(1)) {
       member.hears(village.members[0]!.did, announce(record));

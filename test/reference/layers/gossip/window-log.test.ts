@@ -35,7 +35,7 @@ describe('what leaves', () => {
   });
 
   it('is all that is dated before', () => {
-    const old = write(mallory); // Dated 1 000 by the village.
+    const old = write(mallory); // `write` gives it the timestamp 1 000.
     const log = filled(old);
     expect(log.expire(1_000)).toEqual([]);
     expect(log.expire(1_001)).toEqual([old.id]);

@@ -119,7 +119,7 @@ describe('the reference ledger and the plain ledger', () => {
         for (const id of family) plain.forget(id);
         expect(observe(reference, records)).toEqual(observe(plain, records));
       }
-      // Stricter than the contract: any end may go, and whatever went may come again.
+      // This is stricter than the contract: any uncited record may be forgotten, and may then be added again.
       for (const { id } of records.filter((record) => uncited(record, records))) {
         reference.forget(id);
         plain.forget(id);

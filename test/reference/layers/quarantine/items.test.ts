@@ -80,7 +80,7 @@ describe('the items and a list that is filtered', () => {
   const limits: QuarantineLimits = { itemsMax: 8, bytesMax: 8_000, ttlMs: 100 };
   const share = { items: 2, bytes: 2_000 };
 
-  /** Oldest first; every rule in one line each. */
+  /** Makes the model: a list of items, oldest first, with each rule in its shortest form. */
   const createModel = () => {
     let items: QuarantineRecord[] = [];
     const bytesOf = (some: readonly QuarantineRecord[]): number =>

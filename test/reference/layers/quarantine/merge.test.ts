@@ -83,7 +83,7 @@ describe('a decision', () => {
           const batch = coming.slice(start, start + size + 1);
           const { decision } = mergeBatch(NOW, batch);
           const ids = idsIn(decision);
-          // Each entry given, and beside them those that had waited and were decided now.
+          // The decision lists each entry of the batch, and also the entries that had waited and were decided now.
           const released = [...ids];
           for (const { id } of batch) {
             expect(released).toContain(id);

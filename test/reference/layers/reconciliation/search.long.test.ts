@@ -10,7 +10,7 @@ describe('100 000 records, of which one side holds half', () => {
     const asker = holdingOf(all.filter(({ sequence }) => sequence <= 5_000));
     const bill = catchUp(asker, holdingOf(all));
     expect(asker.log.count).toBe(100_000);
-    // 30 MB of records, a mebibyte an answer.
+    // The missing records have 30 MB, and an answer carries one mebibyte.
     expect(bill.rounds).toBeLessThanOrEqual(35);
     expect(bill.talkBytes).toBeLessThan(0.02 * 50_000 * ID_BYTES);
   });

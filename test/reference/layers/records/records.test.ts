@@ -290,7 +290,7 @@ const edge = (change: Partial<Draft<'icn/trust/1'>> = {}): Draft<'icn/trust/1'> 
   body: { subject: bob.did, score: 0.5, expiresAt: 1_800_000_000_000 },
   ...change,
 });
-/** Signed as any author could sign it, whatever it says; then through JSON, as on the wire. */
+/** Signs any draft, valid or not, as any author could. The record then passes through JSON, as on the wire. */
 const sealed = (draft: object, signer: Signer = alice): Json =>
   JSON.parse(JSON.stringify(records.sign(draft as Draft, signer))) as Json;
 const statusOf = (value: Json): string => {
@@ -544,7 +544,7 @@ describe('a record', () => {
       certificate: 'c'.repeat(64) as never,
       body: {
         accounts: Array.from({ length: LINES_MAX }, () => widest),
-        memo: '\u0001'.repeat(MEMO_BYTES_MAX), // One byte of memo, and six of JSON.
+        memo: '\u0001'.repeat(MEMO_BYTES_MAX), // Each byte of this memo takes six bytes in JSON.
         contract: 'd'.repeat(64),
         refunds: 'e'.repeat(64) as never,
       },
@@ -660,7 +660,7 @@ describe('a Hello', () => {
   ])('%s is neither answered nor believed', (_name, stranger) => {
     const odd = { mine, theirs: stranger, binding };
     expect(() => records.proveHello(odd, alice)).toThrow(/no Hello to prove/);
-    // Signed all the same, by somebody who does not ask.
+    // The test signs the proof anyway, as a peer without that check would.
     const text = content.canonicalize({
       purpose: 'icn/v1/hello',
       signer: stranger.did,

@@ -61,7 +61,7 @@ const cooperative = async (nodes: number, options: MixedOptions, own = 0) => {
       const proposed = await answerOf(cluster, at(own).council.propose(grant()));
       return proposed.ok ? 'signed' : proposed.status;
     },
-    /** Such as `1 of 2,3`. */
+    /** How many answers are missing, and the indices of the stewards who may give them, such as `1 of 2,3`. */
     awaited(): string {
       const wait = at(own).home().councilWait;
       const indices = wait?.stewards.map((did) => places.findIndex((each) => each.did === did));

@@ -167,7 +167,7 @@ describe('stewards decide about entries of an added currency', () => {
     await runUntil(cluster, isAlike);
     expect(await payEur(cluster, cleo, eli, 10n)).toMatchObject({ status: 'sequence_conflict' });
     const [fork] = nodeOf(anna).conflicts(EUR);
-    // Not the one that stands without a decision.
+    // The chosen child is not the one that stands without a decision.
     const chosen = fork!.conflict.children.at(-1)!;
     const notice = nodeOf(anna).decisions.checkpoint([chosen]);
     if (!notice.ok) throw new Error(notice.reason);

@@ -8,7 +8,10 @@ import { allAgree, nodeOf, run, runUntil, startCluster } from '#test/support/clu
 
 const PER_SECOND = 1_000;
 const SECONDS = 0.5;
-/** From the last entry until the last node has it: windows, links and disks, and no digest. */
+/**
+ * The time from the last entry until the last node has it. It allows for batching, links and disks, but not for waiting
+ * for a digest.
+ */
 const LAST_MS_MAX = 300;
 
 const counted = (cluster: Cluster, event: NodeCount): number =>
@@ -44,7 +47,7 @@ describe('a thousand entries a second', () => {
     expect(counted(cluster, 'rate_exceeded')).toBe(0);
     expect(tookMs).toBeLessThanOrEqual(LAST_MS_MAX);
     expect(allAgree(cluster)).toBe(true);
-    // Of three nodes together, one message a peer: each of six directions is below the limit.
+    // `perSecond` counts what all three nodes sent to each peer. The average of the six directions is below the limit.
     expect(perSecond / 6).toBeLessThan(BUDGETS.Partner.messagesPerSecondMax);
   });
 });

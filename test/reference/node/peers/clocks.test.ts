@@ -14,7 +14,7 @@ const [ben, cem, dora, eve] = ['ben', 'cem', 'dora', 'eve'] as unknown as [Did, 
 
 describe('a nonce', () => {
   it('says when it was made, as a UUID of version 7 does', () => {
-    // The example of RFC 9562, appendix A.6.
+    // This is the example of RFC 9562, appendix A.6.
     const uuid = Buffer.from('017f22e279b07cc398c4dc0c0c07398f', 'hex');
     const nonce = nonceAt(START_MS, uuid);
     expect(timeOf(nonce)).toBe(START_MS);

@@ -39,7 +39,7 @@ describe('a delta', () => {
     const delta = ben.shorten(0, digest, true);
     expect(delta.clock).toEqual({ a: 1, b: 2, c: 4 });
     expect(delta.base).toBe(content.hash('{"b":1,"c":5,"d":1,"e":1}'));
-    // As text, because the order of the authors decides which runs a pull asks for first.
+    // The digests are compared as text, because the order of the authors decides which runs a pull asks for first.
     expect(JSON.stringify(ann.expand(0, delta))).toBe(JSON.stringify({ ok: true, value: digest }));
   });
 

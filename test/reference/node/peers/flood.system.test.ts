@@ -24,7 +24,7 @@ const begin = async (seed: string, score: number) => {
   cluster.pay(FLOODER, 0, 100n);
   await run(cluster, 1_000);
   const [ann, ben, flooder] = cluster.places as readonly [NodePlace, NodePlace, NodePlace];
-  // Ben as well: what he says of it would make it Known to Ann.
+  // Ben attests the same score. Otherwise his trust in the flooder would make it Known to Ann.
   const attested = [ann, ben].map((place) => nodeOf(place).attest(flooder.did, score, 1));
   await run(cluster, 3_000);
   await Promise.all(attested);
@@ -154,7 +154,7 @@ describe('a flood of a thousand messages a second', () => {
     expect(counted(ann, event)).toBeGreaterThan(5);
     expect(counted(ann, event)).toBeLessThan(200);
     expect(counted(ann, 'peer_ignored')).toBeGreaterThan(500);
-    // Not of its attestations either, until that has worn off.
+    // Ann ignores its messages about attestations too, until its bad conduct has worn off.
     say({ type: 'announce', topic: TRUST_TOPIC, records: [], ids: [inventedId('x')] });
     const before = counted(ann, 'peer_ignored');
     await run(cluster, 200);

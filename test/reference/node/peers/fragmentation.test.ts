@@ -52,7 +52,7 @@ const listsOf = (message: TopicMessage): { readonly [name: string]: readonly Jso
     }),
   );
 
-/** All but the lists, and but `done`. */
+/** The fields of a message, except for its lists and `done`. */
 const restOf = (message: TopicMessage): object => {
   const idRuns = [...Object.keys(listsOf(message)), 'done'];
   return Object.fromEntries(Object.entries(message).filter(([name]) => !idRuns.includes(name)));

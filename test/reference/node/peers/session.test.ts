@@ -356,7 +356,7 @@ describe('a session', () => {
       dripping.scheduler.runUntil(second * 1_000);
       dripping.fake.saysBytes(frame.subarray(second - 1, second));
       slow.scheduler.runUntil(second * 1_000);
-      // A whole frame every ten seconds, in ten pieces.
+      // The slow peer sends a whole frame every ten seconds, in ten pieces.
       const piece = Math.ceil(frame.length / 10);
       const part = (second - 1) % 10;
       slow.fake.saysBytes(frame.subarray(part * piece, (part + 1) * piece));
@@ -414,7 +414,7 @@ describe('a session', () => {
     expect([fast.counted.length, fast.fake.closing]).toEqual([MALFORMED_MESSAGES_MAX + 1, true]);
     fast.fake.says(digest);
     expect(fast.received).toEqual([]);
-    // As often as it is forgiven again: a peer of another release.
+    // This peer is like one of another release: it sends malformed messages only as fast as they are forgiven.
     const slow = meet();
     for (let time = 1; time <= 100; time++) {
       slow.scheduler.runUntil(time * MALFORMED_MESSAGE_SPACING_MS);
@@ -436,7 +436,7 @@ interface Spot {
   readonly unanswered: string[];
   /** Times at which it dialled. */
   readonly dials: number[];
-  /** So much later than the network it hears that a dial has led to a link. */
+  /** The delay after which it learns from the network that a dial has led to a link. */
   lateMs: number;
 }
 
@@ -885,7 +885,7 @@ describe('peering', () => {
     const [left, right] = spots as [Spot, Spot];
     const stranger = network.transport('10.0.0.99:7000', cem.did);
     let links = 0;
-    // Again and again, so that no place is free when a silent one is cut.
+    // The stranger dials again and again, so that no place is free when a silent link is cut.
     for (let atMs = 0; atMs < 30_000; atMs += 500) {
       scheduler.after(atMs, () =>
         stranger.dial(left.address, undefined, (result) => {

@@ -38,7 +38,7 @@ it(`F22: ${ROUNDS} disconnects leave no timer, no link and no peer behind`, asyn
   const before = state();
   for (let round = 0; round < ROUNDS; round++) {
     const [near, far] = round % 2 === 0 ? [alice!, bob!] : [charlie!, alice!];
-    // Told by the node, or by the network in the middle of whatever was under way.
+    // The node cuts the link, or in every tenth round the network does, in the middle of whatever is under way.
     if (round % 10 === 9) cluster.network.partition([near.address], [far.address]);
     else nodeOf(near).cut([far.did]);
     cluster.runFor(round % 10 === 9 ? 8_000 : 120);

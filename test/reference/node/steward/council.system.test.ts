@@ -106,7 +106,7 @@ describe('a checkpoint', () => {
     await runUntil(cluster, () => stewards.every((place) => acceptedAt(place) === 1));
     expect(standing(first)?.settled).toBe(true);
     expect(standing(three)).toMatchObject({ standing: 'stands', settled: false });
-    // The larger id, which no rule would choose: people vote for it.
+    // The proposal names the larger id, which no rule would choose, so people must vote for it.
     const { council } = nodeOf(stewards[0]);
     expect((await proposeAt(cluster, 0, [four.id])).ok).toBe(true);
     await run(cluster, 5_000);
@@ -116,7 +116,7 @@ describe('a checkpoint', () => {
     await runUntil(cluster, () => stewards.every((place) => acceptedAt(place) === 2));
     expect(standing(three)).toMatchObject({ standing: 'fork', settled: false });
     expect(standing(four)).toMatchObject({ standing: 'stands', settled: true });
-    // Two smaller ones: of an unsettled fork only the two smallest children would be kept.
+    // Two children with smaller ids arrive. An unsettled fork would keep only its two smallest children.
     say(one, two);
     await run(cluster, 60_000);
     for (const place of stewards) {

@@ -79,7 +79,7 @@ const oneChain = (places: readonly NodePlace[]): boolean => {
   return chains.every((chain) => chain.every((id, index) => id === chains[0]![index]));
 };
 
-/** Per steward that runs: whether each number has one vote, in what any node holds. */
+/** Lists each correct steward that voted for two proposals of one epoch and number, in any running node's records. */
 const voteTwice = (cluster: Cluster, correct: readonly NodePlace[]): readonly string[] => {
   const words = new Map<string, Set<RecordId>>();
   for (const place of cluster.places) {
@@ -188,7 +188,7 @@ describe('whatever the schedule', () => {
       proposeAt(who);
       await run(cluster, random.next() * 4_000);
       if (random.next() < 0.5) {
-        // Perhaps just between signing and sending: what was not durable is lost with the power.
+        // The crash may come just between signing and sending. Whatever was not durable is lost.
         cluster.crash(who.index, random.next());
         await run(cluster, 500);
         await cluster.start(who.index);

@@ -162,7 +162,7 @@ describe('a member who joins later', () => {
   test('waits if a notice has no room for so many', async () => {
     const cluster = await startCluster('many join', STEWARDS, { stewards: STEWARDS });
     await run(cluster, 1_000);
-    // Keys whose nodes do not run: a notice needs only their DIDs.
+    // The nodes of these keys do not run, because a notice needs only their DIDs.
     const members = Array.from({ length: 25 }, (_, at) => ({
       account: createSigner(new Uint8Array(32).fill(at + 1)).did,
       name: `Zoë ${at}`,

@@ -144,7 +144,7 @@ describe('a replaced key', () => {
     await runUntil(cluster, () => nodeOf(ben).council.replacements().length === 1);
     cluster.crash(0);
     const others = places.slice(1);
-    // One after the other: each step finds another steward's node that was just started.
+    // Two nodes restart in turn, so each step finds another steward's node that was just started.
     for (const index of [1, 2]) {
       const before = nodeOf(places[3]).council.view().accepted;
       await runUntil(cluster, () => nodeOf(places[3]).council.view().accepted > before);
@@ -155,7 +155,7 @@ describe('a replaced key', () => {
     await cluster.start(0);
     await runUntil(cluster, () => allAgree(cluster) && isDone(anna));
     expect(anna.balances(TOPIC).get(by.did)).toBe(5_000n);
-    // A checkpoint, a ruling and a grant after the notice, each once.
+    // The notice is followed by one checkpoint, one ruling and one grant.
     expect(
       nodeOf(anna)
         .council.certificates()

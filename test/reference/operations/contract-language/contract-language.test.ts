@@ -569,7 +569,7 @@ describe('laws', () => {
         fc.constantFrom(0n, 20n, 10_000n),
         (body, hours, helper, fallsMax) => {
           const document = documentOf({ parameters, body }, { count: int(3) });
-          // Deeper than JSON may be here: not a matter of these laws.
+          // A document may be nested more deeply than JSON may be here. These properties are not about that case.
           fc.pre(content.canonicalize(document).ok);
           const contract = read(document);
           const call = callOf(
@@ -578,7 +578,7 @@ describe('laws', () => {
           );
           const before = JSON.stringify(contract.initial);
           const outcome = contract.run(contract.initial, call);
-          // Alike again, and alike where the document was written in another order.
+          // A second run gives the same outcome, and so does the document with its keys in another order.
           expect(contract.run(contract.initial, call)).toEqual(outcome);
           const other = read(turned(document));
           expect([other.id, other.run(other.initial, call)]).toEqual([contract.id, outcome]);
@@ -604,7 +604,7 @@ describe('laws', () => {
       ),
       { numRuns: 400 },
     );
-    // Neither all refused nor all accepted, or the laws would say nothing.
+    // Some calls must be accepted and some refused, or the properties would show nothing.
     expect(seen.get('moved') ?? 0).toBeGreaterThan(10);
     expect(seen.get('not_permitted') ?? 0).toBeGreaterThan(3);
   });

@@ -318,7 +318,7 @@ it('serves the holder of the token, with commands that run as printed', async ()
 
   await inProcess('fault', 'cut', didOf(1), 'data', directory);
   const { attention, commands } = (await sceneOf(control, {})).nodes[0]!;
-  // The commands of the other notices.
+  // These are the commands of the other notices.
   const others = [
     'status',
     'peers',

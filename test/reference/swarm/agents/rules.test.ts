@@ -67,7 +67,7 @@ describe('version-votes: and a quorum of holders of that version', () => {
   it('never begins: nobody can be the first to see enough holders', () => {
     for (const played of inHonestTimes('version-votes')) {
       expect(played.rounds).toHaveLength(60);
-      expect(shares(played), `in ${told(played)}`).toEqual([1]); // The writer itself.
+      expect(shares(played), `in ${told(played)}`).toEqual([1]); // Only the writer accepts.
     }
   });
 
@@ -99,7 +99,7 @@ describe('direct-votes: a quorum of votes for that very id, each from its voter'
     const direct = run({ ...setting, rule: 'direct-votes' });
     const relayed = run({ ...setting, rule: 'relayed-votes' });
     expect(direct.isLive && relayed.isLive).toBe(true);
-    // Measured over many seeds: 79 and 7.
+    // Over many seeds, 79 rounds were measured for direct votes, and 7 for relayed ones.
     expect(direct.rounds.length, `in ${told(direct)}`).toBeGreaterThan(40);
     expect(direct.rounds.length, `in ${told(direct)}`).toBeLessThan(160);
     expect(relayed.rounds.length, `in ${told(relayed)}`).toBeLessThan(11);

@@ -95,7 +95,7 @@ describe('rounds', () => {
     const { rounds } = runMessages({ ...plain, fanOut: 1 });
     const pushes = rounds.reduce((sum, { messages }) => sum + messages.push, 0);
     expect(pushes).toBeGreaterThanOrEqual(299);
-    expect(pushes / 300).toBeLessThan(2); // Measured at a million: 1.33 an agent.
+    expect(pushes / 300).toBeLessThan(2); // Among a million agents, 1.33 pushes for each were measured.
     const [first] = rounds;
     expect(first!.messages.push_pull).toBe(first!.contacts);
     expect(first!.bytes).toBeLessThan(60 * first!.contacts + 10 * 300);

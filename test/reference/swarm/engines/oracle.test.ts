@@ -18,7 +18,7 @@ describe('the oracle', () => {
   it('gives the reference rounds', () => {
     const rounds = (fanOut: number): number[] =>
       SIZES.map((agents) => expectedRounds({ agents, fanOut, silentShare: 0 }));
-    // Measured: 3, 6, 9, 12, 14, 16. Among a hundred the mean field is one high.
+    // The measured rounds are 3, 6, 9, 12, 14, 16. Among a hundred agents, the mean field gives one too many.
     expect(rounds(1)).toEqual([3, 7, 9, 12, 14, 16]);
     expect(rounds(3)).toEqual([2, 4, 5, 7, 8, 9]);
   });
@@ -85,7 +85,7 @@ describe('the luck of silent agents', () => {
       const chance = lateChance(swarm, late);
       expect(later, `${late} late`).toBeLessThan(runs * chance + spreadOf(runs, chance));
     }
-    // Not for want of late ones: what is within two for all without silence is not so here.
+    // Late runs do occur: without silent agents every run is within two rounds of the oracle, but not here.
     expect(rounds.at(-1)).toBeGreaterThan(expected + ORACLE_ROUNDS_OFF_MAX);
   });
 
@@ -131,7 +131,8 @@ describe('every run is near the oracle', () => {
   });
 
   it('would find a rumour that travels several hops in a round', () => {
-    // The same contacts without the double buffer: who heard it in this round tells it in this round.
+    // This uses the same contacts without the double buffer: an agent passes the rumor on in the round in which it
+    // arrives.
     const overlay = flatOverlay(10_000);
     for (const fanOut of [1, 3]) {
       const knows = new Set([0]);

@@ -98,7 +98,7 @@ describe('the skipping engine beside the bulk engine', () => {
         );
       const expected = sampleOf(bulk, 0);
       const differing = (engine: Engine): string[] => {
-        // Other seeds than those of the bulk engine: the chi-square needs independent samples.
+        // The seeds differ from those of the bulk engine, because the chi-square needs independent samples.
         const sample = sampleOf(engine, runs);
         return Object.keys(sample[0]!).filter(
           (name) =>

@@ -116,7 +116,8 @@ describe('the draw of a committee', () => {
     for (let epoch = 0; epoch < 500; epoch++) {
       for (const agent of committeeOf(20, 5, { seed: 3, epoch })) seats[agent]!++;
     }
-    // 500 draws of 5 of 20: 125 each. Chi-square with 19 degrees of freedom: 43.8 is passed once in 1 000.
+    // 500 draws of 5 of 20 give each agent 125 seats on average. Chi-square with 19 degrees of freedom exceeds 43.8
+    // once in 1 000.
     const chi = seats.reduce((sum, each) => sum + (each - 125) ** 2 / (125 * 0.75), 0);
     expect(chi).toBeLessThan(43.8);
   });

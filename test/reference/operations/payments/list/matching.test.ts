@@ -59,7 +59,7 @@ it.each([
   expect(bothWays(one, other)).toEqual(['paid', 'paid']);
 });
 
-// Each row: a memo, and what it is saved as. Many of the forms are those of LibreOffice 7.4.
+// Each row has a memo, and the forms in which it is saved. Many of the forms are those of LibreOffice 7.4.
 it.each([
   ['3/4', '03/04/26', '3月4日', '4-Mar', '03. Apr', '0.75', '46085'],
   ['3.4.', '03.04.26'],
