@@ -30,7 +30,7 @@ const methodsOf = async (version: Version) =>
     ).methods,
   );
 
-/** Such as `GET /events`. They are not exported, so they are read from the stored source. */
+/** The routes of a release, such as `GET /events`. They are not exported, so they are read from the stored source. */
 const routesOf = (version: Version): readonly string[] => {
   const source = readFileSync(join(releasedFolder(version), layoutOf(version).routes), 'utf8');
   return source.match(/(?<=^ +')[A-Z]+ \/\w*(?=':)/gm) ?? [];

@@ -41,7 +41,7 @@ const ALL = Object.values(DIDS).sort();
 const MOTION = 'e70679c050667f58dd70c49870a0e698f6ddd9376db31ebc919b646b038511cd';
 const CERTIFICATE = '67d8aacd613d8d5e26c32d313299c22d1653cdbea88536caf21457efa7e73034';
 
-/** Of all 28 records of the council, as the release computed it. */
+/** The fingerprint of all 28 records of the council, as the release computed it. */
 const FINGERPRINT = '47b3eb6c13dddedca826b0ac0d1a8f8eadebfd9573dc4ad7a089877826a0cf1b';
 
 /** A member who uses today's program in this directory. */

@@ -63,7 +63,7 @@ const [clone = '', folder = ''] = process.argv.slice(2).map((path) => resolve(pa
 const write = (name: string, value: object): void =>
   writeFileSync(join(folder, name), `${JSON.stringify(value)}\n`);
 
-/** Without the commands and words that the release does not have. */
+/** The release's answers to `TYPED`, without the commands and words that the release does not have. */
 const answers = () => {
   const scratch = mkdtempSync(join(tmpdir(), 'murmuration-record-'));
   const known = TYPED.filter((typed) => Object.hasOwn(scriptsOf(clone), typed.split(' ', 1)[0]!))
