@@ -86,7 +86,7 @@ describe('a late joiner with the plain gossip', () => {
       const cluster = await startCluster(`late at ${what}`, 3, { layersOf });
       await run(cluster, 2_000);
       cluster.crash(2);
-      // More than a frame of the plain gossip holds.
+      // 300 entries are more than a frame of the plain gossip holds.
       for (let entry = 0; entry < 300; entry++) {
         cluster.pay(entry % 2, (entry + 1) % 2, 10n);
         await run(cluster, 20, 20);
@@ -114,7 +114,7 @@ const observe = (knowledge: Knowledge) => ({
   ordered: knowledge.ordered(),
   depths: knowledge.ordered().map((id) => knowledge.depth(id)),
   clocks: knowledge.ordered().map((id) => entriesOf(knowledge.clockOf(id))),
-  // In the order of a chain; how a run tells the branches of a fork is left open.
+  // A run is in the order of its chain. The order of a fork's branches is left open, so such runs are sorted.
   runs: DIDS.flatMap((did) =>
     [1, 2, 5].map((from) => {
       const run = knowledge.run(did, from, from + 3);
