@@ -7,7 +7,7 @@ import type { TrustLayer } from '#contracts/trust.ts';
 import { create } from '#reference/layers/trust/trust.ts';
 import { NETWORK } from './village.ts';
 
-/** Names instead of keys: the layer compares DIDs and reads nothing in them. */
+/** Makes a DID from a name instead of a key: the layer compares DIDs and reads nothing in them. */
 export const didOf = (name: string): Did => `did:key:z6Mk${name}` as Did;
 
 export const ME = didOf('me');
@@ -27,7 +27,7 @@ export interface Word {
 /** The record in which an author says that. */
 export const attestation = (word: Word): SignedRecord<'icn/trust/1'> => {
   const { author, subject, score, sequence = 1, expiresAt = Number.MAX_SAFE_INTEGER } = word;
-  // Not a hash: what counts is that other words have other ids, and that one is smaller.
+  // The id is not a hash. It only matters that different attestations have different ids, which can be ordered.
   const id = JSON.stringify([author, subject, score, sequence, expiresAt, word.branch]) as RecordId;
   return {
     kind: 'icn/trust/1',

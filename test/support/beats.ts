@@ -5,8 +5,8 @@
 const BEAT_MS = 10;
 
 /**
- * For what waits: beats of a timer, counted. A loop that holds the thread counts as nothing. The first look
- * ends it, and gives milliseconds.
+ * Measures code that waits, by counting the beats of a timer. A loop that blocks the thread counts as nothing. The
+ * returned function stops the timer, and gives milliseconds.
  */
 export const countBeats = (): (() => number) => {
   let beats = 0;
@@ -17,7 +17,7 @@ export const countBeats = (): (() => number) => {
   };
 };
 
-/** For what computes: milliseconds of a processor that this process has used since. */
+/** Measures code that computes. The returned function gives the processor time used since this call, in ms. */
 export const countWork = (): (() => number) => {
   const before = process.cpuUsage();
   return () => {

@@ -44,7 +44,10 @@ const rules = [...ALWAYS_PACKED, ...JSON.parse(textOf('package.json')).files].ma
   pattern: patternOf(glob.replace(/^!/, '')),
 }));
 
-/** Without `dist/`, which is built for packing. A test in `test/package/` compares this list with the real package. */
+/**
+ * The files of the package, without `dist/`, which is built for packing. A test in `test/package/` compares this list
+ * with the real package.
+ */
 export const PACKAGE_FILES = CLONE_FILES.filter(
   (file) => rules.findLast(({ pattern }) => pattern.test(file))?.isPacked,
 );

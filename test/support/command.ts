@@ -25,7 +25,7 @@ export const MAIN = [join(ROOT, 'reference/start/start.mjs'), 'reference/main.ts
 
 /** How a command ended. */
 export interface Ran {
-  /** As a shell shows it: 128 and the number of the signal for whoever a signal ended. */
+  /** The exit code as a shell shows it: 128 plus the number of the signal, if a signal ended the process. */
   readonly code: number;
   readonly out: string;
   readonly err: string;
@@ -76,7 +76,7 @@ export interface Launch {
   readonly cwd?: string;
   /** A process group of its own, so that a terminal's Ctrl-C can be imitated. */
   readonly detached?: boolean;
-  /** Another user, where this one may say so. */
+  /** The user that runs the program. This process must have the right to change users. */
   readonly user?: { readonly uid: number; readonly gid: number } | undefined;
 }
 
@@ -172,7 +172,7 @@ export const inProcessOf =
     return ran;
   };
 
-/** The same with today's program. */
+/** Runs a `node` command of the current program in this process. */
 export const inProcess = inProcessOf({ node, reportFailure });
 
 const runHere = async (line: CommandLine, words: readonly string[]): Promise<Ran> => {

@@ -72,7 +72,7 @@ export interface Sketch {
   readonly timestamp?: number;
   /** The record that this one disputes: then it is a dispute, and has no lines. */
   readonly disputes?: RecordId | undefined;
-  /** Of a dispute. */
+  /** The reason of a dispute. */
   readonly reason?: string | undefined;
   /** The entry that it gives back. */
   readonly refunds?: RecordId | undefined;
@@ -148,18 +148,21 @@ export interface Move {
   readonly provider: number;
   readonly amount: number;
   readonly topic: Topic;
-  /** Undefined: after the author's last record. Else an older one, or none: mostly a fork. */
+  /**
+   * Chooses which of its own records the author follows, or none, which mostly makes a fork. If it is undefined, the
+   * author follows its last record.
+   */
   readonly back: number | undefined;
-  /** Undefined: everything that nobody cites yet. Else these. */
+  /** The indices of the records to cite. If it is undefined, the move cites the other authors' uncited records. */
   readonly cites: readonly number[] | undefined;
   readonly spoil: (typeof SPOILS)[number] | undefined;
-  /** Undefined: a payment for its own sake. Else about another record: which, counted from the last. */
+  /** The record that the move disputes or refunds, counted from the last. It is undefined for a plain payment. */
   readonly about: { readonly back: number; readonly how: 'dispute' | 'refund' } | undefined;
   /** The certificate that it names; none in a random history, unless a test says so. */
   readonly certificate?: RecordId | undefined;
 }
 
-/** Mostly nothing; once in `times` a value. */
+/** Generates undefined most of the time, and a value once in `times`. */
 const rarely = <Value>(times: number, arbitrary: fc.Arbitrary<Value>) =>
   fc.oneof({ weight: times - 1, arbitrary: fc.constant(undefined) }, { weight: 1, arbitrary });
 
@@ -274,11 +277,11 @@ export const build = (moves: readonly Move[]): readonly SignedRecord[] => {
 
 /** How records reach a ledger. */
 export interface Delivery {
-  /** Sorts the records: any order. */
+  /** A weight for each record. The records arrive in the order of their weights. */
   readonly order: readonly number[];
-  /** Comes again, each at a place of its own. */
+  /** The records that arrive again, each at a position of its own. */
   readonly again: readonly { readonly which: number; readonly when: number }[];
-  /** Never comes. */
+  /** The indices of the records that never arrive. */
   readonly lost: readonly number[];
 }
 

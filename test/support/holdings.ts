@@ -105,7 +105,7 @@ export interface Bill {
   /** Questions asked. */
   readonly rounds: number;
   readonly taken: number;
-  /** Of questions and answers, without the records. */
+  /** The bytes of questions and answers, without the records. */
   readonly talkBytes: number;
   readonly recordBytes: number;
 }

@@ -52,7 +52,7 @@ export const hostileReadings = () => {
     const text = content.canonicalize(claim);
     const again = text.ok ? content.parse(Buffer.from(text.value)) : text;
     outcomes.push(again.ok && JSON.stringify(again.value).length > 2);
-    // As a message, where the keys of a clock are somebody's names.
+    // The claim is also read as the clock of a digest, whose keys are names that a peer chooses.
     const digest = { type: 'digest', version: 1, topic: HOURS, clock: claim };
     const message = framed(Buffer.from(JSON.stringify(digest)));
     for (const outcome of frames.decoder().push(message)) outcomes.push(outcome.ok);

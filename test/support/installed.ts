@@ -10,7 +10,7 @@ import { DEADLINE_MS } from './deadline.ts';
 /** The name of the package, and of its command. */
 export const KIT = 'murmuration-kit';
 
-/** For what hangs: an installation from a git address compiles the kit. */
+/** The deadline for a command that hangs. It is long because an installation from a git address compiles the kit. */
 const NPM_MS = 2 * DEADLINE_MS;
 
 /** What npm has fetched before it need not ask for again. */
@@ -34,7 +34,7 @@ export const typeIn = (
   return within(line.join(' '), ended, NPM_MS);
 };
 
-/** The same for what must succeed; gives what it printed. */
+/** Runs a command line that must succeed, and gives what it printed. */
 export const doneIn = async (
   cwd: string,
   line: readonly string[],

@@ -24,7 +24,7 @@ export interface KillOptions {
   readonly rounds: number;
   /** Rounds that one store lives through. */
   readonly roundsPerStore: number;
-  /** Of the moments. */
+  /** The seed that chooses the moments of the kills. */
   readonly seed: string;
   /** An empty directory. */
   readonly directory: string;

@@ -25,7 +25,9 @@ export const createLiar = (cluster: Cluster, place: NodePlace) => {
     sign: ({ to, ...payment }: Payment): SignedRecord => liar.sign({ ...payment, to: to.did }),
     /** Dials a place, proves who it is and says these messages. */
     tell: (to: NodePlace, messages: readonly GossipMessage[]): void => liar.tell(to, messages),
-    /** The same, and goes on talking. */
+    /**
+     * Dials a place and proves who it is, like `tell`. Then `begun` gets a function that sends messages on that link.
+     */
     talk: (to: NodePlace, begun: (say: (message: GossipMessage) => void) => void): void =>
       liar.talk(to, begun),
   };

@@ -30,7 +30,7 @@ export interface LinkPair {
   readonly rightDid?: Did;
   /** Somebody whom `right` is not. */
   readonly wrongDid?: Did;
-  /** Where the address says who is there: the same place, and somebody else. */
+  /** Gives the same address with another identity. Only transports whose addresses include an identity have it. */
   wrongAddress?(address: string): string;
   /** Lets time pass until the predicate holds; rejects, naming `what`, when it never does. */
   until(predicate: () => boolean, what: string): Promise<void>;

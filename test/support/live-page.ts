@@ -82,7 +82,7 @@ export const playPartition = async (page: Page, first: string, last: string) => 
   await showing(page, 'h1', 'The network is cut in two');
   await page.click('Pay');
   await showing(page, '.payments li', `${first} paid ${last} 2.00 hours`);
-  // With the keyboard: the last payer, and Enter in the field of the amount.
+  // The second payment is made with the keyboard: End selects the last payer, and Enter in the amount's field pays.
   await page.evaluate(`document.querySelector('select').focus()`);
   await page.press('End');
   await page.type('.controls input', '5');

@@ -114,7 +114,7 @@ export const brokenLaws = async (
 };
 
 export interface MixedOptions extends Partial<Omit<ClusterOptions, 'log' | 'programOf'>> {
-  /** Asked at each start: a place may be updated, or go back. */
+  /** Whether a place runs the released program. It is called at each start, so a place may be updated, or go back. */
   readonly isOld?: (index: number) => boolean;
   readonly version?: Version;
 }

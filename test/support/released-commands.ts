@@ -27,7 +27,7 @@ export const today = {
 };
 export type Commands = typeof today;
 
-/** The same of a released program. */
+/** Loads the same members as `today` has from a released program. */
 export const releasedCommands = (version: Version): Promise<Commands> =>
   releasedModule(version, layoutOf(version).commands);
 

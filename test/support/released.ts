@@ -77,7 +77,7 @@ interface Layout {
 
 export const layoutOf = (version: Version): Layout => storedJson(version, 'layout.json');
 
-/** Typed as today's program is: what was added since is missing. */
+/** A released node, with the types of the current program. Whatever was added since the release is missing. */
 export interface ReleasedProgram {
   /** Runs on its own layers, whatever `layers` it is given. */
   readonly createNode: typeof createNode;

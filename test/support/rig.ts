@@ -35,7 +35,7 @@ export const commitDurably = (store: DurableStore, writes: readonly Write[]): Pr
     store.commit(writes, (error) => (error ? reject(error) : resolve()));
   });
 
-/** For a node that talks to nobody. */
+/** The transport of a node that has no network. */
 export const noTransport: Transport = {
   listen: (address) => Promise.resolve({ address, close: () => Promise.resolve() }),
   dial: (_address, _expected, done) => done({ status: 'unreachable', reason: 'no network' }),

@@ -3,7 +3,7 @@
  * changed, not by the day's luck. A variable gives another: `PROPERTY_SEED=$RANDOM npm test`.
  */
 
-/** For properties, simulated clusters, and the moments at which a node is killed. */
+/** The variables with the seeds of property tests, simulated clusters, and the moments at which a node is killed. */
 type Variable = 'PROPERTY_SEED' | 'SIM_SEED' | 'KILL_SEED';
 
 export const seedFrom = (variable: Variable): string => process.env[variable] ?? '1';

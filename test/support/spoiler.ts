@@ -2,7 +2,7 @@
  * Changes one byte after the other of a file in the store of a home, and opens the home each time:
  * `spoiler.ts HOME BACKUP FILE FIRST STEP`. Says each place before it is tried, and after it what is wrong.
  *
- * A process of its own: of a changed table LevelDB may make an assertion that fails, which ends the process.
+ * It is a process of its own, because a changed table may make an assertion in LevelDB fail, which ends the process.
  */
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,7 +19,7 @@ const [home = '', backup = '', file = '', first, step] = process.argv.slice(2);
 const lengthOf = (node: Node): number =>
   node.knowledge(ledgerTopic('hours')).clock().get(node.did) ?? 0;
 
-/** As it was, in the same place: the note keeps its inode, and nobody touches the mark. */
+/** Restores the home in place from the backup: `acknowledged.json` keeps its inode, and the mark is not touched. */
 const putBack = (): void => {
   rmSync(join(home, 'store'), { recursive: true });
   cpSync(join(backup, 'store'), join(home, 'store'), { recursive: true });

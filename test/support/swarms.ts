@@ -71,7 +71,7 @@ export const oracleBreaches = (asked: Spreading, runs: number, firstSeed = 1): s
   return [`${JSON.stringify(asked)}, ${runs} runs from seed ${firstSeed}: ${said}`];
 };
 
-/** The same for every kind of run that is asked for. */
+/** Collects `oracleBreaches` for every combination of these fan-outs and shares of silent agents. */
 export const allOracleBreaches = (
   agents: number,
   fanOuts: readonly number[],

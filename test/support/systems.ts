@@ -13,13 +13,13 @@ const needing =
     // oxlint-disable-next-line vitest/expect-expect -- the assertions are in `test`
     it.runIf(isHere)(`${name} (needs ${system})`, test);
 
-/** For `/proc`, `/dev/full`, and loopback addresses other than 127.0.0.1. */
+/** Declares a test that needs `/proc`, `/dev/full`, or loopback addresses other than 127.0.0.1. */
 export const itOnLinux = needing('Linux', process.platform === 'linux');
 
-/** For modes of files, symbolic links to files, and names that Windows forbids. */
+/** Declares a test that needs modes of files, symbolic links to files, or names that Windows forbids. */
 export const itOnUnix = needing('Linux or macOS', process.platform !== 'win32');
 
-/** For the quick tests, which also run in a kit that was downloaded without git. */
+/** Declares a quick test that needs git. The quick tests also run in a kit that was downloaded without git. */
 export const itWithGit = needing('git', spawnSync('git', ['--version']).status === 0);
 
 /** Makes a link to a folder. On Windows that is a junction, which NTFS has and Wine lacks: there the test is skipped. */

@@ -36,7 +36,7 @@ export const createTill = (asked = {}) => {
       const { items, more } = await till.readPage(node, stepsMax);
       return more ? [...items, ...(await till.catchUp(node, stepsMax))] : items;
     },
-    /** In minor units. */
+    /** The balance in minor units. */
     balance: () => [...till.book.values()].reduce((sum, { change }) => sum + unitsOf(change), 0n),
     /** What the till has, and what the node's history and balances have. The two should be equal. */
     async compare(node) {

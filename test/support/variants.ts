@@ -32,8 +32,8 @@ const sampled =
     }
   };
 
-/** Like `it.each`, but the rows outside of the sample are variants. By default, the sample is the first row. */
+/** Works like `it.each`, but rows outside of the sample are variants. By default, the sample is the first row. */
 export const itSampled = sampled(it);
 
-/** The same for `describe.each`. */
+/** Works like `describe.each`, with a sample as in `itSampled`. */
 export const describeSampled = sampled(describe);

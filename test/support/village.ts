@@ -104,7 +104,7 @@ export interface Member {
   readonly signer: Signer;
   readonly gossip: Gossip;
   readonly stored: ReadonlyMap<RecordId, SignedRecord>;
-  /** In order, every time. */
+  /** The id of each delivered record, in order, once for every delivery. */
   readonly delivered: readonly RecordId[];
   readonly forgotten: readonly RecordId[];
   readonly logged: ReadonlyMap<GossipEvent, number>;
