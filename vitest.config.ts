@@ -71,7 +71,7 @@ export default defineConfig({
       project('alone', ALONE),
       project('site', [SITE]),
       project('long', [LONG]),
-      // For `npx vitest` with the path of a learner's own test. No script of the kit runs this project.
+      // This project is for `npx vitest` with the path of a learner's own test. No script of the kit runs it.
       {
         resolve: {
           alias: [
