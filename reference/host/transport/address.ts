@@ -1,6 +1,6 @@
 /**
- * `host:port` and back, with brackets around an IPv6 host: `[::1]:7001`. Where the transport knows a peer
- * by its certificate, the hash of that is part of the address: `127.0.0.1:7001/HASH`.
+ * Parses and formats the addresses of the transports: `host:port`, with brackets around an IPv6 host (`[::1]:7001`). If
+ * a transport identifies a peer by its certificate, the address includes the certificate's hash: `127.0.0.1:7001/HASH`.
  */
 import { isIP } from 'node:net';
 
@@ -14,7 +14,7 @@ export interface HostPort {
 const PATTERN =
   /^(?:\[([0-9A-Fa-f:.]{2,45})\]|([^\s:/[\]]{1,253})):([0-9]{1,5})(?:\/([A-Za-z0-9_-]{43}))?$/;
 
-/** undefined where the text is no address. Port 0 is one: whether it may be used is the caller's matter. */
+/** Returns undefined if the text is not an address. Port 0 is accepted: the caller decides whether it may be used. */
 export const parseAddress = (text: string): HostPort | undefined => {
   const match = PATTERN.exec(text);
   if (match === null) return undefined;
@@ -25,13 +25,15 @@ export const parseAddress = (text: string): HostPort | undefined => {
   return certificate === undefined ? { host, port } : { host, port, certificate };
 };
 
-/** `0.0.0.0`, `::` and other spellings: all addresses of a computer, and none that can be dialled. */
+/**
+ * Whether a host is `0.0.0.0` or `::`, in any spelling. It means all addresses of a computer, and cannot be dialled.
+ */
 export const isAnywhere = (host: string): boolean => isIP(host) > 0 && /^[0.:]+$/.test(host);
 
-/** An IPv4 address that came in over an IPv6 socket, `::ffff:10.0.0.7`, as `10.0.0.7`; others as they are. */
+/** Converts an IPv4 address from an IPv6 socket, such as `::ffff:10.0.0.7`, to `10.0.0.7`. Others stay unchanged. */
 export const plainIp = (ip: string): string => ip.replace(/^::ffff:(?=[0-9.]+$)/i, '');
 
-/** What to do about an address that is none, where the mistake is a common one; else nothing. */
+/** Advice to append to the message about an invalid address. It is empty unless the mistake is a common one. */
 export const addressHint = (text: string): string => {
   if (text.includes('%'))
     return '. An address with a zone (%) cannot be used: take another address of that machine';
@@ -44,7 +46,7 @@ export const formatAddress = ({ host, port, certificate }: HostPort): string => 
   return certificate === undefined ? place : `${place}/${certificate}`;
 };
 
-/** `/ip4/127.0.0.1/udp/7001/...` as `127.0.0.1:7001`; the text itself where it is something else. */
+/** Converts `/ip4/127.0.0.1/udp/7001/...` to `127.0.0.1:7001`. Text in another form is returned unchanged. */
 export const addressOfMultiaddr = (multiaddr: string): string => {
   const match = /^\/ip[46]\/([^/]+)\/udp\/([0-9]+)(?:\/|$)/.exec(multiaddr);
   if (match === null) return multiaddr;

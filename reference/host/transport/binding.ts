@@ -1,23 +1,24 @@
 /**
- * The first bytes of a link: sixteen fresh random ones each way, and the binding that follows.
+ * Channel binding for both transports: computes a value that identifies one link (connection). As its first bytes, each
+ * end sends a token of sixteen fresh random bytes.
  *
- * The dialler opens the one stream of the connection and both write on it; the listener is told of a
- * stream by its first byte, which is then the dialler's token. The listener answers with its own.
+ * The dialler opens the only stream of the connection, and both ends write on it. The listener learns of a stream from
+ * its first byte, so the dialler sends its token first. The listener answers with its own.
  *
  *     binding = SHA-256(what the handshake proved || dialler's token || listener's token)
  *
- * What the handshake proved is over QUIC "icn/link/1" and the keys of the dialler and the listener, over
- * WebTransport "icn/link/webtransport/1" and the hash of the listener's certificate.
+ * Over QUIC, the first part is "icn/link/1" and the keys of the dialler and the listener. Over WebTransport, it is
+ * "icn/link/webtransport/1" and the hash of the listener's certificate.
  *
- * What it proves: nothing by itself. The TLS handshake has proven those keys, and both tokens travelled
- * inside that connection, so the two ends agree on the binding if and only if they are the two ends
- * of it. Neither end can make two links share a binding, because half of the freshness is the other's
- * (a dialler's token alone would let a dialler repeat itself). A relay that talks to each end under its own
- * key changes a key in the hash. What it does not prove: it is no TLS exporter (RFC 9266), which neither
- * library offers, so an end that gives its tokens away gives its binding away.
+ * The binding proves nothing by itself. The TLS handshake has proven those keys, and both tokens travelled inside that
+ * connection, so two parties agree on the binding if and only if they are the two ends of it. Neither end can give two
+ * links the same binding, because the other end chooses half of the random bytes (if only the dialler sent a token, it
+ * could reuse one). A relay that talks to each end under its own key changes a key in the hash. The binding is not a
+ * TLS exporter (RFC 9266), which neither library offers, so an end that reveals its tokens reveals its binding.
  *
- * The answer costs one round trip (0.2 ms on loopback) and buys that `open` means the other process
- * took the link: in TLS 1.3 a client is done before the server has judged its certificate.
+ * The listener's answer costs one round trip (0.2 ms on loopback). In return, `open` means that the other process has
+ * accepted the link. The handshake cannot show that: in TLS 1.3, a client finishes before the server has checked its
+ * certificate.
  */
 import { createHash, randomBytes } from 'node:crypto';
 import type { ByteStream } from './stream-link.ts';
@@ -41,7 +42,10 @@ const bindingOf = (parts: readonly (Uint8Array | string)[]): string => {
   return hash.digest('hex');
 };
 
-/** The dialler's half. Rejects when the connection ends first; the caller sets the deadline by aborting it. */
+/**
+ * The dialler's half of the exchange. Rejects if the connection ends first. To set a deadline, the caller aborts the
+ * connection.
+ */
 export const bindDialled = async (
   stream: ByteStream,
   proved: readonly (Uint8Array | string)[],
@@ -52,7 +56,7 @@ export const bindDialled = async (
   return bindingOf([...proved, own, theirs]);
 };
 
-/** The listener's half, alike. */
+/** The listener's half of the exchange. It rejects in the same way as `bindDialled`. */
 export const bindAccepted = async (
   stream: ByteStream,
   proved: readonly (Uint8Array | string)[],

@@ -1,8 +1,8 @@
 /**
- * Dials under way, whatever carries them: each is answered exactly once, within its time.
+ * Manages the dials in progress for both transports, so that each dial gets exactly one result within its timeout.
  *
- * An attempt may end in more ways than its caller wants to hear of: an answer, the deadline, the end
- * of the transport. The first one counts; a link that comes after it is closed.
+ * Several events can end a dial: the result of the attempt, the deadline, or the closing of the transport. The first
+ * one counts. A link that opens after it is closed.
  */
 import { messageOf } from '#contracts/faults.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -11,11 +11,11 @@ import type { DialResult, Transport } from '#contracts/transport.ts';
 /** Any result but a link. */
 export type Refusal = Exclude<DialResult, { readonly status: 'open' }>;
 
-/** What an attempt is told of the dial it serves. */
+/** The view that an attempt has of its dial. */
 export interface DialUnderWay {
   /** Aborted when the dial is given up. What the attempt still has open must then end. */
   readonly givenUp: AbortSignal;
-  /** What to answer if the time runs out from now on; undefined: that nobody answered. */
+  /** Sets the result to report if the dial times out. With undefined, the result is that no peer answered. */
   foresee(result: Refusal | undefined): void;
 }
 

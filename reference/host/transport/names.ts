@@ -1,23 +1,24 @@
 /**
- * The IP addresses of a name, as the system knows them: from its hosts file, DNS, mDNS or whatever it is set to ask.
+ * Resolves a host name to IP addresses for the transports. It uses the system's resolver, which may consult the hosts
+ * file, DNS, mDNS or other configured sources.
  *
- * A process of its own asks the system, because such a question cannot be taken back. If no name server answers, it
- * takes 10 s or more, holds a thread that files need as well, and keeps even `process.exit` waiting.
+ * A child process does the lookup, because a lookup cannot be cancelled. If no name server answers, it takes 10 s or
+ * more, occupies a thread that file operations also need, and delays even `process.exit`.
  *
- * Rejected: `dns.Resolver`. Its questions can be taken back, but it asks DNS alone.
+ * `dns.Resolver` is not used: its queries can be cancelled, but it consults only DNS.
  */
 import { execFile } from 'node:child_process';
 import { isIP, isIPv6 } from 'node:net';
 import type { Socket } from 'node:net';
 import { plainIp } from './address.ts';
 
-/** What the asking process answers: addresses, or the code of an error. */
+/** The output of the child process: addresses, or the code of an error. */
 interface Answer {
   readonly ips?: readonly string[];
   readonly code?: string;
 }
 
-/** Runs in the asking process, which ends when its answer is written or when this process is gone. */
+/** The script of the child process, which ends when it has written its answer or when this process is gone. */
 const ASKING = `
 process.stdin.on('end', () => process.kill(process.pid, 'SIGKILL')).resume().unref();
 require('node:dns').lookup(process.argv[1], { all: true, verbatim: true }, (error, found) => {
@@ -32,7 +33,7 @@ const reasonFor = (host: string, code: string): string =>
 
 const ask = (host: string): Promise<readonly string[]> =>
   new Promise((resolve, reject) => {
-    // What is preloaded into this process may print.
+    // Modules that `NODE_OPTIONS` preloads could print into the child's output.
     const env = { ...process.env, NODE_OPTIONS: undefined };
     const words = ['--eval', ASKING, '--', host];
     const asking = execFile(process.execPath, words, { env, windowsHide: true }, (error, text) => {
@@ -40,18 +41,18 @@ const ask = (host: string): Promise<readonly string[]> =>
       if (ips === undefined) reject(new Error(reasonFor(host, code ?? 'no answer')));
       else resolve(ips);
     });
-    // Nobody waits for the answer when everything else has ended.
+    // The lookup must not keep this process alive when everything else has ended.
     asking.unref();
     for (const end of asking.stdio) (end as Socket | null)?.unref();
   });
 
-/** An answer may come after its dial has timed out, so the next dial finds it for so long. */
+/** How long an answer is cached. It may arrive after its dial has timed out, and the next dial can then use it. */
 const KEPT_MS = 10_000;
 
-/** Questions under way, and the latest answers. */
+/** The lookups in progress and the cached answers, by host name. */
 const asked = new Map<string, Promise<readonly string[]>>();
 
-/** Asks once for all dials that want to know at the same time. */
+/** Looks a name up. Concurrent dials share one lookup. */
 const lookUp = (host: string): Promise<readonly string[]> => {
   const known = asked.get(host);
   if (known !== undefined) return known;
@@ -62,10 +63,10 @@ const lookUp = (host: string): Promise<readonly string[]> => {
   return answer;
 };
 
-/** This machine, whatever its hosts file says of the name: RFC 6761, section 6.3. */
+/** The addresses of `localhost`, regardless of the hosts file (RFC 6761, section 6.3). */
 const LOOPBACK = ['127.0.0.1', '::1'];
 
-/** Each IP address once, the two families in turn, beginning with that of the first. */
+/** Removes duplicates, and alternates between IPv6 and IPv4, beginning with the family of the first address. */
 export const inTurn = (ips: readonly string[]): readonly string[] => {
   const all = [...new Set(ips)];
   const leads = (ip: string): boolean => isIPv6(ip) === isIPv6(all[0] ?? '');
@@ -75,8 +76,8 @@ export const inTurn = (ips: readonly string[]): readonly string[] => {
 };
 
 /**
- * The IP addresses of a host, in the order to try them; of an IP address itself. Rejects with a reason for people.
- * The process does not stay alive for the answer.
+ * The IP addresses of a host, in the order in which to try them. An IP address resolves to itself. Rejects with a
+ * message for people. The lookup does not keep the process alive.
  */
 export const addressesOf = async (host: string): Promise<readonly string[]> => {
   if (isIP(host) !== 0) return [plainIp(host)];

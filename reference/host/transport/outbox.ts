@@ -1,19 +1,19 @@
 /**
- * What was accepted and not yet handed to the network: bounded, copied, joined.
+ * The bounded send buffer of a link: holds the frames that `send` has accepted until they are written to the network.
  *
- * Every write to the native layer is a promise across threads, so small frames are joined into
- * chunks: measured 12 to 16 times the messages per second of one write per frame. Joining copies,
- * which also frees the caller to reuse its array. One chunk is kept for the next turn, because a
- * new 64 KiB buffer for each lone 300-byte frame would be the larger cost.
+ * Every write to the native layer is a promise across threads, so small frames are joined into chunks. That carries 12
+ * to 16 times as many messages per second as one write per frame (measured). Joining copies the bytes, so the caller
+ * may reuse its array. One chunk is kept for reuse, because a new 64 KiB buffer for each single 300-byte frame would
+ * cost more.
  */
 
-/** Bytes of one write, unless told. Larger ones gained nothing measurable over QUIC. */
+/** The default for the maximum size of one write. Larger writes gained nothing measurable over QUIC. */
 export const CHUNK_BYTES = 65_536;
 
 export interface Outbox {
-  /** False where there is no room. A frame is always taken when nothing waits, however long it is. */
+  /** Returns false if there is no room. An empty outbox accepts a frame of any length. */
   push(frame: Uint8Array): boolean;
-  /** The next bytes to write; the caller reports with `written` before it takes more. */
+  /** The next bytes to write. The caller must call `written` before it takes more. */
   take(): Uint8Array | undefined;
   written(): void;
   /** Drops everything. */
@@ -36,7 +36,7 @@ export const createOutbox = (unsentBytesMax: number, chunkBytes = CHUNK_BYTES): 
   const chunkWithRoom = (): Chunk => {
     const last = chunks.at(-1);
     if (last !== undefined && last.length < chunkBytes) return last;
-    // Not from Node's shared pool, whose buffers other parts of the process would see reused.
+    // The buffer is not from Node's shared pool, where other parts of the process would see it being reused.
     const chunk = { buffer: spare ?? Buffer.allocUnsafeSlow(chunkBytes), length: 0 };
     spare = undefined;
     chunks.push(chunk);

@@ -1,6 +1,7 @@
 /**
- * What transports have in common: the links that live, the listeners that are open, and how all of it is
- * closed. Links first, so that what was accepted is flushed; then listeners; then what served the dials.
+ * The code that the QUIC and WebTransport transports share: errors of listening, the open links and listeners, and how
+ * they are closed. Links close first, so that accepted frames are flushed. Then the listeners close, and last the
+ * resources that the dials used.
  */
 import { isIPv6 } from 'node:net';
 import { Fault, messageOf } from '#contracts/faults.ts';
@@ -9,11 +10,14 @@ import { addressHint, isAnywhere, parseAddress, type HostPort } from './address.
 import type { Dials } from './dials.ts';
 import type { StreamLink } from './stream-link.ts';
 
-/** The system's words: the native error has no code, Node's has it in its message. 10048 is Windows (WSAEADDRINUSE). */
+/**
+ * Whether an error means that the port is in use. It reads the message, because the native QUIC error has no code, and
+ * Node's error has its code in the message. 10048 is WSAEADDRINUSE on Windows.
+ */
 export const isInUse = (error: unknown): boolean =>
   /in use|EADDRINUSE|10048/.test(messageOf(error));
 
-/** The same for a right that is missing; Windows (WSAEACCES) also keeps ranges of ports above 1023 to itself. */
+/** Whether an error means a missing permission. Windows (WSAEACCES) also reserves ranges of ports above 1023. */
 const isForbidden = (error: unknown): boolean =>
   /EACCES|permission denied|10013/i.test(messageOf(error));
 
@@ -34,7 +38,7 @@ export const bindFault = (address: string, error: unknown): Fault => {
 /** Whether a host is `::`, in any spelling: all addresses of this machine, IPv6 and IPv4. */
 export const isEverywhere = (host: string): boolean => isAnywhere(host) && isIPv6(host);
 
-/** Where to listen. Throws a Fault for what is no address. */
+/** Parses the address to listen on. Throws a Fault if it is invalid. */
 export const placeToListen = (address: string): HostPort => {
   const place = parseAddress(address);
   if (place !== undefined) return place;
@@ -44,9 +48,9 @@ export const placeToListen = (address: string): HostPort => {
   );
 };
 
-/** The living links of a transport. */
+/** The open links of a transport. */
 export interface LinkSet {
-  /** Counts a link among the living until it is gone. */
+  /** Keeps a link in the set until it has ended. */
   add(link: StreamLink): void;
   /** Ends them all; resolves when all are gone. */
   close(): Promise<void>;
@@ -70,9 +74,9 @@ export interface TransportParts {
   readonly links: LinkSet;
   readonly dials: Dials;
   readonly listen: Transport['listen'];
-  /** Before anything is closed: from now on nothing is opened. */
+  /** Called before anything is closed. After this call, nothing new may be opened. */
   readonly closing: () => void;
-  /** After everything is closed. */
+  /** Called after all links and listeners are closed. */
   readonly released: () => void;
 }
 

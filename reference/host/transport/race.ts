@@ -1,9 +1,9 @@
 /**
- * All addresses of a peer's name, tried as RFC 8305 ("Happy Eyeballs") describes it.
+ * Dials all IP addresses of a host name, as RFC 8305 ("Happy Eyeballs") describes. Both transports use it.
  *
- * IPv6 and IPv4 take turns, in the order in which the system lists them. The next attempt begins 250 ms after
- * the last one, or at once when that has failed. The first peer that answers wins, and the other attempts are
- * given up. Only the winner is asked for a link, so a peer with two addresses gets one.
+ * IPv6 and IPv4 take turns, in the order in which the system lists them. The next attempt begins 250 ms after the last
+ * one, or at once when that has failed. The first peer that answers wins, and the other attempts are given up. Only the
+ * winner is asked for a link, so a peer with two addresses gets one link.
  */
 import { messageOf } from '#contracts/faults.ts';
 import type { DialResult } from '#contracts/transport.ts';
@@ -14,17 +14,20 @@ import { addressesOf } from './names.ts';
 /** The "Connection Attempt Delay" that section 5 of the RFC recommends. */
 const NEXT_ATTEMPT_MS = 250;
 
-/** The peer that was meant has answered at one address. */
+/** The expected peer has answered at one address. */
 export interface Reached {
   readonly status: 'reached';
   /** Asks for the link. */
   greet(): Promise<DialResult>;
 }
 
-/** Connects to one IP address. It ends what it has open when the signal is aborted, also after it was reached. */
+/**
+ * Connects to one IP address. It must close its connection when the signal is aborted, even after it has reached the
+ * peer.
+ */
 export type Reach = (ip: string, givenUp: AbortSignal) => Promise<Reached | Refusal>;
 
-/** The refusal that says most: another peer was there, then a peer that declined, then nobody. */
+/** Picks the most informative refusal: first a wrong peer, then a peer that refused, then no answer. */
 const mostSpecific = (refusals: readonly Refusal[]): Refusal => {
   for (const status of ['wrong_identity', 'refused', 'unreachable'] as const) {
     const reasons = refusals.filter((each) => each.status === status).map(({ reason }) => reason);
@@ -51,7 +54,7 @@ export const race = (
       isSettled = true;
       clearTimeout(timer);
       for (const attempt of underWay) if (attempt !== its) attempt.abort();
-      // Other addresses no longer matter.
+      // The refusals from other addresses must not become the result of a timeout.
       if (winner) dial.foresee(undefined);
       resolve(winner?.greet() ?? mostSpecific(refusals));
     };

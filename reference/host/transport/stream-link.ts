@@ -1,28 +1,29 @@
 /**
- * A Link over one bidirectional stream of whatever connection: one writer, one reader, one end.
+ * Implements a `Link` on one bidirectional byte stream, for both transports. It has one writer and one reader, and ends
+ * once.
  *
- * Writing: frames go into the bounded outbox; one write is under way at any time, and it resolves when
- * the transport's flow control took the bytes, so a peer who does not read fills its window, then our
- * outbox, then `send` answers `full`. Nothing grows.
+ * Writing: frames go into the bounded outbox. One write is in progress at a time, and it resolves when the transport's
+ * flow control has taken the bytes. So a peer that does not read fills first its window and then our outbox, and then
+ * `send` returns `full`. Memory stays bounded.
  *
- * Reading: begins with `open`. Until then arrived bytes wait in the stream, inside its bound.
+ * Reading begins with `open`. Until then, bytes that arrive wait in the stream, within its limit.
  *
- * Ending: an abort throws away what was buffered (over QUIC 10 kB of 500 kB arrived), and a resolved
- * write is no arrival. So `close` finishes our half and reads on, discarding, until the peer has done
- * its part: the peer reaches our end of stream only after every byte before it, and then ends the
- * connection, which we see. That takes a round trip; a peer who does not read is cut after `closeFlushMs`.
+ * Ending: an abort discards buffered bytes (over QUIC, 10 kB of 500 kB arrived), and a resolved write does not mean
+ * that the bytes have arrived. So `close` finishes our half of the stream, and then reads and discards until the peer
+ * ends the connection. The peer does that when it reaches the end of our stream, which is after every byte before it.
+ * That takes a round trip. If the peer does not read, the connection is aborted after `closeFlushMs`.
  *
- * Whether the peer ended the connection or fell silent, each transport tells in its own way: `reasonOf`.
+ * Each transport has its own `reasonOf`, which reports whether the peer ended the connection or stopped sending.
  *
- * An exception thrown by a handler of `LinkEvents` is our own bug: it is not caught here and ends the
- * process as an unhandled rejection.
+ * An exception from a handler of `LinkEvents` is our own bug. It is not caught here, and ends the process as an
+ * unhandled rejection.
  */
 import assert from 'node:assert/strict';
 import type { Did } from '#contracts/identifiers.ts';
 import type { CloseReason, Link, LinkEvents, SendStatus } from '#contracts/transport.ts';
 import { createOutbox } from './outbox.ts';
 
-/** One bidirectional stream. One reader and one writer each. */
+/** One bidirectional stream. Only one read and one write may be in progress at a time. */
 export interface ByteStream {
   /** Up to `bytesMax` bytes; null at the clean end of the stream; rejects when the connection ends. */
   read(bytesMax: number): Promise<Uint8Array | null>;
@@ -35,9 +36,9 @@ export interface StreamLinkOptions {
   readonly stream: ByteStream;
   /** Ends the connection at once. Safe to call twice. */
   readonly abort: () => void;
-  /** Settles when the connection has ended, however that went. */
+  /** Settles when the connection has ended, for any reason. */
   readonly ended: Promise<unknown>;
-  /** Why the connection ended, by the error of a read. */
+  /** Derives from the error of a read why the connection ended. */
   readonly reasonOf: (error: unknown) => CloseReason;
   readonly side: Link['side'];
   readonly proven: Did | undefined;
@@ -51,7 +52,7 @@ export interface StreamLinkOptions {
 }
 
 export interface StreamLink extends Link {
-  /** Resolves when nothing is left to tell: after `closed`, or when the connection of an unopened link ended. */
+  /** Resolves when no more events will come: after `closed`, or when the connection of an unopened link has ended. */
   readonly gone: Promise<void>;
 }
 
@@ -68,7 +69,7 @@ export const createStreamLink = (options: StreamLinkOptions): StreamLink => {
   let resolveGone: () => void;
   const gone = new Promise<void>((resolve) => (resolveGone = resolve));
 
-  /** Only the one read under way ends a link: therefore once, and after all that had arrived. */
+  /** Only the read in progress calls this. So a link ends once, and after all received bytes were delivered. */
   const end = (reason: CloseReason): void => {
     state = 'ended';
     endReason = reason;
@@ -114,7 +115,8 @@ export const createStreamLink = (options: StreamLinkOptions): StreamLink => {
 
   const writeFailed = (): void => {
     if (state === 'ended') return;
-    // The reader says why, after it handed over what had arrived; an abort makes sure that it ends.
+    // The reader reports the reason, after it has delivered the received bytes. The abort makes sure that its read
+    // ends.
     abort();
     outbox.clear();
     if (state === 'live') state = 'lost';
@@ -131,7 +133,7 @@ export const createStreamLink = (options: StreamLinkOptions): StreamLink => {
   const startWriting = (): void => {
     if (writing) return;
     writing = true;
-    // After this turn of the caller, so that frames sent together travel together.
+    // Writing begins after the caller's synchronous code, so that frames that are sent together travel together.
     queueMicrotask(writeOn);
   };
 

@@ -1,4 +1,7 @@
-/** Binding: from an address to UDP sockets at one port. The native layer's socket at `::` gets no IPv4 (measured). */
+/**
+ * Opens the UDP sockets of a QUIC listener, all at one port. Listening on `::` takes two sockets, because the native
+ * layer's socket at `::` receives no IPv4 (measured).
+ */
 import { formatAddress } from '../address.ts';
 import type { HostPort } from '../address.ts';
 import { addressToBind } from '../names.ts';
@@ -6,11 +9,11 @@ import { bindFault, isEverywhere, isInUse } from '../parts.ts';
 import type { QuicContext } from './context.ts';
 import type { NativeServer } from './native.ts';
 
-/** How often a port that the system chose for IPv6 may turn out to be taken for IPv4. */
+/** The number of tries to find a port: one that the system chose for IPv6 may be in use for IPv4. */
 const PORT_TRIES_MAX = 8;
 
 export interface Bound {
-  /** What was asked for; `0.0.0.0` in place of `::` where the machine has no IPv6. */
+  /** The requested host, or `0.0.0.0` in place of `::` if the machine has no IPv6. */
   readonly host: string;
   readonly port: number;
   readonly servers: readonly NativeServer[];

@@ -1,4 +1,4 @@
-/** What dialling and listening share: whom we are, how we are set, and which links live. */
+/** The state that the QUIC dialler and listener share: the node's key, the settings and the open links. */
 import type { Did } from '#contracts/identifiers.ts';
 import type { Link } from '#contracts/transport.ts';
 import { addressOfMultiaddr } from '../address.ts';
@@ -16,7 +16,7 @@ export interface QuicContext {
   readonly ownKey: Uint8Array;
   readonly didOf: (publicKey: Uint8Array) => Did;
   readonly isClosed: () => boolean;
-  /** Makes a link of a connection and counts it among the living until it is gone. */
+  /** Makes a link from a connection, and keeps it in the set of open links until it ends. */
   readonly keep: (
     connection: NativeConnection,
     side: Link['side'],
@@ -26,7 +26,7 @@ export interface QuicContext {
   ) => StreamLink;
 }
 
-/** `keep` of the context, which counts it among the living links. */
+/** Makes the function `keep` of the context, which adds each new link to `links`. */
 export const createKeep =
   (
     settings: QuicSettings,

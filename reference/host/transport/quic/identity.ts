@@ -1,9 +1,9 @@
 /**
- * Keys as libp2p spells them, because the native layer's certificate is libp2p's.
+ * Converts Ed25519 keys to and from the formats of libp2p, because the native QUIC layer uses libp2p's certificate.
  *
- * A private key goes in as the protobuf `PrivateKey{Type: Ed25519, Data: seed || public}`. A peer id
- * comes out as base58btc of an identity multihash of the protobuf `PublicKey{Type: Ed25519, Data}`:
- * the key itself, not a hash of it, so it can be read back (libp2p specs, peer-ids.md).
+ * The native layer takes a private key as the protobuf `PrivateKey{Type: Ed25519, Data: seed || public}`. It reports a
+ * peer id as base58btc of an identity multihash of the protobuf `PublicKey{Type: Ed25519, Data}`. That is the key
+ * itself and not a hash of it, so the key can be read back (libp2p specs, peer-ids.md).
  */
 import { createPrivateKey, createPublicKey } from 'node:crypto';
 
@@ -44,7 +44,7 @@ const decodeBase58 = (text: string): Buffer | undefined => {
   return hex.length === PEER_ID_BYTES * 2 ? Buffer.from(hex, 'hex') : undefined;
 };
 
-/** The Ed25519 key at the end of a multiaddr; undefined where it names none of that kind. */
+/** The Ed25519 key in the peer id at the end of a multiaddr. Undefined if the multiaddr has no such key. */
 export const provenKey = (multiaddr: string): Uint8Array | undefined => {
   const peerId = /\/p2p\/([^/]+)$/.exec(multiaddr)?.[1];
   if (peerId === undefined || peerId.length > PEER_ID_DIGITS_MAX) return undefined;

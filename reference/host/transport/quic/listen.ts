@@ -1,9 +1,9 @@
 /**
- * Listening: from a bound port to links that are handed over.
+ * The listener of the QUIC transport: accepts connections on a port, and passes them to the caller as links.
  *
- * The native layer gives a connection when its handshake is complete. A connection that does not open its stream in
- * time is cut. Above the bound the one that has gone longest without a stream makes room, and where all are links the
- * newest is refused before it costs one.
+ * The native layer delivers a connection when its handshake is complete. A connection that does not open its stream in
+ * time is aborted. At the limit `inboundLinksMax`, the oldest connection without a stream is aborted to make room. If
+ * all connections are links, the new one is refused before it gets a stream.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Link, Listener } from '#contracts/transport.ts';
@@ -19,7 +19,7 @@ import type { StreamLink } from '../stream-link.ts';
 /** An accept that fails at once must not turn its loop into a busy one. */
 const FAILED_ACCEPT_PAUSE_MS = 10;
 
-/** A connection whose handshake is done becomes a link, or nothing. Never rejects. */
+/** Makes a link from a connection whose handshake is complete. Gives undefined on failure, and never rejects. */
 const admit = async (
   context: QuicContext,
   connection: NativeConnection,
@@ -39,7 +39,7 @@ const admit = async (
   }
 };
 
-/** Accepts until the function it gives is called, which ends every link that came in. */
+/** Accepts connections until the returned function is called. That function ends every accepted link. */
 const serve = (
   context: QuicContext,
   servers: readonly NativeServer[],
@@ -86,8 +86,9 @@ const serve = (
   return async () => {
     isOpen = false;
     await links.close();
-    // Under a storm of handshakes the native layer is idle late, or not while strangers keep theirs alive: one
-    // stop in four took more than 5 s. All links are closed by now; nobody is owed more waiting.
+    // Under a flood of handshakes, the native layer becomes idle late, or not at all while strangers keep their
+    // handshakes alive: one stop in four took more than 5 s. All links are closed at this point, so the wait can be
+    // limited.
     const isIdle = Promise.all(servers.map((server) => server.abort())).then(() =>
       Promise.all(accepts),
     );

@@ -1,13 +1,13 @@
 /**
- * The native QUIC layer: which package carries it here, how it is loaded, what it offers.
+ * Loads the native QUIC layer from the package for this platform, and declares its types.
  *
- * `@chainsafe/libp2p-quic` hides its binding behind `exports`, so we ask for the platform package
- * itself, which npm installs as an optional dependency. It is quinn (QUIC version 1) with rustls
- * (TLS 1.3) and the libp2p certificate, so each side proves its Ed25519 key in the handshake. The
- * package ships no types; those below were read from its public source and tried on `VERSION`.
+ * `@chainsafe/libp2p-quic` hides its native binding behind `exports`, so this file loads the platform package itself,
+ * which npm installs as an optional dependency. The binding is quinn (QUIC version 1) with rustls (TLS 1.3) and the
+ * libp2p certificate, so each side proves its Ed25519 key in the handshake. The package has no types. Those below
+ * follow its public source, and were tried on `VERSION`.
  *
- * Its errors carry a text and no code; `write` resolves when the bytes are buffered, not when they
- * arrived; an abort throws away what was buffered (10 kB of 500 kB arrived).
+ * Its errors have a message and no code. `write` resolves when the bytes are buffered, not when they have arrived. An
+ * abort discards the buffered bytes (in one measurement, 10 kB of 500 kB arrived).
  */
 import { createRequire } from 'node:module';
 import { Fault, messageOf } from '#contracts/faults.ts';
@@ -17,7 +17,7 @@ import { REINSTALL } from '#start/typed-in-clone.mjs';
 import type { ByteStream } from '../stream-link.ts';
 
 export interface NativeConnection {
-  /** Only announced to the peer by its first byte. */
+  /** Opens a stream. The peer learns of it only when its first byte arrives. */
   outboundStream(): Promise<ByteStream>;
   inboundStream(): Promise<ByteStream>;
   /** `/ip4/127.0.0.1/udp/7001/quic-v1/p2p/12D3Koo...`; the last part is proven by the handshake. */
@@ -69,12 +69,12 @@ export interface Native {
 export interface Platform {
   readonly os: string;
   readonly cpu: string;
-  /** Only on Linux. */
+  /** The C library on Linux. Undefined on other systems. */
   readonly libc: 'gnu' | 'musl' | undefined;
 }
 
 const PACKAGE_PREFIX = '@chainsafe/libp2p-quic-';
-/** As in package.json. */
+/** The version of the platform packages. It must equal the one in package.json. */
 const VERSION = '2.1.6';
 /** The platforms for which package.json names a package. */
 const BUILDS = [
@@ -87,7 +87,7 @@ const BUILDS = [
   'win32-x64-msvc',
 ];
 
-/** glibc says its version in Node's report; musl does not appear there. Costs about 5 ms, once. */
+/** Detects the C library: Node's report has the version of glibc, and does not mention musl. Costs about 5 ms, once. */
 const libcHere = (): 'gnu' | 'musl' => {
   const report = process.report.getReport() as { header?: { glibcVersionRuntime?: string } };
   return report.header?.glibcVersionRuntime === undefined ? 'musl' : 'gnu';

@@ -1,18 +1,19 @@
 /**
- * Links over QUIC: the real network behind the Transport contract.
+ * The QUIC transport: implements the contract `Transport` on a real network.
  *
  * This uses the native layer of @chainsafe/libp2p-quic without libp2p. The native layer is faster, and it applies
  * backpressure where libp2p's wrapper keeps buffering for a slow reader. libp2p would add interoperability with other
  * libp2p programs, which nothing here needs.
  *
- * The handshake proves the Ed25519 key of both ends, and a node's DID is its key: so `proven` is a fact,
- * and a dial that names whom it expects compares. If another key answers, the dialler closes the connection
- * before it sends a byte, and that listener gets no link.
+ * The handshake proves the Ed25519 key of both ends, and a node's DID is its key. So every link has `proven`, and a
+ * dial with an expected DID compares the two. If another key answers, the dialler closes the connection before it sends
+ * a byte, and that listener gets no link.
  *
  * Three rules, each tested in test/reference/host/transport/quic/quic.system.test.ts: every step of a dial has a
  * deadline of our own, a connection is granted only one stream, and every rejection of the native layer is caught.
  *
- * A host may be a name; all its addresses are dialled (race.ts). One UDP socket serves all dials of a family.
+ * A host may be a name, and then all its addresses are dialled (`../race.ts`). One UDP socket serves all dials of an
+ * address family.
  */
 import { Fault } from '#contracts/faults.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -28,15 +29,15 @@ import { listen } from './listen.ts';
 import { QUIC_SETTINGS } from './settings.ts';
 import type { QuicSettings } from './settings.ts';
 
-/** What a QUIC transport is made of. */
+/** The options of `createQuicTransport`. */
 export interface QuicOptions {
-  /** The 32-byte Ed25519 seed: whom this transport proves to be. */
+  /** The 32-byte Ed25519 seed of the key that this transport proves in its handshakes. */
   readonly seed: Uint8Array;
-  /** The one spelling of a public key; passed in, because layers do not import each other. */
+  /** Converts a public key to its DID. It is passed in, because layers do not import each other. */
   readonly didOf: (publicKey: Uint8Array) => Did;
-  /** What is not named is as in QUIC_SETTINGS. */
+  /** Settings that override those of `QUIC_SETTINGS`. */
   readonly settings?: Partial<QuicSettings>;
-  /** The binding of this machine unless told. */
+  /** The native QUIC layer. Default: the one for this machine. */
   readonly native?: Native;
 }
 
@@ -50,7 +51,7 @@ const configure = (native: Native, seed: Uint8Array, settings: QuicSettings): Qu
     shutdownTimeout: settings.closeFlushMs,
     maxIdleTimeout: settings.idleTimeoutMs,
     keepAliveInterval: settings.keepAliveMs,
-    // The dialler's one stream: a peer that opens more waits for ever instead of filling our memory.
+    // Only the dialler's one stream is allowed. A peer that opens more waits for ever, and cannot fill our memory.
     maxConcurrentStreamLimit: 1,
     maxStreamData: settings.unreadBytesMax,
     maxConnectionData: settings.unreadBytesMax,

@@ -1,14 +1,20 @@
-/** The settings of the QUIC transport: each once, with its unit, its bound and its reason. */
+/** The settings of the QUIC transport, with their defaults and the reasons for them. */
 
 export interface QuicSettings {
-  /** From `dial` to its answer. The native layer ends a handshake after this time, or after a silence of 3 s. */
+  /**
+   * The longest time from `dial` to its result. The native layer ends a handshake after this time, or after a silence
+   * of 3 s.
+   */
   readonly dialTimeoutMs: number;
   /**
-   * Silence after which a peer is lost. Keep-alives come from the native threads, so a busy event loop
-   * is not silence and a killed process is.
+   * A peer counts as lost after this time without a packet. The native threads send the keep-alives, so they continue
+   * while the event loop is busy, and stop when the process is killed.
    */
   readonly idleTimeoutMs: number;
-  /** A fifth of the idle time-out: four in a row must be lost before a living peer seems dead. */
+  /**
+   * The interval of keep-alives. It is a fifth of the idle timeout, so four in a row must be lost before a live peer
+   * seems dead.
+   */
   readonly keepAliveMs: number;
   /** How long `close` waits for accepted bytes to be read by the peer. */
   readonly closeFlushMs: number;
@@ -18,7 +24,10 @@ export interface QuicSettings {
   readonly unreadBytesMax: number;
   /** Bytes of one read. 4 KiB reads carry 47 MB/s, 64 KiB 152, 256 KiB 191 (measured). */
   readonly readBytesMax: number;
-  /** Links that others opened, at one time; the next is refused. About 50 kB each side (measured). */
+  /**
+   * The maximum number of open links that peers dialled. The next is refused. A link costs each side about 50 kB
+   * (measured).
+   */
   readonly inboundLinksMax: number;
 }
 

@@ -1,30 +1,31 @@
 /**
- * A certificate of our own, for a transport that knows its peers by the hash of theirs.
+ * Makes and reads the self-signed certificate of a WebTransport listener. Diallers identify the listener by the hash of
+ * this certificate (they pin it).
  *
- * Whoever pins a hash asks nobody who signed it, so it signs itself: X.509 version 3, an ECDSA key on
- * P-256, valid for at most 14 days. Those three are what browsers and the library accept for a pinned
- * hash (W3C WebTransport, "custom certificate requirements"). Node reads certificates and makes none, so
- * the DER is written here: a dozen fields of RFC 5280 section 4.1, most of them constant.
+ * A dialler that pins a hash does not check the issuer, so a self-signed certificate is enough. It is X.509 version 3,
+ * has an ECDSA key on P-256, and is valid for at most 14 days. Browsers and the library require those three for a
+ * pinned hash (W3C WebTransport, "custom certificate requirements"). Node can read certificates but cannot make them,
+ * so the DER is written here: a dozen fields of RFC 5280 section 4.1, most of them constant.
  *
- * Rejected: a library for it (selfsigned: 9 ms and twelve packages; @peculiar/x509: 151 ms to import).
+ * A library would cost too much (selfsigned: 9 ms and twelve packages; @peculiar/x509: 151 ms to import).
  */
 import { createHash, generateKeyPairSync, randomBytes, sign, X509Certificate } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
 
 export interface Certificate {
-  /** PEM of the certificate, then of its private key: what is kept in a file. */
+  /** The certificate and then its private key, as PEM. This text is stored in a file. */
   readonly pem: string;
-  /** SHA-256 of the certificate, base64url: what peers pin. */
+  /** The hash that peers pin: SHA-256 of the certificate, as base64url. */
   readonly hash: string;
-  /** Milliseconds since 1970, as are those of `validUntil`. */
+  /** Both times are in milliseconds since 1970. */
   readonly validFrom: number;
   readonly validUntil: number;
 }
 
 const DAY_MS = 86_400_000;
-/** What a pinned certificate may last at most, from its first to its last moment. */
+/** The longest validity period that a pinned certificate may have. */
 export const CERTIFICATE_MS_MAX = 14 * DAY_MS;
-/** It begins before it is made, for peers whose clock is behind. */
+/** A certificate is valid from this long before it was made, for peers whose clock is behind. */
 const BEGINS_BEFORE_MS = DAY_MS;
 
 /** Tag, length, content (X.690). No content here is longer than 65 535 bytes. */
@@ -46,7 +47,10 @@ const NAME = der(
 );
 const VERSION_3 = Buffer.from('a003020102', 'hex');
 
-/** GeneralizedTime from 2050 on, UTCTime with two digits of the year before (RFC 5280 section 4.1.2.5). */
+/**
+ * Encodes a time: before 2050 as UTCTime with a two-digit year, and later as GeneralizedTime (RFC 5280 section
+ * 4.1.2.5).
+ */
 const time = (at: number): Buffer => {
   const text = new Date(at).toISOString().replace(/\.\d+|[-:T]/g, '');
   return text < '2050' ? der(0x17, Buffer.from(text.slice(2))) : der(0x18, Buffer.from(text));
@@ -92,7 +96,7 @@ const factsOf = (read: X509Certificate): Omit<Certificate, 'pem'> => ({
   validUntil: Date.parse(read.validTo),
 });
 
-/** A certificate that was kept, with its key. Throws, with a reason for people, unless a listener can show it. */
+/** Parses a stored certificate with its key. Throws, with a message for people, if a listener cannot use it. */
 export const readCertificate = (pem: string): Certificate => {
   if (pem.trim() === '') throw new Error('it is empty');
   let facts: Omit<Certificate, 'pem'>;

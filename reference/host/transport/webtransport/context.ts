@@ -1,4 +1,6 @@
-/** What dialling and listening over WebTransport share: how we are set, which links live, what binds them. */
+/**
+ * The state that the WebTransport dialler and listener share: settings, open links and the input of channel binding.
+ */
 import type { Link } from '#contracts/transport.ts';
 import type { LinkSet } from '../parts.ts';
 import { createStreamLink } from '../stream-link.ts';
@@ -6,7 +8,7 @@ import type { StreamLink } from '../stream-link.ts';
 import type { WebTransportSettings } from './settings.ts';
 import type { BoundedStream } from './stream.ts';
 
-/** A connection that got as far as its stream and its binding. */
+/** A connection that has its stream and its channel binding. */
 export interface Bound {
   readonly stream: BoundedStream;
   readonly abort: () => void;
@@ -19,9 +21,9 @@ export interface Bound {
 export interface WebTransportContext {
   readonly settings: WebTransportSettings;
   readonly isClosed: () => boolean;
-  /** What the handshake proved to both ends: whose certificate it was. */
+  /** The input of the channel binding that the handshake proved to both ends: the listener's certificate. */
   readonly proves: (certificateHash: string) => readonly string[];
-  /** Makes a link and counts it among the living until it is gone. */
+  /** Makes a link, and keeps it in the set of open links until it ends. */
   readonly keep: (bound: Bound) => StreamLink;
 }
 
@@ -38,7 +40,7 @@ export const createContext = (
       stream,
       abort,
       ended,
-      // Whoever ends a link well finishes its stream first; anything else is a loss.
+      // A peer that closes a link properly finishes its stream first, so a failed read is never a clean end.
       reasonOf: () => (stream.hasOverflown ? 'overflow' : 'lost'),
       side,
       proven: undefined,

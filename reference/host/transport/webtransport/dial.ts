@@ -1,11 +1,12 @@
 /**
- * Dialling over WebTransport: from an address with a certificate's hash to a link, or to a reason.
+ * The dialler of the WebTransport transport: connects to an address that includes a certificate's hash (the pin), and
+ * gives a link or the reason why there is none.
  *
- * The pin is compared here, before the library asks for a session, and whatever the system thinks of the
- * certificate. Another hash is `wrong_identity`; a certificate made for longer than 14 days is `refused`.
+ * The pin is compared here, before the library requests a session, whether or not the system trusts the certificate.
+ * Another hash gives `wrong_identity`. A certificate that is valid for longer than 14 days gives `refused`.
  *
- * It does not matter whether the certificate is valid today. The pin proves it without a date, and the clock of either
- * machine may be wrong: only linked nodes can compare their clocks and warn.
+ * It does not matter whether the certificate is valid at present. The pin proves it without a date, and the clock of
+ * either machine may be wrong: only linked nodes can compare their clocks and warn.
  */
 import type { TLSSocket } from 'node:tls';
 import { messageOf } from '#contracts/faults.ts';
@@ -31,7 +32,7 @@ import {
 import type { Library } from './library.ts';
 import { createBoundedStream } from './stream.ts';
 
-/** undefined: the certificate is the one that was pinned. */
+/** Checks the peer's certificate. Returns undefined if it is the pinned one and lasts at most 14 days. */
 const objectionTo = (socket: TLSSocket, pinned: string): Refusal | undefined => {
   const { raw, valid_from: from, valid_to: until } = socket.getPeerCertificate();
   const presented = hashOf(raw);
@@ -64,7 +65,7 @@ const connect = async (
       { algorithm: 'sha-256', value: Buffer.from(to.certificate, 'base64url') },
     ],
     forceReliable: true,
-    // Ours comes first: a connection that is made after the library's own time-out makes it throw.
+    // Our timeout must expire first: the library throws if a connection is made after its own timeout.
     quicConnectTimeout: settings.dialTimeoutMs * 2,
     webTransportConnectTimeout: settings.dialTimeoutMs * 2,
   });
@@ -83,7 +84,7 @@ const connect = async (
   const { parentobj } = session;
   const connected = parentobj.onClientConnected.bind(parentobj);
   let isAborted = false;
-  // The library throws at a connection that it has given up.
+  // The library throws if it is told of a connection that it has given up.
   parentobj.onClientConnected = (outcome) => {
     if (!isAborted) connected(outcome);
   };
@@ -92,24 +93,25 @@ const connect = async (
     isAborted = true;
     const isShakingHands = connection.connecting;
     endConnection(connection);
-    // Node lets the socket end in order. A machine that wakes up after the dial's time may have the rest of the
-    // handshake waiting: it would still be completed, and the library throws at that.
+    // Node closes the socket gracefully. If a machine wakes from sleep after the dial's deadline, the rest of the
+    // handshake may be waiting. The handshake would then be completed, and the library would throw.
     if (isShakingHands) socket.destroy();
-    // A peer that has vanished never ends its half. That must not keep the process.
+    // A peer that has vanished never closes its half. That must not keep the process alive.
     else socket.unref();
-    // End the library's own waiting for a connection and for settings: its timers would keep the process.
+    // This ends the library's wait for a connection and for settings, whose timers would keep the process alive.
     connected({ success: false });
     parentobj.onClientWebTransportSupport({});
   };
   connection.on('error', (error) => (trouble ??= error));
-  // Gives the socket itself; `connection.socket` is a proxy that cannot be destroyed.
+  // `prependListener` returns the real socket. `connection.socket` is a proxy that cannot be destroyed.
   const socket = connection.socket.prependListener('secureConnect', function (this: TLSSocket) {
     objection = objectionTo(this, to.certificate);
     isProven = objection === undefined;
-    // The library does not check what is authorized; it would refuse a certificate that is not valid today.
+    // The library skips its own check for an authorized socket. That check would refuse a certificate that is not valid
+    // at present.
     this.authorized ||= isProven;
   });
-  // Behind the library's own listener, which does not survive the end of the connection before it.
+  // This listener runs after the library's own, which throws if the connection has already ended.
   socket.on('secureConnect', () => {
     if (objection !== undefined) abort();
   });

@@ -1,8 +1,8 @@
 /**
- * The certificate that a listener shows: kept from one start to the next, and renewed before it ends.
+ * Manages the certificate of a WebTransport listener: stores it across restarts, and renews it before it expires.
  *
- * Its hash is part of the node's address, so its owner is told of every change. Trouble with what was kept never
- * keeps a node from starting: a damaged certificate is put aside, one that cannot be read is left alone.
+ * Its hash is part of the node's address, so every change is reported to the operator. A problem with the stored
+ * certificate never prevents a start: a damaged one is moved aside, and one that cannot be read is left alone.
  */
 import { messageOf } from '#contracts/faults.ts';
 import { makeCertificate, readCertificate } from './certificate.ts';
@@ -10,17 +10,17 @@ import type { Certificate } from './certificate.ts';
 import type { Showcase } from './listen.ts';
 import type { WebTransportSettings } from './settings.ts';
 
-/** Where a certificate outlives the process. All errors name the place. */
+/** The storage that keeps a certificate across restarts. Each of its errors names the location. */
 export interface CertificateKeeper {
-  /** What was kept last, if anything. */
+  /** Reads the stored certificate, if there is one. */
   read(): Promise<string | undefined>;
-  /** A certificate and its private key. */
+  /** Stores a certificate and its private key. */
   write(pem: string): Promise<void>;
-  /** Puts away what was kept, for its owner to look at. Gives the place. */
+  /** Moves the stored certificate aside, so that the operator can inspect it. Resolves with the new location. */
   putAside(): Promise<string>;
 }
 
-/** What the owner of a node has to know: its address is another one, or will be after the next start. */
+/** Reports to the operator that the node's address has changed, or will change at the next start. */
 export type CertificateNews = (
   event: 'certificate_changed' | 'certificate_not_kept',
   reason: string,
@@ -29,7 +29,7 @@ export type CertificateNews = (
 export interface KeepingOptions {
   readonly settings: WebTransportSettings;
   readonly now: () => number;
-  /** Without one every start makes a new certificate, and so a new address. */
+  /** Without a keeper, every start makes a new certificate, and so a new address. */
   readonly keeper: CertificateKeeper | undefined;
   readonly tell: CertificateNews;
 }
@@ -38,7 +38,7 @@ export interface Certificates extends Showcase {
   stop(): void;
 }
 
-/** The certificate of now. One that is no longer valid by our clock is soon replaced. Never rejects. */
+/** Loads or makes the current certificate, and replaces it soon if it is not valid by our clock. Never rejects. */
 export const createCertificates = async (options: KeepingOptions): Promise<Certificates> => {
   const { settings, now, tell } = options;
   let { keeper } = options;
@@ -77,7 +77,7 @@ export const createCertificates = async (options: KeepingOptions): Promise<Certi
     try {
       kept = await keeper?.read();
     } catch (error) {
-      // Its owner may make it readable, and then has the old address again.
+      // The stored certificate is not overwritten: the operator may make it readable, and so get the old address back.
       keeper = undefined;
       notKept(error);
     }

@@ -1,28 +1,29 @@
 /**
- * `@fails-components/webtransport` 1.6.8 as we use it: quiet, typed where we touch it, and guarded.
+ * Wraps `@fails-components/webtransport` 1.6.8: imports it without its console output, declares the types that the
+ * transport uses, and guards against its defects.
  *
- * It is WebTransport over HTTP/2 in JavaScript (the capsules of draft-ietf-webtrans-http2). We reach into it,
- * because what it leaves open may be closed only from inside. Hence the exact version in package.json:
- * a newer one is read before it is taken, and the tests named below say what must hold.
+ * The library is WebTransport over HTTP/2 in JavaScript (the capsules of draft-ietf-webtrans-http2). This file uses its
+ * internals, because the defects below can be fixed only from inside. That is why package.json pins the exact version.
+ * Read a newer version before you upgrade, and run the tests of this transport, which state what must hold.
  *
- * - It throws inside event handlers, where nobody can catch, at what a peer may send: a stream that was not
- *   asked for, or a request that is cancelled in the same packet. One such packet ended the process.
- * - It keeps datagrams and streams that nobody reads, without a bound.
- * - It pings every second for an estimate we do not need, and a ping in the moment between the end of a
- *   connection and its `close` event throws.
- * - It throws at a handshake that ends after its connection did. `dial.ts` leaves none.
- * - It does not look at a pinned hash where the certificate is one that the system trusts, so anybody with a
- *   certificate for any domain passed. `dial.ts` compares it itself.
- * - It looks for its HTTP/3 package at import and prints 29 lines where there is none.
+ * - It throws inside event handlers, where no caller can catch, on input that a peer may send: a stream that was
+ *   not asked for, or a request that is cancelled in the same packet. One such packet ended the process.
+ * - It buffers unread datagrams and streams without a limit.
+ * - It pings every second for an estimate that we do not need, and a ping between the end of a connection and its
+ *   `close` event throws.
+ * - It throws if a handshake completes after its connection has ended. `dial.ts` prevents that.
+ * - It ignores a pinned hash if the system trusts the certificate, so a certificate for any domain would pass.
+ *   `dial.ts` compares the hash itself.
+ * - It looks for its HTTP/3 package at import, and prints 29 lines if that is missing.
  *
- * HTTP/3 is left out: its native package fetches a binary, or sources to compile, when it is installed,
- * and none of the guards here would hold for it.
+ * HTTP/3 is left out: its native package fetches a binary, or sources to compile, when it is installed, and none of the
+ * guards here would apply to it.
  */
 import type { ClientHttp2Session, Http2SecureServer, Http2Session, Http2Stream } from 'node:http2';
 import type { ReadableStream, WritableStream } from 'node:stream/web';
 import type { WebTransportSettings } from './settings.ts';
 
-/** Where the listener is asked for a session. */
+/** The URL path at which a dialler requests a session. */
 export const PATH = '/icn';
 
 /** Both halves of a stream. */
@@ -36,7 +37,9 @@ interface StreamArrival {
   readonly incoming: boolean;
 }
 
-/** A session as the library keeps it; what is assigned below is looked up at every call. */
+/**
+ * The library's session object. The library looks its handlers up at every call, so `guardSession` can replace them.
+ */
 export interface WebTransportSession {
   readonly ready: Promise<void>;
   readonly closed: Promise<unknown>;
@@ -90,14 +93,14 @@ export interface WebTransportServer {
 
 type Options = { readonly [name: string]: unknown };
 
-/** What we use of the library. */
+/** The part of the library that the transport uses. */
 export interface Library {
   readonly HttpServer: new (options: Options) => WebTransportServer;
   readonly WebTransport: new (url: string, options: Options) => WebTransportClient;
   readonly quicheLoaded: Promise<unknown>;
 }
 
-/** Not installed; the library does without it. */
+/** The library's package for HTTP/3. It is not installed, and the library works without it. */
 const HTTP3_PACKAGE: string = '@fails-components/webtransport-transport-http3-quiche';
 
 /** What the library prints where its HTTP/3 package is not installed. */
@@ -128,13 +131,13 @@ const importQuietly = async (): Promise<Library> => {
 
 let library: Promise<Library> | undefined;
 
-/** Imported at first use, because it costs 60 ms that a node over QUIC need not pay. */
+/** Imports the library at first use, because that costs 60 ms that a node with QUIC need not pay. */
 export const loadLibrary = (): Promise<Library> => (library ??= importQuietly());
 
 /**
- * One window for all four directions. With the library's defaults the listener advertises 16 KB for a session,
- * counts with 15 MB, and so never says that there is room again: every session stands still after 16 KB.
- * One stream a session: the library never gives back the place of a closed one.
+ * The library's options for flow control, with one size for all four windows. With the defaults, the listener
+ * advertises 16 KB for a session but calculates with 15 MB, so it never sends a window update, and every session stalls
+ * after 16 KB. A session has one stream, because the library never frees the slot of a closed one.
  */
 export const windowsOf = ({ windowBytes }: WebTransportSettings): Options => ({
   initialSessionFlowControlWindow: windowBytes,
@@ -147,15 +150,16 @@ export const windowsOf = ({ windowBytes }: WebTransportSettings): Options => ({
   initialUnidirectionalSendStreams: 1,
 });
 
-/** Ends a connection. `close` first: only that keeps the library from touching it again. */
+/** Ends a connection. `close` comes first, because only that keeps the library from using the connection again. */
 export const endConnection = (connection: Http2Session): void => {
   connection.close();
   connection.destroy();
 };
 
 /**
- * A new connection, before the library's own handler of it: no pings (see above), and HTTP/2's window as wide
- * as ours. Its default of 64 KB would allow 64 KB a round trip: 1.3 MB/s over a path of 50 ms.
+ * Prepares a new connection, and must run before the library's own handler. It disables pings (see the top of this
+ * file), and makes the window of HTTP/2 as large as ours. The default of 64 KB would allow 64 KB per round trip, which
+ * is 1.3 MB/s on a path of 50 ms.
  */
 export const prepareConnection = (
   connection: Http2Session,
@@ -174,7 +178,7 @@ export const prepareConnection = (
 /** Everything but stream data comes in capsules far below this. */
 const CAPSULE_BYTES_MAX = 4_096;
 
-/** Whatever parsing throws, or would keep, ends the connection. To be called before a byte is parsed. */
+/** Ends the connection if the parser throws, or if it buffers too long a capsule. Call it before any byte is parsed. */
 export const guardParser = ({ capsParser }: NativeSession, end: () => void): void => {
   const parse = capsParser.parseData.bind(capsParser);
   capsParser.parseData = (bytes) => {
@@ -187,7 +191,7 @@ export const guardParser = ({ capsParser }: NativeSession, end: () => void): voi
   };
 };
 
-/** One bidirectional stream, opened by the dialler, and nothing else. What throws here ends in `guardParser`. */
+/** Allows one bidirectional stream, opened by the dialler, and throws on anything else. `guardParser` catches that. */
 export const guardSession = (session: WebTransportSession, side: 'dialler' | 'listener'): void => {
   const refuse = (): never => {
     throw new Error('the peer does not follow the protocol');
@@ -200,6 +204,6 @@ export const guardSession = (session: WebTransportSession, side: 'dialler' | 'li
     onStream(arrival);
   };
   session.onDatagramReceived = refuse;
-  // It would leave the library's session in a state from which it does not end its streams.
+  // A GOAWAY would leave the library's session in a state in which it does not end its streams.
   session.onGoAwayReceived = refuse;
 };

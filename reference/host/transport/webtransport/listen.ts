@@ -1,9 +1,9 @@
 /**
- * Listening over WebTransport: from a bound TCP port to links that are handed over.
+ * The listener of the WebTransport transport: accepts connections on a TCP port, and passes them to the caller as
+ * links.
  *
- * A connection has the dial time to become a link, whatever it does or leaves undone meanwhile, and there
- * are only so many at one time. Of each we take one session with one stream; everything else that HTTP
- * offers (other methods, WebSocket, HTTP/1) is closed.
+ * A connection must become a link within `dialTimeoutMs`, and the number of connections is limited. Each connection may
+ * have one session with one stream. Everything else that HTTP offers (other methods, WebSocket, HTTP/1) is refused.
  */
 import type { Http2SecureServer, Http2Session, ServerHttp2Stream } from 'node:http2';
 import type { Socket } from 'node:net';
@@ -34,9 +34,9 @@ import { createBoundedStream } from './stream.ts';
 interface Arrival {
   readonly socket: Socket;
   readonly deadline: NodeJS.Timeout;
-  /** Of the certificate that we showed it: after a renewal not the current one. */
+  /** The hash of the certificate that this connection was shown. After a renewal, it is not the current one. */
   certificate?: string;
-  /** Its one session was given out. */
+  /** Whether the connection has used up its one session. */
   isTaken: boolean;
   isLink: boolean;
 }
@@ -44,7 +44,7 @@ interface Arrival {
 const placeOf = ({ remoteAddress, remotePort }: Socket | TLSSocket): string =>
   formatAddress({ host: plainIp(remoteAddress ?? ''), port: remotePort ?? 0 });
 
-/** A session becomes a link, or nothing. Never rejects. */
+/** Makes a link from a session. Gives undefined on failure, and never rejects. */
 const admit = async (
   context: WebTransportContext,
   { jsobj: session }: NativeSession,
@@ -76,7 +76,9 @@ const admit = async (
   }
 };
 
-/** Everything that comes in at a server, from the first packet on; gives the function that ends it all. */
+/**
+ * Handles every connection of a server, from the first packet on. Returns the function that closes them and the server.
+ */
 const serve = (
   context: WebTransportContext,
   server: WebTransportServer,
@@ -92,7 +94,7 @@ const serve = (
   http.prependListener('connection', (socket: Socket) => {
     if (!isOpen) return void socket.destroy();
     if (arrivals.size >= settings.inboundLinksMax + settings.handshakesMax) {
-      // Whoever has taken longest to become a link makes room.
+      // The oldest connection that is not yet a link is closed to make room.
       const [place, oldest] = [...arrivals].find(([, { isLink }]) => !isLink) ?? [];
       (oldest?.socket ?? socket).destroy();
       if (place === undefined) return;
@@ -141,7 +143,7 @@ const serve = (
     const { session: native } = visitor;
     const connection = native.stream.session;
     if (connection === undefined || connection.destroyed) return;
-    // Before the visit, which may end the connection: then it has no socket any more.
+    // The address is read before `visit`, which may end the connection and so remove its socket.
     const place = placeOf(connection.socket);
     guardParser(native, () => endConnection(connection));
     visit(visitor);
@@ -177,15 +179,15 @@ const serve = (
   };
 };
 
-/** The certificate that is shown, and whoever wants to know of the next one. */
+/** Gives the listener its current certificate, and notifies it of renewals. */
 export interface Showcase {
   readonly current: () => Certificate;
-  /** Calls `changed` at every renewal until the function it gives is called. */
+  /** Calls `changed` at every renewal, until the returned function is called. */
   readonly watch: (changed: (certificate: Certificate) => void) => () => void;
 }
 
 interface Started {
-  /** What was asked for; `0.0.0.0` in place of `::` where the machine has no IPv6. */
+  /** The requested host, or `0.0.0.0` in place of `::` if the machine has no IPv6. */
   readonly host: string;
   readonly server: WebTransportServer;
   readonly stop: () => Promise<void>;
@@ -205,7 +207,7 @@ const start = async (
     reliability: 'reliableOnly',
     host: ip,
     port,
-    // For address tokens of HTTP/3; asked for all the same.
+    // The library requires this option, although only the address tokens of HTTP/3 use it.
     secret: 'unused',
     cert: pem,
     privKey: pem,
@@ -219,7 +221,7 @@ const start = async (
     return { host, server, stop };
   } catch (error) {
     server.transportInt.serverInt.close();
-    // A socket of Node's at `::` gets IPv4, too, and cannot be had where the machine has no IPv6.
+    // Node's socket at `::` also receives IPv4, but cannot be opened if the machine has no IPv6.
     if (!isEverywhere(ip) || isInUse(error)) throw error;
     return start(context, { host: '0.0.0.0', port }, pem, accepted);
   }

@@ -1,15 +1,15 @@
-/** The settings of the WebTransport transport: each once, with its unit, its bound and its reason. */
+/** The settings of the WebTransport transport, with their defaults and the reasons for them. */
 
 export interface WebTransportSettings {
-  /** From `dial` to its answer; a connection that came in must be a link by then, too. */
+  /** The longest time from `dial` to its result. An inbound connection must also become a link within this time. */
   readonly dialTimeoutMs: number;
   /** How long `close` waits for accepted bytes to be read by the peer. */
   readonly closeFlushMs: number;
   /** Bytes of one link that wait for flow control before `send` answers `full`. */
   readonly unsentBytesMax: number;
   /**
-   * Bytes of one link that wait for `open`. The library reads on whether we do or not, so a peer who
-   * sends more before that is cut: `overflow`. An honest one has a full queue and a window at most.
+   * How many bytes of one link may wait for `open`. The library keeps reading whether we do or not, so if a peer sends
+   * more before that, the link ends with `overflow`. An honest peer sends at most a full queue and a window.
    */
   readonly unreadBytesMax: number;
   /** Bytes under way in one direction of one link: the window of the stream and of the session alike. */
@@ -18,17 +18,17 @@ export interface WebTransportSettings {
   readonly writeBytesMax: number;
   /** Bytes of one read. */
   readonly readBytesMax: number;
-  /** Connections that are no links yet, at one time. */
+  /** How many connections the listener accepts beyond `inboundLinksMax`, for those that are not links yet. */
   readonly handshakesMax: number;
-  /** Links that others opened, at one time; the next is refused. */
+  /** The maximum number of open links that peers dialled. The next is refused. */
   readonly inboundLinksMax: number;
-  /** A certificate lasts so long in all; browsers and the library refuse more than 14 days. */
+  /** The validity period of a certificate. Browsers and the library refuse more than 14 days. */
   readonly certificateMs: number;
-  /** A new certificate is presented when the old one has so long to go. */
+  /** A certificate is renewed this long before it expires. */
   readonly renewBeforeMs: number;
   /**
-   * How often that is looked at: a timer of days would not count the hours a machine sleeps. It is also how long browsers
-   * refuse a node whose clock was set right.
+   * How often the certificate is checked, because one timer of several days would not count the hours in which a
+   * machine sleeps. It is also how long browsers may refuse a node after its clock was corrected.
    */
   readonly renewCheckMs: number;
 }

@@ -1,10 +1,10 @@
 /**
- * A stream of the library as a ByteStream: bounded where it is not read, copied where it is written.
+ * Adapts a stream of the WebTransport library to `ByteStream`. It limits the unread bytes, and copies the written ones.
  *
- * The library hands on whatever arrives, read or unread, and grants the peer new room all the same: there is
- * no back-pressure for a slow reader (200 MB for one that slept, measured). So we read from the start
- * and count what waits; above the bound the connection ends. Once a link is open nothing waits, because
- * its events are handled as they come.
+ * The library passes on all that arrives, and extends the peer's window even if nothing is read. So there is no
+ * backpressure for a slow reader (200 MB piled up for one that slept, measured). This adapter therefore reads from the
+ * start and counts the waiting bytes, and above the limit it ends the connection. Once a link is open, nothing waits,
+ * because its events are handled as they come.
  */
 import type { ByteStream } from '../stream-link.ts';
 import type { WebTransportStream } from './library.ts';
@@ -18,7 +18,7 @@ export interface BoundedStreamOptions {
 }
 
 export interface BoundedStream extends ByteStream {
-  /** Whether the connection ended because nobody read. */
+  /** Whether the connection was ended because more than `unreadBytesMax` bytes were unread. */
   readonly hasOverflown: boolean;
 }
 
@@ -75,9 +75,9 @@ export const createBoundedStream = (options: BoundedStreamOptions): BoundedStrea
   };
   const gone = (error?: unknown): void => finish(false, error ?? new Error('the connection ended'));
   void readOn().catch(gone);
-  // The library does not always tell its streams.
+  // The library does not always end its streams when the connection ends.
   options.ended.then(() => gone(), gone);
-  /** A promise of the connection's end: a write may be left unanswered by the library. */
+  /** Rejects when the connection ends, because the library may leave a write pending. */
   const cut = options.ended.then(() => {
     throw new Error('the connection ended');
   });
@@ -92,7 +92,8 @@ export const createBoundedStream = (options: BoundedStreamOptions): BoundedStrea
         reader = { bytesMax, resolve, reject };
         serve();
       }),
-    // A copy: the library keeps the array until the socket took it, which is later than it says.
+    // The bytes are copied, because the library uses the array until the socket has taken it, even after the write
+    // resolves.
     write: (bytes) => Promise.race([output.write(new Uint8Array(bytes)), cut]),
     finishWrite: () => Promise.race([output.close(), cut]),
   };

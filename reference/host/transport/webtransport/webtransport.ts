@@ -1,21 +1,20 @@
 /**
- * Links over WebTransport: the Transport contract over TLS 1.3 and HTTP/2, where UDP does not get through.
+ * The WebTransport transport: implements the contract `Transport` over TLS 1.3 and HTTP/2, for networks that block UDP.
  *
- * It proves nobody: a listener has a certificate of its own making, known by its hash, which is part of its
- * address (`127.0.0.1:7001/HASH`) and of what it announces by mDNS, and a dialler has none. The pin says
- * that we reached the machine that was meant; who is there is proven by the Hello, whose signatures
- * cover the link's binding and with it the certificate. So `proven` is undefined, and `expected` is
- * for the session to compare.
+ * It proves no DID. A listener has a self-signed certificate, whose hash is part of its address (`127.0.0.1:7001/HASH`)
+ * and of its mDNS announcement. A dialler has no certificate. The pinned hash shows that the dialler has reached the
+ * intended machine. The Hello proves which node is there: its signatures cover the link's binding, and with it the
+ * certificate. So `proven` is undefined, and the session must compare `expected`.
  *
- * A certificate lasts 14 days at most. It is kept by `keeper` so that the address outlives a restart, and
- * renewed in time while the node runs: links live on, and the address changes. Peers that know it by mDNS
- * hear the new one; one that was named by hand must be named anew.
+ * A certificate lasts at most 14 days. `keeper` stores it, so that the address survives a restart, and it is renewed in
+ * time while the node runs. Open links survive a renewal, but the address changes. Peers that use mDNS learn the new
+ * address. An address that was entered by hand must be entered again.
  *
- * What limit remains, beside that, of the library below (webtransport/library.ts):
- * - no back-pressure before `open`: a peer that sends more than `unreadBytesMax` until then is cut;
- * - a peer that vanishes without a packet is not noticed here: the session's Ping does it;
- * - HTTP/2 alone, so one lost packet holds up all that comes after it;
- * - a stranger may hold `inboundLinksMax + handshakesMax` connections for `dialTimeoutMs`.
+ * Other limits remain, given the underlying library (`library.ts`):
+ * - There is no backpressure before `open`. A peer that sends more than `unreadBytesMax` until then is disconnected.
+ * - A peer that vanishes without a packet is not detected here. The session's Ping detects it.
+ * - It uses only HTTP/2, so one lost packet delays all that comes after it.
+ * - A stranger may hold `inboundLinksMax + handshakesMax` connections for `dialTimeoutMs`.
  */
 import type { Transport } from '#contracts/transport.ts';
 import { createLinkSet, createTransport } from '../parts.ts';
@@ -28,13 +27,13 @@ import { WEBTRANSPORT_SETTINGS } from './settings.ts';
 import type { WebTransportSettings } from './settings.ts';
 
 export interface WebTransportOptions {
-  /** What is not named is as in WEBTRANSPORT_SETTINGS. */
+  /** Settings that override those of `WEBTRANSPORT_SETTINGS`. */
   readonly settings?: Partial<WebTransportSettings>;
-  /** Without one every start makes a new certificate, and so a new address. */
+  /** Stores the certificate. Without a keeper, every start makes a new certificate, and so a new address. */
   readonly keeper?: CertificateKeeper;
-  /** Milliseconds since 1970; Date.now unless told. */
+  /** Returns the milliseconds since 1970. Default: `Date.now`. */
   readonly now?: () => number;
-  /** Told when the certificate, and with it the address, has changed or will. */
+  /** Called when the certificate, and with it the address, has changed or will change. */
   readonly tell?: CertificateNews;
 }
 
