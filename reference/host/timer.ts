@@ -1,4 +1,6 @@
-/** The system's timer, in the shape in which cores and components are given one. It keeps the process alive. */
+/**
+ * The system's timer, as the function `after` that the parts of a node take. A pending timer keeps the process alive.
+ */
 import type { Cancel } from '#contracts/host.ts';
 
 export const after = (delayMs: number, run: () => void): Cancel => {

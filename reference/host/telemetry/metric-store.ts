@@ -1,11 +1,11 @@
 /**
- * The metric store: everything that is counted, as plain numbers in memory.
+ * The metric store of a node's telemetry: keeps counters, histograms and spans in memory, as plain values.
  *
- * A count is an addition to a map: 0.1 us, a measure 0.2 us and a span 2 us, where an entry costs a node
- * some 500 us. OpenTelemetry reads the store when somebody looks (`exposition.ts`).
+ * A count is one addition in a map, and takes 0.1 us. A measurement takes 0.2 us and a span 2 us, while an entry costs
+ * a node about 500 us. OpenTelemetry reads the store when the metrics are requested (`exposition.ts`).
  *
- * Bounded: a metric remembers so many values of its label, what comes beyond is added up as `other`; a
- * value has so many characters; of each kind of span the last ones are kept.
+ * Memory is bounded. A metric keeps a limited number of label values, and adds up the rest as `other`. A label value
+ * has a limited length. Only the newest spans of each name are kept.
  */
 import {
   COUNTERS,
@@ -23,11 +23,11 @@ import {
 } from '#contracts/telemetry.ts';
 import { histograms } from './instruments.ts';
 
-/** Values of one label; the rest is `other`. */
+/** How many values of its label a metric keeps. Further values are added up as `other`. */
 export const LABEL_VALUES_MAX = 64;
-/** Characters of such a value. */
+/** The maximum length of a label value. A longer value is truncated. */
 export const LABEL_CHARACTERS_MAX = 128;
-/** Spans kept of each name. */
+/** How many spans of each name are kept. */
 export const SPANS_MAX = 64;
 
 const OTHER = 'other';
@@ -49,7 +49,7 @@ const add = (values: Map<string, number>, label: string, by: number): void => {
   values.set(key, (values.get(key) ?? 0) + by);
 };
 
-/** What an observer said, within bounds: the largest values by name, the rest added up. */
+/** Limits the labels of an observation: the largest values keep their label, and the rest are added up. */
 const bounded = (observation: Observation): ReadonlyMap<string, number> => {
   if (typeof observation === 'number') return new Map([['', observation]]);
   const values = new Map<string, number>();
@@ -80,7 +80,7 @@ const createRing = () => {
 };
 
 export interface MetricStoreOptions {
-  /** Milliseconds since 1970, with a fraction, that never go back. */
+  /** Returns the milliseconds since 1970, with a fraction. The result must never decrease. */
   readonly now: () => number;
 }
 
@@ -93,7 +93,7 @@ export const createMetricStore = ({ now }: MetricStoreOptions): Telemetry => {
   const ring = createRing();
   let spansEnded = 0;
 
-  /** An observer that fails has nothing to say: whoever looks is not to be kept from the rest. */
+  /** An observer that throws yields no values, so that the other metrics can still be read. */
   const observe = (read: () => Observation): ReadonlyMap<string, number> => {
     try {
       return bounded(read());

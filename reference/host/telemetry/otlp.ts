@@ -1,12 +1,12 @@
 /**
- * Spans as OTLP has them, in JSON: what an OpenTelemetry collector takes at `/v1/traces`, and reads from a file.
- * The form is that of OTLP 1.x, "JSON Protobuf Encoding": ids in hexadecimal, times as decimal strings.
+ * Converts spans to the JSON of OTLP, which an OpenTelemetry collector accepts at `/v1/traces` or reads from a file.
+ * The format is the "JSON Protobuf Encoding" of OTLP 1.x: ids in hexadecimal, times as decimal strings.
  */
 import { createHash } from 'node:crypto';
 import type { Json } from '#contracts/identifiers.ts';
 import type { Attributes, FinishedSpan } from '#contracts/telemetry.ts';
 
-/** `SPAN_KIND_INTERNAL` and `SPAN_KIND_SERVER` of its protocol. */
+/** The span kinds of OTLP: 1 is `SPAN_KIND_INTERNAL`, and 2 is `SPAN_KIND_SERVER`. */
 const KINDS: { readonly [name: string]: number } = { 'rpc.request': 2 };
 const INTERNAL = 1;
 const STATUS_ERROR = 2;
@@ -20,7 +20,7 @@ const valueOf = (value: Attributes[string]): Json => {
 const attributesOf = (attributes: Attributes): Json =>
   Object.entries(attributes).map(([key, value]) => ({ key, value: valueOf(value) }));
 
-/** Microseconds are all that a clock of ours has. */
+/** Rounds to microseconds, because the kit's clocks are not more precise. */
 const nanoseconds = (ms: number): string => String(BigInt(Math.round(ms * 1_000)) * 1_000n);
 
 /** A finished span. A span without a parent begins a trace of its own. */
@@ -45,7 +45,7 @@ const eventOf = ({ name, at, attributes }: SpanEvent): Json => ({
 
 const rootOf = (span: TracedSpan): TracedSpan => (span.parent ? rootOf(span.parent) : span);
 
-/** The same span has the same ids however often it is told: a collector keeps it once. */
+/** A span gets the same ids each time that it is exported, so that a collector keeps it once. */
 const spanOf = (instance: string, span: TracedSpan): Json => {
   const { name, parent, beganAt, tookMs, attributes, events = [], failure } = span;
   const digestOf = (each: TracedSpan): string =>
@@ -64,7 +64,7 @@ const spanOf = (instance: string, span: TracedSpan): Json => {
   };
 };
 
-/** `instance` says whose they are. */
+/** Converts spans to one OTLP document. `instance` identifies their source, such as a node. */
 export const otlpOf = (spans: readonly TracedSpan[], instance: string): Json => ({
   resourceSpans: [
     {

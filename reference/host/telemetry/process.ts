@@ -1,4 +1,4 @@
-/** What the process itself costs, under the names that Prometheus has for it. */
+/** Reports the CPU time, memory and start time of the process as metrics, under their names in Prometheus. */
 import type { Telemetry } from '#contracts/telemetry.ts';
 
 const MICROSECONDS = 1e6;
