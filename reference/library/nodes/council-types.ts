@@ -1,10 +1,16 @@
-/** What the methods of the council take and answer. `modules/manual/json.md` explains the fields for rare cases. */
+/**
+ * The parameters and answers of the `council` methods of `murmuration-kit/node`. The council is the stewards: the
+ * members who make a network's decisions together. `modules/manual/json.md` explains the fields for rare cases.
+ */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Obstacles } from './ledger-types.ts';
 
 /**
- * What stewards can decide. `baseline` is what a member may owe at first, `cap` what it may owe at most. By default,
- * they are the present limits of a member, else those of the founding, and `100` and `1000` in a new currency. With `anyway`, the steward confirms an unusual proposal.
+ * A decision that a steward can propose.
+ *
+ * `baseline` is a member's initial credit limit, and `cap` is the most that the limit can grow to. They default to the
+ * member's present limits, or else to those of the network's founding. In a new currency, the defaults are `100` and
+ * `1000`. With `anyway`, the steward confirms an unusual proposal.
  */
 export type Proposal =
   | {
@@ -25,7 +31,7 @@ export type Proposal =
       anyway?: boolean;
     }
   | {
-      /** Admits keys from `council.waiting`, under the names that they wish. */
+      /** Admits keys from `council.waiting`, under the names that they have requested. */
       kind: 'newcomers';
       fingerprints: readonly string[];
       currency?: string;
@@ -39,7 +45,7 @@ export type Proposal =
       currency?: string;
       baseline?: string;
       cap?: string;
-      /** The grant is valid up to this record of each account. By default, it has no end. */
+      /** The grant is valid up to the record with this number in each account's chain. By default, it has no end. */
       until?: number;
       anyway?: boolean;
     }
@@ -47,18 +53,18 @@ export type Proposal =
       kind: 'currency';
       name: string;
       shown?: string;
-      /** Default: 2. */
+      /** The number of digits after the decimal point. Default: 2. */
       decimals?: number;
       baseline?: string;
       cap?: string;
       anyway?: boolean;
     }
   | {
-      /** Makes the entries that this node holds final. */
+      /** Makes the entries that this node stores final. */
       kind: 'checkpoint';
-      /** An added currency. The founding ones have one checkpoint together. */
+      /** A currency that was added after the founding. The founding currencies share one checkpoint. */
       currency?: string;
-      /** Entries after a fork that shall count. */
+      /** The ids of entries that decide forks: the branch of each of them will count. */
       deciding?: readonly string[];
       anyway?: boolean;
     }
@@ -79,7 +85,7 @@ export interface CouncilRecord {
   id: RecordId;
   /** The decision in words. */
   gist: string;
-  /** Open links. */
+  /** The number of open links. */
   peers: number;
   /** Advice for people. */
   notes: string[];
@@ -89,7 +95,10 @@ export interface CouncilRecord {
 export interface ProposalStatus {
   id: RecordId;
   number: number;
-  /** `checkpoint`, `grant`, `ruling` or `stewards`. `subject` is more exact, and `gist` has the decision in words. */
+  /**
+   * The kind of decision: `checkpoint`, `grant`, `ruling` or `stewards`. `subject` is more specific, and `gist` has the
+   * decision in words.
+   */
   kind: string;
   subject: string;
   gist: string;
@@ -103,7 +112,10 @@ export interface ProposalStatus {
 export interface UndecidedProposal extends ProposalStatus {
   /** The stewards who may have to upgrade to see it. */
   hiddenFrom: string[];
-  /** Set if it is a list of stewards with an old key. With `isRefused`, that list gets no vote. */
+  /**
+   * A warning if the proposal is a list of stewards with a key that is replaced, or proposed for replacement. If
+   * `isRefused` is true, the node refuses to vote for that list.
+   */
   warning: string | null;
   isRefused: boolean;
 }
@@ -117,20 +129,25 @@ export interface ClosedProposal extends ProposalStatus {
 /** The answer of `council.status`. */
 export interface CouncilStatus extends Obstacles {
   stewards: string[];
-  /** Votes that decide. */
+  /** The number of votes that a decision needs. */
   quorum: number;
   /** How often the stewards have changed. */
   epoch: number;
   isSteward: boolean;
   /** The proposals on which the stewards have to vote, each with the reason why this node does not vote by itself. */
   open: (UndecidedProposal & { abstention: { why: string; reason: string } | null })[];
-  /** The stewards whose vote an open proposal lacks. */
+  /** The stewards whose vote is missing for an open proposal. */
   waitsFor: string[];
   /** The newest open proposal that has the vote of this node. */
   voted: RecordId | null;
-  /** How many newcomers have sent a wished name. `council.waiting` also lists linked keys that have not. */
+  /**
+   * How many newcomers have asked to join under a name. `council.waiting` also lists linked keys that have not asked.
+   */
   requests: number;
-  /** The certificates that have their votes, and those that this node has accepted. `hindrance` explains a difference. */
+  /**
+   * The number of certificates that have enough votes. `accepted` counts those that this node has applied, and
+   * `hindrance` explains a difference.
+   */
   certified: number;
   accepted: number;
   hindrance: { number: number; missing: number; reason: string } | null;
@@ -170,7 +187,7 @@ export interface CouncilStatus extends Obstacles {
     isReopened: boolean;
   };
   councilWait: { stewards: string[]; answersMissing: number; reason: string } | null;
-  /** Why nothing can be certified. */
+  /** The reason why no proposal can be certified, or null. */
   obstacle: string | null;
   undecidable: boolean;
   broken: { number: number; proposals: RecordId[] } | null;
@@ -181,13 +198,13 @@ export interface CouncilStatus extends Obstacles {
 export interface WaitingList {
   waiting: {
     did: Did;
-    /** Ask the newcomer for it before you admit the key, because anybody can wish any name. */
+    /** The end of the DID. Ask the newcomer for it before you admit the key, because anybody can request any name. */
     fingerprint: string;
-    /** The wished name. */
+    /** The name that the newcomer has requested, or null. */
     name: string | null;
-    /** Why to look twice: `same_name`, `name_taken` or `asked_again`. */
+    /** Reasons to check this request carefully: `same_name`, `name_taken` or `asked_again`. */
     flags: string[];
-    /** The member whose name looks like the wished one. */
+    /** The member whose name looks like the requested one. */
     namesake?: string;
   }[];
   /** Whether older requests may have been dropped. */

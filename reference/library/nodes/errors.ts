@@ -6,14 +6,14 @@ import type { LedgerStatus } from '#contracts/ledger.ts';
 import type { TopicOpenStatus } from '#contracts/topics.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 
-/** Nobody, or nothing for sure, has the name or the id that was given. */
+/** The codes for a name or an id that is unknown or ambiguous. */
 type NotFound =
   | `${'person' | 'entry' | 'dispute' | 'proposal' | 'cursor'}_${'unknown' | 'ambiguous'}`
   | 'address_unknown'
   | 'currency_unknown'
   | 'topic_unknown';
 
-/** What was given cannot be meant. */
+/** The codes for invalid input. */
 type Unfit =
   | 'amount_malformed'
   | 'currency_last'
@@ -30,7 +30,7 @@ type Unfit =
   | 'person_twice'
   | 'score_out_of_range';
 
-/** It was done before, or something else has to be done first. */
+/** The codes for an action that was already done, or that needs another step first. */
 type Untimely =
   | 'busy'
   | 'no_peer_answered'
@@ -46,7 +46,7 @@ type Untimely =
   | 'vote_wanted'
   | 'votes_split';
 
-/** What went wrong, for programs. A later release may add codes, so a `switch` needs a `default`. */
+/** The cause of a `NodeError`, for programs. A later release may add codes, so a `switch` needs a `default`. */
 export type NodeErrorCode =
   | FaultCode
   | HomeStatus
@@ -59,7 +59,7 @@ export type NodeErrorCode =
   | Unfit
   | Untimely;
 
-/** The node has refused what it was asked, or something outside failed, such as the disk. */
+/** Reports that the node has refused a request, or that something outside it has failed, such as the disk. */
 export class NodeError extends Error {
   readonly code: NodeErrorCode;
 
@@ -70,14 +70,14 @@ export class NodeError extends Error {
   }
 }
 
-/** An error of the kit as programs get it. A defect stays as it is. */
+/** Converts a `Fault` of the kit to a `NodeError`. Any other error, such as a bug, is returned unchanged. */
 export const asNodeError = <Thrown>(error: Thrown): Thrown | NodeError =>
   error instanceof Fault ? new NodeError(error.code, error.message, error) : error;
 
-/** Runs something of the kit that throws a Fault. */
+/** Calls `run`, and converts a `Fault` that it throws to a `NodeError`. */
 export const withNodeErrors = async <Value>(run: () => Promise<Value>): Promise<Value> => {
   try {
-    // Awaited here, so that the stack of the error leads to the call in the program.
+    // The result is awaited here, so that the stack of the error leads to the call in the program.
     return await run();
   } catch (error) {
     throw asNodeError(error);

@@ -1,39 +1,43 @@
-/** Events of a node for a program that reads them in a loop, at its own pace. */
+/** The events of `murmuration-kit/node`, and the bounded queue from which a program reads them at its own pace. */
 import type { RecordId } from '#contracts/identifiers.ts';
 
 /**
- * What happened on a node, after it was durable there. People are named as in `network.json`. There are other events for
- * the commands of the kit, and a later release may add some here: ignore those that you do not know.
+ * An event of a node. It is reported after the change is durable there. People have their names from `network.json`.
+ * The node also has other events, for the commands of the kit, and a later release may add some here: ignore those that
+ * you do not know.
  */
 export type NodeEvent =
   | { event: 'connected' | 'disconnected'; peer: string }
-  /** A ledger record and all records that it links to are stored. `status` is `accepted`, or why it is invalid. */
+  /**
+   * A ledger record and all records that it links to are stored. `status` is `accepted`, or the reason why it is
+   * invalid.
+   */
   | { event: 'delivered'; id: RecordId; topic: string; author: string; status: string }
-  /** A record of another topic is stored. */
+  /** A record of a topic that is not a ledger is stored. */
   | { event: 'heard'; id: RecordId; topic: string; author: string }
-  /** Somebody opened a private topic for this node: `gossip.open` with `by` accepts it. */
+  /** Somebody has opened a private topic for this node. To accept, call `gossip.open` with `by`. */
   | { event: 'invited'; topic: string; opener: string }
   /** The stewards have decided something. */
   | { event: 'certified'; id: RecordId; kind: string }
-  /** This node signs nothing from now on, and `status` says why; null: it signs again. */
+  /** This node has stopped signing, and `status` gives the reason. If `status` is null, it signs again. */
   | { event: 'signing'; status: string | null; reason: string }
-  /** No node has answered at an address so far; dialling goes on. */
+  /** No node has answered at an address so far. This node keeps dialling it. */
   | { event: 'unanswered'; address: string; reason: string }
-  /** The program reads too slowly: so many events are missing here. */
+  /** The program reads too slowly, so events were dropped at this point. `lost` is their number. */
   | { event: 'overflow'; lost: number };
 
-/** Events that wait for a slow reader. */
+/** The most events that wait for a slow reader. Further events are dropped. */
 export const EVENTS_WAITING_MAX = 1_024;
 
-/** A loop over events, and its two ends: `tell` for the node, `end` for both. */
+/** A queue of events. The node adds to it with `tell`, and the program iterates over `events`. */
 export interface Reader {
   readonly events: AsyncIterableIterator<NodeEvent>;
   tell(event: NodeEvent): void;
-  /** What waits is still read. */
+  /** Ends the queue. Events that are already waiting can still be read. */
   end(): void;
 }
 
-/** `ended` is called once, whoever ends it. */
+/** Makes an empty queue. `ended` is called once, whether the node or the program ends the queue. */
 export const createReader = (ended: () => void): Reader => {
   const waiting: NodeEvent[] = [];
   let lost = 0;
@@ -65,7 +69,7 @@ export const createReader = (ended: () => void): Reader => {
   return {
     events: {
       next: () => reading.next(),
-      // Also of a loop that never began: a generator would not hear of it.
+      // `end` is called here and not in the generator, which would not notice the end of a loop that never began.
       return() {
         end();
         return reading.return(undefined);

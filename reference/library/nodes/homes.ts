@@ -1,6 +1,7 @@
 /**
- * Homes: a home is the folder of one node, with its key, its network and its store. `murmuration-kit node init` and
- * `node join` make the same.
+ * The functions of `murmuration-kit/node` that make a home, and found or join a network in it. A home is the data
+ * directory of one node, with its key, its network and its store. `murmuration-kit node init` and `node join` make the
+ * same directories.
  */
 import { readFile } from 'node:fs/promises';
 import { Fault } from '#contracts/faults.ts';
@@ -20,15 +21,15 @@ import { quoted } from '#reference/terminal/quoted.ts';
 import { copyJson } from '../copy.ts';
 import { withNodeErrors } from './errors.ts';
 
-/** The folder of one node. */
+/** The data directory of one node. */
 export interface Home {
-  /** The public key: the name of this node for all others. */
+  /** The node's public key, which identifies it to all others. */
   did: Did;
-  /** The founding document of its network. It is there as soon as the home has founded or joined one. */
+  /** The path of the network's founding document. The file exists once the home has founded or joined a network. */
   networkFile: string;
 }
 
-/** A home that has joined a network, with the options of `startNode` that lead to the inviter. */
+/** A home that has joined a network, with the options of `startNode` for connecting to the node that invited it. */
 export interface JoinedHome extends Home {
   /** The addresses in the invitation. A `network.json` has none. */
   peers: string[];
@@ -36,25 +37,28 @@ export interface JoinedHome extends Home {
   transport: 'quic' | 'webtransport' | undefined;
 }
 
-/** How the private key is kept. */
+/** The options that protect the private key. */
 export interface KeyOptions {
-  /** Seals a new key, and opens a sealed one. By default a key is not sealed, and only your user can read its file. */
+  /**
+   * Encrypts (seals) a new key, and decrypts a sealed one. By default, a key is not sealed, and only your user can read
+   * its file.
+   */
   readonly passphrase?: string | undefined;
 }
 
-/** A network at its beginning. */
+/** The options of `foundNetwork`: the initial members, stewards and currencies. */
 export interface Founding extends KeyOptions {
-  /** What the network is called. */
+  /** The name of the network. */
   readonly network: string;
-  /** What you are called in it. Default: `founder`. */
+  /** Your name in the network. Default: `founder`. */
   readonly name?: string | undefined;
-  /** The other members: a DID under each name. */
+  /** The DIDs of the other members, by name. */
   readonly members?: { readonly [name: string]: string } | undefined;
   /** The names of the members who decide about new members, currencies and disputes. Default: only you. */
   readonly stewards?: readonly string[] | undefined;
   /** How many stewards must vote for a decision. Default: the smallest safe number, such as 1 of 1, 2 of 3, 3 of 4. */
   readonly quorum?: number | undefined;
-  /** Default: `hours`. */
+  /** The currencies of the network. Default: only `hours`. */
   readonly currencies?: readonly FoundingCurrency[] | undefined;
 }
 
@@ -62,17 +66,17 @@ export interface Founding extends KeyOptions {
 export interface FoundingCurrency {
   /** A code such as `hours`, or a sign such as `€`. */
   readonly name: string;
-  /** Digits after the point. Default: 2. */
+  /** The number of digits after the decimal point. Default: 2. */
   readonly decimals?: number | undefined;
-  /** What each member may owe at first, as a decimal text such as `2.50`. Default: `100`. */
+  /** The initial credit limit of each member, as a decimal string such as `2.50`. Default: `100`. */
   readonly baseline?: string | undefined;
-  /** What a member may owe at most. Default: `1000`. */
+  /** The most that a member's credit limit can grow to. Default: `1000`. */
   readonly cap?: string | undefined;
 }
 
 /**
- * The files of a home. Nobody is asked for a passphrase at a terminal: an empty one is none. Refuses one for a key that is
- * not sealed, because its owner takes the key for protected.
+ * The files of a home. It never prompts for a passphrase, and an empty passphrase counts as none. It refuses a
+ * passphrase for a key that is not sealed, because the owner would wrongly believe that the key is protected.
  */
 export const filesOf = async (
   directory: string,
@@ -96,7 +100,7 @@ export const createHome = (directory: string, options: KeyOptions = {}): Promise
     return { did, networkFile: files.networkPath };
   });
 
-/** One text of a list: `node init` takes lists as one word, so a sign between items would add one. */
+/** Checks one item of a list. `node init` takes a list as one string, so a separator inside an item would split it. */
 const item = (option: string, text: string): string => {
   if (/^[^,;="\t\r\n]+$/.test(text)) return text;
   throw new Fault(
@@ -110,7 +114,7 @@ const member = ([name, did]: readonly [string, string]): string => {
   throw new Fault('usage', `members: ${name}: expected a DID, got ${asTyped(did)}`);
 };
 
-/** The words of `node init` for these options. */
+/** Converts the options to the arguments of `node init`. */
 const wordsOf = (founding: Founding): ReadonlyMap<string, string> => {
   const { network, name, members = {}, stewards, quorum, currencies } = founding;
   const inAll = (value: (currency: FoundingCurrency) => string): string | undefined =>
@@ -130,8 +134,8 @@ const wordsOf = (founding: Founding): ReadonlyMap<string, string> => {
 };
 
 /**
- * Founds a network in a home, which is made if it is not there. Give `networkFile` to the others. Rejects with a NodeError:
- * `usage` for an option that does not fit, `network_other` for a home that belongs to another network.
+ * Founds a network in a home, and makes the home if it does not exist. Give `networkFile` to the other members. Rejects
+ * with a NodeError: `usage` for an invalid option, `network_other` for a home that belongs to another network.
  */
 export const foundNetwork = (directory: string, founding: Founding): Promise<Home> =>
   withNodeErrors(async () => {
@@ -143,13 +147,13 @@ export const foundNetwork = (directory: string, founding: Founding): Promise<Hom
   });
 
 /**
- * Joins a network, and makes the home if it is not there. `source` is an invitation, the path of a file with one, or the
- * path of a `network.json`. The home does not remember the addresses of an invitation, so a program may call this before
- * every start: a second call changes nothing.
+ * Joins a network, and makes the home if it does not exist. `source` is an invitation, the path of a file with one, or
+ * the path of a `network.json`. The home does not store the addresses of an invitation, so a program may call this
+ * before every start: a second call changes nothing.
  *
- * A founding member can pay at once, unless the key was copied into the home: then a peer must answer first. Others need
- * the vote of the stewards, and ask for it with the option `wishedName` of `startNode`. Rejects with a NodeError: `network_missing`,
- * `network_invalid`, `network_other`, `invitation_damaged` or `invitation_newer`.
+ * A founding member can pay at once, unless the key was copied into the home: then a peer must answer first. Others
+ * need the vote of the stewards, and ask for it with the option `wishedName` of `startNode`. Rejects with a NodeError:
+ * `network_missing`, `network_invalid`, `network_other`, `invitation_damaged` or `invitation_newer`.
  */
 export const joinNetwork = (
   directory: string,

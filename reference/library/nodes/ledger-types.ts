@@ -1,27 +1,30 @@
-/** What the methods of ledgers and currencies answer. */
+/** The types of the answers of the `ledger` and `currency` methods of `murmuration-kit/node`. */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 
 /** The currency of the amounts in an answer. */
 export interface Unit {
-  /** Its code, such as `eur`. */
+  /** The code of the currency, such as `eur`. */
   currency: string;
-  /** How people write it, if that is not its code: `€`. */
+  /** How people write the currency, such as `€`, if that differs from its code. */
   shown?: string;
 }
 
 /** A currency of the network. */
 export interface Currency {
   name: string;
-  /** How people write it, if that is not its code: `€`. */
+  /** How people write the currency, such as `€`, if that differs from its code. */
   shown?: string;
-  /** Digits after the point. */
+  /** The number of digits after the decimal point. */
   decimals: number;
-  /** Whether this node shows its ledger. It stores a founding currency in any case. */
+  /**
+   * Whether this node follows the currency, and so shows its ledger. It stores the ledger of a founding currency in any
+   * case.
+   */
   isFollowed: boolean;
   isFounding: boolean;
-  /** The number of the certificate that added it. */
+  /** The number of the certificate that added the currency. Null for a founding currency. */
   since: number | null;
-  /** Why this node has not accepted the next decision about it. */
+  /** The reason why this node has not accepted the stewards' next decision about the currency, or null. */
   hindrance: string | null;
 }
 
@@ -29,7 +32,7 @@ export interface Currency {
 export interface Account {
   name: string;
   did: Did;
-  /** With its sign: `+2.50`, `-2.50`. The balances of a currency add up to zero. */
+  /** The balance with its sign, such as `+2.50` or `-2.50`. The balances of a currency add up to zero. */
   balance: string;
   /** How far the balance may fall below zero. */
   limit: string;
@@ -43,17 +46,17 @@ export interface EntryCount extends Unit {
 /** A payment of a replaced key that is not in the balance which moved to the new key. */
 export interface UnmovedPayment extends Unit {
   id: RecordId;
-  /** The member, and the old key. */
+  /** The name of the member. `did` is the old key. */
   name: string;
   did: Did;
   to: string;
   amount: string;
-  /** What a steward types to move the debt. */
+  /** The command with which a steward moves the debt to the new key. */
   command: string | null;
   isSteward: boolean;
 }
 
-/** What the stewards have to repair, because it keeps members from spending their credit. */
+/** Problems that keep members from spending their credit, and that the stewards have to repair. */
 export interface Obstacles {
   /** Keys with a fork. `state` is `undecided`, `decided` or `frozen`. */
   forks: { name: string; did: Did; currency: string; state: string }[];
@@ -70,9 +73,9 @@ export interface Obstacles {
 
 /** The answer of `ledger.balance`. */
 export interface Balances extends Unit, Obstacles {
-  /** Every account that a counting entry or a ruling names. */
+  /** The accounts that appear in a ruling, or in an entry that counts. */
   accounts: Account[];
-  /** The other members. */
+  /** The members who are not in `accounts`. */
   idle: Account[];
   sum: string;
   /** The other currencies, unless the call named one. */
@@ -85,66 +88,73 @@ export interface SignedPayment extends Unit {
   to: string;
   amount: string;
   timestamp: number;
-  /** Why `timestamp` is not the time of this computer. */
+  /** The reason why `timestamp` is not the time of this computer, or null. */
   dated: string | null;
-  /** Open links. */
+  /** The number of open links. */
   peers: number;
   isRunning: boolean;
-  /** Set if this key has a fork, so that the payee cannot spend the payment. */
+  /** A warning if this key has a fork, so that the payee cannot spend the payment. */
   keyWarning?: string;
 }
 
-/** The present state of an entry, in which somebody acknowledged a debt, or of a ruling of the stewards. */
+/** The present state of an entry (a payment), or of a ruling of the stewards. */
 export interface FeedItem {
   id: RecordId;
   kind: 'entry' | 'ruling';
-  /** Who signed it, and its number in the chain of that key. */
+  /** The signer of the record. `sequence` is the record's number in the chain of that key. */
   author: string;
   sequence: number;
-  /** When it was signed, by the clock of its author. Milliseconds since 1970. */
+  /** The time of signing, in milliseconds since 1970, by the clock of the author. */
   timestamp: number;
-  /** Who owes more after it. */
+  /** The payer, who owes more afterwards. */
   from: string;
-  /** Who provided something. */
+  /** The payee, who has provided something. */
   to: string;
-  /** What the record says, whether it counts or not. Book `change`. */
+  /** The amount in the record, whether it counts or not. For your bookkeeping, use `change`. */
   amount: string;
-  /** What it changes now for the account that was asked for: `+2.50`, `-2.50`, or `0.00` if it does not count. */
+  /**
+   * The item's present effect on the requested account, such as `+2.50` or `-2.50`. It is `0.00` if the item does not
+   * count.
+   */
   change: string;
-  /** Each account that it names. Know a person by `did`: a name can change, and the item does not come again for that. */
+  /**
+   * One line for each account in the record. Identify a person by `did`: a name can change, and the feed does not
+   * repeat the item then.
+   */
   lines: { name: string; did: Did; change: string }[];
-  /** Of a ruling: its reason. */
+  /** The memo of an entry, or the reason of a ruling. */
   memo: string | null;
-  /** `accepted`, or why the entry is invalid; `reason` says the same for people. */
+  /** Either `accepted`, or the status that shows why the entry is invalid. `reason` explains it for people. */
   status: string;
   reason: string;
   /**
-   * An accepted entry changes balances if it `stands`. If its author has signed two entries with one number, one of them
-   * and all later entries are a `fork`, until the stewards choose a branch. An `unlinked` entry fits no chain.
+   * An accepted entry changes balances if this is `stands`. If its author has signed two entries with one number, one
+   * of them and all later entries have the value `fork`, until the stewards choose a branch. An `unlinked` entry
+   * belongs to no chain.
    */
   standing: string;
   /**
-   * Whether a checkpoint of the stewards covers it, so that no fork can displace it any more. A branch that the stewards
-   * have not chosen never becomes settled. A ruling always is.
+   * Whether a checkpoint of the stewards covers the entry, so that no fork can displace it any more. A branch that the
+   * stewards have not chosen never becomes settled. A ruling is always settled.
    */
   settled: boolean;
-  /** The entry that this one gives back. */
+  /** The entry that this one refunds. */
   refunds: RecordId | null;
 }
 
 /** The answer of `ledger.feed`. */
 export interface FeedPage extends Unit {
   account: string;
-  /** Each one replaces an earlier item with its id. */
+  /** The new and changed items. Each replaces an earlier item with the same id. */
   items: FeedItem[];
   /**
-   * The ids of displaced entries that the node has deleted. Delete them after you have booked `items`. The list may have
-   * ids that you never saw.
+   * The ids of displaced entries that the node has deleted. The caller must delete them after it has applied `items`.
+   * The list may have ids that you never saw.
    */
   removed: RecordId[];
-  /** The next `after`. Store it together with what you have booked. */
+  /** The value of `after` for the next call. Store it together with the items that you have applied. */
   cursor: string;
-  /** Whether to ask again at once, also if there were no items. */
+  /** Whether to call again at once, even if there were no items. */
   more: boolean;
 }
 
@@ -152,19 +162,19 @@ export interface FeedPage extends Unit {
 export interface Entry extends FeedItem {
   /** The probable time of signing, if `timestamp` is wrong. */
   estimate: number | null;
-  /** The balance of the account after it. */
+  /** The balance of the account after this entry. */
   balance: string | null;
-  /** Each account that it names. Other accounts have no `balance` here. */
+  /** One line for each account in the record. `balance` is null for accounts other than the requested one. */
   lines: { name: string; did: Did; change: string; balance: string | null }[];
-  /** The certificate with the credit that it needs. */
+  /** The certificate that grants the credit which this entry needs. */
   certificate: RecordId | null;
-  /** Whether a dispute about it is open. */
+  /** Whether a dispute about the entry is open. */
   disputed: boolean;
   /** Whether the account of its author is frozen. */
   frozen: boolean;
   /** Whether it is an `UnmovedPayment`. */
   unmoved: boolean;
-  /** Whether this node has signed it, and no peer is known to hold it. */
+  /** Whether this node has signed the entry, and no peer is known to store it. */
   unconfirmed: boolean;
 }
 
@@ -172,15 +182,18 @@ export interface Entry extends FeedItem {
 export interface HistoryPage extends Unit {
   account: string;
   did: Did | null;
-  /** The present balance, whatever the page. */
+  /** The present balance, which does not depend on the page. */
   balance: string | null;
   entries: Entry[];
   rulings: Entry[];
-  /** The `after` of the next page; null on the last one. */
+  /** The value of `after` for the next page. Null on the last page. */
   cursor: RecordId | null;
-  /** Own payments that no peer is known to hold. */
+  /** The number of this node's payments that no peer is known to store, for each currency. */
   unconfirmed: EntryCount[];
-  /** Unless the call named a currency: the others in which the account has entries, and those with only a balance. */
+  /**
+   * The other currencies in which the account has entries, unless the call named a currency. `idle` has those in which
+   * it has only a balance.
+   */
   others: EntryCount[];
   idle: (Unit & { balance: string })[];
   isSteward: boolean;
@@ -193,19 +206,22 @@ export interface Dispute extends Unit {
   filer: string;
   isOwn: boolean;
   reason: string;
-  /** `open`, `settled` if everything was given back, `ruled` if the stewards decided, or `moot`. */
+  /**
+   * The state: `open`, `settled` if everything was refunded, `ruled` if the stewards decided, or `moot` if the entry
+   * does not count because of a fork.
+   */
   state: string;
-  /** False if it only carries a decision of the stewards. */
+  /** Whether the dispute is a real objection. False if it only carries a decision of the stewards. */
   isObjection: boolean;
   timestamp: number;
   estimate: number | null;
-  /** What the entry took from the filer. `due` is the same, but at least the smallest amount. */
+  /** The amount that the entry took from the filer. `due` is the same, but at least one minor unit. */
   owed: string;
   due: string;
-  /** What the entries in `refunds` gave back to the filer. */
+  /** The amount that the entries in `refunds` gave back to the filer. */
   returned: string;
   refunds: RecordId[];
-  /** What the entry gave the filer, and what the filer has paid back. */
+  /** The amount that the entry gave the filer. `givenBack` is the amount that the filer has paid back. */
   gave: string;
   givenBack: string;
 }

@@ -1,4 +1,7 @@
-/** What the methods of links, trust and topics answer. `modules/manual/json.md` explains the fields for rare cases. */
+/**
+ * The types of the answers of the `network`, `trust` and `gossip` methods of `murmuration-kit/node`.
+ * `modules/manual/json.md` explains the fields for rare cases.
+ */
 import type { Did } from '#contracts/identifiers.ts';
 import type { EntryCount, UnmovedPayment } from './ledger-types.ts';
 
@@ -6,14 +9,14 @@ import type { EntryCount, UnmovedPayment } from './ledger-types.ts';
 export interface Trust {
   name: string;
   did: Did;
-  /** From 0 to 1. */
+  /** The trust score, from 0 to 1. */
   score: number;
   class: 'Isolated' | 'Known' | 'Partner' | 'Federated';
-  /** The statement of this node. */
+  /** This node's own statement of trust in the person, or null. */
   direct: { by: string; score: number; expiresAt: number | null } | null;
-  /** The statements of others. `worth` is their score times the trust in them. */
+  /** The statements of others. `worth` is the score of a statement times this node's trust in its author. */
   vouchers: { by: string; score: number; expiresAt: number | null; worth: number }[];
-  /** How that node has behaved on its links. `level` is `good`, `poor` or `ignored`. */
+  /** How that person's node has behaved on its links. `level` is `good`, `poor` or `ignored`. */
   conduct: { value: number; level: string };
 }
 
@@ -22,7 +25,7 @@ export interface Peer {
   name: string;
   did: Did;
   address: string;
-  /** What this node is on the link: `dialler` or `listener`. */
+  /** The role of this node on the link: `dialler` or `listener`. */
   side: string;
   roundTripMs: number | null;
   class: Trust['class'];
@@ -33,25 +36,25 @@ export interface Peer {
 export interface OpenTopic {
   topic: string;
   access: string;
-  /** `network` or `local`. */
+  /** Either `network`, or `local` if the topic is for this node only. */
   scope: string;
-  /** Who has opened a private topic. */
+  /** The person who opened the topic, if it is private. */
   opener?: string;
 }
 
 /** A topic with the counts of its records. */
 export interface TopicStatus extends OpenTopic {
-  /** Null if the topic keeps all records. */
+  /** How many records the topic keeps, and for how long. Null if it keeps all records. */
   retention: { recordsMax: number; ageMsMax: number } | null;
   records: number;
   authors: number;
   heads: number;
-  /** Records that wait for other records, which are `missing` on this node. */
+  /** The number of records that wait for ancestors. `missing` counts the ancestors that this node lacks. */
   waiting: number;
   missing: number;
   /** The authors who have a fork. */
   forked: Did[];
-  /** Two nodes with one fingerprint hold the same records. */
+  /** One hash of all records of the topic. Two nodes with the same fingerprint store the same records. */
   fingerprint: string;
   /** Linked readers whose version is too old for private topics. */
   outdated?: string[];
@@ -72,20 +75,23 @@ export interface NetworkStatus {
   name: string;
   network: { name: string; id: string };
   running: boolean;
-  /** Where the node listens, and the `addresses` at which others reach it. */
+  /** The address on which the node listens. `addresses` are those at which others reach it. */
   address: string | null;
   addresses: string[];
-  /** Open links. */
+  /** The number of open links. */
   peers: number;
   records: number;
-  /** Own payments that no peer is known to hold. */
+  /** The number of this node's payments that no peer is known to store, for each currency. */
   unconfirmed: EntryCount[];
-  /** Set until the stewards have admitted this key. */
+  /** The fingerprint of this node's key. The field is present until the stewards have admitted the key. */
   newcomer?: { fingerprint: string };
-  /** Set if this key has a fork, or is replaced. */
+  /** A warning if this node's key has a fork, or is replaced. */
   keyWarning?: string;
   unmoved: UnmovedPayment[];
-  /** Whether the node signs, why not, and whether its store has lost records. */
+  /**
+   * Whether the node signs records. If it does not, `objection` has the reason. `loss` reports records that its store
+   * has lost.
+   */
   home: {
     signs: boolean;
     objection: { status: string; reason: string } | null;
@@ -105,7 +111,10 @@ export interface NetworkStatus {
   search: { places: string[]; reason: string | null } | null;
   foreign: ForeignNode[];
   cut: string[];
-  /** The linked peers to which a difference has lasted. `behind` is the side that lacks records: `peer` or `self`. */
+  /**
+   * The linked peers whose records have differed from this node's for some time. `behind` is the side that lacks
+   * records: `peer` or `self`.
+   */
   lags: { peer: string; topic: string; behind: string; durationMs: number }[];
   counters: { [event: string]: number };
   layers?: { yours: string[]; reference: string[]; warnings: string[] };
