@@ -1,21 +1,24 @@
-/** Performs the effects of gossip in order, one at a time. Nothing is lost if a function of the user throws. */
+/**
+ * Performs the effects of a replica's gossip in order, one at a time. No effect is lost if a callback of the user
+ * throws.
+ */
 import type { Effect } from '#contracts/effects.ts';
 
 /** A queue of effects. */
 export interface EffectQueue {
   add(effects: readonly Effect[]): void;
   /**
-   * Performs what is there. An effect that throws is performed again by the next call, and those after it wait. A call
-   * from within an effect changes nothing: its effects come last.
+   * Performs the queued effects. An effect that throws is performed again by the next call, and those after it wait. A
+   * call from within an effect does nothing: newly added effects are performed last.
    */
   run(): void;
   clear(): void;
 }
 
-/** An empty queue. */
+/** Makes an empty queue. */
 export const createEffectQueue = (perform: (effect: Effect) => void): EffectQueue => {
   let queue: Effect[] = [];
-  /** How many effects of the queue are done. To remove each one would make a long queue slow. */
+  /** How many effects of the queue are done. Removing each one would make a long queue slow. */
   let done = 0;
   let isBusy = false;
   const clear = (): void => {

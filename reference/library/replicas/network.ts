@@ -1,10 +1,16 @@
-/** The network that a record belongs to. Its id is the hash of what its members agreed on. */
+/**
+ * Sets up the records layer for one network of the library. A network's id is the hash of the JSON that its members
+ * agreed on.
+ */
 import type { Json, NetworkId } from '#contracts/identifiers.ts';
 import type { Records } from '#contracts/records.ts';
 import { create as createContent } from '#reference/layers/content/content.ts';
 import { create } from '#reference/layers/records/records.ts';
 
-/** The id, and what signs and checks the records of this network. Throws a TypeError if `agreement` is no JSON. */
+/**
+ * Gives the network's id, and the layer that signs and checks its records. Throws a TypeError if `agreement` is not
+ * JSON.
+ */
 export const openNetwork = (
   agreement: Json,
 ): { readonly network: NetworkId; readonly layer: Records } => {

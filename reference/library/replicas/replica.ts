@@ -1,4 +1,7 @@
-/** A copy of a topic in memory: it performs the effects of gossip, with timers and a function that sends. */
+/**
+ * The replica of `murmuration-kit/gossip`: keeps the records of one topic in memory, and performs the effects of the
+ * gossip layer with timers and the user's `send`.
+ */
 import { randomInt } from 'node:crypto';
 import type { Effect } from '#contracts/effects.ts';
 import {
@@ -24,90 +27,105 @@ import { createTopicGossip, inParts } from './topic-gossip.ts';
 import { checkTopic } from './topic.ts';
 
 /**
- * What `createReplica` needs to know. If `send` fails, its message is lost. If `deliver`, `forget` or `log` throws, so does
- * the method or timer that called it. The call is repeated with the next input, and later calls wait until it succeeds.
+ * The options of `createReplica`. If `send` fails, its message is lost. If `deliver`, `forget` or `log` throws, so does
+ * the method or timer that called it. The failed call is repeated at the next input, and later calls wait until it
+ * succeeds.
  */
 export interface ReplicaOptions {
-  /** What the members agreed on: a name, or any other JSON. Replicas of other networks refuse the records. */
+  /**
+   * Identifies the network: a name, or any other JSON that the members agreed on. Replicas of other networks refuse the
+   * records.
+   */
   readonly network: Json;
-  /** A prefix and a name, such as `notes:garden`. The name has up to 32 letters, digits, hyphens and underscores. */
+  /**
+   * The topic: a prefix and a name, such as `notes:garden`. The name has up to 32 letters, digits, hyphens and
+   * underscores.
+   */
   readonly topic: string;
-  /** Signs the records of this replica. Its DID is the name of the replica for its peers. */
+  /** Signs the records of this replica. Its DID identifies the replica to its peers. */
   readonly signer: Signer;
   /**
-   * Brings a message to `receive` of a peer. The message is JSON, and what is in it may change with each version. It may get
-   * lost, come twice or come late. `send` may return a promise.
+   * Sends a message to a peer, where your code must pass it to `receive`. The message is JSON, and its format may
+   * change with each version. It may be lost, duplicated or delayed. `send` may return a promise.
    */
   readonly send: (peer: Did, message: unknown) => unknown;
   /**
-   * Gets each record after the records that it names, and before a message about it is sent. Records of `import` come here
-   * too. A record comes again only if `deliver` threw. If you write to a file, do it synchronously: a promise is not awaited.
+   * Called with each record, after its `previous` and its `parents`, and before any message about it is sent. That
+   * includes the records of `import`. A record is delivered again only if `deliver` threw. If you write to a file, do
+   * it synchronously: a promise is not awaited.
    */
   readonly deliver?: ((record: SignedRecord) => void) | undefined;
   /**
-   * Gets the id of a delivered record that the replica removes, because its author signed too many records with one
-   * number.
+   * Called with the id of a delivered record that the replica removes, because its author signed too many records with
+   * the same sequence.
    */
   readonly forget?: ((id: RecordId) => void) | undefined;
-  /** Whose records are kept and passed on. By default everybody's. */
+  /** Whether the records of an author are kept and passed on. By default, those of every author are. */
   readonly mayPublish?: ((author: Did) => boolean) | undefined;
   /**
-   * How often peers compare what they have, in milliseconds from 100 to 600 000. If nothing changes, they compare up to 8
-   * times less often. A lower value repairs losses sooner, and sends more messages. Default: 10 000.
+   * The interval at which peers compare their records, in milliseconds from 100 to 600 000. If nothing changes, they
+   * compare up to 8 times less often. A lower value repairs losses sooner, and sends more messages. Default: 10 000.
    */
   readonly compareIntervalMs?: number | undefined;
   /**
-   * Something was refused, given up or not sent. `event` is a word such as `send_failed` or `record_signature_invalid`, and
-   * each version may have new ones. `detail` is for people.
+   * Called when something was refused, given up or not sent. `event` is a word such as `send_failed` or
+   * `record_signature_invalid`, and each version may have new ones. `detail` is for people.
    */
   readonly log?: ((event: string, detail: string, peer?: Did) => void) | undefined;
-  /** The time in milliseconds since 1970. It may be set back. Default: `Date.now`. */
+  /** Returns the time in milliseconds since 1970. The time may jump backwards. Default: `Date.now`. */
   readonly now?: (() => number) | undefined;
-  /** Calls `run` after a while, unless the returned function is called before. By default with `setTimeout`. */
+  /** Calls `run` after `delayMs`, unless the returned function is called first. The default uses `setTimeout`. */
   readonly after?: ((delayMs: number, run: () => void) => () => void) | undefined;
-  /** Uniform in [0, 1). By default the randomness of the system, because nobody may guess it. */
+  /**
+   * Returns a uniform random number in [0, 1). The default is the system's secure generator, because peers must not be
+   * able to predict the numbers.
+   */
   readonly random?: (() => number) | undefined;
 }
 
 /** One copy of a topic, in memory. */
 export interface Replica {
   /**
-   * Signs a record after those that are here, and sends it. Throws a RangeError if it is no valid record. Throws an Error
-   * if the replica is closed, and while some of your own records wait for a missing one: the new record would be a fork. In
-   * a ledger, it also throws an Error after a fork of your own, because no new payment would count.
+   * Signs a new record that follows the records of this replica, and sends it. Throws a RangeError if the record is
+   * invalid. Throws an Error if the replica is closed, or while some of your own records wait for a missing one,
+   * because the new record would be a fork. In a ledger, it also throws an Error after a fork of your own, because no
+   * new payment would count.
    *
-   * If `deliver` throws its own error here, the record is signed, and is in `records()`. It is delivered and sent later, so
-   * do not publish it again. While a record waits for `deliver`, no other is signed.
+   * If `deliver` throws during this call, the record is signed, and is in `records()`. It is delivered and sent later,
+   * so do not publish it again. While a record waits for `deliver`, no other is signed.
    */
   publish<Kind extends RecordKind>(
     kind: Kind,
     body: RecordBodies[Kind],
   ): SignedRecord<RecordBodies[Kind]>;
   /**
-   * Takes a message of a peer, as it came. A malformed one is only logged. A peer that asks gets records, so pass on only
-   * the messages of peers that may read the topic.
+   * Handles a message from a peer. It need not be validated: a malformed one is only logged. The replica sends records
+   * to any peer that asks, so the caller must pass only the messages of peers that may read the topic.
    */
   receive(peer: Did, message: unknown): void;
-  /** A peer can be reached from now on. The own DID is no peer, so it changes nothing. */
+  /** Registers a peer as reachable. The replica's own DID is ignored. */
   connect(peer: Did): void;
-  /** A peer cannot be reached any more. */
+  /** Registers that a peer cannot be reached any more. */
   disconnect(peer: Did): void;
-  /** Copies of all records, each after the records that it names. Replicas with the same records have the same order. */
+  /**
+   * Copies of all records, each after its `previous` and its `parents`. Replicas with the same records have the same
+   * order.
+   */
   records(): readonly SignedRecord[];
   /**
-   * Takes records of a file, checked like any others. After a restart, call this with the records of the last run before
-   * you publish: else your next record and an old one have one number, which is a fork. Throws an Error if the replica is
-   * closed.
+   * Adds records, such as those of a file, and checks them like any others. After a restart, the caller must import the
+   * records of the last run before it publishes. Otherwise the next record gets the sequence of an old one, which is a
+   * fork. Throws an Error if the replica is closed.
    */
   import(records: readonly unknown[]): ImportReport;
-  /** Ends all timers. Later messages change nothing. */
+  /** Cancels all timers. Later messages are ignored. */
   close(): void;
 }
 
 const CLOSED = 'the replica is closed';
 const RANDOM_STEPS = 2 ** 48 - 1;
 
-/** What `Math.random` gives next can be told from what it gave. A peer could use that to hide records from us. */
+/** `Math.random` can be predicted from its earlier results. A peer could use that to hide records from us. */
 const systemRandom = (): number => randomInt(RANDOM_STEPS) / RANDOM_STEPS;
 
 const afterTimeout = (delayMs: number, run: () => void): (() => void) => {
@@ -115,7 +133,7 @@ const afterTimeout = (delayMs: number, run: () => void): (() => void) => {
   return () => clearTimeout(timeout);
 };
 
-/** Gossip measures time, so its clock never goes back. It goes on at once after the other one was set back. */
+/** Makes the monotonic clock that gossip needs. If `now` jumps backwards, this clock continues from its last value. */
 const steady = (now: () => number): (() => number) => {
   let [last, passedMs] = [now(), 0];
   return () => {
@@ -127,8 +145,8 @@ const steady = (now: () => number): (() => number) => {
 };
 
 /**
- * Starts a replica. Its timers keep the process alive until `close`. Throws a RangeError if `topic` is no name of a topic or
- * `compareIntervalMs` is out of bounds, and a TypeError if `network` is no JSON.
+ * Starts a replica. The caller must call `close`, because the timers keep the process alive. Throws a RangeError if
+ * `topic` is not a valid topic name or `compareIntervalMs` is out of range, and a TypeError if `network` is not JSON.
  */
 export const createReplica = (options: ReplicaOptions): Replica => {
   const { network, topic, send, deliver, forget, log } = options;
@@ -138,7 +156,7 @@ export const createReplica = (options: ReplicaOptions): Replica => {
   const records = createRecords({ network });
   const signer = copySigner(options.signer);
   const stored = new Map<RecordId, LayerRecord>();
-  /** The stored records in order, until they change. Sorting costs about as much as copying. */
+  /** A cache of the stored records in order. Sorting costs about as much as copying. */
   let ordered: readonly LayerRecord[] | undefined;
   const read = (id: RecordId): LayerRecord | undefined => stored.get(id);
   const gossip = createTopicGossip({
@@ -151,11 +169,11 @@ export const createReplica = (options: ReplicaOptions): Replica => {
     compareIntervalMs,
   });
   const passedMs = steady(now);
-  /** Each with the function that stops it. */
+  /** The function that cancels each timer, by the timer's name. */
   const timers = new Map<string, () => void>();
   let isClosed = false;
 
-  /** Makes a promise only if `send` does: a simulation allows none. */
+  /** Makes a promise only if `send` does, because a simulation allows no promises. */
   const transmit = (peer: Did, message: unknown): void => {
     const failed = (error: unknown): void => log?.('send_failed', String(error), peer);
     try {
@@ -180,7 +198,7 @@ export const createReplica = (options: ReplicaOptions): Replica => {
         return log?.(effect.event, effect.detail ?? '', effect.peer);
       case 'store':
       case 'schedule':
-        return; // `take` has done it.
+        return; // `take` has already performed these.
     }
   });
 
@@ -190,7 +208,10 @@ export const createReplica = (options: ReplicaOptions): Replica => {
     timers.set(timer, after(delayMs, run));
   };
 
-  /** Takes an input. What concerns only this replica is done at once, also while a function of the user fails. */
+  /**
+   * Passes an input to the gossip layer. Effects on storage and timers happen at once, even while a callback of the
+   * user keeps failing.
+   */
   const take = (input: (time: number) => readonly Effect[]): readonly Effect[] => {
     if (isClosed) return [];
     const effects = inParts(input(passedMs()));
@@ -205,7 +226,7 @@ export const createReplica = (options: ReplicaOptions): Replica => {
     return effects;
   };
 
-  /** Why a new record of our own would do harm, or would not count. */
+  /** The reason why a new record of this replica would do harm, or would not count. */
   const objection = (): string | undefined => {
     const { own = 0, missing } = gossip.waiting();
     if (own > 0) {

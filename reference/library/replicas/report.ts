@@ -1,16 +1,22 @@
-/** What became of the records that a program gave to `import`. */
+/** The report that a replica's `import` returns, and how it follows from the effects of gossip. */
 import type { Effect } from '#contracts/effects.ts';
 import type { Did } from '#contracts/identifiers.ts';
 
-/** What `import` did. */
+/** The result of `import`. */
 export interface ImportReport {
-  /** How many records are here now that were not here before. */
+  /** How many records the replica has newly stored. */
   readonly taken: number;
-  /** How many records wait for others that are not here. They are taken when those come. */
+  /** How many records wait for missing records. They are stored when those arrive. */
   readonly waiting: number;
-  /** What is no valid record of this topic, and why. A record that was here already is not among them. */
+  /**
+   * The refused values, such as invalid records or those of another topic, each with the reason. Duplicates are not
+   * listed.
+   */
   readonly refused: readonly { readonly record: unknown; readonly reason: string }[];
-  /** Authors who signed two records with one number. You are one of them if you published before you imported. */
+  /**
+   * The authors who signed two records with the same sequence. You are one of them if you published before you
+   * imported.
+   */
   readonly forked: readonly Did[];
 }
 

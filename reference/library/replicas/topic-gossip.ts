@@ -1,4 +1,7 @@
-/** Gossip for one topic of a replica: with default settings, and safe against whatever a peer sends. */
+/**
+ * Sets up the gossip layer for the topic of a replica, with default settings and with validation of every message from
+ * a peer.
+ */
 import type { Effect } from '#contracts/effects.ts';
 import type { Gossip } from '#contracts/gossip.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -12,7 +15,7 @@ import { fragmentsOf } from '#reference/node/peers/fragmentation.ts';
 import { create as createReconciliation } from '#reference/layers/reconciliation/reconciliation.ts';
 import { copyJson } from '../copy.ts';
 
-/** What the gossip of a replica needs to know. */
+/** The options of `createTopicGossip`. */
 export interface TopicGossipOptions {
   readonly self: Did;
   readonly topic: Topic;
@@ -23,7 +26,7 @@ export interface TopicGossipOptions {
   readonly compareIntervalMs: number;
 }
 
-/** All times keep their proportions to the interval, within the bounds of each setting. */
+/** The settings of gossip for an interval. The other durations scale with it, within the bounds of each setting. */
 const settingsFor = (intervalMs: number) => {
   if (!Number.isInteger(intervalMs) || intervalMs < 100 || intervalMs > 600_000) {
     throw new RangeError(
@@ -42,7 +45,7 @@ const settingsFor = (intervalMs: number) => {
   }).gossip;
 };
 
-/** Every message in parts that a peer takes. */
+/** Splits each outgoing message into fragments that are small enough for a peer to accept. */
 export const inParts = (effects: readonly Effect[]): readonly Effect[] =>
   effects.flatMap((effect): readonly Effect[] =>
     effect.effect === 'send' || effect.effect === 'broadcast'
@@ -50,7 +53,10 @@ export const inParts = (effects: readonly Effect[]): readonly Effect[] =>
       : [effect],
   );
 
-/** Gossip whose `receive` takes a message as it came. One that is malformed, or of another topic, is only logged. */
+/**
+ * Makes a gossip layer whose `receive` takes an unvalidated message. A malformed one, or one of another topic, is only
+ * logged.
+ */
 export const createTopicGossip = (options: TopicGossipOptions) => {
   const { topic, mayPublish, compareIntervalMs, ...others } = options;
   const settings = settingsFor(compareIntervalMs);
@@ -74,7 +80,7 @@ export const createTopicGossip = (options: TopicGossipOptions) => {
       { effect: 'log', event: 'record_malformed', peer, detail },
     ];
     if (!message.ok) return refuse(message.reason);
-    // Records are not checked yet. `open` copies each one that it accepts.
+    // A message with records is not copied here: they are still unchecked, and `open` copies each one that it accepts.
     const value = 'records' in message.value ? message.value : copyJson(message.value);
     if (!('topic' in value) || value.topic !== topic) return refuse(`not about ${topic}`);
     if ('base' in value) return refuse('expected a digest with a whole clock');

@@ -1,7 +1,10 @@
-/** The names of topics. A bad one is refused where it is given, not when the first record is signed. */
+/**
+ * Validates the topic names that a program passes to the library, so that a bad name is refused at once and not when
+ * the first record is signed.
+ */
 import { isShareable, TOPIC_PATTERN } from '#contracts/topics.ts';
 
-/** Throws a RangeError that says what the name of a topic looks like. */
+/** Throws a RangeError, which describes the valid form, if the name is not a valid topic. */
 export const checkTopic = (topic: string): void => {
   if (TOPIC_PATTERN.test(topic) && isShareable(topic)) return;
   throw new RangeError(
