@@ -1,51 +1,58 @@
-/** The real node, many times, in virtual time: what `murmuration-kit sim` runs. */
+/**
+ * `simulateCluster` of `murmuration-kit/sim`: runs a cluster of real nodes in virtual time, as the command
+ * `murmuration-kit sim` does.
+ */
 import { setImmediate } from 'node:timers/promises';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { planWith } from '#reference/sim/nemesis/draw.ts';
 import { simulate } from '#reference/sim/simulation.ts';
 import { inRange, seedText, whole } from './ranges.ts';
 
-/** A cluster, and what is done to it. */
+/** The options of `simulateCluster`: the size of the cluster, its load and its faults. */
 export interface ClusterOptions {
   /** The same seed gives the same run with the same version of the kit. */
   readonly seed: string | number;
-  /** From 2 to 200. Default: 5. */
+  /** The number of nodes, from 2 to 200. Default: 5. */
   readonly nodes?: number | undefined;
-  /** Payments that members attempt, one every half second of virtual time. Default: 60. */
+  /** The number of payments that members attempt, one every half second of virtual time. Default: 60. */
   readonly payments?: number | undefined;
-  /** Share of frames that the network loses, from 0 to 0.9. Default: 0.2. */
+  /** The fraction of frames that the network loses, from 0 to 0.9. Default: 0.2. */
   readonly loss?: number | undefined;
-  /** Share of frames that arrive twice, from 0 to 1. Default: 0.1. */
+  /** The fraction of frames that arrive twice, from 0 to 1. Default: 0.1. */
   readonly duplicates?: number | undefined;
-  /** How often the network falls into two parts for a while. Default: 2. */
+  /** How many times the network is partitioned into two parts for a while. Default: 2. */
   readonly partitions?: number | undefined;
-  /** How often a node loses power and comes back from its disk. Default: 2. */
+  /** How many times a node loses power and restarts from its disk. Default: 2. */
   readonly crashes?: number | undefined;
 }
 
-/** How a run ended. */
+/** The result of `simulateCluster`. */
 export interface ClusterReport {
   /**
-   * `held`: every law held, and all nodes agree. `broken`: `violations` says which law did not. `stalled`: no law was
-   * broken, but the nodes did not agree in time. `unknown`: no payment reached all nodes, so nothing was shown.
+   * The outcome of the run.
+   *
+   * - `held`: every property held, and all nodes agree.
+   * - `broken`: a property was violated. `violations` shows which.
+   * - `stalled`: no property was violated, but the nodes did not agree in time.
+   * - `unknown`: no payment reached all nodes, so the run shows nothing.
    */
   verdict: 'held' | 'broken' | 'stalled' | 'unknown';
-  /** The laws have their names from the manual: `conserved`, `kept`, `agreed`. */
+  /** The violated properties. `law` is a name from the manual, such as `conserved`, `kept` or `agreed`. */
   violations: { law: string; node: string; detail: string }[];
-  /** Payments that were confirmed to their authors. All of them must be on every node at the end. */
+  /** The number of payments that were confirmed to their authors. All of them must be on every node at the end. */
   confirmed: number;
-  /** Virtual time from the end of the faults until all nodes agreed; null if they did not. */
+  /** The virtual time from the end of the faults until all nodes agreed. Null if they did not. */
   agreedAfterMs: number | null;
-  /** A hash of every delivery with its time and place: two equal runs have the same. */
+  /** A hash of every delivery with its time and place. Two equal runs have the same hash. */
   trace: string;
 }
 
 /**
- * Runs a cluster of real nodes over a simulated network, disk and clock, while members pay each other and faults happen.
- * `murmuration-kit sim seed 7` has the same run as `{ seed: 7 }`, and can draw it.
+ * Runs a cluster of real nodes over a simulated network, disk and clock, while members pay each other and faults
+ * happen. `murmuration-kit sim seed 7` has the same run as `{ seed: 7 }`, and can draw it.
  *
- * Takes a second or two of one processor, in which this thread does nothing else. Rejects with a RangeError for an option
- * that does not fit.
+ * A run takes a second or two on one processor, and blocks this thread meanwhile. Rejects with a RangeError for an
+ * invalid option.
  */
 export const simulateCluster = async (options: ClusterOptions): Promise<ClusterReport> => {
   const plan = planWith({
@@ -58,7 +65,8 @@ export const simulateCluster = async (options: ClusterOptions): Promise<ClusterR
     partitions: whole('partitions', options.partitions ?? 2, 0, 100),
     crashes: whole('crashes', options.crashes ?? 2, 0, 100),
   });
-  // A run takes the clock away from everybody. It begins when nobody else has anything to do, and ends before they have.
+  // A run disables the real clock for all code. So it begins after pending work is done, and ends before other code
+  // runs.
   await setImmediate();
   const report = await simulate({ plan, layersOf: () => referenceLayers });
   return {

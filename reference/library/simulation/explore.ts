@@ -1,4 +1,7 @@
-/** `explore`: the search for a failing run, guarded against the real clock, real chance and promises. */
+/**
+ * `explore` of `murmuration-kit/sim`: searches for a failing run of a protocol. It guards the run against the real
+ * clock, real randomness and promises.
+ */
 import { promiseHooks } from 'node:v8';
 import { guard } from '#reference/sim/guard.ts';
 import { promiseMisuse } from '#reference/sim/protocol/broken.ts';
@@ -12,34 +15,42 @@ import { demandFields, validate } from '#reference/sim/protocol/validate.ts';
 import type { World } from '#reference/sim/protocol/world.ts';
 import { seedText, whole } from './ranges.ts';
 
-/** Which runs `explore` plays. */
+/** The options of `explore`, which select the runs that it tries. */
 export interface ExploreOptions {
   /** With one version of the kit, the same seed gives the same result. Default: 1. */
   readonly seed?: string | number | undefined;
-  /** How many runs are tried. It is no time, so that every machine gets the same result. Default: 2 000. */
+  /**
+   * How many runs are tried. The limit is a count and not a time, so that every machine gets the same result. Default:
+   * 2 000.
+   */
   readonly runs?: number | undefined;
-  /** Plays only the run of this `Failure.replay`. */
+  /** The `replay` of a `Failure`. If it is given, only that run is simulated. */
   readonly replay?: string | undefined;
 }
 
 /** The smallest failing run that `explore` has found. */
 export interface Failure {
-  /** The name of the law that is broken: one of yours, or one that every node must keep, such as `no node throws`. */
+  /**
+   * The name of the violated property: one of your laws, or one that every node must keep, such as `no node throws`.
+   */
   readonly law: string;
-  /** What is wrong, and the run line by line. It is for people, and its wording may change. */
+  /** A description of the failure, with the run line by line. It is for people, and its wording may change. */
   readonly text: string;
   /** The steps of the run, for the option `replay`. Later versions of the kit read it too. */
   readonly replay: string;
-  /** A page on which one steps through the run. It is one file, and needs no network. */
+  /** Makes an HTML page on which you can step through the run. It is one file, and needs no network. */
   html(): Promise<string>;
 }
 
-/** Gives `play` a way to call the code of a node that sees every promise, also one that a handler does not return. */
+/**
+ * Gives `play` a function that calls a node's code and throws if that code makes a promise, even one that it does not
+ * return.
+ */
 const guarded = <Value>(play: (call: Caller) => Value): Value => {
   let isInNode = false;
   let promised: Error | undefined;
   const unwatch = promiseHooks.onInit(() => {
-    // Made here, so that its stack leads to the line that made the promise.
+    // The error is made here, so that its stack leads to the line that made the promise.
     if (isInNode) promised ??= promiseMisuse();
   });
   const unguard = guard(
@@ -74,14 +85,14 @@ const failureOf = (world: World): Failure => ({
 });
 
 /**
- * Searches for a run in which the protocol breaks one of its laws, and shrinks it. Returns undefined if it finds none,
- * which is evidence and no proof.
+ * Searches for a run in which the protocol violates one of its properties (laws), and shrinks that run. Returns
+ * undefined if it finds none, which is evidence but not a proof.
  *
- * A run also fails if a node throws, makes a promise, uses the real clock or `Math.random`, sends what is no JSON or to
- * an unknown name, or sends without end.
+ * A run also fails if a node throws, makes a promise, uses the real clock or `Math.random`, sends a value that is not
+ * JSON, sends to an unknown name, or never stops sending.
  *
- * Throws a `RangeError` for a field that does not fit, and for a replay with a step that can no longer be taken. Throws
- * a `SyntaxError` for a replay that it cannot read, and a `TypeError` for a law, a view or a request that it cannot use.
+ * Throws a `RangeError` for an invalid field, and for a replay with a step that can no longer be taken. Throws a
+ * `SyntaxError` for a replay that it cannot read, and a `TypeError` for a law, a view or a request that it cannot use.
  */
 export const explore = <const Roles extends { [Name in keyof Roles]: ProtocolTypes }>(
   protocol: Protocol<Roles>,

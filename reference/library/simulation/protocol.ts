@@ -1,4 +1,7 @@
-/** A protocol of one's own in virtual time: its nodes, and a network that loses, doubles and delays messages. */
+/**
+ * `createSimulation` of `murmuration-kit/sim`: runs your own protocol in virtual time, on a network that loses,
+ * duplicates and delays messages.
+ */
 import { deserialize, promiseHooks, serialize } from 'node:v8';
 import { guard } from '#reference/sim/guard.ts';
 import type { Path } from '#reference/sim/network/link.ts';
@@ -12,61 +15,72 @@ import { inRange, milliseconds, seedText } from './ranges.ts';
 export interface SimulationOptions {
   /** The same seed gives the same run. */
   readonly seed: string | number;
-  /** Share of messages that are lost, from 0 to 1. Default: 0. */
+  /** The fraction of messages that are lost, from 0 to 1. Default: 0. */
   readonly loss?: number | undefined;
-  /** Share of messages that arrive twice, from 0 to 1. Default: 0. */
+  /** The fraction of messages that arrive twice, from 0 to 1. Default: 0. */
   readonly duplicates?: number | undefined;
-  /** A message is on its way between `delayMsMin` and `delayMsMax`, and may overtake others. Default: 1 and 100. */
+  /**
+   * The delay of a message is between `delayMsMin` and `delayMsMax`, so messages may overtake each other. Default: 1
+   * and 100.
+   */
   readonly delayMsMin?: number | undefined;
   readonly delayMsMax?: number | undefined;
 }
 
-/** Chance from the seed. */
+/** Random values that follow from the seed. */
 export interface Random {
-  /** At least 0 and below 1. */
+  /** A number that is at least 0 and below 1. */
   next(): number;
   /** A whole number, at least 0 and below `belowMax`. */
   integer(belowMax: number): number;
-  /** One item of a list that is not empty. */
+  /** A random item of a list, which must not be empty. */
   pick<Item>(list: readonly Item[]): Item;
-  /** A new list in another order. */
+  /** A copy of a list in random order. */
   shuffle<Item>(list: readonly Item[]): Item[];
 }
 
-/** One start of a node. */
+/** A node from one start until its crash. */
 export interface SimulatedNode<Message> {
-  /** Sends a copy to the node of that name, which may be this one. Nobody is told if it does not arrive. */
+  /** Sends a copy of the message to the node of that name, which may be this one. A loss is not reported. */
   send(to: string, message: Message): void;
-  /** Calls `run` after a while, unless the node has crashed by then or the returned function was called. */
+  /** Calls `run` after `delayMs`, unless the node has crashed by then or the returned function was called. */
   after(delayMs: number, run: () => void): () => void;
   /** Ends the node: it receives nothing, its timers do not run, and it sends nothing. */
   crash(): void;
 }
 
-/** A world with its own clock. Nothing happens in it outside of `run`. */
+/** A simulated world with its own clock. Time passes in it only during `run`. */
 export interface Simulation<Message> {
-  /** Virtual milliseconds since the beginning. */
+  /** The virtual time since the beginning, in milliseconds. */
   now(): number;
   readonly random: Random;
-  /** Starts a node, also one that has crashed. `receive` is called with each message that arrives. */
+  /**
+   * Starts a node, or restarts one that has crashed. `receive` is called with each message that arrives. Throws an
+   * Error if a node of that name is running.
+   */
   start(name: string, receive: (message: Message, from: string) => void): SimulatedNode<Message>;
-  /** Calls `run` after a while: for what happens to nodes, such as a crash. */
+  /**
+   * Calls `run` after `delayMs`, unless the returned function was called. Use it for events outside the nodes, such as
+   * a crash.
+   */
   after(delayMs: number, run: () => void): () => void;
-  /** No message passes between nodes of different groups, until the returned function is called. */
+  /**
+   * Partitions the network: no message passes between nodes of different groups, until the returned function is called.
+   */
   partition(...groups: readonly (readonly string[])[]): () => void;
   /**
-   * Lets virtual time pass, by default a minute. It does not wait: the minute takes only as long as your code needs to
-   * run. Throws what the protocol throws, and a TypeError if the protocol makes a promise.
+   * Advances virtual time, by default by a minute. It does not wait: the minute takes only as long as your code needs
+   * to run. Rethrows an exception of the protocol, and throws a TypeError if the protocol makes a promise.
    */
   run(forMs?: number): void;
 }
 
 /**
- * Makes an empty world. Throws a RangeError for an option that does not fit.
+ * Makes a simulation without nodes. Throws a RangeError for an invalid option.
  *
- * A simulated protocol is synchronous. What waits for a promise would go on after the run, at a time that does not follow
- * from the seed, so `run` throws if the protocol makes a promise. `Date.now`, `Math.random`, `setTimeout` and their like
- * throw too: use `now`, `random` and `after`.
+ * A simulated protocol must be synchronous. Code that waits for a promise would continue after the run, at a time that
+ * does not follow from the seed, so `run` throws if the protocol makes a promise. `Date.now`, `Math.random`,
+ * `setTimeout` and similar functions throw too: use `now`, `random` and `after`.
  */
 export const createSimulation = <Message = unknown>(
   options: SimulationOptions,
@@ -107,7 +121,7 @@ export const createSimulation = <Message = unknown>(
     partition,
     start(name, receive) {
       if (receivers.has(name)) throw new Error(`${name} runs already: crash it first`);
-      // Its own function, so that a second start with the same one is told from the first.
+      // Each start gets its own wrapper, so that `isUp` can distinguish two starts with the same `receive`.
       const receiver = (message: Message, from: string): void => receive(message, from);
       receivers.set(name, receiver);
       const isUp = (): boolean => receivers.get(name) === receiver;
@@ -118,7 +132,7 @@ export const createSimulation = <Message = unknown>(
           pathOf(name, to).carry(copy, {
             arrive() {
               const receiving = receivers.get(to);
-              // A typed array shares the bytes that it is read from, and these may arrive twice.
+              // The bytes are copied, because a deserialized typed array shares them, and the message may arrive twice.
               receiving?.(deserialize(Buffer.from(copy)) as Message, name);
               return receiving !== undefined;
             },
@@ -135,7 +149,7 @@ export const createSimulation = <Message = unknown>(
       const endMs = scheduler.now() + milliseconds('forMs', forMs);
       let promised: Error | undefined;
       const unwatch = promiseHooks.onInit(() => {
-        // Made here, so that its stack leads to the line that made the promise.
+        // The error is made here, so that its stack leads to the line that made the promise.
         promised ??= new TypeError(
           'a simulated protocol made a promise, but it must be synchronous: it cannot use async, await or then',
         );

@@ -1,4 +1,7 @@
-/** Checks of what a program gives to a simulation. Each throws a RangeError that names the option. */
+/**
+ * Validates the options that a program passes to `murmuration-kit/sim`. Each check throws a RangeError that names the
+ * option.
+ */
 
 export const inRange = (name: string, value: number, min: number, max: number): number => {
   if (value >= min && value <= max) return value;
@@ -10,7 +13,7 @@ export const whole = (name: string, value: number, min: number, max: number): nu
   throw new RangeError(`${name}: expected a whole number, got ${value}`);
 };
 
-/** A time or a duration. */
+/** Checks a time or a duration. */
 export const milliseconds = (name: string, value: number, min = 0): number =>
   inRange(name, value, min, Number.MAX_SAFE_INTEGER);
 
