@@ -1,5 +1,6 @@
 /**
- * `murmuration-kit/gossip`: every record reaches every replica of a topic, over links that lose messages.
+ * `murmuration-kit/gossip`: replicates the signed records of a topic by gossip. Every record reaches every replica,
+ * even over links that lose messages.
  *
  * `createReplica` needs a function of yours that sends JSON to a peer.
  */

@@ -1,5 +1,5 @@
 /**
- * `murmuration-kit/ledger`: accounts that may owe up to a limit, without a central server.
+ * `murmuration-kit/ledger`: a mutual-credit ledger, whose accounts may owe up to a limit. It needs no central server.
  *
  * All copies of the ledger that have the same records have the same balances, whatever the order of arrival. All
  * amounts are whole numbers of the smallest unit of the currency, such as cents.
@@ -16,14 +16,14 @@ import { create } from '#reference/layers/ledger/ledger.ts';
 import { copyJson, copyRecord } from './copy.ts';
 import { isDid, type EntryBody, type SignedRecord } from './records.ts';
 
-/** What the ledger decided about a record. */
+/** The ledger's decision about a record. */
 export interface Verdict {
   /**
    * The result for the record.
    *
    * - `accepted`: the payment counts in the balances.
    * - `over_limit`: the account would owe more than its limit.
-   * - `pending`: a record that this record names is missing.
+   * - `pending`: a record that this record depends on is missing.
    * - `forked`: the payment does not count, because its author signed two records with the same sequence.
    *
    * Every other status names a defect of the record.
@@ -33,18 +33,20 @@ export interface Verdict {
   readonly reason: string;
 }
 
-/** Records that one author signed with the same sequence. They prove that the author tried to spend twice. */
+/**
+ * Records that one author signed with the same sequence. They prove equivocation, such as an attempt to spend twice.
+ */
 export interface Fork {
   readonly author: Did;
-  /** Sorted; at least two. At most one of them counts. */
+  /** The ids of the conflicting records, sorted. There are at least two, and at most one of them counts. */
   readonly records: readonly RecordId[];
 }
 
 /** The balances that follow from a set of signed records. */
 export interface Ledger {
   /**
-   * Adds a record that came from `open`, `write` or a replica. Does not check the signature again, and never throws.
-   * Adding a record twice, or a record of another topic, changes nothing.
+   * Adds a record. The caller must have got it from `open`, `write` or a replica, because the signature is not checked
+   * again. Never throws. Adding a record twice, or a record of another topic, changes nothing.
    */
   add(record: SignedRecord): void;
   /** Removes a record. Pass this function as the option `forget` of a replica. */
@@ -68,7 +70,7 @@ export interface Ledger {
 
 /** The options of `createLedger`. All copies of a ledger must use the same options. */
 export interface LedgerOptions {
-  /** `ledger:` and a currency, such as `ledger:hours`. */
+  /** The topic of the ledger's records: `ledger:` and a currency, such as `ledger:hours`. */
   readonly topic: string;
   /** How much each account may owe, by DID, in the smallest unit of the currency. Other accounts may owe nothing. */
   readonly limits: { readonly [account: string]: number };
@@ -111,7 +113,7 @@ export const createLedger = ({ topic, limits }: LedgerOptions): Ledger => {
     },
   });
   const verdict = (id: RecordId): Verdict | undefined => {
-    // `duplicate` is an answer to a second `add`, and no verdict about a record.
+    // `duplicate` is only the result of a second `add`, and never the verdict about a record.
     const own = layer.verdict(id) as Verdict | undefined;
     return own?.status === 'accepted' && layer.standing(id) !== 'stands' ? FORKED : own;
   };
@@ -134,9 +136,9 @@ export interface Payment {
   /** The account whose balance falls. This account must sign the record. */
   readonly from: Did;
   readonly to: Did;
-  /** At least 1, in the smallest unit of the currency. */
+  /** The amount, in the smallest unit of the currency. It must be at least 1. */
   readonly amount: number | bigint;
-  /** Up to 4 KiB of text. */
+  /** A note about the payment, with up to 4 KiB of text. */
   readonly memo?: string | undefined;
 }
 

@@ -1,6 +1,7 @@
 /**
- * `murmuration-kit/linearizability`: checks whether the clients of a system saw what one copy would have shown them,
- * one operation at a time. It needs nothing of Node.js, so it also runs in a browser.
+ * `murmuration-kit/linearizability`: checks whether a history of client operations is linearizable, which means that a
+ * single copy of the data could have given the same answers, one operation at a time. It does not depend on Node.js, so
+ * it also runs in a browser.
  */
 export { timeBars } from '#reference/sim/linearizability/bars.ts';
 export {

@@ -1,5 +1,5 @@
 /**
- * `murmuration-kit/node`: a node in your own process.
+ * `murmuration-kit/node`: runs a complete node of the kit in your own process.
  *
  * The node prints nothing, handles no signals, and leaves nothing open after `stop`. Several nodes can run in one
  * process. By default, only this computer can reach the node.
@@ -45,11 +45,11 @@ export interface NodeOptions extends KeyOptions {
    * can dial the node. With `mdns`, computers of the local network can dial it too.
    */
   readonly listen?: string | undefined;
-  /** Addresses to dial: `host:port`, for WebTransport `host:port/hash`. */
+  /** The addresses to dial, as `host:port`. For WebTransport, the form is `host:port/hash`. */
   readonly peers?: readonly string[] | undefined;
   /**
-   * Asks the stewards to admit this key under this name, unless it is a member. Tell one of them the fingerprint in
-   * `newcomer` of `network.status`.
+   * Asks the stewards to admit this node's key under this name, unless it is already a member. Give a steward the key's
+   * fingerprint, which is in the field `newcomer` of `network.status`.
    */
   readonly wishedName?: string | undefined;
   /**
@@ -62,7 +62,7 @@ export interface NodeOptions extends KeyOptions {
    * address that an earlier run has shared. By default, the node does neither.
    */
   readonly shared?: boolean | undefined;
-  /** The transport of the links. Only nodes with the same transport can link. Default: `quic`. */
+  /** The transport of the links (connections). Only nodes with the same transport can connect. Default: `quic`. */
   readonly transport?: 'quic' | 'webtransport' | undefined;
   /**
    * Starts the control server for the commands of `murmuration-kit node`, the live page and Prometheus. It listens on a
@@ -75,7 +75,7 @@ export interface NodeOptions extends KeyOptions {
   readonly log?: ((line: string) => void) | undefined;
 }
 
-/** A node that runs in this process. */
+/** A node that runs in this process. The caller must call `stop` to release its files and ports. */
 export interface RunningNode {
   readonly did: Did;
   /** The address on which the node listens. Other nodes can use it in their option `peers`. */
@@ -94,9 +94,10 @@ export interface RunningNode {
    */
   events(): AsyncIterableIterator<NodeEvent>;
   /**
-   * Resolves when a peer is known to hold each payment that this node has made so far, also in earlier runs. Rejects
-   * with a `NodeError`: `deadline_exceeded` after `timeoutMs` (default: 15 000), or `node_not_running` if the node stops
-   * first. The payments then stay stored and go out with a later link, so do not pay again.
+   * Resolves when each payment that this node has made so far, including those of earlier runs, is known to be stored
+   * on a peer. Rejects with a `NodeError`: `deadline_exceeded` after `timeoutMs` (default: 15 000), or
+   * `node_not_running` if the node stops first. The payments then stay stored and are sent over a later link, so do not
+   * pay again.
    */
   waitForDelivery(options?: { readonly timeoutMs?: number | undefined }): Promise<void>;
   /**
@@ -112,8 +113,8 @@ export interface RunningNode {
 }
 
 /**
- * The data directories whose nodes run in this process. The lock of the store keeps only other processes out. A process
- * may have loaded the kit twice, so the set belongs to the process.
+ * The key of the set of data directories whose nodes run in this process. The lock of the store keeps only other
+ * processes out. The set is global, because a process may have loaded the kit twice.
  */
 const RUNNING = Symbol.for('murmuration-kit running homes');
 const shared = globalThis as { [RUNNING]?: Set<string> };
@@ -131,7 +132,7 @@ const start = async (directory: string, options: NodeOptions): Promise<RunningNo
   const dials = peers.map((address) => ({ address, did: undefined }));
   const settings = readSettings(options.settings);
   const home = await filesOf(directory, options);
-  // A symbolic link leads to the same store. A folder that is missing is named below.
+  // Symbolic links are resolved, because they lead to the same store. A missing folder is reported later.
   const place = await realpath(home.directory).catch(() => home.directory);
   if (running.has(place)) {
     throw new Fault('store_locked', `the node in ${home.directory} runs already, in this program`);
@@ -154,7 +155,7 @@ const start = async (directory: string, options: NodeOptions): Promise<RunningNo
     },
     multicast: mdns === false ? undefined : mdns === true ? {} : { interface: mdns },
     logLevel: 'warn',
-    // What the program throws there is its own affair, and breaks nothing here.
+    // `log` runs in a microtask, so that its exceptions reach the program and do not break the node.
     log: {
       write: (line) => log && queueMicrotask(() => log(line)),
       close: () => Promise.resolve(),
@@ -165,7 +166,7 @@ const start = async (directory: string, options: NodeOptions): Promise<RunningNo
     running.delete(place);
     throw error;
   });
-  // The daemon forgets its node when it closes.
+  // The node is saved here, because the daemon drops its reference to it when it closes.
   const { node, address } = daemon;
   const readers = new Set<Reader>();
   let hasSigned = false;
@@ -237,7 +238,8 @@ const start = async (directory: string, options: NodeOptions): Promise<RunningNo
 };
 
 /**
- * Starts the node of a data directory that `createHome` made. Rejects with a `NodeError`, whose codes include:
+ * Starts the node of a data directory that `createHome` made. The caller must first found or join a network, with
+ * `foundNetwork` or `joinNetwork`. Rejects with a `NodeError`, whose codes include:
  *
  * - `store_locked`: the node is already running.
  * - `network_missing`: the data directory belongs to no network.

@@ -18,17 +18,19 @@ import {
 } from '#reference/layers/reconciliation/ranges.ts';
 import { copyJson } from './copy.ts';
 
-/** What one set asks the other. */
+/** The request that one set sends to the other. */
 interface Question {
-  /** What the asker has. The answer has every id that one of them does not name. */
+  /** Summaries of the asker's ids. The answer has every id that at least one summary does not list. */
   readonly claims: readonly RangeClaims[];
-  /** Only ids after this one. */
+  /** Limits the answer to the ids after this one. */
   readonly after?: string;
 }
 
 /** The answer to a Question. */
 interface Answer {
-  /** Ids that the asker lacks, sorted, at most IDS_MAX. If there are so many, the asker asks for the next ones. */
+  /**
+   * The ids that the asker lacks, sorted. If there are `IDS_MAX`, which is the most, the asker asks for the next ones.
+   */
   readonly ids: readonly string[];
   /** Ranges in which the sets differ. The asker asks about these next. */
   readonly differing: readonly string[];
@@ -58,9 +60,9 @@ export interface IdSet {
 }
 
 const IDS_MAX = 4_096;
-/** Ranges in one question: each has sixteen parts, and one answer can name all of them. */
+/** The most ranges in one question. Each has sixteen parts, and one answer must be able to list all of them. */
 const RANGES_MAX = PREFIXES_MAX / 16;
-/** All ids of a set have the same place: none is the ancestor of another. */
+/** Gives every id the depth 0, because the ids of a set have no causal order. */
 const FLAT = { depth: () => 0 };
 
 const isId = (text: unknown): text is RecordId => HASH_PATTERN.test(String(text));
@@ -87,7 +89,7 @@ export const createIdSet = (ids: Iterable<string> = []): IdSet => {
 
     async missing(ask) {
       const found: string[] = [];
-      /** Ranges that differ: at first the whole set, then parts of parts. */
+      /** The ranges that differ: at first the whole set, then smaller and smaller parts. */
       const ranges = [['']];
       for (const prefixes of ranges) {
         const claims = claimsOf(() => claimsAt(FLAT, index, prefixes, salt()));
@@ -118,13 +120,16 @@ export const createIdSet = (ids: Iterable<string> = []): IdSet => {
   return set;
 };
 
-/** Ids are named by 24 bits. Two names with two salts make sure that hardly any id is taken for another. */
+/**
+ * A summary lists each id as a hash of 24 bits. A second summary with another salt makes a collision in both very
+ * unlikely.
+ */
 const claimsOf = (make: () => RangeClaims): RangeClaims[] => {
   const claims = make();
   return Object.keys(claims.leaves).length > 0 ? [claims, make()] : [claims];
 };
 
-/** As many as one answer has. */
+/** The first `IDS_MAX` ids, which is the most that one answer has. */
 const firstOf = (ids: Iterable<string>): readonly string[] => {
   const first: string[] = [];
   for (const id of ids) if (first.push(id) === IDS_MAX) break;
@@ -146,7 +151,10 @@ const refusalOfQuestion = ({ claims, after }: Question): string | undefined => {
   return claims.map(refusalOf).find((refusal) => refusal !== undefined);
 };
 
-/** An answer that leads on: ids in order, and parts of ranges that were asked about. So every search ends. */
+/**
+ * Validates an answer. Its ids must ascend, and its ranges must be parts of those in the question, so that every search
+ * ends.
+ */
 const readAnswer = (claim: unknown, claims: readonly RangeClaims[], after = ''): Answer => {
   const { ids, differing } = Object(claim) as Answer;
   const branches = claims[0]?.branches ?? {};

@@ -1,6 +1,6 @@
 /**
- * `murmuration-kit/records`: signed records. Anybody can check who wrote a record, that nothing in it was changed, and
- * which records its author had seen.
+ * `murmuration-kit/records`: writes and verifies signed records. Anybody can check who wrote a record, that nothing in
+ * it was changed, and which records its author had seen.
  */
 import { randomBytes } from 'node:crypto';
 import type { EntryBody, NoteBody } from '#contracts/bodies.ts';
@@ -39,7 +39,7 @@ export interface SignedRecord<Body = unknown> {
   readonly author: Did;
   /** The number of this record among the author's records in this topic, from 1. */
   readonly sequence: number;
-  /** The record of the author before this one. */
+  /** The id of the author's previous record in this topic. Null for the first record. */
   readonly previous: RecordId | null;
   /** The newest records by others that the author had seen. */
   readonly parents: readonly RecordId[];
@@ -51,7 +51,7 @@ export interface SignedRecord<Body = unknown> {
 
 /** The fields that an author chooses for a new record. */
 export interface NewRecord<Kind extends RecordKind = RecordKind> {
-  /** A prefix and a name, such as `notes:garden`. */
+  /** The topic: a prefix and a name, such as `notes:garden`. */
   readonly topic: string;
   readonly kind: Kind;
   readonly body: RecordBodies[Kind];
@@ -59,7 +59,9 @@ export interface NewRecord<Kind extends RecordKind = RecordKind> {
   readonly previous?: SignedRecord | undefined;
   /** The newest records by others that the author has seen in this topic, at most 16. */
   readonly parents?: readonly SignedRecord[] | undefined;
-  /** Milliseconds since 1970. Default: the current time, or the timestamp of `previous` if that is later. */
+  /**
+   * The time, in milliseconds since 1970. Default: the current time, or the timestamp of `previous` if that is later.
+   */
   readonly timestamp?: number | undefined;
 }
 
@@ -71,8 +73,9 @@ export type Opened =
 /** Writes and reads the records of one network. */
 export interface Records {
   /**
-   * Signs a new record. If other nodes would refuse the record, throws a RangeError with the reason. Store the result:
-   * two records with the same `previous` are a fork, which everybody can prove.
+   * Signs a new record. If other nodes would refuse the record, throws a RangeError with the reason. The caller must
+   * store the result and pass it as the next `previous`, because two records with the same `previous` are a fork, which
+   * everybody can prove.
    */
   write<Kind extends RecordKind>(
     signer: Signer,

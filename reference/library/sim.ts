@@ -1,9 +1,9 @@
 /**
- * `murmuration-kit/sim`: distributed systems in virtual time. All random numbers come from a seed, so a run can be
- * repeated.
+ * `murmuration-kit/sim`: deterministic simulation of distributed systems in virtual time. All random numbers come from
+ * a seed, so a run can be repeated.
  *
- * - `explore` searches for the smallest run in which a protocol of your own breaks a law.
- * - `createSimulation` plays one run that you direct yourself.
+ * - `explore` searches for the smallest run in which a protocol of your own violates one of its properties (laws).
+ * - `createSimulation` simulates one run that you direct yourself.
  * - `simulateCluster` simulates the nodes of this kit.
  */
 export { answered, linearizable } from '#reference/sim/protocol/laws.ts';
