@@ -1,4 +1,7 @@
-/** The reference's command line: `demo`, `node`, `sim` and `swarm`. Each is a file in `commands/`, or a folder. */
+/**
+ * The entry point of the reference's command line: runs `demo`, `node`, `sim` or `swarm`. Each is a file or a folder in
+ * `commands/`.
+ */
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
 import { answerFlags } from './commands/dashes.ts';
@@ -8,13 +11,16 @@ import { nearest, readFlags, type Flags, type OptionSpec } from './terminal/word
 
 interface Command {
   readonly run: (words: readonly string[]) => Promise<number>;
-  /** With `--help`, its words are those that print the help. */
+  /** The parsed command line. With `--help`, it has the words that print the help. */
   readonly flags: Flags;
-  /** The words of a command that can answer in an envelope. `node` needs none: its JSON has that shape. */
+  /**
+   * The options of a command that supports `envelope`, the uniform JSON output. `node` needs none: its JSON has that
+   * shape.
+   */
   readonly enveloped?: OptionSpec;
 }
 
-/** `--help` is `help`, and drops all other words but that of a subcommand. */
+/** Reads the flags. `--help` becomes the word `help`, and drops all other words except a subcommand. */
 const flagsOf = (
   typed: readonly string[],
   optionSpec: OptionSpec,
@@ -25,7 +31,10 @@ const flagsOf = (
   return { ...flags, words: ['help', ...flags.words.filter((word) => subcommands.includes(word))] };
 };
 
-/** Loaded when asked for: the simulator needs no QUIC, and a question about a hash needs neither. */
+/**
+ * Each command is loaded on demand: the simulator needs no QUIC, and computing a hash needs neither QUIC nor the
+ * simulator.
+ */
 const commands: { readonly [name: string]: (typed: readonly string[]) => Promise<Command> } = {
   async demo(typed) {
     const { demo, optionSpec } = await import('./commands/demo.ts');
@@ -72,13 +81,13 @@ const main = async ([name = '', ...typed]: readonly string[]): Promise<number> =
 };
 
 /**
- * A reader that has seen enough (`| head -1`) closes the pipe: not an error of ours. What runs on is told
- * to end as if its terminal were gone, and tidies up; anything else has nothing left to say. But a subcommand of `node`
- * may be in the middle of its payments, so it goes on to its end and to its own exit code. So does `sim history`,
- * whose exit code is its verdict.
+ * Handles an error of standard output. A reader that has seen enough (`| head -1`) closes the pipe, which is not our
+ * error. A long-running command then gets SIGHUP, as if its terminal were gone, and cleans up. Other commands exit at
+ * once. But a subcommand of `node` may be in the middle of its payments, so it runs to its end and to its own exit
+ * code. So does `sim history`, whose exit code is its verdict.
  *
- * A terminal that is gone is no reason to end: a command that should end with it gets SIGHUP, and one that a
- * person has detached goes on.
+ * A terminal that is gone is no reason to exit: a command that should end with it gets SIGHUP, and one that a person
+ * has detached goes on.
  */
 const onStdoutError = (error: NodeJS.ErrnoException): void => {
   if (error.code === 'EIO' && process.stdout.isTTY) return;
@@ -91,10 +100,10 @@ const onStdoutError = (error: NodeJS.ErrnoException): void => {
   if (!process.emit('SIGHUP') && !goesOn) process.exit(EXIT.ok);
 };
 process.stdout.on('error', onStdoutError);
-// A log that nobody reads ends no node.
+// A failed write to standard error must not end a node.
 process.stderr.on('error', () => {});
 
-// Chalk asks the terminal, and not the person (no-color.org).
+// Chalk detects only what the terminal supports, and ignores the user's `NO_COLOR` (no-color.org).
 if ((process.env['NO_COLOR'] ?? '') !== '') chalk.level = 0;
 
 process.exitCode = closeEnvelope(await main(process.argv.slice(2)));
