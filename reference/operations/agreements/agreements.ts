@@ -1,12 +1,15 @@
 /**
- * Agreements: contracts at work on a ledger.
+ * Computes the state of an agreement from a node's ledger. An agreement is a contract (a JSON document with rules that
+ * make payments) in use on a ledger.
  *
- * An entry that a rule gave names its contract (`contract`, the document's hash) and says in its memo which
- * rule was run on what, as canonical JSON. So the state of a contract is kept nowhere: it is a fold over the
- * entries that name it, in the order of an export, each run again on the state so far. An entry counts if the
- * rule still gives exactly its lines; otherwise it is passed over: somebody named the contract in vain, or
- * two members ran it at the same time and the other one's entry came first. What was paid by it stands either
- * way: the ledger judges money, the contract judges its state. Equal entries, equal state.
+ * An entry that a rule produced names its contract (`contract`, the document's hash). Its memo has the rule and its
+ * arguments, as canonical JSON. So the state of a contract is stored nowhere: it is a fold over the entries that name
+ * the contract, in the order of an export, and each rule is run again on the state so far.
+ *
+ * An entry counts if the rule still gives exactly its lines. Otherwise it is skipped: somebody named the contract
+ * without following it, or two members ran it at the same time and the other's entry came first. The payment of the
+ * entry is valid either way, because the ledger decides about money and the contract only about its own state. Nodes
+ * with the same entries compute the same state.
  */
 import * as z from 'zod';
 import {
@@ -38,7 +41,7 @@ export interface AgreedCall {
   readonly time: number;
 }
 
-/** Milliseconds between running a rule and signing its entry. */
+/** The longest time between running a rule and signing its entry. */
 const SIGNING_MS_MAX = 60_000;
 
 const callSchema = z.strictObject({
@@ -62,7 +65,7 @@ const callOf = ({ timestamp, body }: SignedRecord): AgreedCall | undefined => {
   return age >= 0 && age <= SIGNING_MS_MAX ? call : undefined;
 };
 
-/** Entries that name a contract and stand, in the order of an export. */
+/** The entries that name a contract and count in the ledger, in the order of an export. */
 const entriesOf = (node: Node, { id, currency }: Contract): readonly SignedRecord[] => {
   const topic = ledgerTopic(currency);
   const found: SignedRecord[] = [];
@@ -82,13 +85,13 @@ const entriesOf = (node: Node, { id, currency }: Contract): readonly SignedRecor
 
 export interface AgreedState {
   readonly state: ContractState;
-  /** Entries that made it. */
+  /** The number of entries that the state follows from. */
   readonly counted: number;
-  /** Entries that name the contract and were passed over. */
+  /** The number of entries that name the contract and were skipped. */
   readonly passedOver: number;
 }
 
-/** What an author may spend by a rule: of its own balance, up to this. */
+/** The capability that lets a rule spend up to `fallsMax` from the author's own account. */
 export const ownCapability = (account: Did, fallsMax: bigint = AMOUNT_MAX) => [
   { account, fallsMax },
 ];

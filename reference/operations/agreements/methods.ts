@@ -1,4 +1,4 @@
-/** Contracts in a node: what a rule gives on its ledger. The document comes with the question. */
+/** The node's methods `contract.run` and `contract.state`. Each request includes the contract's document. */
 import * as z from 'zod';
 import {
   NAME_PATTERN,
@@ -20,7 +20,7 @@ import { keyWarningOf } from '../credit/forks.ts';
 import { explainRefusal } from '../credit/refusals.ts';
 
 const document: z.ZodType<Json, Json> = z.json();
-/** What people type for one argument. */
+/** The maximum length of one argument, as typed. */
 const ARGUMENT_CHARACTERS_MAX = 4_096;
 
 type ArgumentStatus = 'argument_invalid' | PersonStatus;
@@ -28,7 +28,7 @@ type ArgumentStatus = 'argument_invalid' | PersonStatus;
 const invalid = (name: string, expected: string, text: string) =>
   refused('argument_invalid', `${name}: expected ${expected}, got ${text.slice(0, 64)}`);
 
-/** A text as the value of a parameter. A list is names separated by commas, or JSON; a map is JSON. */
+/** Parses a text as the value of a parameter. A list is names separated by commas, or JSON. A map is JSON. */
 const argumentOf = (
   node: Node,
   { name, type }: Parameter,
@@ -119,7 +119,7 @@ const lineView = (node: Node, { account, debit, credit }: EntryLine, decimals: n
 const agreementOf = (node: Node, given: Json) => {
   const read = readAgreement(given, node.isDid);
   if (!read.ok) return read;
-  // Other nodes read the same document, so a singular does not count here.
+  // Other nodes read the same document, so the name must be exact: a singular does not match its plural here.
   const currency = currencyOf(node, read.value.currency, currencyNamed);
   return currency.ok
     ? ({ ok: true, value: { contract: read.value, ...currency.value } } as const)
@@ -133,7 +133,7 @@ const ruleCall = z.strictObject({
     .record(z.string().regex(NAME_PATTERN), z.string().max(ARGUMENT_CHARACTERS_MAX))
     .refine((given) => Object.keys(given).length <= PARAMETERS_MAX, 'too many'),
   dry: z.boolean().default(false),
-  /** What the rule may cost at most. */
+  /** The highest amount that the rule may make this node pay. */
   most: z.string().max(64).optional(),
 });
 

@@ -1,12 +1,13 @@
 /**
- * The contract language: reads a document into a contract, and runs its rules.
+ * The interpreter of the contract language: reads a JSON document into a contract, and runs its rules, which make
+ * payments.
  *
- * A run works on copies: its state, its transfers and its fuel are thrown away when it comes to nothing, so a
- * rule that fails half way has changed neither the state nor the ledger. Its transfers become the lines of one
- * entry, an account's together; whoever falls by it is the one who pays, and has to sign.
+ * A run works on copies. If it fails, its state, its transfers and its fuel (its budget of steps) are discarded, so a
+ * rule that fails half way has changed neither the state nor the ledger. Its transfers become the lines of one entry,
+ * with one line for each account. The account whose balance falls is the payer, and has to sign.
  *
- * Rejected: an expression language of others (JSONLogic, CEL). Neither bounds the work of a document, and the
- * numbers of both are floats, or 64 bits that wrap.
+ * An existing expression language (JSONLogic, CEL) is not used. Neither bounds the work of a document, and the numbers
+ * of both are floats, or 64 bits that wrap.
  */
 import {
   DOCUMENT_BYTES_MAX,
@@ -132,7 +133,7 @@ const readRule = (json: Json, scope: Scope, where: string): Rule => {
   };
 };
 
-/** What was given for a parameter. Throws Halt. */
+/** Decodes the argument of a parameter. Throws Halt. */
 const argumentOf = (
   call: Call,
   { name, type }: Parameter,
@@ -148,7 +149,7 @@ const argumentOf = (
   );
 };
 
-/** State and lines of one run. Throws Halt. */
+/** Runs a rule, and returns the new state and the lines of its entry. Throws Halt. */
 const execute = (
   rule: Rule,
   before: ReadonlyMap<string, Value>,
@@ -247,7 +248,7 @@ export const create: CreateContractLanguage = ({ content, isDid }: ContractLangu
       return accepted(readContract(document, content.hash(canonical.value), isDid));
     } catch (error) {
       if (error instanceof Flaw) return refused(error.status, error.message);
-      // A literal above a bound, in the state a contract begins with.
+      // A literal in the contract's initial state has exceeded a bound.
       if (error instanceof Halt) return refused('value_invalid', error.message);
       throw error;
     }

@@ -1,8 +1,9 @@
 /**
- * From transfers to the lines of one entry: of each the provider is debited and the receiver credited.
+ * Converts the transfers of a contract's rule to the lines of one ledger entry. A transfer debits its provider and
+ * credits its receiver.
  *
- * An account's lines are one line, its net. So a rule may pass something on through an account, and only what
- * is left in the end needs a capability and a payer.
+ * Each account gets one line, with its net amount. So a rule may pass an amount through an account, and only the net
+ * amounts need a capability and a payer.
  */
 import type { Capability } from '#contracts/contract-language.ts';
 import type { Did } from '#contracts/identifiers.ts';

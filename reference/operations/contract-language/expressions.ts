@@ -1,11 +1,11 @@
 /**
- * Expressions: JSON in, a function from a run to a value out. What a document says is checked here, once; what
- * only a run can know (types, bounds, fuel) is checked where it happens.
+ * Compiles the expressions of the contract language from JSON to functions that give a value in a run. The form of a
+ * document is checked here, once. Types, bounds and fuel (the budget of steps) are checked during the run.
  *
  *   {"integer":"5"} {"string":"x"} {"boolean":true} {"did":"did:key:..."} {"list":[...]} {"map":{...}}
  *   {"variable":"hours"} {"state":"total"} {"given":"caller"} {"given":"time"}
  *   {"add":[a,b]}, and whatever else OPERATORS has
- *   {"and":[a,b,...]} {"or":[a,b,...]} {"if":[condition,then,else]}   the parts that are needed, no others
+ *   {"and":[a,b,...]} {"or":[a,b,...]} {"if":[condition,then,else]}   only the needed parts are evaluated
  */
 import { NODES_MAX, type ContractStatus } from '#contracts/contract-language.ts';
 import type { Json } from '#contracts/identifiers.ts';
@@ -14,7 +14,7 @@ import { needType, spend, type Execution } from './run.ts';
 import * as values from './values.ts';
 import { Halt, soleEntry, type Value } from './values.ts';
 
-/** An expression that was read: gives its value in a run, and burns its fuel. */
+/** A compiled expression: gives its value in a run, and spends the run's fuel. */
 export type Evaluate = (run: Execution) => Value;
 
 /** Ends the reading of a document. It never leaves the interpreter: `read` turns it into a refusal. */
@@ -27,7 +27,7 @@ export class Flaw extends Error {
   }
 }
 
-/** What a piece of a document may name, and how much of it was read. */
+/** The names that a part of a document may use, and the count of expressions and statements read so far. */
 export interface Scope {
   readonly variables: ReadonlySet<string>;
   readonly states: ReadonlySet<string>;
@@ -62,7 +62,7 @@ const known = (json: Json, names: ReadonlySet<string>, where: string): string =>
   );
 };
 
-/** And and or: parts from left to right, until one decides. */
+/** Reads `and` or `or`. The parts are evaluated from left to right, until one has the value `decides`. */
 const readLogic = (json: Json, scope: Scope, where: string, decides: boolean): Evaluate => {
   const parts = partsOf(json, scope, where, 2, 64);
   return (run) =>

@@ -1,4 +1,4 @@
-/** Operators: what an expression may do with values. New ones go into the table, and nowhere else. */
+/** The operators of the contract language. A new operator needs only an entry in the table `OPERATORS`. */
 import { needType, spend, type Execution } from './run.ts';
 import * as values from './values.ts';
 import { Halt, isEqual, type Value } from './values.ts';
@@ -33,7 +33,10 @@ const partOf = (whole: Value | undefined, key: Value | undefined, name: string) 
   return needType(whole, 'map', name).value.get(needType(key, 'string', name).value);
 };
 
-/** By name: how many parts, and what becomes of them. All parts are evaluated, from left to right. */
+/**
+ * The operators by name, each with its number of operands and its function. All operands are evaluated, from left to
+ * right.
+ */
 export const OPERATORS: ReadonlyMap<string, readonly [parts: number, apply: Operator]> = new Map<
   string,
   readonly [number, Operator]
@@ -41,7 +44,7 @@ export const OPERATORS: ReadonlyMap<string, readonly [parts: number, apply: Oper
   ['add', [2, arithmetic((left, right) => left + right)]],
   ['subtract', [2, arithmetic((left, right) => left - right)]],
   ['multiply', [2, arithmetic((left, right) => left * right)]],
-  /** Towards zero, as the remainder has the sign of the left. */
+  /** Division rounds towards zero, and the remainder has the sign of the left operand. */
   ['divide', [2, arithmetic((left, right) => left / divisor(right))]],
   ['remainder', [2, arithmetic((left, right) => left % divisor(right))]],
   ['less', [2, comparison((left, right) => left < right)]],
@@ -59,7 +62,7 @@ export const OPERATORS: ReadonlyMap<string, readonly [parts: number, apply: Oper
       },
     ],
   ],
-  /** A DID or an integer as a string: a key for a map. */
+  /** Converts a DID or an integer to a string, for use as the key of a map. */
   [
     'spell',
     [

@@ -1,4 +1,4 @@
-/** One run under way: what it knows, what it has left, and what it has gathered. */
+/** The state of one run of a contract's rule: its variables, its remaining fuel (budget of steps) and its transfers. */
 import type { ValueType } from '#contracts/contract-language.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { Halt, type Value, type ValueOf } from './values.ts';
@@ -9,7 +9,7 @@ export interface Transfer {
   readonly amount: bigint;
 }
 
-/** What changes while a rule runs; thrown away if it comes to nothing. */
+/** The state that changes while a rule runs. It is discarded if the rule fails. */
 export interface Execution {
   readonly caller: Did;
   readonly time: number;

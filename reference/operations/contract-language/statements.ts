@@ -1,13 +1,13 @@
 /**
- * Statements: JSON in, a function that changes a run out.
+ * Compiles the statements of the contract language from JSON to functions that change the state of a run.
  *
  *   {"let":["name", expression]}                    a variable, new or changed
  *   {"set":["name", expression]}                    a state, of the type it has
  *   {"when":[condition, [statements], [statements]]} the second list may be left out
- *   {"each":["name", list or map, [statements]]}    a list in its order; of a map the keys, sorted
+ *   {"each":["name", list or map, [statements]]}    a list in its order, or the sorted keys of a map
  *   {"transfer":{"provider":did,"receiver":did,"amount":integer}}
  *
- * Of a transfer the provider is debited and the receiver credited; the amount is above zero.
+ * A transfer debits the provider and credits the receiver. Its amount must be above zero.
  */
 import { NAME_PATTERN } from '#contracts/contract-language.ts';
 import type { Json } from '#contracts/identifiers.ts';
@@ -15,7 +15,7 @@ import { Flaw, countNode, readExpression, type Evaluate, type Scope } from './ex
 import { needType, spend, type Execution } from './run.ts';
 import { Halt, soleEntry, string, type Value } from './values.ts';
 
-/** A statement that was read: changes the run, and burns its fuel. */
+/** A compiled statement: changes the run, and spends its fuel. */
 export type Execute = (run: Execution) => void;
 
 const readList = (json: Json, where: string, min: number, max: number): readonly Json[] => {
@@ -105,7 +105,7 @@ const readTransfer = (json: Json, scope: Scope, where: string): Execute => {
   };
 };
 
-/** Reads one statement; gives what later ones may name. */
+/** Reads one statement, and also returns the scope for the statements after it. */
 const readStatement = (json: Json, scope: Scope, where: string): readonly [Execute, Scope] => {
   countNode(scope);
   const [name, rest] = soleEntry(json) ?? [];

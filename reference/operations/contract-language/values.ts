@@ -1,6 +1,6 @@
 /**
- * Values: what a contract counts with. They never change; each knows its weight and depth, so that a bound is
- * checked when a value is made and not by walking through it.
+ * The values of the contract language, and their form in JSON. They are immutable. Each stores its weight (size) and
+ * depth, so that a bound can be checked when a value is made, without a traversal.
  */
 import {
   VALUE_DEPTH_MAX,
@@ -12,7 +12,7 @@ import {
 import type { Did, Json } from '#contracts/identifiers.ts';
 
 interface Sized {
-  /** Itself and all within it. */
+  /** The size of the value, including all values inside it. */
   readonly weight: number;
   readonly depth: number;
 }
@@ -23,7 +23,7 @@ export type Value =
   | (Sized & { readonly type: 'boolean'; readonly value: boolean })
   | (Sized & { readonly type: 'did'; readonly value: Did })
   | (Sized & { readonly type: 'list'; readonly value: readonly Value[] })
-  /** Keys in UTF-16 order. */
+  /** The keys are in UTF-16 order. */
   | (Sized & { readonly type: 'map'; readonly value: ReadonlyMap<string, Value> });
 
 export type ValueOf<Type extends ValueType> = Extract<Value, { readonly type: Type }>;
@@ -97,7 +97,7 @@ export const map = (entries: Iterable<readonly [string, Value]>): ValueOf<'map'>
   return bounded({ type: 'map', value, weight: weight + keys, depth });
 };
 
-/** The same type and the same content. */
+/** Whether two values have the same type and the same content. */
 export const isEqual = (left: Value, right: Value): boolean => {
   if (left.type === 'list' && right.type === 'list') {
     return (
@@ -124,13 +124,13 @@ export const soleEntry = (json: Json | undefined): readonly [string, Json] | und
   return entries.length === 1 ? entries[0] : undefined;
 };
 
-/** Reads a value; undefined for what is none. Throws Halt where it is above a bound. */
+/** Reads a value from JSON. Returns undefined if it is malformed, and throws Halt if it exceeds a bound. */
 export const decode = (
   json: Json | undefined,
   isDid: (text: string) => boolean,
   depthLeft = VALUE_DEPTH_MAX,
 ): Value | undefined => {
-  // Checked on the way in: the stack is bounded too.
+  // The depth is checked before descending, so that the stack is bounded too.
   if (depthLeft < 0)
     throw new Halt('value_too_large', `a value is nested deeper than ${VALUE_DEPTH_MAX} levels`);
   const [type, given] = soleEntry(json) ?? [];
@@ -164,7 +164,9 @@ export const decode = (
   }
 };
 
-/** The other way. Own keys only, `__proto__` among them: an object literal would lose that one. */
+/**
+ * The inverse of `decode`. Every key of a map becomes an own key, even `__proto__`, which an object literal would lose.
+ */
 export const encode = (value: Value): JsonValue => {
   switch (value.type) {
     case 'integer':
