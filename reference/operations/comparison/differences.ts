@@ -1,4 +1,7 @@
-/** Differences between the version vectors of this node and a linked peer: who lacks what, and why. */
+/**
+ * Part of `network.compare`: compares the version vectors of this node and a linked peer, to find which side lacks
+ * which records, and why.
+ */
 import type { VectorClock } from '#contracts/clock.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { SequenceRange } from '#contracts/messages.ts';
@@ -19,7 +22,10 @@ export interface Pair {
   readonly there: string;
 }
 
-/** The records that `leader` counts and `follower` does not. An author who is absent in `follower` has `absent`. */
+/**
+ * The records that `leader` counts and `follower` does not. An author who is missing in `follower` has the count
+ * `absent`.
+ */
 const gapsBetween = (
   leader: VectorClock,
   follower: VectorClock,

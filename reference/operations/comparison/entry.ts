@@ -1,4 +1,7 @@
-/** Why one entry has not arrived: at the peers if this node holds it, and here if it does not. */
+/**
+ * Part of `network.compare`: explains why one entry has not arrived, either at the peers (if this node stores it) or at
+ * this node.
+ */
 import type { Did } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import type { Replica } from '#contracts/replicas.ts';
@@ -27,7 +30,10 @@ export interface Diagnosis {
   readonly findings: readonly Finding[];
 }
 
-/** The peer that was asked for, or else the payees. Unless that peer is linked, the possible relays follow. */
+/**
+ * The peers to check: the requested peer, or else the payees. Unless the requested peer is linked, the possible relays
+ * follow.
+ */
 export const receiversOf = (
   survey: Survey,
   replica: Replica,
@@ -76,7 +82,7 @@ const diagnoseHeld = async (
   };
 };
 
-/** An id tells neither its author nor its topic, so only an obstacle to all records in question is a certain cause. */
+/** An id reveals neither its author nor its topic, so a cause is certain only if it blocks all records in question. */
 const whyIdIsAbsent = (survey: Survey, prefix: string): readonly Finding[] => {
   const { node, who, topic } = survey;
   const there = `compare entry ${prefix}`;

@@ -1,4 +1,7 @@
-/** A finding of `compare`: what one side lacks, the first cause that this node can know, and what to type next. */
+/**
+ * The findings of `network.compare`. A finding has the records that one side lacks, the first cause that this node can
+ * know, and the command to type next.
+ */
 import { ledgerTopic, type Did, type Topic } from '#contracts/identifiers.ts';
 import type { SequenceRange } from '#contracts/messages.ts';
 import type { Node } from '#contracts/node.ts';
@@ -51,10 +54,10 @@ export const labelOf = (
   { author, sequence }: Pick<SignedRecord, 'author' | 'sequence'>,
 ): string => `${nameIn(node, author)}#${sequence}`;
 
-/** A command would take such a name for one of its options. */
+/** The options of `compare`. The command would mistake a person with one of these names for the option. */
 const OPTIONS = ['all', 'currency', 'data', 'entry', 'help', 'json', 'topic'];
 
-/** A person as a word of a command. */
+/** A person's name as it must be typed in a command. */
 export const typedName = (node: Node, did: Did): string => {
   const name = nameIn(node, did);
   return quoted(OPTIONS.includes(name) ? capital(name) : name);

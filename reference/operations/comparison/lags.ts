@@ -1,4 +1,4 @@
-/** Lags for `status`: the linked peers that stay behind this node, or ahead of it. */
+/** Lists the lags for `network.status`: the linked peers that stay behind this node, or ahead of it. */
 import type { Node } from '#contracts/node.ts';
 import { nameIn } from './findings.ts';
 

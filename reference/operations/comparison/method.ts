@@ -51,7 +51,10 @@ const peerOf = (node: Node, typed: string): Outcome<Did, string> => {
     : found;
 };
 
-/** The topic of a currency that this node has left is not open, and that is an answer. */
+/**
+ * The topic that was asked for. A currency that this node has left is accepted, although its topic is not open: that is
+ * a finding.
+ */
 const topicOf = (node: Node, asked: Question): Outcome<Topic | undefined, string> => {
   const { topic } = asked;
   if (topic !== undefined && asked.currency !== undefined) {

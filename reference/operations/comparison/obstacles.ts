@@ -1,6 +1,6 @@
 /**
- * Obstacles between this node and one peer: first those of the link, and then those of a topic. Each function returns
- * the first obstacle for which this node has evidence, or undefined.
+ * Part of `network.compare`: finds the obstacles between this node and one peer, first those of the link and then those
+ * of a topic. Each function returns the first obstacle for which this node has evidence, or undefined.
  */
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
@@ -12,10 +12,12 @@ import { foreignLine, foreignView } from '../network/link-reports.ts';
 import { membersOf } from '../shared/people.ts';
 import { currencyIn, nameIn, typedName, type Finding } from './findings.ts';
 
-/** A limit that held up records longer ago is no cause. The longest back-off takes half of this time. */
+/**
+ * A rate limit that delayed records longer ago than this is not reported. The longest back-off takes half of this time.
+ */
 const THROTTLED_MS_MAX = 10_000;
 
-/** A cut link needs a moment to close. */
+/** The linked peers, without those that `fault cut` has cut off, whose links need a moment to close. */
 export const linkedPeers = (node: Node): readonly Did[] =>
   node.peers().flatMap(({ did }) => (node.cutPeers.includes(did) ? [] : did));
 
@@ -47,7 +49,7 @@ const cutFinding = (node: Node, peers: readonly Did[]): Finding => ({
   here: 'fault heal',
 });
 
-/** What keeps this node from peers in general. */
+/** The obstacles that concern no particular peer. */
 export const obstaclesOfLinks = (node: Node): readonly Finding[] => {
   if (node.address === undefined) return [NOT_RUNNING];
   const foreign = node.foreigners().map((foreigner) => foreignFinding(node, foreigner));

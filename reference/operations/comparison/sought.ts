@@ -1,4 +1,4 @@
-/** The entry that `compare` is asked about: reads what was typed, and looks for it on this node. */
+/** Part of `network.compare`: parses the entry that the user has typed, and looks for it on this node. */
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
@@ -13,7 +13,7 @@ import { sequenceOf } from './stuck.ts';
 export type Sought =
   { readonly prefix: string } | { readonly author: Did; readonly sequence: number };
 
-/** Fewer digits may fit another record, if the one that is meant is not here. */
+/** A shorter prefix could match another record if the intended one is not on this node. */
 const ID = /^[0-9a-f]{6,64}$/i;
 const NUMBERED = /^(.+)#([1-9]\d{0,14})$/;
 
@@ -48,7 +48,7 @@ const heldIds = ({ knowledge }: Replica, sought: Sought): readonly RecordId[] =>
       )
     : knowledge.run(sought.author, sought.sequence, sought.sequence);
 
-/** Searches one topic, or all. An item in quarantine counts only if no record fits, because it may be forged. */
+/** Searches one topic, or all. An item in quarantine counts only if no record matches, because it may be forged. */
 export const find = (
   node: Node,
   sought: Sought,

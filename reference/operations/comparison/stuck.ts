@@ -1,4 +1,7 @@
-/** Records that have reached this node and are stuck here: they wait, are in quarantine, or are hidden. */
+/**
+ * Part of `network.compare`: the findings about records that have reached this node and are stuck, because they wait,
+ * are in quarantine, or are hidden.
+ */
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import { ledgerTopic, type Did, type RecordId, type Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
@@ -10,7 +13,10 @@ import { frozenKeys } from '../credit/forks.ts';
 import { brief, noteOf } from '../shared/phrases.ts';
 import { labelOf, nameIn, typedName, type Finding } from './findings.ts';
 
-/** The waiting record at the bottom of those for which `record` waits, and the parent that it lacks, if any. */
+/**
+ * Follows the waiting ancestors of `record` to the end. Returns that waiting record, and the parent that it lacks, if
+ * any.
+ */
 const rootOf = (
   replica: Replica,
   record: SignedRecord,
@@ -35,9 +41,10 @@ export const waitingFinding = (node: Node, replica: Replica, record: SignedRecor
   }
   const isPrevious = parent === previous;
   const lacked = isPrevious ? labelOf(node, { author, sequence: sequence - 1 }) : brief(parent);
-  // A number can be found in the vectors of peers. It must not mean another branch that this node has.
+  // A sequence number can be looked up in the vectors of peers. It is usable only if this node has no other branch with
+  // it.
   const isUnique = isPrevious && (replica.knowledge.clock().get(author) ?? 0) < sequence - 1;
-  // An author holds all the records that she names.
+  // The author is the peer to ask, because an author stores all parents of their own record.
   const source = author === node.did ? '' : `${typedName(node, author)} `;
   const question = isUnique ? `entry ${quoted(lacked)}` : `${source}entry ${brief(parent)}`;
   return {
@@ -51,7 +58,9 @@ export const waitingFinding = (node: Node, replica: Replica, record: SignedRecor
 /** The sequence number that an item claims. A forged one may claim any. */
 export const sequenceOf = ({ claim }: QuarantineRecord): number => Number(Object(claim).sequence);
 
-/** Why a held entry does not count; undefined if it counts. That holds also after its item has left quarantine. */
+/**
+ * Why a stored entry does not count, or undefined if it counts. This works even after its item has left the quarantine.
+ */
 export const verdictFinding = (node: Node, id: RecordId): Finding | undefined => {
   const { record, verdict, standing } = node.judged(id);
   const { status } = verdict;
@@ -90,7 +99,7 @@ export const leftCurrencies = (node: Node, topics?: readonly Topic[]): readonly 
       here: `currencies follow ${name}`,
     }));
 
-/** A learner's gossip only counts the records that wait. */
+/** The finding for a learner's gossip layer, which only counts its waiting records and cannot list them. */
 export const unlistedWaiting = (replica: Replica): readonly Finding[] => {
   const { name: topic, waitingCount } = replica;
   if (waitingCount === 0 || replica.waiting().length > 0) return [];

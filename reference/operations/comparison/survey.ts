@@ -1,4 +1,7 @@
-/** A survey: the topics and peers that one `compare` is about, and the findings about all their records. */
+/**
+ * Part of `network.compare`: selects the topics and peers of one comparison (a survey), and collects the findings about
+ * all their records.
+ */
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -17,14 +20,14 @@ export interface Survey {
   readonly answered: readonly Did[];
 }
 
-/** The replicas of the topic that was asked for. By default those of the ledgers and of the council. */
+/** The replica of the requested topic. Without a topic, the result has those of the ledgers and of the council. */
 export const replicasIn = ({ node, topic }: Survey): readonly Replica[] =>
   node
     .replicas()
     .filter(({ name, isDurable }) => (topic === undefined ? isDurable : name === topic))
     .sort((left, right) => (left.name < right.name ? -1 : 1));
 
-/** Unless one peer is asked for, those who may not read a topic have no part in it. */
+/** The requested peer, or else all linked peers that may read the topic. */
 export const peersIn = ({ node, who }: Survey, replica: Replica): readonly Did[] =>
   who ? [who] : linkedPeers(node).filter((peer) => replica.at(peer).mayRead);
 
