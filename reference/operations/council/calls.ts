@@ -1,4 +1,7 @@
-/** Proposals that wait for a steward: its running node names each of them once, and `propose` names the first. */
+/**
+ * Reminds a steward of the proposals that wait for their vote. A running node prints each of them once, and `propose`
+ * mentions the first.
+ */
 import type { OpenProposal } from '#contracts/certificates.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
@@ -18,7 +21,7 @@ const proposes = (node: Node, { record }: OpenProposal): string =>
 const wayToVote = ({ record }: OpenProposal): string =>
   `npm run node council vote ${short(record.id)}`;
 
-/** Gives a function for the calls that are new since it was asked last. */
+/** Makes a function that returns the reminders that are new since its last call. */
 export const createCalls = (node: Node): (() => readonly string[]) => {
   const told = new Set<RecordId>();
   return () => {

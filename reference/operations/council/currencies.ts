@@ -1,4 +1,4 @@
-/** Currencies that stewards add after the founding, and how a currency is written. */
+/** The stewards' proposal of a currency: adds one after the founding, or changes how one is written. */
 import * as z from 'zod';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';

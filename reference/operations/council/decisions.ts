@@ -1,4 +1,4 @@
-/** What the council can decide: a decision from what a steward asks for. */
+/** The parameters of `council.propose`, and their conversion to a decision on which the stewards can vote. */
 import * as z from 'zod';
 import type { Decision } from '#contracts/certificates.ts';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
@@ -53,7 +53,7 @@ export const wish = z.discriminatedUnion('kind', [
   newcomersWish,
   currencyWish,
 ]);
-/** What one decision does. The others take a notice, and more decisions follow. */
+/** The requests that need a single decision. The others need a notice, which further decisions follow. */
 type Wish = Exclude<
   z.infer<typeof wish>,
   { readonly kind: 'replace' | 'member' | 'members' | 'newcomers' | 'currency' }

@@ -1,4 +1,7 @@
-/** A decision in names and amounts: what a steward has to know before a vote, and what members read afterwards. */
+/**
+ * Describes a decision of the stewards in words, with names and amounts. A steward reads this text (the gist) before a
+ * vote, and members read it afterwards.
+ */
 import type {
   Checkpoint,
   Decision,
@@ -40,7 +43,7 @@ const checkpointGist = (node: Node, checkpoint: Checkpoint, number?: number): st
 /** In a decision with more grants, those with equal terms share a clause. */
 const CLAUSES_MAX = 3;
 
-/** Everybody who gets credit is named. */
+/** Describes a grant, and names everybody who gets credit. */
 const grantGist = (node: Node, { grants }: GrantDecision): string => {
   const termsOf = (grant: Grant): string =>
     `${creditWords(node, grant)}${grant.untilSequence === NO_END ? '' : `, up to record ${grant.untilSequence}`}`;
@@ -73,7 +76,7 @@ const rulingGist = (node: Node, ruling: Ruling): string => {
   const { topic, accounts, dispute } = ruling;
   const currency = currencyIn(topic);
   const { genesis } = node.network;
-  // A steward may name a currency that is none: then minor units are all there is to say.
+  // A steward may name a currency that does not exist. Its amounts are then shown in minor units.
   const known = node.currencies().find(({ name }) => name === currency);
   const decimals = known?.decimals ?? 0;
   const filed = known?.isFollowed

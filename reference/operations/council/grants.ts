@@ -1,4 +1,4 @@
-/** Grants as people speak of them: whom, how much, and for how long. */
+/** Converts a steward's request for a grant of credit to a decision: for whom, how much, and for how long. */
 import * as z from 'zod';
 import {
   COUNCIL_GRANTS_MAX,
@@ -24,19 +24,19 @@ const amount = z.string().max(64);
 export const limits = { baseline: amount.optional(), cap: amount.optional() };
 type Limits = z.infer<z.ZodObject<typeof limits>>;
 
-/** A lease for each of these people. */
+/** The request for a grant to each of these people. */
 export const grantWish = z.strictObject({
   kind: z.literal('grant'),
   accounts: z.array(people).min(1, 'nobody is named').max(COUNCIL_GRANTS_MAX),
   currency,
   ...limits,
-  /** The last number of their own chains in which it counts; no end unless told. */
+  /** The last sequence number in each account's chain for which the grant counts. By default, it has no end. */
   until: z.int().min(1).max(Number.MAX_SAFE_INTEGER).optional(),
   anyway: z.boolean().optional(),
 });
 export type GrantWish = z.infer<typeof grantWish>;
 
-/** Minor units of a limit, 0 among them. */
+/** Parses a limit to minor units. Unlike other amounts, it may be 0. */
 const unitsOf = (
   name: 'baseline' | 'cap',
   typed: string | undefined,
@@ -51,7 +51,10 @@ const unitsOf = (
     : refused('amount_malformed', `${name}: ${typed} is above the largest limit`);
 };
 
-/** Credit in a currency, from the typed limits. A missing one is that of `present`, moved as far as the other requires. */
+/**
+ * The credit in a currency, from the typed limits. A missing limit is taken from `present`, and adjusted so that the
+ * baseline is not above the cap.
+ */
 export const creditOf = (
   currency: Currency,
   typed: Limits,

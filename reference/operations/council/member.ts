@@ -1,4 +1,4 @@
-/** A member as a steward types one for a decision. */
+/** Finds the key of the person whom a steward has typed in a proposal, by name, DID or fingerprint. */
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused, type Outcome } from '#contracts/outcome.ts';
@@ -7,7 +7,7 @@ import { keyWith } from '../joining/waiting.ts';
 import { peopleIn, who } from '../shared/method.ts';
 import type { PersonStatus } from '../shared/resolve-person.ts';
 
-/** As `who`, and also the fingerprint of a key that waits. */
+/** Works like `who`, but also accepts the fingerprint of a key that waits for admission. */
 export const keyOf = (node: Node, typed: string, isMeant = false): Outcome<Did, PersonStatus> => {
   const found = who(node, typed, isMeant);
   if (!isFingerprint(typed)) return found;
@@ -24,11 +24,11 @@ export const keyOf = (node: Node, typed: string, isMeant = false): Outcome<Did, 
   return typed === PLACEHOLDER ? key : refused(found.status, `${found.reason}; ${key.reason}`);
 };
 
-/** As `peopleIn`, for a list that may have fingerprints. */
+/** Works like `peopleIn`, for a list that may have fingerprints. */
 export const keysIn = (node: Node, typed: readonly string[], max: number): readonly string[] =>
   peopleIn(node, typed, max, (each) => isFingerprint(each) && keyWith(node, each).ok);
 
-/** The refusal of a DID that is similar to a known one says how the known one is mended. */
+/** Works like `keyOf`. If it refuses a DID as similar to a known one, it explains how to replace the known one. */
 export const memberOf = (node: Node, typed: string): Outcome<Did, PersonStatus> => {
   const found = keyOf(node, typed);
   return !found.ok && found.status === 'person_similar'

@@ -1,4 +1,7 @@
-/** Members who join after the founding: they get a name that everybody sees, and credit if they have none. */
+/**
+ * The stewards' proposals that admit members after the founding. A new member gets a name that everybody sees, and
+ * credit if they have none.
+ */
 import * as z from 'zod';
 import type { GivenName, PromisedCredit } from '#contracts/certificates.ts';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
@@ -39,7 +42,7 @@ export const membersWish = z.strictObject({
   anyway: z.boolean().optional(),
 });
 
-/** Keys that wait, each with the name that it wishes. Otherwise it is like a list. */
+/** Keys that wait for admission, each under the name that it has requested. They are then treated like a list. */
 export const newcomersWish = z.strictObject({
   kind: z.literal('newcomers'),
   fingerprints: z.array(person).min(1, 'nobody is named').max(REQUESTS_MAX),
@@ -118,7 +121,7 @@ export const nameMembers = async (
   const first = await nameSome(node, claims, credit.value);
   if (!first.ok) return first;
   let left = claims.slice(first.value.names);
-  // A steward who decides alone goes on to the end.
+  // A sole steward needs no other votes, so the rest of the list is proposed at once.
   while (left.length > 0 && node.council.view().office.stewards.length === 1) {
     const next = await nameSome(node, left, credit.value);
     if (!next.ok) return next;
@@ -191,7 +194,7 @@ const nameSome = async (node: Node, names: readonly Claim[], credit: PromisedCre
   return accepted({ answer, isLent, names: 'names' in fact ? fact.names.length : 0 });
 };
 
-/** Somebody with a new key asks for the old name: then the key is replaced, and no second member joins. */
+/** If a new key asks for an existing name, adds to the refusal the advice to replace the old key. */
 const withReplacement = <Status extends string>(
   node: Node,
   names: readonly Claim[],

@@ -1,4 +1,7 @@
-/** The council in a node: its state, proposals, votes, withdrawals, reopening, and the chain of certificates for a file. */
+/**
+ * The node's `council` methods, with which the stewards make decisions: status, proposals, votes, withdrawals,
+ * reopening, and the export of the certificates.
+ */
 import * as z from 'zod';
 import type { CertificateFile, ProposalView } from '#contracts/certificates.ts';
 import type { Json } from '#contracts/identifiers.ts';
@@ -27,14 +30,17 @@ import {
   splitBy,
 } from './votes.ts';
 
-/** Where several stewards decide, each signs only what fits what the others hold of it. */
+/**
+ * With several stewards, a steward's node must be running, because it may sign only what is consistent with its records
+ * that the others store.
+ */
 const needsOthers = (node: Node) => {
   const { isSteward, office } = node.council.view();
   return isSteward && office.stewards.length > 1 ? notRunning(node) : undefined;
 };
 
 const propose = async (node: Node, asked: z.infer<typeof wish>) => {
-  // Nobody gives a vote to a checkpoint at once: nodes vote for it in turn.
+  // A checkpoint does not use up a vote at once, because nodes vote for it in turn.
   const isSure = asked.anyway === true || asked.kind === 'checkpoint';
   const objection = needsOthers(node) ?? (isSure ? undefined : voteWanted(node)) ?? splitBy(node);
   if (objection) return objection;
@@ -70,7 +76,7 @@ const propose = async (node: Node, asked: z.infer<typeof wish>) => {
   });
 };
 
-/** The last steward to vote is often late: enough others have. */
+/** The refusal for a proposal that is already certified. The last steward to vote often gets it. */
 const decidedAlready = (node: Node, prefix: string) => {
   const decided = certificateOf(node, prefix);
   return (
@@ -96,7 +102,7 @@ const notOpen = (node: Node, prefix: string) => {
     : undefined;
 };
 
-/** The one of these proposals whose id begins like this, or what has become of it. */
+/** The proposal whose id has this prefix, or a refusal that explains what has become of it. */
 const proposalAmong = (node: Node, proposals: readonly ProposalView[], prefix: string) => {
   const found = onlyOne(
     proposals.map(({ record }) => record).filter(({ id }) => id.startsWith(prefix)),
@@ -167,7 +173,7 @@ const certificates = (node: Node) => {
   return ok({ ...file, certificates: file.certificates as unknown as readonly Json[] });
 };
 
-/** People know names. */
+/** Replaces the DIDs in a refusal with names, which people know better. */
 const withNames = <Value = never, Status extends string = string>(
   node: Node,
   answer: MethodAnswer<Value, Status>,
@@ -184,7 +190,7 @@ export const councilMethods = {
     ok(waitingList(node)),
   ),
   'council.propose': change('proposes the next certificate', wish, async (node, asked) => {
-    // Other refusals repeat a DID that was typed.
+    // Other refusals keep their DIDs, because they repeat a DID that was typed.
     const answer = await propose(node, asked);
     return !answer.ok && answer.status === 'not_a_steward' ? withNames(node, answer) : answer;
   }),

@@ -1,4 +1,7 @@
-/** Notices: what they say in words, and the answer to a steward who proposes one. */
+/**
+ * Describes notices in words, and proposes them. A notice is a decision of the stewards about a new name, currency or
+ * key.
+ */
 import type {
   CurrencyAdded,
   Decision,
@@ -31,7 +34,7 @@ export const creditWords = (
   added?: Currency,
 ): string => {
   const known = [...node.currencies(), ...(added ? [added] : [])];
-  // A steward may name a currency that is none: then minor units are all there is to say.
+  // A steward may name a currency that does not exist. Its amounts are then shown in minor units.
   const decimals = known.find(({ name }) => name === currency)?.decimals ?? 0;
   const amount = (units: number): string => formatAmount(BigInt(units), decimals);
   return `${amount(baseline)} ${currency}, at most ${amount(cap)}`;

@@ -1,4 +1,7 @@
-/** Reopening: the way out of a number whose binding votes are split. A steward reads the risk before agreeing. */
+/**
+ * The method `council.reopen`: lets the stewards vote again on a certificate number whose binding votes are split. A
+ * steward is shown the risks before agreeing.
+ */
 import * as z from 'zod';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';

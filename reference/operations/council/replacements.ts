@@ -1,4 +1,7 @@
-/** Replaced keys as people speak of them: who goes on under which key, and what is left to do. */
+/**
+ * The stewards' proposal to replace a lost or stolen key, and the texts about replacements: who continues under which
+ * key, and what is left to do.
+ */
 import * as z from 'zod';
 import type { Decision, ReplacementView } from '#contracts/certificates.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
@@ -26,7 +29,7 @@ const isFrozen = (node: Node, topic: Topic, account: Did): boolean =>
     .conflicts(topic)
     .some(({ conflict, decided }) => conflict.author === account && decided === undefined);
 
-/** What an account may still sign for. */
+/** The amounts that an account can still spend, as text. */
 const spendable = (node: Node, account: Did): string =>
   amountsOf(node, (topic) => {
     const { balance, limit } = node.credit(topic, account);
@@ -48,7 +51,7 @@ export const replace = async (node: Node, asked: z.infer<typeof replaceWish>) =>
   const isMended = similarTo(asked.account.trim(), [replaces.value]) !== undefined;
   const account = keyOf(node, asked.account, isMended);
   if (!account.ok) return account;
-  // Who was replaced before is found by the name of the new key.
+  // If the key was already replaced, its name leads to the new key, so the old key is looked up here.
   const [, before] = node.council.keysOf(account.value);
   const old = replaces.value === account.value && before ? before : replaces.value;
   const fact = { replaces: old, account: account.value };
@@ -84,8 +87,8 @@ export const replace = async (node: Node, asked: z.infer<typeof replaceWish>) =>
 };
 
 /**
- * `left` is what the old key has: it came later, or a grant by hand ended the replacement before. `movable` is
- * what the same proposal would move of that.
+ * Describes a replacement. `left` is the balance that the old key still has, because it arrived later or because a
+ * manual grant ended the replacement early. `movable` is the part of it that the same proposal would move.
  */
 export const replacementView = (
   node: Node,
@@ -106,7 +109,9 @@ export const replacementView = (
       : null,
 });
 
-/** For a list of stewards with a key that is replaced, or whose replacement is open: which key that is. */
+/**
+ * Names the old key in a list of stewards: one that is replaced, or whose replacement is proposed. Otherwise undefined.
+ */
 export const oldKeyIn = (node: Node, decision: Decision): string | undefined => {
   if (decision.kind !== 'stewards') return undefined;
   const { genesis } = node.network;
@@ -121,7 +126,10 @@ export const oldKeyIn = (node: Node, decision: Decision): string | undefined => 
   );
 };
 
-/** Stewards may overrule an open replacement by removing its supporters. The key may be lost all the same. */
+/**
+ * Refuses a list of stewards that overrules an open replacement by removing its supporters, because the key may really
+ * be lost.
+ */
 export const unconfirmedList = (
   node: Node,
   decision: Decision,

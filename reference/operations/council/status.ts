@@ -1,4 +1,4 @@
-/** The answer to `council.status`: stewards, certificates, open proposals, and who is awaited. */
+/** The answer to `council.status`: stewards, certificates, open proposals, and whose votes are missing. */
 import type {
   Certificate,
   CouncilEvidence,
@@ -115,7 +115,10 @@ const orderingView = (node: Node, { ordering }: CouncilView) => ({
   reopenedBy: named(node, ordering.reopenedBy),
 });
 
-/** What this steward proposed, and nobody has decided or proposed again. Checkpoints come by themselves. */
+/**
+ * This steward's proposals that were passed over, and that nobody has decided or proposed again. Checkpoints are left
+ * out, because they are proposed routinely.
+ */
 const notChosen = (node: Node, { passedOver, open }: CouncilView): readonly string[] => {
   const own = passedOver
     .map(({ record }) => record.body.decision)

@@ -1,4 +1,7 @@
-/** Votes that people give, and what a steward is told after a proposal, a vote or a withdrawal. */
+/**
+ * The rules and messages for the votes that stewards give by hand: which proposals wait for one, and what a steward is
+ * told after a proposal, a vote or a withdrawal.
+ */
 import type {
   Abstention,
   Certificate,
@@ -15,7 +18,7 @@ import { short } from '../shared/phrases.ts';
 /** The reasons for which a node leaves a vote to its steward. */
 export const BY_HAND: readonly Abstention[] = ['needs_a_person', 'decides_a_fork', 'votes_by_hand'];
 
-/** A steward cannot say no, so reminders of a proposal end after so many certificates. */
+/** A steward cannot vote no, so the reminders of a proposal end after this many certificates. */
 export const REMINDED_NUMBERS = 10;
 
 /** The proposals of which this steward is reminded: they lack votes, and its node gives none by itself. */
