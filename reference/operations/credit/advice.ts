@@ -1,11 +1,14 @@
-/** Why balances cannot be spent, and what to type, as lines for people. */
+/**
+ * The messages that explain why a balance cannot be spent (a fork, missing credit or a replaced key), and which command
+ * helps.
+ */
 import { brief } from '../shared/phrases.ts';
 import { unitText } from '../shared/units.ts';
 import { replaceCommand, type ForkView } from './forks.ts';
 import type { Obstacles, Shortfall } from './shortfalls.ts';
 import type { UnmovedView } from './unmoved.ts';
 
-/** A command for somebody else does not get the reader's data directory. */
+/** The words before a command. After "a steward types:", the reader's data directory is not added to the command. */
 const whoTypes = (isSteward: boolean): string => (isSteward ? 'type:' : 'a steward types:');
 
 export const forkLine = ({ name, did, currency, state }: ForkView, isSteward: boolean): string => {
@@ -17,7 +20,7 @@ export const forkLine = ({ name, did, currency, state }: ForkView, isSteward: bo
   }[state];
 };
 
-/** Why an account is short, and the cure. It follows `ann is` or `You are`. */
+/** Why an account lacks credit, and the grant that repairs it. The text follows `ann is` or `You are`. */
 export const shortfallText = (shortfall: Shortfall, isSteward: boolean): string => {
   const { amount, cause, command } = shortfall;
   const cure =
@@ -27,7 +30,7 @@ export const shortfallText = (shortfall: Shortfall, isSteward: boolean): string 
   return `${amount} ${unitText(shortfall)} short of credit, because the credit check ignores ${cause}. ${cure}`;
 };
 
-/** A thief can sign any number of payments. */
+/** The most unmoved payments that are listed for one key, because a thief can sign any number of them. */
 const UNMOVED_SHOWN_MAX = 20;
 
 /** For each replaced key: a line for each unmoved payment, and then what to do. */
@@ -50,7 +53,7 @@ export const unmovedLines = (all: readonly UnmovedView[] = []): readonly string[
     ];
   });
 
-/** A node of an earlier version reports no obstacles. */
+/** The lines for all obstacles. The lists may be missing, because a node of an earlier version reports none. */
 export const obstacleLines = (
   { forks = [], shortfalls = [], unmoved = [] }: Partial<Obstacles>,
   isSteward = false,

@@ -1,5 +1,6 @@
 /**
- * A fork as people would tell it: "Emil's 2.00 hours to Célia counts; Emil's 3.00 hours to Bruno does not".
+ * Describes in words which payments of a fork count: "Emil's 2.00 hours to Célia counts; Emil's 3.00 hours to Bruno
+ * does not".
  *
  * A decision chooses a whole branch. So the text has all payments from the fork on, and not only the conflicting ones.
  */

@@ -1,15 +1,16 @@
 /**
- * The cure: the grant that lets an account spend its whole balance, and owe as much as before.
+ * Computes the _cure_ of an account: the grant that lets it spend its whole balance, and owe as much as before.
  *
- * Verdicts ignore rulings and the payments after a fork, so a balance can be higher than verdicts count it. Call the
- * difference the _gap_. A grant that is higher by the gap makes up for it:
+ * The ledger's verdicts ignore rulings and the payments after a fork, so a balance can be higher than verdicts count
+ * it. Call the difference the _gap_. A grant that is higher by the gap makes up for it:
  *
  *     limit 10, gap 0     may owe 10
- *     limit 10, gap 15    cannot spend the last 5 of her balance
+ *     limit 10, gap 15    cannot spend the last 5 of the balance
  *     limit 25, gap 15    may owe 10 again
  *
- * A grant states no reason. So each grant is taken to make up for the gap at its own time, and only what the gap has
- * grown since is missing. That cures no loss twice, and takes no earlier raise for a cure. All amounts are minor units.
+ * A grant states no reason. So each grant is assumed to make up for the gap at its own time, and only the growth of the
+ * gap since then is missing. In this way no loss is cured twice, and no earlier raise is mistaken for a cure. All
+ * amounts are minor units.
  */
 import {
   highest,
@@ -26,7 +27,7 @@ import {
 /** A part of a balance that verdicts ignore. It is negative if they count more than the balance has. */
 export interface Gap {
   readonly amount: bigint;
-  /** How much of it are payments, which would have raised the limit too. */
+  /** The part of `amount` that comes from payments, which would have raised the limit too. */
   readonly provided: bigint;
 }
 
@@ -34,7 +35,9 @@ export interface Gap {
 export interface GapChange extends Gap {
   /** The number of the ruling, or of the checkpoint that decided the fork. */
   readonly certificate: number;
-  /** For an entry, the date from which both it and the fork existed. 0 if the certificate alone gives its time. */
+  /**
+   * For an entry, the date from which both it and the fork existed. It is 0 if the certificate alone gives the time.
+   */
   readonly atMs: number;
 }
 
@@ -113,7 +116,8 @@ export const cureOf = (
   const { leases, changes, provided, sequence } = history;
   const limit = limitUnder(highest(validAt(leases, sequence), provided), provided);
   const gap = totalOf(changes);
-  // A grant of the bare amount ends the advice too, although it lacks the growth of the limit.
+  // A grant that adds only the gap's amount is enough, although it lacks the growth of the limit that the payments
+  // would bring.
   const lacking = coversOf(history, inherited).filter(
     (cover) => limitUnder(shifted(cover, { ...gap, provided: 0n }), provided) > limit,
   );

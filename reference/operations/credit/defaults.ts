@@ -1,4 +1,7 @@
-/** The baseline and the cap that a proposal gets if a steward types none. They never give extra credit. */
+/**
+ * The default baseline and cap (initial and highest credit limit) of a proposal in which the steward types none. They
+ * never give extra credit.
+ */
 import type { Currency } from '#contracts/genesis.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';

@@ -1,4 +1,4 @@
-/** Keys with a fork: what state they are in, and what their owners and the stewards should do. */
+/** Finds the keys that have a fork in a ledger, with their state and advice for their owners and the stewards. */
 import { currencyIn, ledgerTopic, type Did, type Topic } from '#contracts/identifiers.ts';
 import type { ConflictView, Node } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
@@ -19,7 +19,7 @@ export interface ForkedKey {
   readonly did: Did;
   readonly topic: Topic;
   readonly state: ForkState;
-  /** The earliest first. */
+  /** The forks of the key, the earliest first. */
   readonly forks: readonly ConflictView[];
 }
 
@@ -70,7 +70,7 @@ export const keysToReplace = (node: Node): readonly ForkedKey[] => {
 export const replaceCommand = (did: Did): string =>
   `npm run node council propose replace ${did} by NEW`;
 
-/** For the answers of methods. */
+/** A forked key as the answers of methods show it. */
 export const forkView = (node: Node, { did, topic, state }: ForkedKey) => ({
   name: nameOf(did, node.network.genesis),
   did,

@@ -1,4 +1,7 @@
-/** Where balances differ from what verdicts count: each ruling, and each payment after a decided fork. */
+/**
+ * Finds where balances differ from what the ledger's verdicts count (the gap of `cure.ts`): at each ruling, and at each
+ * payment after a decided fork.
+ */
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { HistoryRow, Node } from '#contracts/node.ts';
 import { netsOf } from '#contracts/records.ts';
@@ -52,7 +55,10 @@ const checkpointWith = (node: Node, ids: ReadonlySet<RecordId>): number =>
     return decision.kind === 'checkpoint' && decision.heads.some((id) => ids.has(id));
   }) + 1;
 
-/** From the first fork on, verdicts count only its smallest entry. Balances count the branch that stands. */
+/**
+ * The changes that one forked key causes. From its first fork on, verdicts count only the entry with the smallest id,
+ * while balances count the chosen branch.
+ */
 const changesBy = (node: Node, key: ForkedKey): readonly CausedChange[] => {
   const { records, decided } = key.forks[0]!;
   if (decided === undefined) return [];

@@ -1,4 +1,7 @@
-/** The grants that accounts hold, and the limits that follow from them. All amounts are minor units. */
+/**
+ * The grants of credit that accounts hold (leases), and the credit limits that follow from them. All amounts are minor
+ * units.
+ */
 import { PROVIDED_PER_LIMIT_UNIT, type Grant } from '#contracts/genesis.ts';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
@@ -21,7 +24,7 @@ export interface Lease extends Terms {
 
 /** What the limit of an account depends on. */
 export interface CreditLine {
-  /** The oldest first, also those that have ended. */
+  /** The grants of the account, oldest first, including those that have ended. */
   readonly leases: readonly Lease[];
   /** What the account has provided, as verdicts count it. */
   readonly provided: bigint;
@@ -56,7 +59,7 @@ export const highest = (all: readonly Terms[], provided: bigint): Terms =>
       other.untilSequence - one.untilSequence,
   )[0] ?? NO_CREDIT;
 
-/** Those that are valid for the record with this number. */
+/** The grants that are valid for the record with this sequence number. */
 export const validAt = <Each extends Terms>(all: readonly Each[], sequence: number): Each[] =>
   all.filter(({ untilSequence }) => untilSequence >= sequence);
 

@@ -1,4 +1,4 @@
-/** What a proposal does to limits, for the steward who types it. */
+/** Describes how a proposal changes credit limits, for the steward who proposes it. */
 import type { Currency } from '#contracts/genesis.ts';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';

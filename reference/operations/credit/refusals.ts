@@ -1,4 +1,7 @@
-/** Why this node cannot pay: the reasons of the ledger in the units that people write, with cause and cure. */
+/**
+ * Explains why this node cannot pay: rewrites the ledger's refusals with amounts as people write them, and adds the
+ * cause and what to do.
+ */
 import type { Currency } from '#contracts/genesis.ts';
 import { ledgerTopic, type Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
@@ -21,7 +24,7 @@ const undecidedTexts = (node: Node, { name }: Currency): readonly string[] =>
       return `You cannot spend a payment from the key of ${nameOf(did, node.network.genesis)}, because ${why}`;
     });
 
-/** For an account that may owe nothing. */
+/** Advice on how to get credit, for an account that may owe nothing. */
 const wayToCredit = (node: Node, { name }: Currency): string => {
   const { newcomer } = newcomerView(node);
   // Without a peer, a node cannot know whether its key was admitted.

@@ -1,4 +1,4 @@
-/** How far the checkpoints had settled the chain of one key, at any place in the chain of certificates. */
+/** Finds how far the stewards' checkpoints had settled the chain of one key before a given certificate. */
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 

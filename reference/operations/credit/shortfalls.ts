@@ -1,4 +1,7 @@
-/** Shortfalls: the accounts that can spend less than their balance and their grants promise, why, and the cure. */
+/**
+ * Finds shortfalls: accounts that can spend less than their balance and their grants promise. Each comes with its cause
+ * and the grant that repairs it.
+ */
 import type { Currency } from '#contracts/genesis.ts';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
@@ -32,7 +35,10 @@ const causeText = (node: Node, cause: Cause): string => {
   return `what ${nameOf(cause.did, node.network.genesis)} has paid since ${event} of that key`;
 };
 
-/** The vote for an open proposal with this grant, or else the proposal. A DID cannot be mistaken for a word. */
+/**
+ * The command that votes for an open proposal with this grant, or else proposes it. It uses the DID, which unlike a
+ * name cannot be mistaken for an option.
+ */
 const grantCommand = (node: Node, { name, decimals }: Currency, did: Did, terms: Terms): string => {
   const open = node.council.view().open.find(({ record }) => {
     const { decision } = record.body;

@@ -1,5 +1,6 @@
 /**
- * Unmoved payments: those of a replaced key that the balance which moved to the new key does not include.
+ * Finds unmoved payments. When the stewards replace a key, its balance moves to the new key. A payment of the old key
+ * is _unmoved_ if the moved balance does not include it.
  *
  * Such a payment counts, because no verdict depends on a replacement, and its debt stays with the old key. The moved
  * balance is that of the entries which were settled before the move. So the order of the certificates decides, and the
@@ -33,7 +34,7 @@ export const movableOf = (node: Node, topic: Topic, key: Did): bigint =>
 export interface Unmoved {
   readonly replacement: ReplacementView;
   readonly currency: Currency;
-  /** At least one. */
+  /** The payments. There is at least one. */
   readonly records: readonly SignedRecord[];
 }
 
@@ -75,7 +76,7 @@ const movedAt = (
   return ending?.number ?? (isFixed ? accepted + 1 : undefined);
 };
 
-/** Without the payments that a certificate before the number `since` has settled. */
+/** The unmoved payments in a currency, without those that a certificate before the number `since` has settled. */
 export const unmovedIn = (node: Node, currency: Currency, since = 0): readonly Unmoved[] =>
   node.council.replacements().flatMap((replacement) => {
     const number = movedAt(node, replacement, currency);
