@@ -1,13 +1,16 @@
-/** What a line of an export says of itself, before anybody has opened the record in it. */
+/**
+ * Helpers for the export and import of the ledgers: the unverified fields of an exported record, and the topics that an
+ * export has.
+ */
 import { ledgerTopic, type Json, type RecordId, type Topic } from '#contracts/identifiers.ts';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { Genesis } from '#contracts/genesis.ts';
 
-/** The claims of a record that decide when it can be offered. */
+/** The unverified fields of a record that decide when it can be imported. */
 export interface Claimed {
   readonly id: RecordId | undefined;
   readonly topic: Topic | undefined;
-  /** `previous` and `parents`. */
+  /** The ids in `previous` and `parents`. */
   readonly links: readonly RecordId[];
   readonly certificate: RecordId | undefined;
 }
@@ -28,7 +31,10 @@ export const claimedBy = (record: Json): Claimed => {
   };
 };
 
-/** The topics that balances follow from, in the order of an export: entries name certificates. */
+/**
+ * The topics that balances follow from, in the order of an export. The council is first, because entries name
+ * certificates.
+ */
 export const topicsOfBooks = (currencies: Pick<Genesis, 'currencies'>['currencies']): Topic[] => [
   COUNCIL_TOPIC,
   ...currencies.map(({ name }) => ledgerTopic(name)),

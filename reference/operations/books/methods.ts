@@ -1,6 +1,7 @@
 /**
- * The books as lines: every record that balances follow from. Those of the council come first, because
- * entries name certificates; then each ledger, causes first.
+ * The node's methods `ledger.export`, `ledger.import`, `ledger.head` and `ledger.verify`. An export has one line for
+ * every record that balances follow from. The council's records come first, because entries name certificates. Each
+ * ledger follows, in causal order.
  */
 import * as z from 'zod';
 import type { Json, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -21,7 +22,7 @@ import {
 import { nameOf } from '../shared/people.ts';
 import { claimedBy, topicsOfBooks, type Claimed } from './claims.ts';
 
-/** The topics of one currency; of all where none was asked for. */
+/** The topics of one currency, or of all currencies if `name` is undefined. */
 const topicsOf = (node: Node, name: string | undefined) => {
   const { currencies } = node.network.genesis;
   if (name === undefined) return { ok: true, value: topicsOfBooks(currencies) } as const;
@@ -68,11 +69,11 @@ const lot = z.strictObject({
         .max(RECORD_BYTES_MAX, `longer than a record: ${RECORD_BYTES_MAX} characters at most`),
     )
     .max(100_000),
-  /** Lines of the same file that were offered before: for naming a line. */
+  /** How many lines of the same file earlier calls have offered, so that a refusal has the right line number. */
   before: z.int().min(0).default(0),
 });
 
-/** A record of a lot that did not enter: its line, why, and what it names that is not here. */
+/** A record of a batch that was not stored: its line, the reason, and the missing records that it names. */
 type Outside = {
   readonly line: number;
   readonly why: string;
@@ -86,7 +87,9 @@ const imported = async (node: Node, asked: z.infer<typeof lot>) => {
   if (!parsed.ok) return parsed;
   const lines = parsed.value.map((record, line) => ({ record, line, claimed: claimedBy(record) }));
   const [, first] = topics.value;
-  /** Records of none of these topics are refused at the door of the first ledger. */
+  /**
+   * The topic into which a record is imported. A record of any other topic goes to the first ledger, which refuses it.
+   */
   const doorOf = ({ topic = '' }: Claimed) => (topics.value.includes(topic) ? topic : first);
   const total = { taken: 0, refused: 0 };
   const reasons = new Set<string>();
@@ -122,7 +125,7 @@ const imported = async (node: Node, asked: z.infer<typeof lot>) => {
   });
 };
 
-/** Of problems as many as a line has room for. */
+/** The most problems that a refusal lists, so that it fits on a line. */
 const PROBLEMS_SHOWN_MAX = 3;
 
 const problemsText = (problems: readonly string[]): string => {
@@ -150,7 +153,7 @@ const verify = async (node: Node) => {
   }
 };
 
-/** Ids in one answer; a network of many authors at once has more heads than anybody reads. */
+/** The most ids in one answer. A network with many concurrent authors has more heads than anybody reads. */
 const IDS_MAX = 1_000;
 
 const head = (node: Node, asked: InCurrency) => {

@@ -1,4 +1,4 @@
-/** Currencies in a node: which ones the network has, and which of them this node follows. */
+/** The node's `currency` methods: list the currencies of the network, and follow or leave one. */
 import * as z from 'zod';
 import type { CurrencyView } from '#contracts/currencies.ts';
 import type { Node } from '#contracts/node.ts';

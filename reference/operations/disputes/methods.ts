@@ -1,4 +1,6 @@
-/** Disputes in a node: say that an entry is wrong, give back, stop an account. */
+/**
+ * The node's methods for disputes: file one about a wrong entry, list them, refund an entry, and freeze the account.
+ */
 import * as z from 'zod';
 import type { Currency } from '#contracts/genesis.ts';
 import { HASH_PATTERN, ledgerTopic, type RecordId, type Topic } from '#contracts/identifiers.ts';
@@ -22,7 +24,8 @@ const objection = z.strictObject({
 const file = async (node: Node, asked: z.infer<typeof objection>) => {
   const found = entryOf(node, asked.entry);
   if (!found.ok && !HASH_PATTERN.test(asked.entry)) return found;
-  // Of an entry that names others alone the ledger itself says that it is none of ours.
+  // A full id that was not found is passed to the first ledger, which itself refuses an entry that does not involve
+  // this account.
   const first = currencyOf(node, undefined);
   if (!first.ok) return first;
   const about: readonly [Topic, RecordId] = found.ok
@@ -49,7 +52,7 @@ const disputeView = (
     /** Whether this node has filed it. */
     isOwn: dispute.filer === node.did,
     state: stateOf(node, dispute),
-    /** The smallest amount where the entry took nothing: the ledger needs that. `owed` is what is really due. */
+    /** If the entry took nothing, this is one minor unit, because the ledger needs that. `owed` is the real amount. */
     due: amount(dispute.due),
     owed: amount(moved < 0n || dispute.due !== 1n ? dispute.due : 0n),
     returned: amount(dispute.returned),
@@ -60,7 +63,7 @@ const disputeView = (
     timestamp: record.timestamp,
     estimate: estimates.get(record.id) ?? null,
     reason: meaningOf(record.body as DisputeBody).reason,
-    /** False for one that only carries a decision of the stewards: people need not see it. */
+    /** It is false for a dispute that only carries a decision of the stewards, which people need not see. */
     isObjection: isObjection(record.body as DisputeBody),
   };
 };
@@ -76,7 +79,10 @@ const disputesIn = (node: Node, currency: Currency) => {
 
 const where = z.strictObject({
   currency,
-  /** In all currencies. Programs that name none expect those of the first one. */
+  /**
+   * Lists the disputes of all currencies. It is not the default, because programs that name no currency expect those of
+   * the first.
+   */
   everywhere: z.boolean().optional(),
 });
 
