@@ -8,7 +8,10 @@ import { CLONE_FILES } from '#test/support/clone-files.ts';
 import { textOf } from '#test/support/text.ts';
 
 const COMMENT = /^\s*(?:\/\*|\*|\/\/).*$/gm;
-/** `waiting.ts` or `peers/session.ts`. No import, no pattern, and nothing in a learner's folder. */
+/**
+ * Matches a path such as `waiting.ts` or `peers/session.ts`. It skips imports, patterns, and paths in a learner's
+ * folder.
+ */
 const PATH = /(?<![\w./#*-])(?!labs\/mine\/)(?:[\w-]+\/)*[a-z][a-z\d-]*\.(?:tsx?|mjs)\b/g;
 
 /** Labs and their harness also speak of the files that a learner writes. */

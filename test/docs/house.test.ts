@@ -145,7 +145,7 @@ describe('the house', () => {
     );
     const committed = commits.map((all) => {
       const kinds = new Set(all.find((keys) => keys.includes('record')));
-      kinds.delete('format'); // The first commit of a store.
+      kinds.delete('format'); // Only the first commit of a store has this key.
       return [...kinds].map((kind) => names[kind as keyof typeof names] ?? kind);
     });
     expect(committed).toEqual(shown);

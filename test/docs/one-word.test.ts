@@ -8,9 +8,12 @@ import { textOf } from '#test/support/text.ts';
 interface Row {
   readonly lab: string;
   readonly word: string;
-  /** As the code spells it. */
+  /** The name that the code uses for the same thing. */
   readonly other: string;
-  /** Where `other` is a name without code font, or means something else. No pattern can tell, so these are listed. */
+  /**
+   * Matches the places where `other` is a name without code font, or means something else. No general pattern can
+   * recognise them, so they are listed.
+   */
   readonly except?: RegExp;
 }
 

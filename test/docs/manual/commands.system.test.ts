@@ -113,7 +113,7 @@ const DESCRIBED = ITEMS.flatMap(({ commands }) => commands);
 
 const NEED_A_NODE = codesIn(/need a running node: (.+?)\n\n/s.exec(pageOf('commands'))![1]!);
 
-/** Typed by Alice, in this order. */
+/** The commands that Alice types, in this order. */
 const SCRIPT = `
 pay bob 1 €
 pay bob 1 €
@@ -267,7 +267,7 @@ describe('with real commands', () => {
     for (const line of SCRIPT.slice(0, first)) await ask('alice', line);
     await ask('again', 'restore ./alice.backup');
     for (const line of [...SCRIPT.slice(first), 'watch']) {
-      // It would run a node of its own, and wait for a peer.
+      // `sync` would run a node of its own, and wait for a peer.
       if (line.startsWith('sync')) continue;
       const { status } = await answerTo('again', line);
       if (status === 'node_not_running')

@@ -94,7 +94,7 @@ const signedByBob = (draft: object): SignedRecord => {
 const frameOf = (body: Uint8Array): Buffer =>
   joined(bytesOf(body.length.toString(16).padStart(8, '0')), body);
 
-/** RFC 6962, section 2.1. */
+/** The root of a Merkle tree, as in RFC 6962, section 2.1. */
 const rootOf = (leaves: readonly Part[]): Uint8Array => {
   if (leaves.length === 1) return blake3(joined('\0', leaves[0]!));
   const half = 2 ** Math.ceil(Math.log2(leaves.length) - 1);

@@ -96,11 +96,11 @@ const PAGE = 'settings-and-limits';
 
 afterAll(cleanUp);
 
-/** `10 000`. */
+/** Formats a number with spaces between the thousands: `10 000`. */
 const count = (value: number | bigint): string =>
   value.toLocaleString('en-US').replaceAll(',', ' ');
 
-/** In the largest unit that divides the value, so that nothing is rounded. */
+/** Formats a value in the largest unit that divides it, so that nothing is rounded. */
 const inUnits =
   (units: readonly (readonly [size: number, name: string])[]) =>
   (value: number): string => {

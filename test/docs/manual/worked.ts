@@ -15,7 +15,7 @@ import { quoted } from '#reference/terminal/text.ts';
 const NAMES = ['alice', 'bob', 'charlie'] as const;
 type Name = (typeof NAMES)[number];
 
-/** Ascending, because some commands print ids in their order. */
+/** The fixed ids. They are sorted, because some commands print ids in ascending order. */
 const IDS = Array.from({ length: 4 }, (_, index) =>
   createHash('sha256').update(`example ${index}`).digest('hex'),
 ).sort();
@@ -43,7 +43,7 @@ export interface Cooperative {
   readonly dids: { readonly [Who in Name]: string };
   /** Runs a command for a member. */
   run(who: Name, command: string): Promise<Ran>;
-  /** The same for a command that must succeed. Gives its output. */
+  /** Runs a command that must succeed, and returns its output. */
   must(who: Name, command: string): Promise<string>;
   /** Runs a command that must end with this exit code, and adds it to the block. Gives its output. */
   show(who: Name, command: string, code?: number): Promise<string>;
