@@ -25,7 +25,7 @@ const marksOf = async (out: string, words = '') => {
   return JSON.parse(readFileSync(join(home, out, 'students/ann/grade.json'), 'utf8'));
 };
 
-/** From before the teacher's lab was added. */
+/** A replay token that was printed before the teacher's lab was added. */
 let token: string | undefined;
 
 beforeAll(async () => {

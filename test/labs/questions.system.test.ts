@@ -9,7 +9,7 @@ import { drawFor } from '#labs/harness/grading/target.ts';
 
 const CLASS = { seed: '0123456789abcdef0123456789abcdef' };
 const OTHERS = Array.from({ length: 16 }, (_, index) => `student ${index + 2}`);
-/** By chance: one student in six. */
+/** The answers may be right by chance for at most one other student in six. */
 const RIGHT_MAX = OTHERS.length / 6;
 
 const labs = await Promise.all(

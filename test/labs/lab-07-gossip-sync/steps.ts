@@ -7,7 +7,7 @@ const writing = (file: string) => (head: string, task: string, body: string) =>
 const [clock, log, gossip] = [writing('clock.ts'), writing('log.ts'), writing('gossip.ts')];
 const change = inFile('gossip.ts');
 const EFFECTS = '): readonly Effect[] => ';
-/** The same, where the body has a line of its own. */
+/** The end of a function's head, like `EFFECTS`, for a body that has a line of its own. */
 const EFFECTS_ABOVE = '): readonly Effect[] =>\n    ';
 
 const MAY_ENTER = '!held.has(record.id) && missing(record).length === 0 && fits(record)';

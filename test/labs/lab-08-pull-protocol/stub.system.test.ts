@@ -19,7 +19,7 @@ const edits = [
   }
   return filter;`,
   ),
-  // The slip: the helper cannot read the highest bit of a byte.
+  // This edit has the slip: the helper cannot read the highest bit of a byte.
   ...inFilter(
     "boolean => {\n  return todo('08.3');",
     `boolean => {

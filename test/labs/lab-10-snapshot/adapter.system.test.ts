@@ -57,7 +57,7 @@ describe('a store with the functions of a learner', () => {
 
   it('rejects if the system refuses, and throws at once if the code is wrong', async () => {
     await storeOf().save(stateOf(1));
-    mkdirSync(`${path}.lab-10/new`); // It is in the way of the file.
+    mkdirSync(`${path}.lab-10/new`); // This folder is in the way of the file.
     await expect(storeOf().save(stateOf(2))).rejects.toMatchObject({ code: 'store_failed' });
     expect(await found()).toBe(1);
     const wrong = (): never => {

@@ -48,7 +48,7 @@ const EXPECTED = [
 ];
 
 it('a node finds and loses the two nodes of the recording', () => {
-  // Both are in one packet after the move, in any order.
+  // After the move, ann and ben are announced in one packet, in any order.
   expect(heardIn(recording).toSorted()).toEqual(EXPECTED.toSorted());
 });
 
@@ -96,7 +96,7 @@ const record = async (): Promise<Recording> => {
     };
     const about = (name: Name): number =>
       packets().filter((packet) => JSON.stringify(packet).includes(labelOf(name))).length;
-    /** Until so many more packets have come that name it. */
+    /** Waits until `count` more packets have named this node. */
     const heard = async (name: Name, count: number): Promise<void> => {
       const before = about(name);
       await until(
@@ -126,7 +126,7 @@ const record = async (): Promise<Recording> => {
     await heard('ann', 1);
     act(
       'for two seconds each packet is lost; ben ends, and ann starts at port 7003',
-      // A queue without a place.
+      // A queue of length 0 drops every packet.
       'tc qdisc add dev $device root pfifo limit 0',
       'kill $ben',
       publish('ann', 7003),

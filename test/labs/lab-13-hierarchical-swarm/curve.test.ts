@@ -27,7 +27,7 @@ it('computes how many agents are cut off as often as it happens', () => {
   const agents = 1_000;
   const levels = solution.levels(agents, { size: 20, ambassadors: 2 }, rankBy(1));
   const overlay = overlayOf(agents, levels);
-  // An agent of the highest level: its own group is never cut off.
+  // The source is an agent of the highest level, so its own group is never cut off.
   const source = levels.at(-1)![0]![0]!;
   const runs = 200;
   let [missed, correct] = [0, 0];

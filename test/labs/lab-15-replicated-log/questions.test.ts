@@ -51,7 +51,7 @@ it('15.14 shows lines that no other server or fault would give', () => {
   );
   const drawn = (askedOf(debugCheck, 1_000) as Case[]).filter(({ cluster }) => cluster === 'first');
   const cases = new Map(drawn.map((planted) => [JSON.stringify(planted), planted]));
-  // Six orders of the roles, two servers to restart, seven places for a fault.
+  // There are six orders of the roles, two servers to restart, and seven places for a fault.
   expect(cases.size).toBe(6 * 2 * 7);
   for (const planted of cases.values()) {
     const lines = shown(planted);

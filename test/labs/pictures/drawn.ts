@@ -73,7 +73,7 @@ export const openPictures = async (number: string, seed = '1') => {
     checkOf,
     failure,
     runs,
-    /** Those that fail a check with a picture first. */
+    /** The mutants whose first failing check has a picture. */
     mutants: all.filter(({ killedBy, remark }) => !remark && killedBy in pictures.checks),
     async mutant(name: string) {
       const { killedBy, edits } = all.find((mutant) => mutant.name === name)!;

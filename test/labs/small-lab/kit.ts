@@ -30,7 +30,7 @@ const ROW = `  {
   },
 `;
 
-/** Makes it; gives its root. It is removed by `cleanUp`. */
+/** Makes the copy of the kit, and returns its root. `cleanUp` removes it. */
 export const copyKit = (): string => {
   const root = temporary();
   for (const part of [...FOLDERS, ...FILES]) {
@@ -45,7 +45,7 @@ export const copyKit = (): string => {
     cpSync(join(import.meta.dirname, part), join(root, part), { recursive: true });
   }
   const catalog = join(root, 'labs/catalog.ts');
-  // The last list of that file.
+  // The new row goes into the last list of the catalogue.
   const [lists = '', rest = ''] = textOf('labs/catalog.ts').split(/^\];$(?![^]*^\];$)/m);
   writeFileSync(catalog, `${lists}${ROW}];${rest}`);
   return root;

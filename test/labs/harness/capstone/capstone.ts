@@ -11,7 +11,7 @@ import { partsOf } from '#labs/harness/graft/guarding.ts';
 import type { Mutant } from '#labs/harness/matrix/mutant.ts';
 import { ROOT, launch, temporary, type Ran, type Started } from '#test/support/command.ts';
 
-/** `npm run lab capstone ...` */
+/** Starts `npm run lab capstone` with these words. */
 export const start = (
   words: string,
   env: { readonly [name: string]: string } = {},
@@ -21,7 +21,7 @@ export const start = (
   const home = temporary();
   return launch(process.execPath, [...program, ...words.split(' ').filter(Boolean)], {
     env: { MURMURATION_STATE: join(home, 'state'), COLUMNS: '80', ...env },
-    // A group of its own: Ctrl-C reaches everybody in it.
+    // A detached command has its own process group, so Ctrl-C can reach all of its processes.
     detached,
   });
 };

@@ -112,7 +112,7 @@ const WRAPS: readonly Wrap[] = [
     writeFileSync(join(folder, `${name}.zip`), await zipped(below('my course', files))),
   (folder, name, files) =>
     commit(join(folder, name), below('labs/mine', files), '2027-03-01T09:30:00Z'),
-  // As Moodle exports a class.
+  // Moodle exports a class in this form.
   async (folder, name, files) => {
     const exported = join(folder, `${name}_1234_assignsubmission_file_`);
     mkdirSync(exported);

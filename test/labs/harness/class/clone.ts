@@ -30,7 +30,7 @@ export const write = (root: string, file: string, content: string | Buffer): voi
   writeFileSync(join(root, file), content);
 };
 
-/** Runs the command in a clone; what it said. */
+/** Runs the command in a clone, and returns its output. */
 export const make = async (root: string, ...typed: string[]): Promise<string> => {
   const lines: string[] = [];
   const context = {

@@ -246,7 +246,7 @@ describe('hints', () => {
   });
 });
 
-/** Processes that a process has started; where the system says so. */
+/** The processes that a process has started. The list is empty if the system does not report them in /proc. */
 const childrenOf = (pid: number): readonly number[] => {
   const tasks = `/proc/${pid}/task/${pid}/children`;
   return existsSync(tasks)

@@ -55,7 +55,7 @@ describe.each(Object.entries(texts))('feedback: %s', (name, lines) => {
     expect(lines.filter((line) => line.length > 100)).toEqual([]);
     expect(blockOf(lines).length).toBeLessThanOrEqual(25);
     const text = lines.join('\n');
-    // Printable ASCII and line ends alone: no escape sequences either.
+    // The text has only printable ASCII and line ends, and so no escape sequences.
     expect(text).toMatch(/^[\n -~]*$/);
     expect(text).not.toMatch(BANNED);
     expect(text).not.toMatch(INSIDE);

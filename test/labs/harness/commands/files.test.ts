@@ -25,7 +25,7 @@ const STUB = {
   'clock.ts': '// stub clock.ts\n',
   'log.ts': '// stub log.ts\n',
 };
-/** No file of a text editor: bytes that a change of encoding or line ends would show. */
+/** A text that no editor would write. Its bytes would show a change of encoding or of line ends. */
 const MINE = 'const mine = "é\u0000";\r\n\r\n';
 
 const atticNumbers = (): string[] =>

@@ -9,7 +9,7 @@ import { cleanUp, temporary } from '#test/support/command.ts';
 
 afterAll(cleanUp);
 
-/** A project with the kit in it; the folder of the kit. */
+/** Makes a project with the kit in it, and returns the folder of the kit. */
 const installed = (project: string, manifest?: object): string => {
   const kit = join(project, 'node_modules/murmuration-kit');
   mkdirSync(kit, { recursive: true });

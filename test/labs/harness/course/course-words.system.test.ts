@@ -95,7 +95,7 @@ const passesUnderDebugger: Trial = async (started) => {
   await ends(0, /^PASS/m)(started);
 };
 
-/** That of the last failure that a command has printed. */
+/** The replay token of the last failure that a command has printed. */
 let token = '';
 
 const namesToken: Trial = async (started) => {

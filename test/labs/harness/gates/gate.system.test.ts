@@ -138,7 +138,7 @@ describe('a layer at fault', () => {
   const FAULTS = [
     {
       gate: 1,
-      // It passes, so only the node shows the fault.
+      // This check passes, so only the node shows the fault.
       check: '02.1',
       file: 'lab-02-frames/frames.ts',
       find: 'setUint32(0, body.length)',

@@ -5,7 +5,10 @@ import { setTimeout } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { LOOK_MS, startStopwatch } from '#labs/harness/grading/node/usage.ts';
 
-/** One thread. Node.js sleeps at its start while its other threads wait for a core, and sleep counts. */
+/**
+ * A busy loop with one thread. Node.js would not do: it sleeps at its start while its other threads wait for a core,
+ * and sleep counts.
+ */
 const LOOP = ['sh', '-c', 'while :; do :; done'] as const;
 const start = (...[program, ...words]: readonly string[]) =>
   spawn(program!, words, { stdio: 'ignore' });

@@ -98,7 +98,7 @@ describe('while it runs', () => {
     ['process.exit(0);', /^sum\.ts:2 uses process: your code has no access/],
     ["Function('return process')().exit(0);", /^sum\.ts:2 uses eval or new Function/],
     ['for (;;) {}', /^add was still running after 1 s$/],
-    // Whichever runs out first.
+    // Either the time or the memory may run out first.
     [
       'const f = () => Promise.resolve().then(f); void f();',
       /^\w.* (?:was still running after 1 s|used more than 256 MB)(?:; the cause can be in any .*)?$/,

@@ -16,7 +16,7 @@ import {
 
 afterAll(stop);
 
-/** Wrong for sums of 100 and more. */
+/** A program that is wrong for sums of 100 and more. */
 const WRONG = {
   'sum.ts': `import { todo } from '#checkpoint';
 

@@ -44,7 +44,7 @@ const graft = async (inside: string, of: string, until?: string, env = {}): Prom
     {
       cwd: ROOT,
       env: { ...process.env, TMPDIR: temporary, NO_COLOR: '1', FORCE_COLOR: '0', ...env },
-      // A group of its own: Ctrl-C reaches everybody in it.
+      // The command gets its own process group, so that Ctrl-C reaches all of its processes.
       detached: true,
     },
   );
@@ -66,12 +66,12 @@ const graft = async (inside: string, of: string, until?: string, env = {}): Prom
 };
 
 /**
- * Two at once: each starts three processes, and eight grafts together have them wait longer for a core
+ * Only two grafts run at once. Each starts three processes, and with eight grafts together these wait longer for a core
  * than a story waits for a start.
  */
 const lanes: Promise<unknown>[] = [Promise.resolve(), Promise.resolve()];
 
-/** With a folder for it, when it is its turn, and nothing of that afterwards. */
+/** Runs `use` with a new folder when a lane is free, and removes the folder afterwards. */
 const inFolder = (use: (folder: string) => Promise<void>): Promise<void> => {
   const inOwn = async (): Promise<void> => {
     const folder = ownFolder();

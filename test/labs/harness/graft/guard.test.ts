@@ -42,7 +42,7 @@ const createWatch = () => {
 describe('a guarded layer', () => {
   it('keeps all that an instance has and inherits, also as a copy', () => {
     const { watch, noted } = createWatch();
-    // As the council copies trust.
+    // The node makes such a copy of its trust layer (`reference/node/stack.ts`).
     const copy = Object.assign({}, guarded(new Louder(3), watch));
     expect(copy.add()).toBe(3);
     expect(copy.add()).toBe(6);

@@ -79,7 +79,7 @@ const EDITS: { readonly [name: string]: readonly Edit[] } = {
     'if (waiting.length === capacity) waiting.shift();',
   ),
   'accepts-everything': inFile('ledger.ts')('return objection(entry) ??', "return 'accepted' ??"),
-  // Right for the sizes of the swarms, and wrong for five stewards.
+  // This quorum is right for the sizes of the swarms, and wrong for five stewards.
   'two-f-plus-one': inFile('quorum.ts')(
     'Math.floor((members + faultyMax) / 2) + 1',
     '2 * faultyMax + 1',

@@ -11,7 +11,7 @@ let context: TestContext;
 beforeEach(() => {
   context = openContext();
   context.write('clock.ts', '// work\n');
-  // As the releases stored it.
+  // The progress has the form in which the releases stored it.
   const verdicts = { '07.1': 'pass', '07.2': 'pass' } as const;
   context.state.update(LAB.name, {
     code: 'same',

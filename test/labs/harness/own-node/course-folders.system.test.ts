@@ -48,7 +48,7 @@ const row = (title: string, name: string): number[] =>
 
 const typed = new Set<string>();
 
-/** Without npm, so that SIGKILL reaches the node itself. */
+/** Starts a command without npm, so that SIGKILL reaches the node itself. */
 const begin = (command: string): Started => {
   const cwd = folders[playerOf(command)];
   const program = join(cwd, 'node_modules', KIT, 'reference/start', `${KIT}.mjs`);
@@ -72,7 +72,7 @@ const type = async (command: string, ...values: string[]): Promise<string> => {
   return ran.out;
 };
 
-/** As in a network without multicast. By default with the player's command from the chapter. */
+/** Starts a player's node as in a network without multicast. The default is the player's command from the chapter. */
 const start = async (
   player: string,
   command = commandsIn(LESSON).find(
@@ -150,7 +150,7 @@ const found = async (): Promise<void> => {
   const commands = commandsIn(step('Found it')).filter((each) => !each.startsWith('start'));
   const [init, invite, joinBen, joinCleo, waiting, propose] = commands;
   await type(init);
-  // She starts first, so that the invitation has her address on loopback.
+  // ann starts first, so that the invitation has her address on loopback.
   const ann = await start('ann');
   const invitation = (await type(invite)).trim();
   const fingerprints: string[] = [];

@@ -44,7 +44,7 @@ const unlessStopped = (error: unknown) => {
 
 /** ann has these labs in her node. She and ben are the stewards, cleo is a member, and dan cheats. */
 export const found = async (labs: readonly Omit<LoadedLab, 'watch'>[]) => {
-  /** By layer and function. */
+  /** The warnings, by layer and function. */
   const warnings = new Map<string, string>();
   const failures: string[] = [];
   const logged: string[] = [];
@@ -91,7 +91,7 @@ export const found = async (labs: readonly Omit<LoadedLab, 'watch'>[]) => {
     warnings,
     failures,
     liar: createLiar(cluster, place(dan)),
-    /** As people see them. */
+    /** The balances that a node shows to people. */
     balances(index: number) {
       const node = nodeOf(place(index));
       const shown = node.shownBalances?.(TOPIC) ?? node.balances(TOPIC);

@@ -1,4 +1,4 @@
-/** Going back in a run, and steps that no longer fit. */
+/** Tests going back in a run, and steps that no longer fit. */
 import { expect, it } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
 import { lettersAfter, withDecisions } from '#labs/harness/play/decisions.ts';

@@ -100,7 +100,7 @@ it.each([
   const failure = { verdict: 'fail', finding: { diagnosis: finding.diagnosis } };
   expect(await replay(played.token, termsOf(folder))).toMatchObject(failure);
 
-  // As PowerShell saves it.
+  // The file is written as PowerShell saves it.
   writeFileSync(join(folder, 'schedules.txt'), '\uFEFF# mine\r\nheal', 'utf16le');
   const { line } = await keep(input.steps, 'mine');
   expect(await gradeOne(folder, '15.15')).toMatchObject({ ...failure, pointsMax: 0 });

@@ -1,4 +1,4 @@
-/** Adding a line to `schedules.txt`. */
+/** Checks how a line is added to `schedules.txt`. */
 import { expect, it } from 'vitest';
 import { withLine } from '#labs/harness/world/schedules-file.ts';
 import { checkpoint } from '#labs/lab-16-register/checkpoint.ts';

@@ -147,7 +147,7 @@ test('a row is flagged if it needs a later Node.js, and its result is not kept',
   for (const file of ['marks.csv', 'index.html']) {
     expect(readFileSync(join(to, file), 'utf8').includes('Node.js 26 has it')).toBe(isLacking);
   }
-  // As if another Node.js had written it.
+  // The stored result is changed to look as if another Node.js had written it.
   const stored = join(to, 'students', 'ann', 'grade.json');
   const text = readFileSync(stored, 'utf8');
   writeFileSync(stored, text.replaceAll(/\d+ lacks/g, '18 lacks'));

@@ -1,4 +1,4 @@
-/** From times, dates, weights and decisions to a mark. */
+/** Checks how a mark follows from times, dates, weights and the teacher's decisions. */
 import { describe, expect, it } from 'vitest';
 import { adjustmentsOf } from '#labs/harness/class/cohort/adjustments.ts';
 import { flagsIn } from '#labs/harness/class/cohort/flags.ts';

@@ -1,4 +1,7 @@
-/** From a platform's download to the table that it imports: every mark is the student's own, or is empty with a reason. */
+/**
+ * Checks the way from a platform's download to the table that it imports: every mark is the student's own, or is empty
+ * with a reason.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';

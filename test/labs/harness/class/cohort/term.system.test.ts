@@ -15,7 +15,7 @@ afterAll(cleanUp);
 type Row = { [column: string]: string };
 
 const [GOOD, STUB] = (await programsOf(LAB)).map(({ files }) => files) as [Files, Files];
-/** It has 85 points. */
+/** A submission that gets 85 points. */
 const PART = { ...GOOD, 'answers.ts': STUB['answers.ts']! };
 const COMMENT = 'Feedback comments';
 

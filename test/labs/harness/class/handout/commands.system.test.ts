@@ -73,7 +73,7 @@ it('has every file that its sources import', () => {
 
 it('has no program of solutions/ in any file: as written, compiled, or on a page', async () => {
   const files = listed(students);
-  // No archive, source map or other kind of file that this test cannot read.
+  // The handout must have no archive, source map or other kind of file that this test cannot read.
   const readable = /\.(?:tsx?|mjs|md|json|css|ya?ml|txt|svg|webp)$|^\.\w+$|^LICENSE$/;
   expect(files.filter((file) => !readable.test(file))).toEqual([]);
   const programs = (await Promise.all(allLabs().map(kitPrograms))).flat();
@@ -113,7 +113,7 @@ it('has formatted the files that it has written or changed', async () => {
   expect(await launch(process.execPath, words, { cwd: students }).ended).toMatchObject({ code: 0 });
 });
 
-// In place of a second run of `npm test`: this shows a missing file.
+// This test finds a missing file without a second run of `npm test`.
 it('has no test that names a file which students do not have', () => {
   const tests = kitFiles(clone).files.filter((file) => /^test\/.*\.ts$/.test(file));
   expect(tests).toContain('test/reference/layers/frames/frames.test.ts');

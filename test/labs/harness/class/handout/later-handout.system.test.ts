@@ -22,7 +22,7 @@ const draft = (files: Files, folder = temporary()) => {
   writeFiles(folder, { ...KIT, ...files });
   return folder;
 };
-/** With the message that every release has given its commit. */
+/** Makes a handout, and commits it with the message that every release has used. */
 const handout = (files: Files, folder = temporary()) => {
   commitAll(draft(files, folder), 'The kit of the class test-2027');
   return folder;

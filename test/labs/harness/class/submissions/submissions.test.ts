@@ -19,7 +19,7 @@ import { below } from '../classes.ts';
 afterAll(cleanUp);
 
 type Content = string | Buffer | Promise<Buffer>;
-/** By name. Spaces before a name are dropped, so that two uploads can have the same. */
+/** The contents of uploads, by name. Spaces before a name are dropped, so that two uploads can have the same name. */
 type Uploads = { readonly [name: string]: Content };
 
 const [FIRST, LAB, TENTH] = [findLab('01')!, findLab('02')!, findLab('10')!];
