@@ -37,7 +37,9 @@ beforeAll(async () => {
 });
 afterAll(cleanUp);
 
-/** Far above the real size: it catches a large file that is packed by mistake, and not ordinary growth. */
+/**
+ * This limit is far above the real size: it catches a large file that is packed by mistake, and not ordinary growth.
+ */
 const PACKED_BYTES_MAX = 8_000_000;
 
 describe('the package', () => {
@@ -248,7 +250,7 @@ describe('a course folder', () => {
   });
 
   it('runs the programs of the chapters, and keeps what the learner changes in them', async () => {
-    // They import from the reference, and from the labs.
+    // These programs import from the reference, and from the labs.
     const programs = ['03-errors.ts', '06-who-knew.ts'];
     const run = (cwd: string, name: string): Promise<Ran> =>
       npm(cwd, 'exec', '--offline', '--', 'tsx', `modules/run/${name}`);

@@ -122,10 +122,10 @@ describe('the command of the package', () => {
       console.log('runs');`;
     const kit = join(project, 'node_modules/murmuration-kit');
     const start = join(kit, 'reference/start');
-    // As in the scripts of the package.
+    // The scripts of the package are built with the same replacement.
     cpSync(join(start, 'typed-in-package.mjs'), join(start, 'typed-in-clone.mjs'));
     write(join(kit, 'dist/labs.harness.course.command.mjs'), program);
-    // Stands for npm: it is killed, and can tell nobody.
+    // This parent process stands for npm: it is killed, and cannot notify its child.
     const parent = `require('node:child_process').spawn(process.execPath, process.argv.slice(1), { stdio: 'inherit' })`;
     const words = ['--eval', parent, join(kit, COMMAND), 'node', 'start'];
     const env = { npm_lifecycle_script: script };
@@ -209,7 +209,7 @@ it.each([
       platform: 'node',
       format: 'esm',
       target,
-      // Node.js 12 reads it; esbuild minds that it cannot load every module by it.
+      // Node.js 12 can read `import()`. esbuild only objects that it cannot load every module with it.
       supported: { 'dynamic-import': true },
       external: ['./run.mjs', './check-tests.mjs', './first-command.mjs', './installation.mjs'],
     });
