@@ -4,7 +4,7 @@ import { optionSpec as labWords } from '#labs/harness/commands/grammar.ts';
 import { mayBeFlag, refuseDashes, vocabularies, wordsMeant } from '#reference/commands/dashes.ts';
 import type { OptionSpec } from '#reference/terminal/words.ts';
 
-/** Those of the labs and the benchmarks are handed in by their own command lines. */
+/** The words of all commands. The labs and the benchmarks pass in their words from their own command lines. */
 const known: readonly OptionSpec[] = [
   ...(await vocabularies()),
   labWords,
@@ -69,7 +69,7 @@ describe('a flag that npm took', () => {
       ]),
     );
     for (const [word, { value }] of words) {
-      if (['verbose', 'audit', 'key'].includes(word)) continue; // Options of npm itself.
+      if (['verbose', 'audit', 'key'].includes(word)) continue; // These are options of npm itself.
       const variable = word.toLowerCase().replaceAll('-', '_');
       expect(mayBeFlag(`npm_config_${variable}`)).toBe(true);
       const expected = value === undefined ? `demo ${word}` : `demo ${word} x`;

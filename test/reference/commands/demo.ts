@@ -18,7 +18,7 @@ interface Demo extends Started {
 const isLoader = (name: string): boolean =>
   name.startsWith('tsx-') || name === 'node-compile-cache';
 
-/** Without npm in between, which answers a signal in its own way. */
+/** The command that starts the demo without npm, which answers a signal in its own way. */
 export const DIRECT = [process.execPath, ...MAIN, 'demo'] as const;
 export const NPM = ['npm', 'run', '--silent', 'demo'] as const;
 

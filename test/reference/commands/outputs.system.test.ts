@@ -85,7 +85,7 @@ beforeAll(async () => {
   await COMMANDS['node']!('pay', 'bob', '2');
   for (const [name, text] of Object.entries(OTHERS)) fs.writeFileSync(at(name), text);
   for (const [kind, [typed]] of KINDS.entries()) {
-    // An empty file, as `mktemp` makes it.
+    // The output begins as an empty file, as `mktemp` makes it.
     fs.writeFileSync(outputOf(kind), '');
     await write(typed!, outputOf(kind));
   }

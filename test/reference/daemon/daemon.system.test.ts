@@ -90,7 +90,7 @@ describe('a supervised daemon', () => {
     const daemon = await startDaemon(optionsOf(home));
     const first = (await readControl(home.controlPath))!;
     const [server] = serversAt(Number(first.address.split(':')[1]));
-    // What the system says where no descriptor is left for the next connection, twice at once.
+    // The system reports this error if no descriptor is left for the next connection. Here it comes twice at once.
     for (let count = 0; count < 2; count++) {
       server!.emit('error', Object.assign(new Error('accept EMFILE'), { code: 'EMFILE' }));
     }
@@ -145,7 +145,7 @@ describe('a supervised daemon', () => {
       await new Promise((resolve) => setTimeout(resolve, delayMs));
       const beats = countBeats();
       child.kill(signal);
-      // Ctrl-C twice: the second must not cut the closing short.
+      // Ctrl-C comes twice: the second must not cut the closing short.
       if (index === 0) child.kill(signal);
       const { code } = await within('its end', ended);
       const tookMs = beats();
@@ -154,7 +154,7 @@ describe('a supervised daemon', () => {
       let step = verified.next();
       while (!step.done) step = verified.next();
       await offline.stop();
-      // Stopped while it ran, stopped while it started, or ended by the signal before it could listen.
+      // The node was stopped while it ran, stopped while it started, or ended by the signal before it could listen.
       const codes = [0, 130, 128 + { SIGINT: 2, SIGTERM: 15, SIGHUP: 1 }[signal]];
       const seen = {
         isCodeKnown: codes.includes(code),

@@ -80,7 +80,7 @@ describe.each(TRANSPORTS)('two networks over %s', (transport) => {
 it('people who forget their data directory read which one it is', async () => {
   const home = await found();
   await run(home, 'quic');
-  // A folder in which no other test runs a node.
+  // No other test runs a node in this folder.
   const cwd = temporary();
   mkdirSync(join(cwd, 'ann'));
   copyFileSync(home.controlPath, join(cwd, 'ann', 'control.json'));
@@ -115,7 +115,7 @@ it('people read who it is, which network is whose, and commands that lead to a l
   const [, address = ''] = await alice.said(/listening at (\S+)/);
   const bob = await run(bobsHome, 'quic');
 
-  // The Hellos of two networks: both terminals, `dial` and `peers` say the same.
+  // The Hellos name two different networks. Both terminals, `dial` and `peers` report the same.
   const dialled = await inProcess('dial', address, 'data', bobsHome.directory);
   const { id } = bob.node.network;
   const [, alicesId = ''] = /at \S+ is in another network, (\w{16})\n/.exec(dialled.out) ?? [];

@@ -1,7 +1,7 @@
 /**
  * Somebody who sends what it likes, as fast as it can, to a real node over real QUIC; beside it an honest peer.
- * Whatever comes, the node lives, says nothing on standard error, stays within its memory, and its payments
- * reach the honest peer, whose link is never lost. `HOSTILE_MS` for more than a second of each.
+ * Whatever comes, the node lives, says nothing on standard error, stays within its memory, and its payments reach the
+ * honest peer, whose link is never lost. Set `HOSTILE_MS` to make each flood last longer than a second.
  */
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -30,7 +30,10 @@ import {
 } from '#test/support/command.ts';
 
 const FLOOD_MS = Number(process.env['HOSTILE_MS'] ?? 1_000);
-/** Above what the node had before: buffers of links, frames being read, and a heap that is not cleaned at once. */
+/**
+ * How much the node's memory may grow. It allows for buffers of links, frames being read, and a heap that is not
+ * cleaned at once.
+ */
 const GROWTH_MIB_MAX = 200;
 /** With a small heap, garbage is collected early and does not look like growth. A leak ends the node. */
 const env = { NODE_OPTIONS: '--max-old-space-size=128' };

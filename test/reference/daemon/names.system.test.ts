@@ -1,4 +1,7 @@
-/** A node that is to dial names while no name server answers, as in a Wi-Fi without internet. Linux and root only. */
+/**
+ * A node that is to dial names while no name server answers, as in a Wi-Fi without internet. The test needs Linux and
+ * root.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
@@ -10,7 +13,9 @@ const absent = whyNoCable('mount');
 if (absent !== undefined) process.stdout.write(`names without an answer, skipped: ${absent}\n`);
 afterAll(cleanUp);
 
-/** A machine of its own, with this file as its /etc/resolv.conf; then the program. */
+/**
+ * A script that sets up a machine of its own, with the file `$0` as its /etc/resolv.conf, and then runs the program.
+ */
 const MACHINE = `
 ip link set lo up && mount --bind "$0" /etc/resolv.conf || exit 1
 exec "$@"`;
@@ -24,7 +29,7 @@ it.skipIf(absent !== undefined).each(['quic', 'webtransport'])(
   'a node over %s ends at once while names are looked up',
   async (transport) => {
     const resolver = join(temporary(), 'resolv.conf');
-    // Longer than this test may take.
+    // With these options, a look-up waits longer than this test may take.
     writeFileSync(resolver, 'nameserver 127.0.0.1\noptions timeout:30 attempts:5\n');
     const [{ directory }] = await twoHomes();
     const hash = transport === 'quic' ? '' : `/${'a'.repeat(43)}`;

@@ -11,7 +11,7 @@ import { cleanUp, temporary } from '#test/support/command.ts';
 
 afterAll(cleanUp);
 
-/** As FAT does, and in the words of each system. */
+/** The same files, but they refuse hard links as FAT does. `code` is the error code, which depends on the system. */
 const withoutLinks = (files: Files, code: string): Files => ({
   ...files,
   link: () => Promise.reject(Object.assign(new Error(`${code}: no links here`), { code })),
@@ -75,7 +75,9 @@ describe('a new file on a disk without hard links', () => {
 });
 
 describe('a home on a disk that invents inodes at each mount', () => {
-  /** Times in whole seconds, and after a mount the mark has its old number and the note another one. */
+  /**
+   * Files with this change time. After a mount, the mark has its old inode number and the note can have another one.
+   */
   const mounted = (noteInode: string, changed: string): Files => ({
     ...systemFiles,
     stamp: async (path) => ({ inode: path.endsWith('home-mark') ? '3' : noteInode, changed }),

@@ -56,7 +56,7 @@ const smallSigner = (did: Signer['did'], commitment: Point, s: bigint): Signer =
   sign: () => Uint8Array.of(...commitment.toBytes(), ...bytesOf(s)),
 });
 
-/** Invalid, whatever OpenSSL answers. */
+/** Records whose signatures are invalid, whatever OpenSSL answers. */
 const disputed = [
   signedBy(smallSigner(plain.did(Point.ZERO.toBytes()), Point.BASE.multiply(5n), 5n), 'small key'),
   signedBy(smallSigner(first.author, Point.ZERO, 0n), 'small commitment'),

@@ -133,7 +133,7 @@ describe('a crash while a snapshot is saved (F1)', () => {
     const { images, broken } = await crashes(run, { twice: true });
     expect(broken.slice(0, 5)).toEqual([]);
     expect(run.promised).toEqual([0, 5, 11, 17]);
-    // Fewer would mean that nothing was torn or reordered: a moment has one image then.
+    // Fewer images would mean that nothing was torn or reordered: a moment has one image then.
     expect(images).toBeGreaterThan(3 * run.files.operations.length);
   });
 

@@ -37,7 +37,7 @@ const inCi = process.env['CI'] === 'true';
 
 let saver: string;
 beforeAll(async () => {
-  // One file without imports: it starts in a tenth of the time.
+  // The saver is bundled into one file without imports, which starts in a tenth of the time.
   saver = join(temporary(), 'saver.mjs');
   const entry = fileURLToPath(new URL('../../support/saver.ts', import.meta.url));
   await build({

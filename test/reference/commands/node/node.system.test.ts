@@ -87,7 +87,7 @@ interface Running extends Started {
   readonly address: string;
 }
 
-/** Never beyond loopback. */
+/** The words that keep a node on the loopback interface. */
 const LOCAL = ['alone', 'host', '127.0.0.1'];
 
 const startNode = async (home: string, ...words: readonly string[]): Promise<Running> => {
@@ -97,7 +97,7 @@ const startNode = async (home: string, ...words: readonly string[]): Promise<Run
   return { ...started, address: result.address };
 };
 
-/** A signal, and the end within the five seconds that are promised. */
+/** Sends a signal, and expects the node to end within the five seconds that are promised. */
 const end = async ({ child, ended }: Started, signal: NodeJS.Signals): Promise<Ran> => {
   const beats = countBeats();
   child.kill(signal);
@@ -519,7 +519,7 @@ describe('two nodes', () => {
   it('never ask twice what may have been done: a node that fell silent is named', async () => {
     const path = join(b, 'control.json');
     const good = readFileSync(path, 'utf8');
-    // Takes the request and hangs up, as a node does that dies in the middle.
+    // This server takes the request and hangs up, like a node that dies in the middle.
     const dying = createServer((request) => request.socket.destroy());
     await new Promise<void>((resolve) => dying.listen(0, '127.0.0.1', resolve));
     const { port } = dying.address() as AddressInfo;
@@ -635,7 +635,7 @@ describe('one answer', () => {
     while (last.code === 0) last = await inProcess('pay', 'you', '0.01', 'data', home);
     expect(last.err).toMatch(/^(node_unreachable|store_failed): [^\n]+\n$/);
     const ran = await within('the end of a node whose disk is full', limited.ended);
-    // The log does not repeat it.
+    // The log does not repeat the error.
     expect({ code: ran.code, err: ran.err }).toEqual({ code: 4, err: '' });
     expect(ran.out).toMatch(
       /"ok":false,"status":"store_failed","reason":"The store could not write/,

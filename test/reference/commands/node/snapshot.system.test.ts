@@ -71,7 +71,7 @@ const openTopics = (of: Daemon): readonly string[] =>
 const ask = (...words: readonly string[]) =>
   inProcess('snapshot', ...words, 'data', home.directory);
 
-/** Two generations at least: each change of topics is one, and so is the end. */
+/** Makes at least two generations of the snapshot: each change of topics saves one, and so does the stop. */
 const twoGenerations = async (): Promise<void> => {
   const { node } = await startIt();
   await node.keep();

@@ -59,10 +59,10 @@ describe.skipIf(process.platform === 'win32')('an export', () => {
   it('that finds no room leaves what was there, and nothing beside it', async () => {
     const file = join(mkFolder('full'), 'lines');
     writeFileSync(file, OLDER);
-    // What it would have to write into .state is written before it has no room.
+    // The command is built first, because it could not write into .state under the limit below.
     await wordsToRun('reference/main.ts');
     const words = [...MAIN, 'node', 'export', file, 'data', home].map((word) => `'${word}'`);
-    // One kilobyte a file: the four records take about three.
+    // A file is limited to one kilobyte, and the four records take about three.
     const limited = `ulimit -f 2; exec '${process.execPath}' ${words.join(' ')}`;
     expect(await launch('sh', ['-c', limited]).ended).toEqual(
       refusal(4, 'store_failed', /lines cannot be written: EFBIG.*Name a file that can be written/),
@@ -97,7 +97,7 @@ describe.skipIf(process.platform === 'win32')('a home that may not be written', 
   beforeAll(async () => {
     theirs = join(root, 'theirs');
     await inProcess('init', 'network', 'coop', 'data', theirs);
-    await inProcess('claim', 'data', theirs); // It has a store now.
+    await inProcess('claim', 'data', theirs); // This gives the home a store.
     chmodSync(root, 0o755);
     const names = readdirSync(theirs, { recursive: true, encoding: 'utf8' });
     if (user) for (const name of ['', ...names]) chownSync(join(theirs, name), user.uid, user.gid);
@@ -113,7 +113,7 @@ describe.skipIf(process.platform === 'win32')('a home that may not be written', 
   for (const [what, storeMode, words] of locks) {
     it(`${what}: a start says so and ends`, async ({ skip }) => {
       const look = ['-e', `require('fs').readdirSync(${JSON.stringify(ROOT)})`];
-      // It may not even be allowed to run this Node.js: npx keeps one in a folder of its own user.
+      // The other user may not even be allowed to run this Node.js: npx keeps one in a folder of its own user.
       const looked = await launch(process.execPath, look, { cwd: '/', user }).ended.catch(
         () => null,
       );
@@ -138,7 +138,7 @@ describe('a snapshot that cannot be written', () => {
     expect(await inProcess('open', 'garden:plans', 'data', home)).toEqual(
       refusal(4, 'store_failed', words),
     );
-    // It is true meanwhile.
+    // The topic is open meanwhile.
     expect((await inProcess('publish', 'garden:plans', 'peas', 'data', home)).code).toBe(0);
     expect(await inProcess('close', 'garden:plans', 'data', home)).toEqual(
       refusal(4, 'store_failed', /garden:plans is closed, until the next start/),

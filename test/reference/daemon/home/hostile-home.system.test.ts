@@ -96,7 +96,7 @@ describe('an import', () => {
   };
 
   it('names the line of the file, whatever was offered before it', async () => {
-    // Beyond the first lot of ten thousand.
+    // The bad line comes after the first batch of ten thousand lines.
     const path = file(`${'{}\n'.repeat(10_004)}{"a":\n`);
     const words = /line 10005 is not JSON: expected a file that "npm run node export FILE" wrote/;
     expect(await inProcess('import', path, 'data', home)).toEqual(

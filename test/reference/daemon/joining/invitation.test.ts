@@ -10,7 +10,7 @@ import { cleanUp, inProcess, refusal, resultOf, temporary } from '#test/support/
 
 afterAll(cleanUp);
 
-/** Version 1. Every later version of the kit must read it. */
+/** An invitation in version 1 of the format. Every later version of the kit must read it. */
 const SAMPLE =
   'murmur1uwilw3wciakej634y3kcxwfvnqwn6mvpejjneraeccrnrldpzabl5bt5faa4jp2hfah2ktv2ffdhhdwgct2uad7uybiklk52xi4gf3nfaxatwgjole4puobukainwmiiv3x3oueirhpwy2bdnchnnn5u4y6r2rxx5n6dxtktdepsvp32lbw6wsn7to6yyxmkcpxk5wqrr74pe6tw65kl5g7cu3ceeymx7oidxecroa4qifxh7e6hv7hgxx3dsrbiwtwhyzzxcfkjyfqkznqck7iwvvzx3fqe7k54qd3476f7q3bdn66dbsdivw2yfm63v6wblmrex546ixlgoeggvnfojxjrivkzs65gttgzggcrye3ix34dyl4cr2ycf7yrhwot4aglbrnsfzypnnca9';
 const NETWORK = '93390bed658e86440b8571fcf713d5cc1763e465d15fcf7c538d506f93beafe9';
@@ -23,7 +23,7 @@ const fileWith = (content: string | Buffer) => {
   return file;
 };
 
-/** With a right checksum, as the manual describes it. */
+/** Makes an invitation with this content and a right checksum, as the manual describes it. */
 const crafted = (content: string, version = '1') => {
   const packed = deflateRawSync(content);
   const checksum = createHash('sha256').update(version).update(packed).digest().subarray(0, 8);

@@ -11,7 +11,7 @@ const closing: (() => unknown)[] = [];
 afterAll(() => Promise.all(closing.map((close) => close())));
 
 it('the list of blocked ports is that of fetch', async () => {
-  // It looks at the port before it hands a request on, and nothing is sent here.
+  // `fetch` looks at the port before it hands a request to the dispatcher, and this dispatcher sends nothing.
   const dispatcher = {
     dispatch(_options: object, handler: { onError(error: Error): void }): boolean {
       handler.onError(new Error('not sent'));
@@ -20,7 +20,7 @@ it('the list of blocked ports is that of fetch', async () => {
   };
   const differing: number[] = [];
   const ports = Array.from({ length: 11_000 }, (_, index) => index + 1);
-  // All of them would take seconds.
+  // Trying all ports would take seconds.
   const near = ports.filter((port) => [port - 1, port, port + 1].some(isBlockedPort));
   for (const port of near) {
     const init = { dispatcher } as unknown as RequestInit;
@@ -69,7 +69,7 @@ it('a node can be asked at such a port, and no proxy sees its token', async ({ s
 
   const { globalAgent } = await import('node:http');
   const { port } = proxy.address() as AddressInfo;
-  // What Node 24 does for NODE_USE_ENV_PROXY=1: the agent that everybody shares connects to the proxy.
+  // This imitates Node 24 with NODE_USE_ENV_PROXY=1: the global agent connects to the proxy.
   const connections = globalAgent as unknown as {
     createConnection: (...all: unknown[]) => unknown;
   };

@@ -386,7 +386,7 @@ const raw = (
   let text = '';
   socket.setEncoding('utf8').on('data', (more: string) => (text += more));
   socket.on('error', () => {});
-  // Not `once`, which rejects on an error: a reset is an end like any other.
+  // This avoids `once`, which rejects on an error: a reset is an end like any other.
   const closed = new Promise<void>((resolve) => socket.on('close', () => resolve()));
   return { socket, heard: () => text, closed };
 };
@@ -520,7 +520,7 @@ it('whoever sent a request while the server stood still is answered', async () =
   // After `setImmediate` come timers, and only then what was sent.
   await new Promise((resolve) => setTimeout(setImmediate, 100, resolve));
   socket.write(request.slice(9));
-  // Longer than a head may take.
+  // The process is blocked for longer than the head of a request may take.
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 6_500);
   await until('an answer', () => (heard().includes('\r\n') ? true : undefined));
   expect(heard()).toMatch(/^HTTP\/1\.1 200/);

@@ -217,7 +217,7 @@ describe.skipIf(noMulticast !== undefined)('mDNS on the loopback interface', () 
   it('a node that falls silent is lost after the TTL of its records', async () => {
     const node = await arrive();
     const did = newDid();
-    // Before it is told: a loaded machine hears of it late.
+    // The time is taken before the announcement, because a loaded machine receives it late.
     const start = performance.now();
     claim(stranger(), did, LOOPBACK, 1);
     await until(() => node.events.length === 1, 'found');
@@ -245,7 +245,7 @@ describe.skipIf(noMulticast !== undefined)('mDNS on the loopback interface', () 
     const did = newDid();
     const sender = stranger();
     const isFound = (): boolean => {
-      // Again and again, since the kernel drops what comes while the garbage fills the socket.
+      // The announcement is repeated, since the kernel drops what comes while the garbage fills the socket.
       claim(sender, did, LOOPBACK, 60);
       return node.events.length > 0;
     };
@@ -364,7 +364,7 @@ describe.skipIf(noMulticast !== undefined)('mDNS on the loopback interface', () 
     );
     socket!.close();
     await until(() => deaths.length > 0, 'its death');
-    // Long enough for the next announcement, which would throw.
+    // The wait is long enough for the next announcement, which would throw.
     await sleep(1_200);
     expect(deaths).toEqual(['the mDNS socket was closed']);
     await one.mdns.close();

@@ -118,7 +118,7 @@ const rig = (
   });
   const runUntil = async (timeMs: number): Promise<void> => {
     await turn();
-    // One thing at a time, with a turn for promises in between.
+    // The clock advances one millisecond at a time, with a turn for promises in between.
     for (let at = clock.now(); at < timeMs; at = Math.min(timeMs, at + 1)) {
       clock.runUntil(Math.min(timeMs, at + 1));
       await Promise.resolve();

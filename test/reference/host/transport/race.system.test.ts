@@ -107,7 +107,7 @@ describe('looking up', () => {
   });
 
   it('any other name is looked up by the system', async () => {
-    // A spelling that every system knows, and that is no IP address to Node.js.
+    // Every system knows the spelling `127.1`, but Node.js does not take it for an IP address.
     const both = [addressesOf('127.1'), addressesOf('127.1')];
     expect(await Promise.all(both)).toEqual([['127.0.0.1'], ['127.0.0.1']]);
     expect(await addressToBind('127.1')).toBe('127.0.0.1');

@@ -72,7 +72,7 @@ describe('a backup of a running node', () => {
   it('is that node again elsewhere, and signs once a peer has said what it misses', async () => {
     expect(made).toMatchObject({ owner: wanted.did, key: 'plain', file: backup });
     if (process.platform !== 'win32') expect(statSync(backup).mode & 0o777).toBe(0o600);
-    // What the backup does not know.
+    // This payment is not in the backup.
     const { id } = await ask<{ id: string }>('alice', 'pay', 'bob', '1');
     await until('the payment to reach bob', async () =>
       (await say('bob', 'export')).out.includes(id) ? true : undefined,
@@ -105,7 +105,7 @@ describe('a backup of a node that never ran', () => {
     expect((await say('early', 'pay', 'bob', '1')).code).toBe(0);
     await ask('late', 'restore', at('early.backup'));
     expect(await say('late', 'pay', 'bob', '1')).toEqual(refusal(1, 'home_copied', /peer/));
-    // So does a copy that somebody made by hand.
+    // A copy that somebody made by hand also has to ask a peer.
     await ask('new', 'init', 'network', 'village', 'name', 'new', 'members', `bob=${bobDid}`);
     cpSync(at('new'), at('copied'), { recursive: true });
     expect((await say('new', 'pay', 'bob', '1')).code).toBe(0);
@@ -287,7 +287,7 @@ describe('a restore', () => {
   });
 
   it('that was interrupted leaves no home, and can be repeated', async () => {
-    // As a power cut leaves it: everything but the key, and half of the store.
+    // The folder is as a power cut leaves it: it has everything but the key, and half of the store.
     const half = at('half');
     mkdirSync(join(half, 'store'), { recursive: true });
     writeFileSync(join(half, 'store', 'CURRENT'), 'MANIFEST-');

@@ -53,7 +53,7 @@ interface Imported {
 }
 
 let lines: readonly string[] = [];
-/** At anna's, before and after the fork was decided. */
+/** The balances in anna's home, before and after the fork was decided. */
 let undecided: Awaited<ReturnType<typeof balancesAt>> = {};
 let wanted: typeof undecided = {};
 /** What Ben paid by the record that was decided for. */

@@ -97,7 +97,7 @@ test('a home with entries in eur opens in the first release, and again here', as
     resultOf(await run(...words, 'json', 'data', anna));
   const before = await runIn(today, anna);
   for (const currency of ['hours', 'eur']) await ask(inProcess, 'pay', 'Ben', '3', currency);
-  // With a snapshot, which names the ledger of eur.
+  // The node stops with a snapshot, which names the ledger of eur.
   await before.stop();
 
   const then = inProcessOf(released);

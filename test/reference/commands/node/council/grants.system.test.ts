@@ -168,7 +168,7 @@ describe('a newcomer', () => {
     );
     expect(await balanceOf('late', 'anna')).toBe('+15.00');
     for (const who of ['late', 'dana', 'anna']) expect((await ask(who, 'verify')).code).toBe(0);
-    // Byte by byte the same, whoever is asked.
+    // The exports of both nodes must give the same output of `council verify`.
     const files = await Promise.all(
       ['late', 'anna'].map(async (who) => {
         const file = join(root, `${who}.export`);

@@ -47,7 +47,7 @@ it.each(['dial', 'peers'])('an address from "%s" is dialled until "forget"', asy
     'up to date with alice',
   );
 
-  // Once on a running node, and once on a stopped one.
+  // `forget` is tried once on a running node, and once on a stopped one.
   if (word === 'dial') await (await up(bob)).said(/linked with alice/);
   expect(resultOf(await type(bob, `dial ${address} forget json`))).toEqual({ forgotten: address });
   if (word === 'dial') await type(bob, 'stop');
@@ -61,7 +61,7 @@ it('a remembered port that is taken is replaced, and a typed one is refused', as
   onTestFinished(() => void socket.close());
   await once(socket, 'listening');
   const { port } = socket.address();
-  // Version 1. Every later version of the kit must read it.
+  // This file has version 1 of the format. Every later version of the kit must read it.
   writeFileSync(
     fileOf(alice),
     `{"kind":"murmuration/start/1","listening":"127.0.0.1:${port}","peers":[],"wishedName":null}`,

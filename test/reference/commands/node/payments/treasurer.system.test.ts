@@ -144,7 +144,7 @@ describe('a month of a cooperative of twelve', () => {
     expect(written).toMatchObject({ code: 0, out: `${rows.length} rows to ${file}\n` });
     const balances = rowsIn((await ask('anna', 'balances', 'csv')).out);
     expect(sumsOf(rows, 'change')).toEqual(sumsOf(balances, 'balance'));
-    // Every member, in every currency.
+    // There is a row for every member in every currency.
     expect(balances).toHaveLength(2 * NAMES.length);
     const euros = new Set(
       rows.filter(({ currency }) => currency === 'eur').map(({ entry }) => entry),

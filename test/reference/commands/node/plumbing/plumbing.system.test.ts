@@ -29,7 +29,7 @@ const open = (name: string): Talk => {
   const started = start(['node', name, 'lines']);
   const waiting: ((line: string) => void)[] = [];
   let text = '';
-  // Not readline: from Node 22 on it takes U+2028, which JSON may hold, for the end of a line.
+  // This avoids readline, which from Node 22 on takes U+2028 for the end of a line. JSON may hold that character.
   started.child.stdout!.setEncoding('utf8').on('data', (piece: string) => {
     const lines = `${text}${piece}`.split('\n');
     text = lines.pop() ?? '';
@@ -49,7 +49,7 @@ beforeAll(() => {
 const talk = (name: string): Talk => talks.get(name)!;
 
 const SEED = '9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031cae7f60';
-/** RFC 8032, 7.1, test 1: this key and this signature of the empty message. */
+/** The key and the signature of the empty message from RFC 8032, section 7.1, test 1. */
 const KEY = 'd75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a';
 const SIGNATURE =
   'e5564300c360ac729086e2cc806e828a84877f1eb8e5d974d873e065224901555fb8821590a33bacc61e39701cf9b46bd25bf5f0595bbe24655141438e7a100b';
@@ -134,7 +134,7 @@ describe('canon and hash', () => {
   });
 
   it('name a value by the SHA-256 of its canonical bytes, and a record without id and signature', async () => {
-    // sha256sum of `{}` and of `{"a":1}`.
+    // These are the outputs of sha256sum for `{}` and for `{"a":1}`.
     const nothing = '44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a';
     const one = '015abd7f5cc57a2dd94b7590f04ad8084273905ee33ec5cebeae62276a97f862';
     expect(await talk('hash').say('{ }')).toEqual({ ok: true, hash: nothing, id: nothing });

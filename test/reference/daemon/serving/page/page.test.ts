@@ -18,7 +18,7 @@ describe('the document', () => {
     });
     expect(nonces[0]).not.toBe(nonces[1]);
     expect(first.body).not.toMatch(/\b(?:src|href)=|url\(|@import/);
-    // So the browser refuses every way of making HTML from a text.
+    // This directive makes the browser refuse every way of making HTML from a text.
     expect(first.headers['content-security-policy']).toContain(
       "require-trusted-types-for 'script'",
     );

@@ -326,7 +326,7 @@ describe('somebody who sends what comes to mind', () => {
     const recorded = [hello(mine), frames.encode(proof)];
     for (const frame of recorded) first.link.send(frame);
     const isPeer = (): boolean => alice.node.peers().some(({ did }) => did === mallory.signer.did);
-    // Isolated is not refused: it may listen.
+    // A peer of the class Isolated is not refused: it may listen.
     await until('alice to take the stranger as a peer', () => isPeer() || undefined);
     first.link.close();
     await until('alice to see it go', () => !isPeer() || undefined);

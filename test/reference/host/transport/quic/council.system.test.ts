@@ -22,7 +22,7 @@ import { cleanUp, temporary, until } from '#test/support/command.ts';
 const SEED = 'council over quic';
 const directory = temporary();
 const closers: (() => Promise<unknown>)[] = [];
-/** Its keys and its genesis: nothing runs in it. */
+/** Only the keys and the genesis of this simulated cluster are used. Nothing runs in it. */
 const { cooperative } = createCluster({
   seed: SEED,
   nodes: 5,

@@ -20,7 +20,7 @@ import { createQuicTransport } from '#reference/host/transport/quic/quic.ts';
 import { ROOT } from '#start/built.mjs';
 import { didOf } from './quic-pair.ts';
 
-/** RFC 8032 section 7.1, test 1. */
+/** The seed and the key from RFC 8032 section 7.1, test 1. */
 const SEED = Buffer.from('9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031cae7f60', 'hex');
 const KEY = Buffer.from('d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a', 'hex');
 
@@ -166,7 +166,7 @@ describe('the outbox', () => {
         const takeOne = (): boolean => {
           const bytes = outbox.take();
           if (bytes === undefined) return false;
-          // A copy: the outbox uses the chunk again.
+          // The bytes are copied, because the outbox uses the chunk again.
           taken.push(new Uint8Array(bytes));
           outbox.written();
           return true;

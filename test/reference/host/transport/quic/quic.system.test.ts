@@ -412,7 +412,7 @@ describe('QUIC: the machine', () => {
       const sent = new Promise((resolve) => socket.send(bytes, portOf(address), LOOPBACK, resolve));
       if (index % 64 === 0) await sent;
       if (index % 256 !== 0) continue;
-      // No faster than a busy machine reads them: what the kernel drops tests nothing.
+      // The datagrams are sent no faster than a busy machine reads them: what the kernel drops tests nothing.
       const count = far.byteCount();
       near.link.send(pattern(1));
       await until(() => far.byteCount() > count, 'a byte among them');

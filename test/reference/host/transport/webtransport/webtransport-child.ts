@@ -23,8 +23,8 @@ const dial = (): Promise<Link> =>
   });
 
 /**
- * One side gives up a link in the making after so many packets, at the moment when the next one has arrived and is
- * not read yet: as on a machine that wakes up after its dial has timed out. False when the link opened before.
+ * One side gives up a link in the making after so many packets, at the moment when the next one has arrived and is not
+ * read yet: as on a machine that wakes up after its dial has timed out. Returns false if the link opened before.
  */
 const giveUpAfter = async (side: 'dialler' | 'listener', packetCount: number): Promise<boolean> => {
   const ends = { dialler: createPeer(), listener: createPeer() };

@@ -44,7 +44,7 @@ export const keeperOf = (kept: string | undefined): CertificateKeeper => ({
 
 /** What the tests opened. They run side by side, so all of it is closed at the end. */
 export const cleanups: (() => unknown)[] = [];
-/** For `afterAll`. */
+/** Closes everything that the tests opened. Pass it to `afterAll`. */
 export const cleanUp = async (): Promise<void> => {
   await Promise.all(cleanups.map((cleanup) => cleanup()));
 };

@@ -32,10 +32,10 @@ import {
 afterAll(cleanUp);
 
 const DAY_MS = 86_400_000;
-/** Longer than anybody waits here: whoever is shown out before is shown out by a guard. */
+/** A time that is longer than any wait in these tests. If a connection is closed sooner, a guard has closed it. */
 const LONG_MS = 2 * DEADLINE_MS;
 
-/** Length, type, flags, stream, payload (RFC 9113 section 4.1). */
+/** Makes an HTTP/2 frame: length, type, flags, stream, payload (RFC 9113 section 4.1). */
 const frame = (type: number, flags: number, stream: number, payload = Buffer.alloc(0)): Buffer =>
   Buffer.from([0, 0, payload.length, type, flags, 0, 0, 0, stream, ...payload]);
 /** Headers spelled out, none of them indexed (RFC 7541 section 6.2.2). */
@@ -122,7 +122,7 @@ describe('WebTransport: peers that follow no protocol of ours', () => {
       socket.write(
         Buffer.concat([Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n'), frame(4, 0, 0)]),
       );
-      // Its settings, without which this request is none. Whom a busy machine slows is cut before.
+      // The request is valid only after the listener's settings. On a busy machine, the connection may be cut before.
       const hasSettings = await new Promise<boolean>((resolve) => {
         socket.once('data', () => resolve(true));
         socket.once('close', () => resolve(false));

@@ -8,7 +8,7 @@ const varint = (value: number): Buffer => {
   bytes[0] = (bytes[0] ?? 0) | 0x80;
   return bytes;
 };
-/** Type, length, content (RFC 9297 section 3.2). */
+/** Makes a capsule: type, length, content (RFC 9297 section 3.2). */
 export const capsule = (type: number, content: Uint8Array, length = content.length): Buffer =>
   Buffer.concat([varint(type), varint(length), content]);
 
@@ -19,7 +19,7 @@ export interface Visitor {
   readonly session: ClientHttp2Session;
   request(headers?: { readonly [name: string]: string }): ClientHttp2Stream;
   readonly ready: Promise<void>;
-  /** Its connection has been ended. */
+  /** Whether the visitor's connection has been ended. */
   isOut(): boolean;
 }
 

@@ -137,7 +137,7 @@ describe.concurrent('WebTransport: who is there', () => {
     expect(readCertificate((await keeper.read()) ?? '').hash).toBe(first);
     expect(await hashAt(start + 6 * DAY_MS)).toBe(first);
     expect(await hashAt(start + 8 * DAY_MS)).not.toBe(first);
-    // Made when the clock was days ahead: to everybody else it has not begun.
+    // This certificate is made while the clock is days ahead, so for everybody else it is not valid yet.
     const ahead = await hashAt(start + 16 * DAY_MS);
     expect(await hashAt(start + 15.5 * DAY_MS)).toBe(ahead);
     expect(await hashAt(start)).not.toBe(ahead);
