@@ -29,8 +29,8 @@ export const adapter: Adapter = (parts) => {
   const reference = createReference();
 
   /**
-   * Accepts `gave`, the learner's result, if it is a string. Otherwise refuses, as the reference does if it refuses
-   * too.
+   * Accepts `gave`, the learner's result, if it is a string. Otherwise returns the reference's refusal, or a refusal
+   * that names the learner's function if the reference accepts the value.
    */
   const orRefused = (
     name: string,

@@ -4,8 +4,8 @@
  *
  * The reference keeps chains, certificates and disputes, and refuses a record that does not continue a chain. The
  * learner's code gives all other verdicts and the balances. This holds for a topic as long as nobody has signed two
- * entries with one sequence number (a fork), and the council has not changed a balance. Lab 05 has no rules for these
- * cases, so the reference takes over.
+ * entries with one sequence number (a fork), and the council (the members who decide disputes) has not changed a
+ * balance. Lab 05 has no rules for these cases, so the reference takes over.
  */
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { Ledger, LedgerChange, LedgerOptions, Verdict } from '#contracts/ledger.ts';
@@ -82,8 +82,8 @@ const ledgerBy =
         const isRuled =
           hasNoFork(record) && RULED.includes(given.status) && record.kind === 'icn/entry/1';
         const { balance, limit: most } = context.credit();
-        // After a grant has ended, an author may owe more than its limit. It can still sign an entry that does not
-        // lower its balance.
+        // After a grant of credit has ended, an author may owe more than its limit. The debt then serves as the limit,
+        // so that the author can still sign an entry that does not lower its balance.
         limit = most > -balance ? most : -balance;
         const entry = entryOf(record);
         // A record that the reference judges can be a parent of others, so the learner's code gets it without lines.

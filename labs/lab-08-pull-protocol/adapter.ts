@@ -40,8 +40,8 @@ const entryIn =
   });
 
 /**
- * The entries that a pull asks for. For a pull of ranges, the list ends one entry after the most that an answer can
- * have.
+ * The entries that a pull asks for. A pull of ranges gives at most `ANSWER_RECORDS_MAX + 1`: the extra entry shows that
+ * the answer is truncated.
  */
 const askedFor = (
   { unseen }: Functions,
@@ -79,7 +79,8 @@ export const adapter: Adapter = (parts) => {
 
     return {
       ...reference,
-      // Without an `audience`, the digest has no filter. The learner's filters are sent in pull requests.
+      // The reference gets no `audience` here, so its digest has no filter. The learner's filters are sent in pull
+      // requests.
       summarise: (knowledge) => reference.summarise(knowledge),
       compare: (knowledge, digest) => ({
         ...reference.compare(knowledge, digest),

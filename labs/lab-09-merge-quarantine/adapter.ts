@@ -1,11 +1,11 @@
 /**
- * The adapter of lab 09 (merge and quarantine): builds two layers of the node from the learner's functions, the ledger
- * and the quarantine.
+ * The adapter of lab 09 (merge and quarantine): builds the node's ledger and its quarantine from the learner's
+ * functions.
  *
  * The learner's `standing` is the fork choice rule: it decides which entries count once an author has equivocated. The
  * verdicts still come from the learner's ledger of lab 05, or from the reference's if lab 05 is not used. A verdict
- * depends on the causal history of an entry, so this rule does not change it. Entries that the council has settled are
- * decided before the rule is called.
+ * depends on the causal history of an entry, so this rule does not change it. Entries that the council has settled
+ * (made final by a vote) are decided before the rule is called.
  *
  * The learner's inbox keeps the items that the node puts into quarantine. The node also needs to remove items and to
  * count evicted ones, so the adapter adds that.
@@ -53,7 +53,7 @@ const itemsIn = (
       evicted += before.filter(({ key }) => !after.has(key)).length;
       return saving();
     },
-    /** Moves an item into this inbox that was stored while the node ran with another one. */
+    /** Takes over an item that the node stored while it ran with another implementation of the inbox. */
     restore(number, record) {
       put(record);
       return saving();

@@ -50,8 +50,9 @@ const createStore = (
       const found = read();
       return found.ok ? accepted({ state: found.value, generation: 'current' }) : found;
     },
-    // This method is not async, so that an error in the learner's code is thrown at once and stops the node. An error
-    // of the system, such as a full disk, only rejects the promise.
+    // This method is not async, so that an error in the learner's code is thrown at once. That stops the node in a
+    // graft (a run of the learner's layer in a real node). An error of the system, such as a full disk, only rejects
+    // the promise.
     save(state) {
       const found = read();
       if (found.ok && found.value.owner !== state.owner) {

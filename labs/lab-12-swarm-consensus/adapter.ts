@@ -1,7 +1,7 @@
 /**
  * The adapter of lab 12 (swarm consensus): builds the node's swarm layer with the learner's `votesMin`, the size of a
- * quorum. It decides how many stewards must vote for a certificate. The tally, the Merkle tree and the ids of states
- * come from the reference.
+ * quorum. The node refuses a smaller quorum for its stewards, the members who vote on certificates. The tally, the
+ * Merkle tree and the ids of states come from the reference.
  */
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { create as createReference } from '#reference/layers/swarm/swarm.ts';

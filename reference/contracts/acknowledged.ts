@@ -19,7 +19,10 @@ export const HOME_STATUSES = ['key_elsewhere', 'records_missing', 'home_copied']
 /** One of `HOME_STATUSES`. */
 export type HomeStatus = (typeof HOME_STATUSES)[number];
 
-/** The answers that a restored steward still needs before it signs in the council's topic. */
+/**
+ * The answers that a steward (a voting member of the council) still needs after a restore, before it signs in the
+ * council's topic.
+ */
 export interface CouncilWait {
   /** The other stewards who have not answered. */
   readonly stewards: readonly Did[];

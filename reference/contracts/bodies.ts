@@ -74,8 +74,8 @@ export interface NoteBody {
 /**
  * A state of the ledger: all chains up to the heads, and the Merkle roots of their entries and balances.
  *
- * A node that holds the heads also holds their ancestors, so it can compute both roots itself. A steward votes for a
- * checkpoint only if the computed roots equal the proposed ones.
+ * A node that holds the heads also holds their ancestors, so it can compute both roots itself. A steward (a member who
+ * votes on decisions) votes for a checkpoint only if the computed roots equal the proposed ones.
  */
 export interface Checkpoint {
   readonly kind: 'checkpoint';

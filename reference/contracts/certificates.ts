@@ -180,15 +180,18 @@ export interface OpenReplacement extends Replaced {
   /** Its proposer, and the stewards who approve it. */
   readonly supporters: readonly Did[];
   /**
-   * Whether this replacement does not hold up the list. That is so if no supporter is in the list or is this steward,
-   * and the stewards who do not support the replacement are a quorum.
+   * Whether the list can be approved in spite of this replacement. That needs all three conditions:
+   *
+   * - The list contains no supporter.
+   * - This steward is not a supporter.
+   * - The stewards in office who are not supporters are a quorum.
    */
   readonly isOverruled: boolean;
 }
 
 /**
- * Credit that a notice promises. A grant follows for each account that the notice is about, unless the account already
- * has credit in this currency.
+ * Credit that a notice (a fact that the stewards decided) promises. A grant follows for each account that the notice is
+ * about, unless the account already has credit in this currency.
  */
 export interface PromisedCredit {
   readonly currency: string;
@@ -304,15 +307,15 @@ export interface CouncilView {
   readonly open: readonly OpenProposal[];
   /** This steward's recent proposals that will not be certified. */
   readonly passedOver: readonly ProposalView[];
-  /** The proposals of all stewards that ordering will not certify, the oldest first. */
+  /** The proposals that ordering will not certify, whichever steward made them, the oldest first. */
   readonly dropped: readonly PassedOver[];
   /** The proposals that their proposers have withdrawn, the oldest first. */
   readonly withdrawn: readonly PassedOver[];
   /** Open checkpoints that a newer checkpoint covers. Nodes skip them, but a person can still vote for one. */
   readonly covered: readonly ProposalView[];
   /**
-   * Proposals that were made under ordering, before the stewards began to vote directly. They keep their approvals, but
-   * get no more while the stewards vote directly.
+   * Proposals that were made under ordering, before the stewards began to vote directly (without ordering). They keep
+   * their approvals, but get no more while the stewards vote directly.
    */
   readonly suspended: readonly ProposalView[];
   /** The id of the newest open proposal that this steward has voted for. */

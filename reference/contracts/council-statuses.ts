@@ -18,7 +18,10 @@ export const PROPOSE_STATUSES = [
    */
   'council_unheard',
   'already_proposed',
-  /** The stewards vote directly, and this one has already voted for another proposal with this number. */
+  /**
+   * The stewards vote directly (without `ordering.ts`), and this one has already voted for another proposal with this
+   * number.
+   */
   'already_voted',
   'decision_invalid',
   /** All entries that this node holds are already settled. */
@@ -54,7 +57,7 @@ export const REOPEN_STATUSES = [
   'council_stopped',
   'council_behind',
   'council_unheard',
-  /** No binding vote blocks a decision. */
+  /** No binding vote (a steward's one vote for a number) blocks a decision. */
   'council_not_blocked',
   'already_reopened',
 ] as const;
@@ -83,7 +86,7 @@ export const ABSTENTIONS = [
   'checkpoint_wrong',
   /** The proposal is about an added currency that this node does not follow. Other stewards vote on it. */
   'not_followed',
-  /** The proposal results from a notice that other stewards voted for. Their nodes vote on it. */
+  /** The proposal results from a notice (a certified fact) that other stewards voted for. Their nodes vote on it. */
   'others_vote',
   /** The checkpoint chooses a branch of a fork. A person must decide that. */
   'decides_a_fork',

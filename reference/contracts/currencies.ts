@@ -1,6 +1,7 @@
 /**
- * The currencies of a network, as one node sees them. The stewards may add currencies after the founding. A node
- * chooses which currencies it _follows_, and keeps a ledger for an added currency only if it follows it.
+ * The currencies of a network, as one node sees them. The stewards (the members who decide for it) may add currencies
+ * after the founding. A node chooses which currencies it _follows_, and keeps a ledger for an added currency only if it
+ * follows it.
  */
 import type { Checkpoint, Decision, ProposeStatus, Ruling } from './certificates.ts';
 import type { Currency } from './genesis.ts';
@@ -25,8 +26,8 @@ export interface CurrencyView extends Currency {
  * Makes decisions about entries, in the form that `council.propose` takes.
  *
  * - For a founding currency, the result is the decision itself.
- * - For an added currency, the result is a notice that carries the decision. It changes only the ledger of that
- *   currency.
+ * - For an added currency, the result is a notice (a ruling used as an envelope) that carries the decision. It changes
+ *   only the ledger of that currency.
  */
 export interface EntryDecisions {
   /**

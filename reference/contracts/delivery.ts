@@ -22,7 +22,7 @@ export interface SyncReport {
  * The delivery functions of a node. Those that wait reject with the fault `node_not_running` if the node stops first.
  */
 export interface NodeDelivery {
-  /** This node's unconfirmed payments in a ledger, even if the node has stopped following its currency. */
+  /** The unconfirmed payments of this node's key in a ledger, even if the node has stopped following that currency. */
   unconfirmed(topic: Topic): ReadonlySet<RecordId>;
   /**
    * Waits until all records that this node has signed in ledgers so far are confirmed. Resolves with false on timeout.

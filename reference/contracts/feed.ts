@@ -1,5 +1,6 @@
 /**
- * The change feed of an account: its entries and rulings, in the order in which this node learned of them.
+ * The change feed of an account: its entries and rulings (decisions on disputes), in the order in which this node
+ * learned of them.
  *
  * An account's history is in the order of signing, so a payment that arrives late appears among the old ones. In the
  * feed it comes last. An item is the present state of an entry, and is repeated if that state may have changed. A
@@ -14,7 +15,7 @@ import type { SignedRecord } from './records.ts';
 /** Which feed to read, and from where. */
 export interface FeedQuery {
   readonly topic: Topic;
-  /** The feed has the entries and rulings that involve one of these accounts. */
+  /** The feed has the entries that involve one of these accounts, and the rulings that change the balance of one. */
   readonly accounts: readonly Did[];
   /** The cursor of an earlier page. Without it, the feed begins with the first record. */
   readonly after: string | undefined;

@@ -47,7 +47,10 @@ export interface FrameDecoder {
 
 /** Layer 2: encodes messages as frames, and decodes frames. */
 export interface Frames {
-  /** Encodes one frame. The caller must pass a message that has a canonical form and is not too large, or it throws. */
+  /**
+   * Encodes one frame. The caller must pass a message that has a canonical form and is not too large. Any other message
+   * is a bug of the caller, so `encode` throws.
+   */
   encode(message: Message): Uint8Array;
   decoder(): FrameDecoder;
   /**

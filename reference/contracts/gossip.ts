@@ -65,7 +65,7 @@ export interface Gossip {
      */
     readonly own?: number;
   };
-  /** The waiting records, oldest first. Without this method, the node cannot list them (see `replicas.ts`). */
+  /** The waiting records, oldest first. Without this method, the command `node compare` cannot list them. */
   waitingRecords?(): readonly SignedRecord[];
 
   /**
@@ -149,8 +149,10 @@ export interface GossipOptions {
   readonly random: () => number;
   readonly settings: GossipSettings;
   /**
-   * Whether something outside the topic refers to a record. Gossip keeps such a record as if it were the parent of
-   * another author's record, however many children its `previous` has. By default, false for every record.
+   * Whether something outside the topic refers to a record. By default, false for every record.
+   *
+   * Gossip normally keeps only two records of an author with the same `previous`. This limit does not apply to a record
+   * for which `isNamed` is true, or on which a record of another author depends.
    */
   readonly isNamed?: (id: RecordId) => boolean;
   /**

@@ -12,8 +12,8 @@ export const GROUP_SIZE_DEFAULT = 100;
 /** Maximum number of levels, including level 0, which has all agents. */
 export const LEVELS_MAX = 3;
 /**
- * The default number of super-peers of a group. If 10 % of the agents have crashed, an update misses about a fifth of
- * the swarm with one super-peer for each group, and no running agent with five.
+ * The default number of super-peers of a group. If 10 % of the agents have crashed and each group has one super-peer,
+ * an update misses about a fifth of a large swarm. With five, it reaches almost every running agent.
  */
 export const AMBASSADORS_DEFAULT = 5;
 
