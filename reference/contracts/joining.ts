@@ -1,8 +1,9 @@
 /**
  * The topic and the limits for requests to join a cooperative.
  *
- * A newcomer publishes a note in a public topic, and the text of the note is the name that the newcomer wants. The note
- * gives no rights: a steward reads it, and proposes to admit the key that signed it.
+ * A newcomer publishes a note (a signed text) in a public topic, and the text is the name that the newcomer wants. The
+ * note gives no rights. A steward (a member who votes on decisions) reads it, and proposes to admit the key that signed
+ * it.
  */
 import type { Topic } from './identifiers.ts';
 import type { TopicPolicy } from './topics.ts';

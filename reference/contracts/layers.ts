@@ -36,10 +36,13 @@ export interface Layers {
   readonly hierarchy: CreateHierarchy; // lab 13
 }
 
-/** The name of a layer, as `npm run lab` uses it, for example to run a learner's layer inside a node (a graft). */
+/** The name of a layer, as `npm run lab` uses it. */
 export type LayerName = keyof Layers;
 
-/** The layers of a node: the council, which has no lab, and all layers of the course except hierarchy. */
+/**
+ * The layers of a node: all layers of the course except hierarchy, and the council (decisions by vote), which has no
+ * lab.
+ */
 export type NodeLayers = Pick<
   Layers,
   | 'content'

@@ -9,7 +9,8 @@
  * a quorum. This ledger waits for no quorum, and only detects a double spend.
  *
  * One function, the fold `F`, takes a set of records that includes all their ancestors. It computes standings (whether
- * a fork excludes a record), balances, tips and conflicts. The ledger uses `F` in two ways:
+ * a fork excludes a record), balances, tips (the last records of each author's chain) and conflicts. A record _counts_
+ * if it is accepted and no fork excludes it. The ledger uses `F` in two ways:
  *
  * ```text
  * verdict of record e = check(e, F(causal history of e))
@@ -19,8 +20,9 @@
  * A verdict is final, and is the same on every node. The state depends only on the set of records, never on the order
  * of their arrival.
  *
- * The causal history of `e` contains all records that `e` reaches through `previous` and `parents`. It also contains
- * the newest certificate that `e` or one of these records refers to, and all earlier certificates.
+ * A _certificate_ is a decision of the council (the members who vote), such as a grant, a checkpoint or a ruling. The
+ * causal history of `e` contains all records that `e` reaches through `previous` and `parents`. It also contains the
+ * newest certificate that `e` or one of these records refers to, and all earlier certificates.
  *
  * From these certificates, a verdict uses only the grants. A grant adds credit and never removes any. Checkpoints
  * decide forks, and rulings change balances, but both affect only the state of a node. So no verdict ever changes.
@@ -203,7 +205,7 @@ export interface Ledger {
 
   /**
    * Removes a surplus child of a fork: gossip keeps only a few children of one record (see the effect `forget`). No
-   * other record refers to it, so no verdict changes.
+   * other record refers to the removed one, so no verdict changes.
    */
   forget(id: RecordId): void;
 
@@ -248,7 +250,10 @@ export interface Ledger {
 
   /** The balance of an account, in minor units. 0 if no record names the account. */
   balance(topic: Topic, account: Did): bigint;
-  /** The balance of every account that a counting record has ever named, sorted by DID. */
+  /**
+   * The balances of the accounts that a counting record or a ruling names, sorted by DID. An account is left out if no
+   * ruling names it and forks exclude all records that do.
+   */
   balances(topic: Topic): ReadonlyMap<Did, bigint>;
   /** The balances that people see in place of `balances`, if a learner's ledger runs beside this one. */
   shownBalances?(topic: Topic): ReadonlyMap<Did, bigint> | undefined;
@@ -257,8 +262,8 @@ export interface Ledger {
   provided?(topic: Topic, account: Did): bigint;
 
   /**
-   * The tips of all chains, or of the chains of `authors`, sorted. A tip is a record of a chain without a child in that
-   * chain. An `unlinked` record belongs to no chain. A forked chain has several tips.
+   * The tips of all chains, or of the chains of `authors`, sorted. A tip is a record that has no child in its own
+   * chain, so a forked chain has several. An `unlinked` record belongs to no chain, and is neither a tip nor a child.
    */
   tips(topic: Topic, authors?: ReadonlySet<Did>): ReadonlyMap<Did, readonly RecordId[]>;
   /** All forks, or the forks of `authors`, sorted by author, then by `previous`. */

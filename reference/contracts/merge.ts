@@ -1,8 +1,9 @@
 /**
  * The merge report of layer 9 (quarantine): shows people what happened to each entry of a batch.
  *
- * A batch has the entries that a node receives in one step. If the same entries arrive in different batches, the
- * reports differ. The ledger is still the same, because its state depends only on the set of entries.
+ * A batch has the entries that a node receives or signs in one step (the handling of one input). If the same entries
+ * arrive in different batches, the reports differ. The ledger is still the same, because its state depends only on the
+ * set of entries.
  */
 import type { Did, RecordId, Topic } from './identifiers.ts';
 import type { QuarantineItem } from './quarantine-item.ts';

@@ -150,7 +150,10 @@ export interface NodeTags {
 /** Why a note was not signed. */
 export type PublishStatus = 'topic_reserved' | 'topic_unknown' | 'not_permitted';
 
-/** Why a payment was not signed. `key_replaced`: the stewards have replaced the key of this node. */
+/**
+ * Why a payment was not signed. `key_replaced`: the stewards (the members who vote on decisions) have replaced the key
+ * of this node.
+ */
 export type PaymentStatus = 'currency_unknown' | 'key_replaced' | Exclude<LedgerStatus, 'accepted'>;
 
 /** Why a dispute was not signed. */
@@ -339,8 +342,8 @@ export interface Node extends NodeCurrencies, NodeDelivery, NodeReplicas {
   /** The total that others have paid to an account, as `credit` counts it. 0 if the ledger does not report that. */
   provided(topic: Topic, account: Did): bigint;
   /**
-   * The entries that name an account, oldest first. `since` is the earliest timestamp, and `count` keeps only the last
-   * entries of that list.
+   * The entries that name an account, oldest first. Entries with a timestamp before `since` are left out. Of the
+   * others, only the last `count` are returned.
    */
   history(topic: Topic, account: Did, since?: number, count?: number): readonly HistoryRow[];
   /**

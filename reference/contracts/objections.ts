@@ -1,9 +1,10 @@
 /**
  * The formats of a dispute's `reason` for disputes that are not about the entry in their field `entry`.
  *
- * The ledger needs them because verdicts ignore checkpoints. After the stewards have decided a fork, the later entries
- * of its author count. But in the causal history of any record, the fork still excludes these entries. So the ledger
- * refuses a dispute that names one of them.
+ * The format of `reasonAbout` exists because verdicts ignore the decisions on forks (checkpoints). After the stewards
+ * (the members who vote) have decided a fork, the later entries of its author affect the balances. But in the causal
+ * history of any record, from which its verdict follows, the fork still excludes these entries. So the ledger refuses a
+ * dispute that names one of them.
  *
  * To dispute such an entry, the filer takes three steps:
  *
@@ -19,9 +20,9 @@ import type { DisputeBody } from './records.ts';
 /** The `reason` of a dispute that a steward's node files only so that a ruling can end it. */
 export const NO_OBJECTION = 'carries a decision of the stewards, and objects to nothing';
 /**
- * The prefix of a notice, which is a decision of the stewards about a new name, currency or key. A dispute whose
- * `reason` has this prefix is not an objection. The founder's node files such a dispute, and later proposes the notice
- * in it.
+ * The prefix of a notice: a decision of the stewards, such as a new name, currency or key, in the form of a ruling. A
+ * dispute whose `reason` has this prefix is not an objection. The founder's node files such a dispute, and later
+ * proposes the notice that the `reason` contains.
  */
 export const NOTICE_FORM = 'icn/notice/1 ';
 const FORM = 'icn/about/1 ';

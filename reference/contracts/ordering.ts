@@ -1,7 +1,7 @@
 /**
- * The contract of ordering: the consensus in which the stewards agree on the next certificate, before anybody signs a
- * vote that cannot be taken back. Certificates are numbered, and "number" in this file means the number of a
- * certificate.
+ * The contract of ordering: the consensus in which the stewards (the members of the council) agree on the next
+ * certificate, before anybody signs a vote that cannot be taken back. A certificate is a decision with the votes of a
+ * quorum. Certificates are numbered, and "number" in this file means the number of a certificate.
  *
  * 1. A steward makes a _motion_, and stewards _approve_ it. A steward may make and approve any number of motions.
  * 2. The nodes of the stewards run rounds of _prevotes_ and _precommits_. They choose one proposal for the next number,
@@ -9,9 +9,9 @@
  * 3. Each node signs its _binding vote_ for that proposal, so these votes do not split. A quorum of them is a
  *    certificate.
  *
- * The records of the first two stages are proposals and votes whose `epoch` holds a _tag_. No council ever reaches such
- * an epoch. So a node of an earlier version, which has no ordering, stores these records and relays them, but never
- * counts them.
+ * The records of the first two stages are proposals and votes whose `epoch` holds a _tag_. A real epoch counts the
+ * changes of stewards, and never gets as high as a tag. So a node of an earlier version, which has no ordering, stores
+ * these records and relays them, but never counts them.
  */
 import type { Decision, ProposalBody, VoteBody } from './bodies.ts';
 import type { Did, RecordId } from './identifiers.ts';
@@ -35,8 +35,8 @@ export const STEPS = [
   /** The second vote of a round. The index is the round. */
   'precommit',
   /**
-   * The author agrees to reopen this number. It gives up its binding proposal and vote for the number as soon as
-   * `index` stewards, and at least a quorum, have agreed.
+   * The author agrees to reopen this number, as a way out of split binding votes. It gives up its binding proposal and
+   * vote for the number as soon as `index` stewards, and at least a quorum, have agreed.
    */
   'reopening',
   /** The author takes back its own proposal, which the vote names. */
@@ -106,7 +106,9 @@ export interface AgendaItem {
 export interface OrderingInput {
   /** Whether this node has checked that a decision may be the next certificate. */
   readonly isValid: (decision: Decision) => boolean;
-  /** The ids of the checkpoints on the agenda that a newer checkpoint covers, so that they can be skipped. */
+  /**
+   * The ids of the checkpoints on the agenda that can be skipped, because another checkpoint covers all their entries.
+   */
   readonly covered?: () => ReadonlySet<RecordId>;
   /** The milliseconds since the first call with this timer name. The time goes on while the node is stopped. */
   readonly elapsedMs: (timer: string) => number;

@@ -12,8 +12,8 @@ import { RETENTION_DEFAULT, type TopicPolicy } from './topics.ts';
 export const ADDRESS_TOPIC: Topic = 'murmuration:addresses';
 
 /**
- * The policy of the topic. A note is valid until its author moves, so in practice only the number of records is
- * limited. Membership decides who may take part. No access rule can express that, so
+ * The policy of the topic. A note is valid until its author's addresses change, so in practice only the number of
+ * records is limited. Membership decides who may take part. No access rule can express that, so
  * `node/peer-exchange/participants.ts` checks it.
  */
 export const ADDRESS_POLICY: TopicPolicy = {

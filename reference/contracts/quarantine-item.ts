@@ -55,7 +55,7 @@ export const statusesOf = (reason: QuarantineReason): readonly QuarantineStatus[
     (status): status is QuarantineStatus => REASON_OF[status] === reason,
   );
 
-/** A refused claim or a displaced entry, without its content. */
+/** A refused claim or a displaced entry (one that a fork has excluded later), without its content. */
 export interface QuarantineItem {
   /** The key of the item: the SHA-256 of the claim's canonical bytes and the reason. */
   readonly key: string;

@@ -1,6 +1,6 @@
 /**
- * Layer 9, quarantine: reports the ledger's decisions on each batch, and keeps refused and displaced records for the
- * operator.
+ * Layer 9, quarantine: reports the ledger's decisions on each batch of entries, and keeps refused and displaced records
+ * for the operator. A record is _displaced_ if a fork excludes it after it has affected the balances.
  *
  * The quarantine only informs people. If an item expires or is dropped, the ledger does not change.
  *
@@ -78,7 +78,10 @@ export interface MergeBatch {
 
 /** Layer 9: reports on batches, and keeps refused records. `now` is in milliseconds since 1970. */
 export interface Quarantine {
-  /** Begins a batch. The caller must report each change of the ledger to the batch, and must end it with `close`. */
+  /**
+   * Begins a batch. The caller adds the entries to the ledger itself. It must report each change to the batch, and must
+   * end the batch with `close`.
+   */
   begin(): MergeBatch;
   /** The report on the last batch that had anything new. */
   lastDecision(): MergeDecision | undefined;

@@ -44,9 +44,9 @@ export interface Draft<Kind extends RecordKind = RecordKind> {
    */
   readonly floor?: number;
   /**
-   * The id of a certificate that the author had seen. Only entries have this field. The grants in this certificate and
-   * in all earlier ones count for the entry, and for all records that have the entry in their causal history. The entry
-   * waits until this node holds the certificate with its votes.
+   * The id of a certificate (a decision of the council) that the author had seen. Only ledger entries have this field.
+   * The grants of credit in this certificate and in all earlier ones count for the entry, and for all records that have
+   * the entry in their causal history. The entry waits until this node holds the certificate with its votes.
    */
   readonly certificate?: RecordId;
   readonly body: RecordBodies[Kind];

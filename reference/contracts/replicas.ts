@@ -49,8 +49,8 @@ export interface PeerReplica {
   /** The milliseconds since each kind of `Throttle` last happened on this connection. */
   readonly throttledMsAgo: ReadonlyMap<Throttle, number>;
   /**
-   * Whether the peer has shown that it holds this record, or a later record of the same chain if that chain has no
-   * fork.
+   * Whether the peer has shown that it holds this record. A later record of the same chain also proves that, if the
+   * chain has no fork and the topic keeps all its records.
    */
   holds(record: SignedRecord): boolean;
 }
@@ -88,7 +88,10 @@ export interface Lag {
 
 /** The methods of a node that compare its records with those of its peers. */
 export interface NodeReplicas {
-  /** The open topics that have a name for people to use. A private topic is open only on the nodes of its readers. */
+  /**
+   * The open topics, except the internal topic of peer exchange. A private topic is open only on the nodes of its
+   * readers.
+   */
   replicas(): readonly Replica[];
   /** The lags in the ledgers and in the topic of the council. Sends nothing. */
   lags(): readonly Lag[];

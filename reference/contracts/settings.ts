@@ -30,7 +30,7 @@ export interface PeeringSettings {
   readonly linksMax: number;
 }
 
-/** The settings for the node of a steward. */
+/** The settings for the node of a steward, a member who votes on the network's decisions. */
 export interface CouncilSettings {
   /** With 1, the node votes automatically for checkpoints that it has verified. With 0, people vote. Default: 1. */
   readonly councilVotes: number;

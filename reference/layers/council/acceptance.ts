@@ -1,11 +1,11 @@
 /**
- * Accepts the stewards' certificates for the council layer: applies them to the ledger in their order, and each only if
- * this node agrees with it.
+ * Accepts certificates (decisions with the votes of a quorum of stewards) for the council layer: applies them to the
+ * ledger in their order, and each only if this node agrees with it.
  *
- * A certificate shows what the stewards signed. For a checkpoint that is not enough: the node computes the checkpoint
- * from the same entries, and compares the Merkle roots. If entries are missing, the certificate waits, and so do all
- * later ones. If the roots differ, the node accepts neither this certificate nor any later one. Then too many stewards
- * are Byzantine, or this program has a bug, and a person has to find out which.
+ * A certificate shows what the stewards signed. For a checkpoint, which makes entries final, that is not enough: the
+ * node computes the checkpoint from the same entries, and compares the Merkle roots. If entries are missing, the
+ * certificate waits, and so do all later ones. If the roots differ, the node accepts neither this certificate nor any
+ * later one. Then too many stewards are Byzantine, or this program has a bug, and a person has to find out which.
  */
 import type { Certified, Council, CouncilView } from '#contracts/certificates.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
@@ -43,7 +43,7 @@ export const createAcceptance = ({ chain, ledger, merkle }: AcceptanceOptions): 
   const accepted: Certified[] = [];
   let hindrance: Hindrance | undefined;
   let trusted = 0;
-  /** The missing heads of the checkpoint in the next certificate. */
+  /** The heads (the last covered entries) of the next certificate's checkpoint that the ledger lacks. */
   const awaited = new Set<RecordId>();
 
   const hindranceOf = ({ id, number, decision }: Certified): Hindrance | undefined => {

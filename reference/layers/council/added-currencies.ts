@@ -1,10 +1,11 @@
 /**
- * The council's rules for a currency that the stewards added after the founding. They cover the decisions about its
- * entries: checkpoints, which choose the branch of a fork, and rulings, which end a dispute and move balances.
+ * The council's rules for a currency that the stewards (its voting members) added after the founding. The rules cover
+ * the decisions about entries in that currency: checkpoints, which make entries final and so decide forks, and rulings,
+ * which end a dispute and move balances.
  *
- * Nodes of earlier versions have no such entries, and would wait for them for ever. So a notice (see `notices.ts`)
- * carries the decision: `{"currency": "eur", "decision": {...}}`. A notice has room for 50 heads of a checkpoint, or 20
- * lines of a ruling.
+ * Nodes of earlier versions have no such entries, and would wait for them for ever. So a notice carries the decision:
+ * `{"currency": "eur", "decision": {...}}`. To those nodes, a notice is a ruling that moves nothing (see `notices.ts`).
+ * It has room for 50 heads of a checkpoint, or 20 lines of a ruling.
  */
 import * as z from 'zod';
 import type { Certified, Decision } from '#contracts/certificates.ts';
@@ -45,7 +46,7 @@ const faultIn = (topic: Topic, decision: Decision): string | undefined => {
 /**
  * Makes the rules for added currencies.
  *
- * @param certificates The accepted certificates. The caller appends later ones to the same list.
+ * @param certificates The accepted certificates. The list grows as later ones are accepted.
  */
 export const createAddedCurrencyRules = (
   options: Pick<CouncilLayerOptions, 'self' | 'genesis' | 'content' | 'swarm' | 'isDid'>,
