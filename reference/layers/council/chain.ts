@@ -1,6 +1,9 @@
 /**
  * Builds the council's chain of certificates from proposals and votes, which may arrive in any order.
  *
+ * The stewards are the members who make a network's final decisions. An _office_ is a list of stewards with its quorum,
+ * and each new office begins a new _epoch_.
+ *
  * A certificate is a proposal with the votes of a quorum of the stewards in office. It refers to the certificate before
  * it. Unless too many stewards are Byzantine, two quorums share an honest one, who votes once for each number. Then no
  * number has two certificates (`swarm.quorum` has the arithmetic).
@@ -147,7 +150,10 @@ export const createChain = ({ first, votesMin }: CouncilOptions): Chain => {
     if (others.length > 1) broken = { number, proposals: others.map(({ id }) => id).sort() };
   };
 
-  /** Remembers what a steward signed for a number. Returns true if the record is a new equivocation. */
+  /**
+   * Remembers what a steward signed for a number. Returns true if the record is a new equivocation: the steward's
+   * earlier records of its kind for that number support other proposals.
+   */
   const noteSigned = (record: Proposal | Vote): boolean => {
     const { author: steward, kind } = record;
     const { epoch, number } = record.body;
@@ -226,7 +232,10 @@ export const createChain = ({ first, votesMin }: CouncilOptions): Chain => {
   };
 };
 
-/** The binding proposals for the next number, sorted by id. Only these can become the next certificate. */
+/**
+ * The binding proposals (see `contracts/ordering.ts`) for the next number, sorted by id. Only these can become the next
+ * certificate.
+ */
 export const openIn = ({ office, next, proposals }: Council): readonly ProposalView[] =>
   proposals(office.epoch, next.number).filter(
     ({ state, record }) => state === 'open' && office.stewards.includes(record.author),

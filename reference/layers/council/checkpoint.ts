@@ -1,5 +1,6 @@
 /**
- * Computes and verifies the council's checkpoints. A node uses only its own entries for that, and trusts no other node.
+ * Computes and verifies the council's checkpoints, the decisions that make entries final. A node uses only the entries
+ * that it stores for that, and trusts no other node.
  *
  * A checkpoint covers each author's chain up to one entry, its head. The entries are sorted by id, and the balances by
  * topic and account. So two nodes with the same entries have the same two lists, and the two Merkle roots prove it with

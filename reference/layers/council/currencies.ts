@@ -5,8 +5,9 @@
  * that exists with the same decimals, only `shown` counts. With `credit`, grants for all members follow
  * (`promises.ts`).
  *
- * Nodes may have different Unicode versions. So only the currency code, `name`, decides which currencies exist. The
- * stewards' nodes compare `shown` with the other currencies before they vote.
+ * Nodes with different Unicode versions may disagree on whether two values of `shown` are the same. So only the
+ * currency code, `name`, decides which currencies exist. The stewards' nodes compare `shown` with the other currencies
+ * before they vote.
  */
 import * as z from 'zod';
 import type { CurrencyAdded } from '#contracts/certificates.ts';

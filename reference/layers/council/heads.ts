@@ -1,10 +1,10 @@
 /**
  * Chooses the heads of the checkpoint that this node would propose to the council. A head is the last record that the
- * checkpoint settles in one author's chain.
+ * checkpoint settles (makes final) in one author's chain.
  *
- * Usually that is the end of the chain, unless it is settled already. Only people decide forks, so in a chain with an
- * undecided fork the head is the record before the fork. A person may instead choose a record on one branch, which then
- * becomes the head.
+ * Usually the head is the end of the chain. A chain whose end is settled already gets no head. Only people decide
+ * forks, so in a chain with an undecided fork the head is the record before the fork. A person may instead choose a
+ * record on one branch, which then becomes the head.
  */
 import { HEADS_MAX, type Checkpoint, type NodeCouncil } from '#contracts/certificates.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';

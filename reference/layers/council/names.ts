@@ -2,8 +2,8 @@
  * Reads the notices (certificates that carry a fact) in which the stewards give names to accounts after the founding.
  *
  * The notice is `{"names": [{"account": DID, "name": "Jörg", "look": "jorg"}], "credit": {...}}`. The _look_ is a
- * simplified form of the name, which is equal for names that people would confuse. Nodes may have different Unicode
- * versions, so the notice carries the look, and all nodes compare the same bytes.
+ * simplified form of the name, which is equal for names that people would confuse. Nodes with different Unicode
+ * versions may compute different looks. So the notice carries the look, and all nodes compare the same bytes.
  *
  * A look belongs to one account: founding names come first, then the lowest certificate number. A later claim by
  * another account is ignored. An account may get another name. Then people see the newest one, and can still use the

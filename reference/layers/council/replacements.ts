@@ -5,9 +5,9 @@
  *   2. rulings  one for each currency: the balance goes to NEW
  *   3. grant    NEW may owe what OLD could still spend, because a ruling changes no credit
  *
- * People vote for the notice. The next steps are arithmetic over settled entries and accepted certificates, so every
- * steward's node computes the same decision and can vote for it automatically. If the same notice is certified again,
- * the steps move what OLD has received or paid since.
+ * People vote for the notice (a certificate that carries a fact). The next steps are arithmetic over settled (final)
+ * entries and accepted certificates, so every steward's node computes the same decision and can vote for it
+ * automatically. If the same notice is certified again, the steps move what OLD has received or paid since.
  *
  * An added currency has its own ledger, so its rulings and its grant come after those of the founding currencies. Only
  * nodes that follow the currency can compute them.
@@ -55,7 +55,7 @@ export const newestKey = (account: Did, replacements: ReadonlyMap<Did, Replaced>
   return key;
 };
 
-/** An entry from the history of the old account. */
+/** An entry from the history of the old account. Its author may be another account. */
 export interface OldEntry {
   readonly author: Did;
   readonly sequence: number;
@@ -115,7 +115,8 @@ const leaseAfter = (
       grant.account === replaces && grant.currency === currency && grant.untilSequence >= next,
   );
   /**
-   * Computes the new limits. A certified grant may already have compensated for `ignored`, so it counts that much less.
+   * Computes the new limits. A certified grant may already have compensated for `ignored`, so such a grant is worth
+   * that much less.
    */
   const termsWith = (ignored: bigint): Pick<Grant, 'baseline' | 'cap'> => {
     const worth = leases.map((lease) => {
@@ -161,8 +162,8 @@ const decisionsSince = (
 
 /**
  * Whether a checkpoint should come first, because the old key has entries that count and are not settled. One
- * checkpoint after the notice is enough, unless it had no room for all chains. Any entries that it leaves out are in a
- * fork that people have to decide.
+ * checkpoint after the notice is enough, unless it had no room for all chains. A checkpoint that had room leaves out
+ * only forks, which people have to decide.
  */
 export const isUnsettled = (books: SettledLedgers, replacement: Replacement): boolean =>
   !decisionsSince(books, replacement).some(

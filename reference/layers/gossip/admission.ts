@@ -89,7 +89,10 @@ export const createAdmission = (records: Records, trust: Trust, state: Admission
     return { status: 'waiting', missing: log.missing(record), displaced };
   };
 
-  /** The record's links (`previous` and parents) that are missing, and its certificate if that has no quorum yet. */
+  /**
+   * The record's links (`previous` and parents) that are missing, and the certificate that the record refers to if that
+   * has no quorum yet.
+   */
   const unmetDependencies = (record: SignedRecord): readonly RecordId[] => {
     const links = log.missing(record);
     const { certificate } = record;

@@ -1,5 +1,5 @@
 /**
- * Stores the hash graph of a gossip log without a retention window, as one row of numbers for each record
+ * Stores the hash graph of a gossip log that has no retention window, as one row of numbers for each record
  * (shared/columns/columns.ts).
  *
  * A record links to its `previous` and its parents, and all of these are in the log before it enters. So a link is the

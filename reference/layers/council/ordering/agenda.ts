@@ -96,7 +96,10 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
 
   const approvalsOf = ({ id }: Proposal): readonly Vote[] => approvals.get(id) ?? [];
 
-  /** False for a binding proposal that a node has signed only to order an approved decision, and true for any other. */
+  /**
+   * Whether a proposal is a motion or has an approval. This excludes a binding proposal that a node has signed only to
+   * order an approved decision.
+   */
   const isOriginal = (record: Proposal): boolean =>
     isApprovalOrMotion(record) || approvalsOf(record).length > 0;
 
@@ -186,8 +189,7 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
   };
 
   /**
-   * Divides equal proposals into open and withdrawn ones. A withdrawal ends all of them that its author signed before
-   * it.
+   * Divides equal proposals into open and withdrawn ones. A withdrawal ends all that the same steward signed earlier.
    */
   const divide = (equal: readonly Proposal[]): Pick<Lists, 'open' | 'withdrawn'> => {
     const inForce = equal

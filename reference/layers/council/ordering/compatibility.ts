@@ -1,11 +1,13 @@
 /**
- * Lets the stewards order their decisions (see `contracts/ordering.ts`) while some of them run earlier versions. Such a
- * node signs its binding vote directly, without consensus, so the votes can split.
+ * Lets the stewards order their decisions (see `contracts/ordering.ts`) while some of their nodes run earlier versions.
+ * Such a node signs its binding vote directly, without consensus, so the votes can split.
  *
  * A node that can order announces that before it signs anything else. So a steward who has voted without an
  * announcement runs an earlier version, or is Byzantine. The stewards vote directly only if the remaining ones are
  * fewer than a quorum, which the Byzantine stewards alone cannot cause. Otherwise they order, but sign their proposals
- * in the binding form, which an earlier version can vote for. A quorum can then use up its binding proposals on
+ * in the binding form, which an earlier version can vote for.
+ *
+ * A steward normally signs at most one binding proposal for each certificate number, so a quorum can use them up on
  * decisions that nobody approves. In that case a node signs another one. This is safe, because only votes make a
  * certificate.
  *
@@ -43,7 +45,7 @@ export interface Compatibility {
   reopenings(): readonly Reopening[];
   reopeningOf(steward: Did): Reopening | undefined;
   /**
-   * Whether a quorum of stewards has no first binding proposal left for a number. The remaining stewards cannot be
+   * Whether a quorum of stewards has used up its binding proposals for a number. The remaining stewards cannot be
    * relied on, because they may be Byzantine or never return.
    */
   areProposalsUsedUp(epoch: number, number: number): boolean;
@@ -65,7 +67,10 @@ export const createCompatibility = (
   /** The agreements to reopen, by certificate number and then by steward. */
   const agreements = new Map<number, Map<Did, Vote | Proposal>>();
 
-  /** Whether a steward signed a binding record while there were several stewards. A sole steward never announces. */
+  /**
+   * Whether a steward signed a binding record while there were several stewards. A sole steward never announces, so a
+   * record from such a time shows nothing about the version.
+   */
   const isEarlier = (steward: Did): boolean =>
     [...(epochs.get(steward) ?? [])].some(
       (epoch) => (chain.officeOf(epoch)?.stewards.length ?? 0) > 1,

@@ -4,7 +4,7 @@
  *
  * A steward who has given a binding vote is _tied_ to that proposal, and can support nothing else. So the vote counts
  * as the steward's prevote and precommit in round 0, and the others can finish a decision together with a node of an
- * earlier version.
+ * earlier version. The tie ends if the stewards _reopen_ the number, that is, agree to vote again (compatibility.ts).
  */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import { tagOf, type Step } from '#contracts/ordering.ts';
@@ -61,9 +61,9 @@ export const createTally = (
       : chain.voteOf(steward, chain.office.epoch, chain.next.number);
 
   /**
-   * A tie stops counting once a reopening no longer needs the agreement of `steward`, because `voter` may then have
-   * voted again on the other side of a partition. That is the case if `steward` has agreed, or if `voter` has agreed to
-   * a reopening by fewer than all stewards. In the second case more than `faultsMax` must have agreed, so that
+   * Once a reopening no longer needs the agreement of `steward`, `voter` may have voted again on the other side of a
+   * partition, so the tie stops counting. That is the case if `steward` has agreed, or if `voter` has agreed to a
+   * reopening that needs fewer than all stewards. In the second case more than `faultsMax` must have agreed, so that
    * Byzantine stewards alone cannot take ballots back.
    */
   const countsTie: Tally['countsTie'] = (steward, voter) => {

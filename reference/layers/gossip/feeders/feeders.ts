@@ -23,7 +23,10 @@ import { wishIn, withWish, type Wish } from './wish.ts';
 export const FEEDERS = 3;
 /** A node chooses feeders once this many subscribers have sent a wish. With fewer, random pushes cost little more. */
 export const CANDIDATES_MIN = 8;
-/** The delay from a change to the next choice of feeders. They have this long to announce a fetched record. */
+/**
+ * The delay from a change to the next choice of feeders. The current feeders have this long to announce a fetched
+ * record.
+ */
 export const REVIEW_MS = 1_000;
 
 /** The feeders of this node in one topic. A method that returns effects may set the timer `feeders`. */
@@ -38,9 +41,9 @@ export interface Feeders {
   stamp(peer: Did, nonce: string): string;
   /** Reads the wish of a peer from the nonce of its digest. */
   onDigest(peer: Did, nonce: string): Effect[];
-  /** Reports that a peer has joined or left. */
+  /** The caller must call this when a peer has joined or left. */
   onPeersChanged(): Effect[];
-  /** Reports that a record was missing, and was fetched from this peer. */
+  /** Handles a record that was missing, and was fetched from `peer`. */
   onFetched(peer: Did, id: RecordId): Effect[];
   onAnnounce(peer: Did, message: Announce): void;
   /** Chooses the feeders, and sends the wishes that have changed. `sendDigest` may be rate-limited and send nothing. */

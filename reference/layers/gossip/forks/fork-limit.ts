@@ -35,7 +35,10 @@ export const surplusReason = ({ previous }: SignedRecord): string =>
   `${SIBLINGS_KEPT} smaller children of ${previous ?? 'the start'} prove the fork already`;
 
 export const createForkLimit = (log: Log, waiting: WaitingRoom, isNamed: IsNamed): ForkLimit => {
-  /** Whether a record is surplus. Another author's waiting record makes it needed only if that lacks nothing else. */
+  /**
+   * Whether a record is surplus. A waiting record of another author makes a child needed only if the waiting record
+   * lacks nothing else.
+   */
   const isSurplus = ({ id, author, previous }: SignedRecord): boolean => {
     const smaller = log.children(author, previous).filter((sibling) => sibling < id);
     return smaller.length >= SIBLINGS_KEPT && !waiting.unblocksOthers(id, author, isNamed);
