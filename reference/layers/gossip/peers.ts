@@ -26,7 +26,7 @@ export interface Peer {
 
   /** The time before which we must not pull from the peer, because it was busy and has asked us to wait. */
   retryAfter: number;
-  /** A search that the busy peer did not answer. It is kept, because comparing version vectors would not repeat it. */
+  /** A query that the busy peer did not answer. It is kept only if comparing version vectors would not repeat it. */
   pausedQuery: PullQuery | undefined;
   /** The last query for gaps in the retention window, and the value of `gapsOpened` at that time. */
   gapQuery: { readonly gapsOpened: number; readonly query: PullQuery } | undefined;

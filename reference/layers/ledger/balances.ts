@@ -88,7 +88,10 @@ const post = (nets: readonly Net[], sign: 1 | -1, changes: Changes): void => {
   }
 };
 
-/** Notes that the standing of a row has changed. A second change within the same call cancels the first. */
+/**
+ * Notes that a row (the number of a record) has begun or stopped standing. A second change within the same call cancels
+ * the first.
+ */
 const toggle = (displaced: Set<LinkedRow>, row: LinkedRow): void => {
   if (!displaced.delete(row)) displaced.add(row);
 };
@@ -115,14 +118,17 @@ export const rebook = (rows: Rows, chain: Chain, frontier: Frontier, changes: Ch
   for (const row of pathTo(rows, to, common)) applyRow(rows, row, changes);
 };
 
-/** Adds the nets of a ruling of the stewards to the balances. No fork affects them. */
+/** Adds the nets of a ruling (a certified decision on a dispute) to the balances. No fork affects them. */
 export const applyRuling = (nets: readonly Net[], changes: Changes): void => {
   for (const { account, amount } of nets) account.ruled += amount;
   for (const { account } of nets) account.rulings += 1;
   post(nets, 1, changes);
 };
 
-/** Builds the result of a call. A record that got its verdict in this call does not count as displaced. */
+/**
+ * Builds the result of a call. A record that got its verdict in this call is not displaced, because it had no standing
+ * before.
+ */
 export const summarise = (rows: Rows, { verdicts, displaced, before }: Changes): LedgerChange => {
   for (const { id } of verdicts) displaced.delete(rows.ids.rowOf(id) ?? ROOT);
   const balances = [...before].filter(([{ balance }, earlier]) => balance !== earlier);

@@ -76,7 +76,10 @@ export const leadsTo = (rows: Rows, row: LinkedRow, end: LinkedRow): boolean => 
   return sequence <= rows.sequences.at(end) && ancestorAt(rows, end, sequence) === row;
 };
 
-/** The rows from `end` back to `before`, without `before`. The caller must pass ROOT or a row on the path to `end`. */
+/**
+ * The rows from `end` back to `before`, without `before`. As `before`, the caller must pass ROOT or a row on the path
+ * to `end`.
+ */
 export const pathTo = (rows: Rows, end: LinkedRow, before: LinkedRow = ROOT): LinkedRow[] => {
   const path: LinkedRow[] = [];
   for (let row = end; row !== before; row = rows.previous.at(row)) path.push(row);

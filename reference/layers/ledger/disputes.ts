@@ -75,7 +75,7 @@ export const createDisputes = (rows: Rows, stands: (entry: StoredEntry) => boole
   const refunds = new Map<RecordId, Set<RecordId>>();
   const ruled = new Set<RecordId>();
 
-  /** Whether a record counts, comes from another party of the disputed entry, and pays something to the filer. */
+  /** Whether a record is accepted and stands, comes from another party of the disputed entry, and pays the filer. */
   const isRefund = (refund: StoredEntry, entry: StoredEntry, { filer, topic }: Filed): boolean => {
     const chain = refund.chain;
     if (chain?.topic !== topic || chain.author === filer || !isParty(entry, chain.author)) {

@@ -1,6 +1,6 @@
 /**
- * Inserts a validated record as a row of the incremental ledger, and removes it again. Neither changes a balance: the
- * caller must call `rebook` (balances.ts) afterwards.
+ * Inserts a validated record as a row of the incremental ledger, and removes it again. Neither changes a balance: if
+ * the record's chain has changed, the caller must call `rebook` (balances.ts) afterwards.
  *
  * A record that correctly follows its `previous` (`isLinked`) becomes part of its author's chain, whatever its verdict
  * is. A refused record uses up its sequence number, and changes no balance.
@@ -47,7 +47,8 @@ export const insert = (
   }
   rows.netStarts.push(rows.netAccounts.length);
   indexRow(rows, row, chain);
-  // The stored vector includes the record itself, which is in the causal history of every record that links to it.
+  // The stored frontier vector includes the record itself, because every record that links to this one has it in its
+  // causal history.
   if (chain) vector[chain.index] = join(rows, vector[chain.index]!, row);
   rows.vectors.push(vector);
   return row;

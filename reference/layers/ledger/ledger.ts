@@ -113,8 +113,8 @@ export const ledgerWith =
       for (const removed of remove(rows, row)) disputes.forget(removed);
       if (!chain) return;
       settlement.onRowsRemoved(chain);
-      // Gossip removes only surplus children of a fork. Under the default rule these never stand, so no balance
-      // changes. Under another rule a balance may change.
+      // From a ledger, gossip removes only the surplus branches of a fork, which it does not need as evidence. Under
+      // the default rule their records never stand, so no balance changes. Under another rule a balance may change.
       rebook(rows, chain, settlement.frontierOf(chain), createChanges());
     };
 
@@ -130,7 +130,10 @@ export const ledgerWith =
 
     // --- Decisions of the stewards ----------------------------------------------------------------
 
-    /** Settles a chain up to this record, which a checkpoint names. The record itself may arrive later. */
+    /**
+     * Settles a chain up to this record, which a checkpoint names: no fork can exclude that part any more. The record
+     * itself may arrive later.
+     */
     const settle = (id: RecordId, changes: Changes): void => {
       const entry = findEntry(rows, id);
       const frontier = settlement.markCheckpointed(id, entry);

@@ -1,10 +1,11 @@
 /**
  * Credit limits in the incremental ledger: how much an account may owe.
  *
- * A limit comes from a _grant_. It is the grant's baseline, plus one unit for every twenty that the account has
- * provided to others, but at most the grant's cap. A grant is a lease: it is valid up to a given sequence of the
- * account's chain. The genesis (the network's founding document) has the first grants, and certificates of the stewards
- * add more. The grant of a certificate applies to a record that has the certificate in its causal history.
+ * A limit comes from a _grant_. The limit is the grant's baseline, plus one unit for every twenty that others have paid
+ * to the account (`provided`), but at most the grant's cap. A grant is a lease: it is valid up to a given sequence of
+ * the account's chain. The genesis (the network's founding document) has the first grants, and certificates of the
+ * stewards (the members who make final decisions) add more. The grant of a certificate applies to a record that has the
+ * certificate in its causal history.
  *
  * If several grants apply, the highest limit counts, so an author gains nothing by hiding a certificate. If none
  * applies, the account may owe nothing.
@@ -35,7 +36,8 @@ export interface Limits {
   /** How much the account may owe, in minor units. The result is never negative. */
   limitOf(query: LimitQuery): bigint;
   /**
-   * Adds a certificate. The caller must add them in the order of their numbers, from 1 and without a gap, or it throws.
+   * Adds a certificate. The caller must add certificates in the order of their numbers, from 1. Any other number
+   * throws.
    */
   learn(certificate: Certified): void;
   /** The number of a certificate, or undefined if it was not passed to `learn`. */

@@ -1,6 +1,6 @@
 /**
- * Settlement in the incremental ledger: computes the frontier of a chain (frontier.ts), taking the checkpoints of the
- * stewards into account.
+ * Settlement in the incremental ledger: computes the frontier of a chain (frontier.ts), taking into account the
+ * checkpoints of the stewards (the members who make final decisions).
  *
  * A checkpoint names the heads of some chains. A head and the records before it are _settled_: they stand (no fork
  * excludes them) in every later state, whatever the ids of conflicting records are. So the frontier is the join of only

@@ -29,7 +29,7 @@ export const ROOT: LinkedRow = 0;
 /** The value in `Rows.previous` for a record that is not part of a chain. */
 export const UNLINKED = -1;
 
-/** The last row of a chain that stands (no fork excludes it), negated if a fork ends the chain there (frontier.ts). */
+/** The last row that stands (no fork excludes it) in a chain, negated if a fork ends the chain there (frontier.ts). */
 export type Frontier = number;
 
 /** An amount in minor units. It is a `number` where that is exact, because a `bigint` takes four times the memory. */
@@ -59,7 +59,8 @@ export interface Rows {
   /** The number of the newest certificate that the record or one of its ancestors names, or 0. */
   readonly certificateNumbers: Column<Int32Array>;
   /**
-   * The nets (see `Net`) of all records, whether they count or not. Those of a row begin at its value in `netStarts`.
+   * The nets (see `Net`) of all records, also of those that do not count (refused, or excluded by a fork). The nets of
+   * a row begin at its value in `netStarts`.
    */
   readonly netAccounts: Account[];
   readonly netAmounts: Amount[];

@@ -40,7 +40,7 @@ export interface Past {
   readonly certificateNumber: number;
 }
 
-/** An account's credit, and how much the account had provided to others. */
+/** An account's credit, and the total that others had paid to the account. */
 interface CreditDetails extends Credit {
   readonly provided: bigint;
 }
@@ -116,7 +116,8 @@ interface CreditQuery {
 }
 
 /**
- * The balance and the limit for an account's next record. The balance is what others paid to it minus what it spent.
+ * The balance and the limit for an account's next record. The balance is what the account has received from others,
+ * minus what it has spent.
  */
 export const creditAfter = (
   { topics, rows, limits }: LedgerState,

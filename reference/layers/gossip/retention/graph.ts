@@ -9,7 +9,10 @@ import type { RecordId, Topic } from '#contracts/identifiers.ts';
 import { linksOf } from '#contracts/records.ts';
 import { clockOf, type LogEntry } from '../log-entry.ts';
 
-/** The depth of a record with these links. `least` is a lower bound, in case some linked records are not held. */
+/**
+ * The depth (Lamport clock) of a record with these links. `least` is a lower bound, in case some linked records are not
+ * held.
+ */
 export const depthAbove = (links: readonly LogEntry[], least = 0): number =>
   links.reduce((deepest, { depth }) => Math.max(deepest, depth + 1), least);
 
@@ -78,7 +81,7 @@ export const createGraph = <Entry extends LogEntry>(topic: Topic) => {
   };
 };
 
-/** The empty list that all entries without dependents share. It must not be mutated. */
+/** The empty list of dependents that all new entries share. It must not be mutated. */
 export const NO_IDS: readonly RecordId[] = [];
 /** `append` copies lists shorter than this, because `push` reserves room for 17 ids and most lists have one. */
 const EXACT_LENGTH_MAX = 8;

@@ -33,7 +33,7 @@ export interface WindowChain {
 /** The fields that a chain needs of a record, whether or not the record is held. */
 type Seen = Pick<SignedRecord, 'author' | 'sequence' | 'id' | 'floor'>;
 
-/** Chains without a held record are forgotten if there are this many more chains than held records. */
+/** How many more chains than held records there may be, before chains without a held record are forgotten. */
 const EMPTY_CHAINS_MAX = 10_000;
 
 export const createWindowChains = () => {

@@ -1,11 +1,11 @@
 /**
- * The log that gossip keeps for a topic with a retention window, which is a topic that removes old records.
+ * The log that gossip keeps for a topic with a retention window. Such a topic removes old records.
  *
- * It differs from topic-log.ts in three ways:
+ * This log differs from topic-log.ts in three ways:
  *
  * - The oldest records are removed, beginning with the author who has the most records.
- * - A link may lead to a record outside the window: one that was removed (`evict`), one for which, according to its
- *   author, no node needs to wait (`floor`), or one that did not arrive in time (`pass`).
+ * - A link (`previous` or a parent) may lead to a record outside the window: one that was removed (`evict`), one for
+ *   which, according to its author, no node needs to wait (`floor`), or one that did not arrive in time (`pass`).
  * - A mark of the last removed record of each author remains (window-chains.ts), so that removed records are not
  *   fetched again.
  *
@@ -25,8 +25,8 @@ import { createWindowChains, type WindowChain, type WindowEntry } from './window
 /** A log that can also remove old records, and stop waiting for missing ones. */
 export interface WindowLog extends Log {
   /**
-   * Adds a record like `TopicLog.add`. `depth` is a lower bound for its depth, because its ancestors may have been
-   * removed. By default, the bound is computed from the record's sequence.
+   * Adds a record like `TopicLog.add`. `depth` is a lower bound for its depth (its Lamport clock), because its
+   * ancestors may have been removed. By default, the bound is computed from the record's sequence.
    */
   add(record: SignedRecord, depth?: number): boolean;
   /** Restores a mark after a restart. See `restoreMark` and `marks` in contracts/gossip.ts. */
@@ -53,7 +53,7 @@ export interface WindowLog extends Log {
 /** How many ids of removed or given-up records are remembered, so that they are not requested again. */
 const GONE_MAX = 20_000;
 
-/** The largest depth that a record gets from its sequence alone, which its author chooses. */
+/** The largest depth that a record gets from its sequence alone, because an author can choose any sequence. */
 const DEPTH_CLAIMED_MAX = 1_000_000_000;
 
 /** Makes an empty log. */

@@ -23,7 +23,7 @@ import type { WindowLog } from './window-log.ts';
 export const GAP_MS_MAX = 30_000;
 /** How far ahead of our clock a record may be dated, to allow for clock skew. */
 const AHEAD_MS_MAX = 600_000;
-/** A running node removes a record within seconds after it expires. After this much more time, it is overdue. */
+/** A record that expired longer ago than this is overdue. A running node would have removed it within seconds. */
 const OVERDUE_MS = 60_000;
 /** How long a running node keeps overdue records after its warning. */
 export const GRACE_MS = 600_000;

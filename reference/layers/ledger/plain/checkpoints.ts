@@ -1,6 +1,7 @@
 /**
- * Checkpoints in the plain ledger: the stewards certify the heads of some chains, and all entries up to these heads are
- * _settled_. A settled entry wins its fork whatever the ids are, and its chain continues after it.
+ * Checkpoints in the plain ledger: the stewards (the members who make final decisions) certify the heads of some
+ * chains, and all entries up to these heads are _settled_. A settled entry wins its fork whatever the ids are, and its
+ * chain continues after it.
  */
 import type { RecordId } from '#contracts/identifiers.ts';
 import { chainTo, type Decided, type Entries } from './entries.ts';

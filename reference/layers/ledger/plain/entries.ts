@@ -22,7 +22,10 @@ export interface Decided extends SignedRecord {
 /** A set of entries that includes all their ancestors. Each entry comes after those that it links to. */
 export type Entries = ReadonlyMap<RecordId, Decided>;
 
-/** The ids that an entry links to: `previous`, the author's own last entry, and `parents`, others that it knew. */
+/**
+ * The ids that an entry links to: `previous` (the author's own last entry) and `parents` (other entries that the author
+ * knew).
+ */
 export const linksOf = ({ previous, parents }: SignedRecord): readonly RecordId[] =>
   previous === null ? parents : [previous, ...parents];
 

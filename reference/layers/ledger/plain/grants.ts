@@ -1,6 +1,6 @@
 /**
  * Credit limits in the plain ledger. A limit comes from a _grant_ of credit. The genesis (the network's founding
- * document) has the first grants, and certificates of the stewards add more.
+ * document) has the first grants, and certificates of the stewards (the members who make final decisions) add more.
  *
  * Certificates are numbered. A grant counts for an entry if the entry, or one in its causal history (`past`), names the
  * certificate of that grant or a later one.

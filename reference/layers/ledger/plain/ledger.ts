@@ -38,9 +38,9 @@ export const create: CreateLedger = ({ genesis }) => {
   const decided = new Map<RecordId, Decided>();
   /** The entries that wait for an ancestor or a certificate, oldest first. */
   const waiting = new Map<RecordId, SignedRecord>();
-  /** The credit limits, from the genesis and from certificates of the stewards. */
+  /** The credit limits, from the founding document (`genesis`) and from certificates. */
   const grants = createGrants(genesis);
-  /** The decisions of the stewards, by the id of their certificate. */
+  /** The decisions of the stewards (the members who make final decisions), by the id of their certificate. */
   const councilDecisions = new Map<RecordId, Decision>();
   let state = fold(new Map());
 
@@ -60,13 +60,15 @@ export const create: CreateLedger = ({ genesis }) => {
     const previous = entry.previous && decided.get(entry.previous);
     if (previous && entry.timestamp < previous.timestamp) return 'timestamp_conflict';
 
-    // A limit can fall below an author's debt. So only an entry that lowers the author's balance can be over it.
+    // A limit can fall below an author's debt. So only an entry that lowers the author's balance can be `over_limit`.
     const change = balanceOf([entry], entry.author);
     const after = balanceBefore(entry, past) + change;
     return change < 0n && after < -grants.limitOf(entry, past) ? 'over_limit' : 'accepted';
   };
 
-  /** Returns the verdict that an entry would get, with a reason. A known entry is a `duplicate`. It changes nothing. */
+  /**
+   * Returns the verdict that an entry would get, with a reason, and changes nothing. A known entry is a `duplicate`.
+   */
   const judge = (entry: SignedRecord): Verdict => {
     const isKnown = decided.has(entry.id) || waiting.has(entry.id);
     return withReason(entry, isKnown ? 'duplicate' : verdictOf(entry));

@@ -29,7 +29,10 @@ export interface State {
   readonly stands: ReadonlySet<RecordId>;
   /** The entries that change balances: they are accepted, and no fork excludes them. */
   readonly counting: readonly Decided[];
-  /** The entries that a checkpoint of the stewards covers. No fork can exclude them. */
+  /**
+   * The entries that a checkpoint of the stewards (the members who make final decisions) covers. No fork can exclude
+   * these entries.
+   */
   readonly settled: ReadonlySet<RecordId>;
   /** The corrections of balances that the stewards have decided. */
   readonly rulings: readonly Ruling[];
