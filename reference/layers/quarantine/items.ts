@@ -116,7 +116,8 @@ export const createItems = ({ itemsMax, bytesMax }: QuarantineLimits): Items => 
       const before = slots.get(record.key);
       const replaced = before ? [remove(before)] : [];
       const { number } = put(nextNumber, record);
-      // Expired items leave only if room is needed, because the clock may be wrong. But they leave before a valid one.
+      // Expired items are removed only if room is needed, because the clock may be wrong. They are then removed before
+      // any unexpired item.
       const expired = sharesOf(record).some(isOverfull) ? purgeExpired(now) : [];
       const added = { key: itemKey(number), value: JSON.stringify(record) };
       return [...replaced, ...expired, added, ...sharesOf(record).flatMap(evictOldest)];

@@ -85,9 +85,9 @@ const authorsIn = (
 };
 
 /**
- * The pairs of conflicting entries that prove a fork. The winner is the entry that the council of stewards has chosen
- * (it is _settled_), or else the one that stands. If an earlier fork excludes them all (`below_fork`), the winner is
- * the one with the smallest id.
+ * The pairs of conflicting entries that prove a fork. The winner is the entry that the council (the members who make
+ * final decisions) has chosen, which is called _settled_, or else the one that stands. If an earlier fork excludes them
+ * all (`below_fork`), the winner is the one with the smallest id.
  */
 const pairsOf = (
   { topic, author, previous, children }: Conflict,

@@ -7,9 +7,11 @@
  * Ids are hashes, so they spread evenly, and the depth stays at about log16 n without balancing. A node with up to 32
  * ids is a leaf, and a larger one has sixteen children. So the shape depends only on the set, not on the order of
  * insertion, and equal sets have equal fingerprints. The fingerprint of a node is SHA-256 over its ids, or over the
- * fingerprints of its children. An attacker could make two sets with the same sum of ids, but not with the same hash.
+ * fingerprints of its children. A sum of the ids would not be safe, because an attacker could make two different sets
+ * with the same sum.
  *
- * Hashing is lazy: a change only clears the cached fingerprints above it. A digest needs none of them.
+ * Hashing is lazy: a change only clears the cached fingerprints above it. A gossip digest needs none of them, because
+ * it has a fingerprint of its own (clocks.ts).
  */
 import type { Content } from '#contracts/content.ts';
 import type { RecordId } from '#contracts/identifiers.ts';

@@ -64,7 +64,10 @@ export const nextRangeQuery = (
   return { topic, ranges: [], claims: rest, cursor };
 };
 
-/** Answers hashes with the ranges that differ, and lists of ids with the records that are not in them. */
+/**
+ * Answers a query. If the query has hashes, the answer names the ranges that differ. If it has lists of ids, the answer
+ * has the records that are not listed.
+ */
 export const serveRangeQuery = (
   content: Content,
   knowledge: Knowledge,

@@ -1,6 +1,6 @@
 /**
- * Builds the text that each node signs in the handshake (the Hello): signer, peer, network, protocol, both nonces and
- * the channel binding.
+ * Builds the text that each node signs in the handshake: signer, peer, network, protocol, both nonces and the channel
+ * binding. A _Hello_ is a node's first message in the handshake, with its DID and its nonce.
  *
  * The signature is therefore valid for one handshake only. It cannot be replayed to another peer, at another time or on
  * another connection, and it cannot be reflected to its signer.

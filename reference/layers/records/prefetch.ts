@@ -26,7 +26,7 @@ export interface Prefetch {
   answer(record: Signed): boolean | undefined;
 }
 
-/** Whether a claim has the three fields that a check needs. Nothing else is known about its shape. */
+/** Whether an unverified record has the three fields that a check needs. Nothing else is known about its shape. */
 const isSigned = (claim: unknown): claim is Signed => {
   const { author, id, signature } = Object(claim) as { readonly [key: string]: unknown };
   if (typeof author !== 'string' || typeof id !== 'string') return false;

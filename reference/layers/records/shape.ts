@@ -4,8 +4,8 @@
  * These checks need neither a key nor another record. The ledger, not this file, checks whether amounts are positive
  * and lines balance.
  *
- * Every field has a limit, and together these limits keep a record below `RECORD_BYTES_MAX`: the largest valid record
- * has 58 KiB, and a test checks that. So the total size does not need to be measured.
+ * Every field has a limit, and together these limits keep a record below `RECORD_BYTES_MAX`. The largest valid record
+ * has 58 KiB, and a test checks that it stays within that maximum. So the total size does not need to be measured.
  */
 import * as z from 'zod';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';

@@ -1,6 +1,6 @@
 /**
- * Recognises a _freeze_: a fork that the owner of a stolen key signs on purpose, to stop the account. Its two entries
- * are identified by their memos.
+ * Recognises a _freeze_: a fork that a member signs on purpose, to stop their own account after its key was stolen. The
+ * two entries of a freeze are identified by their memos.
  */
 import type { ConflictView } from '#contracts/node.ts';
 import { netsOf, type SignedRecord } from '#contracts/records.ts';
@@ -17,7 +17,10 @@ export const isFreeze = ({ body }: SignedRecord): boolean =>
   FREEZE_MEMOS.includes(body.memo ?? '') &&
   [...netsOf(body.accounts).values()].every((net) => net === 0n);
 
-/** Whether a fork is a freeze that is in force. A freeze ends if the stewards settle one of its own entries. */
+/**
+ * Whether a fork is a freeze that is in force. A freeze ends if the stewards (the members who make final decisions)
+ * choose one of the freeze's entries as the branch that counts.
+ */
 export const isFrozenBy = ({ records, decided }: Omit<ConflictView, 'conflict'>): boolean => {
   const entries = records.filter(isFreeze);
   return entries.length > 0 && entries.every(({ id }) => id !== decided);

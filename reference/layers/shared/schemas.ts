@@ -48,7 +48,7 @@ export const textOf = (bytesMax: number): z.ZodType<string> =>
     .string()
     .refine((text) => Buffer.byteLength(text) <= bytesMax, `expected at most ${bytesMax} bytes`);
 
-/** A schema for a line of an entry or of a ruling. */
+/** A schema for a line of an entry, or of a ruling (the council's decision that ends a dispute). */
 export const lineOf = (account: z.ZodType<Did>): z.ZodType<EntryLine> =>
   z
     .strictObject({ account, debit: z.exactOptional(amount), credit: z.exactOptional(amount) })

@@ -4,14 +4,14 @@
  * way gives the same tree as the RFC's recursive split at the largest power of two.
  *
  * Both rules prevent collisions. If a node without a sibling were duplicated, [a, b, c] and [a, b, c, c] would have the
- * same root (CVE-2012-2459). Without the prefixes, [a, b, c, d] would have the same root as a tree whose leaves are the
- * two nodes above them.
+ * same root (CVE-2012-2459). Without the prefixes, [a, b, c, d] would have the same root as the two leaves
+ * `hash(a) + hash(b)` and `hash(c) + hash(d)`, where + joins bytes.
  */
 import assert from 'node:assert/strict';
 import type { Merkle, MerkleProof } from '#contracts/swarm.ts';
 import { blake3, HASH_BYTES } from './hash.ts';
 
-/** The most leaves in a tree. Messages carry the numbers of leaves in 32 bits. */
+/** The most leaves in a tree. Messages carry the index of a leaf in 32 bits. */
 export const LEAVES_MAX = 2 ** 32 - 1;
 
 /** A tree that is built once and gives many proofs. It takes 64 bytes of memory for each leaf. */

@@ -20,7 +20,7 @@ import { MEMBERS_MAX } from './quorum.ts';
 /** The highest version. 2^53 - 1 is excluded, because the number after it is not a safe integer. */
 export const VERSION_MAX = Number.MAX_SAFE_INTEGER - 1;
 
-/** The `Standing` of an agent that has accepted no state yet, in an epoch with this writer. */
+/** The `Standing` of an agent that has accepted no state yet. An epoch is a period with one fixed writer. */
 export const genesis = (writer: AgentNumber, epoch = 0): Standing => ({
   epoch,
   version: 0,

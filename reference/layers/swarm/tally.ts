@@ -49,7 +49,8 @@ export const createTally: (electorate: {
       return 'equivocation';
     },
     voters: (epoch, version, id) => sorted(ofVersion(epoch, version)?.get(id) ?? []),
-    // Two states can both have a quorum only if more members are Byzantine than the quorum tolerates.
+    // Returns the ids that have a quorum. There are several only if more members are Byzantine than the quorum
+    // tolerates.
     decided(epoch, version) {
       const found: string[] = [];
       for (const [id, { size }] of ofVersion(epoch, version) ?? []) {

@@ -37,8 +37,8 @@ interface Edge {
   readonly sequence: number;
   readonly id: RecordId | undefined;
   /**
-   * Whether the genesis has an edge from this author to this subject. If so, it does not count towards the author's
-   * limit.
+   * Whether the genesis has an edge from this author to this subject. Such an edge does not count towards
+   * `STATEMENTS_PER_AUTHOR_MAX`.
    */
   readonly founding: boolean;
 }
@@ -119,7 +119,10 @@ export const createGraph = ({ self, genesis, now }: Omit<TrustOptions, 'accessOf
     put(from, to, { score, expiresAt: Infinity, sequence: 0, id: undefined, founding: true });
   }
 
-  /** Whether an author's attestations have no effect here. They are kept, because we may trust the author later. */
+  /**
+   * Whether an author is a _stranger_: another node that attests nothing in the genesis, and to which we have no edge
+   * with a positive score. A stranger's attestations have no effect here, but are kept because we may trust it later.
+   */
   const isStranger = (author: Did): boolean =>
     author !== self &&
     !founders.has(author) &&

@@ -82,8 +82,8 @@ export const nameFault = (text: string): string | undefined => {
 };
 
 /**
- * Letters that look like others, after case and marks were removed. Notices (certificates of the council) contain the
- * results of `lookOf`, so an entry of this table must never change.
+ * Letters that look like others, after case and marks were removed. Notices (certificates of the council) store results
+ * of `lookOf`, and the looks of later names are compared with those. So an entry of this table must never change.
  */
 const LOOK_ALIKES: ReadonlyMap<string, string> = new Map(
   Object.entries({
@@ -129,7 +129,7 @@ export const looksOf = (name: string): readonly string[] => [
   ...new Set([lookOf(name), lookOf(asRead(name))]),
 ];
 
-/** Replacements in the letters A to Z for letters that cannot be reduced to them by removing marks. */
+/** The spelling in A to Z of letters such as ß, which removing marks does not convert. */
 const SPELLED_OUT: ReadonlyMap<string, string> = new Map(
   Object.entries({
     ß: 'ss', ẞ: 'SS', æ: 'ae', Æ: 'Ae', œ: 'oe', Œ: 'Oe', ø: 'o', Ø: 'O', đ: 'd', Đ: 'D', ð: 'd', Ð: 'D', ł: 'l', Ł: 'L',
