@@ -8,7 +8,7 @@ import type { Topic } from '#contracts/identifiers.ts';
 export interface CommandLines {
   /** Lets the node continue to sign from this data directory, whatever records it lacks. */
   readonly claimHome: string;
-  /** The same command as `claimHome`, with the word that accepts the risk. */
+  /** The same command as `claimHome`, with the word `anyway`, which accepts the risk. */
   readonly claimAnyway: string;
   /** Connects to another node. It contains a placeholder for the address. */
   readonly dialPeer: string;

@@ -7,9 +7,9 @@
  *
  * Keys cost nothing and the table of buckets is bounded, so an eviction must not add tokens either (a Sybil attack
  * would use that). When the table is full, a new peer gets a full bucket by evicting an idle peer: one that has sent
- * nothing for the longest time that an empty bucket can take to fill. A peer is not idle merely because its bucket is
- * full. A busy peer of a high class has a full bucket within milliseconds, and each time it was evicted and returned,
- * strangers would trade an empty bucket for a full one.
+ * nothing for long enough to fill an empty bucket of any class. A peer is not idle merely because its bucket is full. A
+ * busy peer of a high class has a full bucket within milliseconds, and each time it was evicted and returned, strangers
+ * (peers of the lowest class) would trade an empty bucket for a full one.
  *
  * If no peer is idle, a new peer evicts one of the lowest class, and inherits its tokens if their classes are equal. A
  * thousand keys that are used in turn thus get no more tokens than the keys in the table. A busy peer is never evicted

@@ -68,7 +68,7 @@ export const trustWith =
     /** The class that follows from attestations alone. */
     const attestedClassOf = (peer: Did): TrustClass => rules.classOf(graph.score(peer));
 
-    /** A member with a grant is at least Known, unless this node has attested a lower score itself. */
+    /** A member who was granted credit is at least Known, unless this node has attested a lower score itself. */
     const memberClassOf = (peer: Did): TrustClass => {
       const attested = attestedClassOf(peer);
       const isUnrated = attested === 'Isolated' && graph.grounds(peer).direct === undefined;

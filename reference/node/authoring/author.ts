@@ -52,7 +52,7 @@ export interface AuthorOptions {
   /** The last record of this node's chain in a topic that deletes old records. */
   readonly ownTip: (topic: Topic) => OwnTip | undefined;
   readonly trust: Pick<Trust, 'mayPublish'>;
-  /** Whether the stewards have replaced the key of this node. */
+  /** Whether the stewards (the members who make final decisions) have replaced the key of this node. */
   readonly isReplaced: () => boolean;
   readonly commandLines: CommandLines;
 }
@@ -66,8 +66,8 @@ export interface Authored {
 type WriteStatus = Exclude<PublishStatus, 'topic_reserved'>;
 
 /**
- * Each method signs one record and adds it to gossip. The caller must then perform the returned effects. The methods do
- * not ask the signing guard, so call them through the publisher (`publisher.ts`), which does both.
+ * Each method signs one record and adds it to gossip, or refuses. The caller must ask the signing guard first, and
+ * perform the returned effects afterwards. The publisher (`publisher.ts`) does both.
  */
 export interface Author {
   pay(payment: Payment): Outcome<Authored, PaymentStatus>;
@@ -102,7 +102,7 @@ export const createAuthor = (options: AuthorOptions): Author => {
     return signIfAccepted('icn/entry/1', topic, body);
   };
 
-  /** Whether this node's chain has a fork that the council has not decided. */
+  /** Whether this node's chain has a fork that the stewards have not decided. */
   const isStopped = (topic: Topic): boolean =>
     gossipOf(gossips, topic).knowledge.forked().includes(signer.did) &&
     settledEnd(topic) === undefined;
@@ -125,8 +125,8 @@ export const createAuthor = (options: AuthorOptions): Author => {
   };
 
   /**
-   * The tip of the branch that counts, if this node's chain has forks and the council has decided all of them. The next
-   * record follows that tip. In other cases the result is undefined.
+   * The last record of the branch that counts, if this node's chain has forks and the stewards have decided all of
+   * them. The next record follows that one. In other cases the result is undefined.
    */
   const settledEnd = (topic: Topic): RecordId | undefined => {
     const own = new Set([signer.did]);

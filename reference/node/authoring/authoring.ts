@@ -3,7 +3,7 @@
  * `home` is the node's data directory.
  *
  *   statements.ts        the operations for a user: payments, disputes, notes, attestations
- *   publisher.ts         signs when the node has all its own records, and resolves when the new record is durable
+ *   publisher.ts         waits for missing own records, signs, and resolves when the new record is durable
  *   author.ts            makes and signs a record, if this node's ledger accepts it
  *   links.ts             chooses `previous` and `parents` for the next record
  *   timestamps.ts        chooses its timestamp, even if the clock of this computer is ahead

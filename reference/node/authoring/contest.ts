@@ -73,7 +73,7 @@ export const createContests = (options: ContestsOptions): Contests => {
       if (filed.ok || filed.status !== 'unauthorised' || !counts(entry)) return filed;
       const named = keysOf(self).find((key) => ledger.history(topic, key).includes(entry));
       if (named === undefined) return filed;
-      // The ledger does not know about replaced keys. For such a key, the reason gives the id as text for people.
+      // The ledger does not know about replaced keys. For such a key, the reason names the entry in a text for people.
       const about = named === self ? reasonAbout(entry, reason) : `entry ${entry}: ${reason}`;
       return contest(topic, about);
     },

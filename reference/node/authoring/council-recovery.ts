@@ -1,6 +1,7 @@
 /**
  * Council recovery: a steward whose data was restored from a backup signs nothing in the council's topic until enough
- * other stewards have answered.
+ * other stewards have answered. The stewards are the members who vote on final decisions, and together they are the
+ * council.
  *
  * One peer is not enough, because it may have missed the same decisions as the backup. So the node waits for a _read
  * quorum_: with n stewards, any n - quorum + 1 of the others include a voter of each certificate.

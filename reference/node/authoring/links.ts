@@ -69,7 +69,7 @@ export const linksAfter = (
   };
 };
 
-/** The heads of the topic that other authors have signed, at most `PARENTS_MAX` of them. */
+/** The heads (records that no record refers to) that other authors have signed, at most `PARENTS_MAX` of them. */
 const parentsOf = (knowledge: Knowledge, self: Did, read: Read): readonly RecordId[] => {
   const held = heldIn(read);
   const parents: RecordId[] = [];

@@ -57,7 +57,7 @@ interface Digests {
   readonly peers: Set<Did>;
   /** The highest sequence number of this node's key that a peer claims to have. */
   longest: number;
-  /** Whether there is nothing more to wait for until the next start. */
+  /** Whether a wait has succeeded. The node then does not wait for digests again until it restarts. */
   isKnown: boolean;
 }
 
@@ -91,7 +91,8 @@ export const createOwnChain = (options: OwnChainOptions): OwnChain => {
   return {
     onDigest(peer, { topic, clock }) {
       const found = digestsIn(topic);
-      // The peer is added even if the chain is known: a single steward needs a digest as soon as there is a second one.
+      // The peer is added even if `isKnown` is true. A sole steward needs no digest, but it needs one as soon as a
+      // second steward is elected.
       found.peers.add(peer);
       found.longest = Math.max(found.longest, clock[self] ?? 0);
     },

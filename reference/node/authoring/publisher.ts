@@ -1,5 +1,5 @@
 /**
- * The publisher: waits until the node has all records that its key has signed, signs the next one, and resolves when
+ * The publisher: waits for records of this node's key that the store may lack, signs the next record, and resolves when
  * that record is durable.
  *
  * The steps are joined by callbacks. An `await` would let other work run between the last check and the signature.

@@ -27,7 +27,7 @@ export interface RecoveryOptions {
   readonly reconciliation: Pick<Reconciliation, 'summarise'>;
   readonly store: Pick<RecordStore, 'ownEnd'>;
   readonly witnesses: Witnesses;
-  /** Whether this is a topic that every node has. A node need not follow an added currency. */
+  /** Whether every node has this topic. That is false for a currency that was added later, which a node may leave. */
   readonly isFounding: (topic: Topic) => boolean;
   /** The peers that are connected at the moment. */
   readonly peers: () => readonly Did[];

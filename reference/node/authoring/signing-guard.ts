@@ -5,7 +5,7 @@
  * record would then reuse a sequence number, and such a fork freezes the account. So the node first gets its own
  * records from a member who can know them (`recovery.ts`).
  *
- * If a key was copied into a new directory, all its records are missing there. So that node also asks peers, and waits
+ * If a key was copied into a new directory, all its records are missing there. The node then asks peers too, and waits
  * for the answer.
  *
  * For the council's topic, a steward also needs the answers of other stewards (`council-recovery.ts`).
@@ -80,7 +80,7 @@ export interface SigningGuard {
    * before each signature.
    */
   objection(topic: Topic): Refused<HomeStatus> | undefined;
-  /** Whether responses of peers may still end the objection. Also sends a request to peers if one is due. */
+  /** Whether responses of peers may still end the refusal of `objection`. Also sends peers a request if one is due. */
   isRecovering(topic: Topic): boolean;
   /** Continues the recovery with a peer's digest. */
   onDigest(peer: Did, digest: Digest): void;

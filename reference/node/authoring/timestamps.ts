@@ -17,8 +17,8 @@ export const createTimestampFor =
   (host: Pick<Host, 'now'>, clocks: Pick<Clocks, 'possible'>, read: Read): TimestampFor =>
   (parents) => {
     const { earliest, latest } = clocks.possible();
-    // A record is signed after its parents, so their timestamps are a lower bound. Those later than `surely` are
-    // ignored: if only one peer reports such a late time, they may be wrong too.
+    // A record is signed after its parents, so their timestamps are a lower bound. Timestamps after `surely` are
+    // ignored, because they may come from a clock that is ahead, even if one peer reports such a late time too.
     const surely = Math.max(earliest, Math.min(latest, host.now())) + CLOCKS_DIFFER_MS_MAX;
     const cited = parents.map((id) => read(id)?.timestamp ?? 0);
     return Math.max(earliest, ...cited.filter((each) => each <= surely));

@@ -77,7 +77,10 @@ export interface Witnesses {
 export const createWitnesses = (options: WitnessesOptions): Witnesses => {
   const { self, host, gossips, store, write, members, isSteward } = options;
   const stored = parseStored(host.store.get(STORE_KEY));
-  /** The records that a witness must have. They are fixed at the first message of a peer, so they include imports. */
+  /**
+   * The records that a witness must have. They are determined when the first message of a peer arrives, so they include
+   * records that were imported before that.
+   */
   let required: Clocks | undefined = stored?.required;
   const stale = new Set<Did>(stored?.stale);
   /** The version vector in the last digest, keyed by topic and peer. */

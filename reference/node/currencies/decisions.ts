@@ -1,6 +1,7 @@
 /**
- * Builds the stewards' decisions about entries (checkpoints and rulings) in the form in which they are proposed and
- * voted on. A decision about an added currency is wrapped in a notice, which nodes of earlier versions accept.
+ * Builds the stewards' decisions about entries in the form in which they are proposed and voted on: checkpoints, which
+ * settle entries, and rulings, which end disputes. A decision about a currency that was added later is wrapped in a
+ * _notice_: a ruling that changes no balance, and that nodes of earlier versions accept.
  */
 import type { CouncilLayer } from '#contracts/council.ts';
 import type { NodeCurrencies } from '#contracts/currencies.ts';

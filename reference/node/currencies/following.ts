@@ -1,10 +1,11 @@
 /**
- * Manages the currencies that this node _follows_: it shows them, and keeps a ledger for each added one.
+ * Manages the currencies that this node _follows_: it shows them, and keeps a ledger for each one that was added after
+ * the founding of the network.
  *
  * A node follows every currency until its operator decides otherwise. The stewards may add a currency while the node
  * runs. Then its ledger is opened as soon as the certificate is durable, and peers send the earlier entries.
- * Checkpoints cover all currencies of the founding document, so such a currency is only hidden if the node does not
- * follow it.
+ * Checkpoints (certificates that settle entries) cover all currencies of the founding document. So if the node does not
+ * follow one of those, it hides the currency but keeps its ledger.
  *
  *   unfollowed/NAME    a key in the store: the operator does not want this currency
  */

@@ -2,10 +2,10 @@
  * Combines the ledgers of a node behind one interface. The currencies of the founding document share one ledger, and
  * each currency that the stewards added later has its own.
  *
- * A checkpoint covers everything in the ledger that it is computed from. Nodes of earlier versions have only the
- * founding currencies in that ledger. So ordinary checkpoints and rulings apply to the founding ledger only, and all
- * nodes compute the same root hashes. Every certificate is passed to `learn` of every ledger, because an entry refers
- * to the certificate that grants its author credit.
+ * A checkpoint (a certificate that settles entries) covers everything in the ledger that it is computed from. Nodes of
+ * earlier versions have only the founding currencies in that ledger. So ordinary checkpoints and rulings apply to the
+ * founding ledger only, and all nodes compute the same root hashes. Every certificate is passed to `learn` of every
+ * ledger, because an entry refers to the certificate that grants its author credit.
  */
 import type { Certified } from '#contracts/certificates.ts';
 import type { AddedCurrencies, AddedCurrencyRules } from '#contracts/council.ts';

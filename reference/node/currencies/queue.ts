@@ -2,9 +2,9 @@
  * The queue of the stewards' decisions about one added currency. They are applied to its ledger in the order of their
  * certificates.
  *
- * A checkpoint waits until this node has the heads that it lists. If the node then computes another result from its own
- * entries, it accepts neither this checkpoint nor any later decision about the currency. Other currencies are not
- * affected.
+ * A checkpoint settles the entries up to certain heads, and waits until this node has those heads. If the node then
+ * computes another result from its own entries, it accepts neither this checkpoint nor any later decision about the
+ * currency. Other currencies are not affected.
  */
 import type { Certified, Checkpoint } from '#contracts/certificates.ts';
 import type { Finding } from '#contracts/council.ts';

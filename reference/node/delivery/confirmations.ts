@@ -1,10 +1,10 @@
 /**
  * Tracks which of this node's own records in a ledger are _confirmed_: some other node is known to have them.
  *
- * A node has all ancestors of its records, so one confirmed record confirms the chain before it. A record is confirmed
- * if a peer has shown that it has the record (in a digest or a response), if a record of another author refers to it,
- * or if another steward has voted to settle it. Only the first kind needs to be stored, under `confirmed/TOPIC`. If
- * that value is lost, the records are unconfirmed again.
+ * A node has all ancestors of each record that it stores, so one confirmed record confirms the chain before it. A
+ * record is confirmed if a peer has shown that it has the record (in a digest or a response), if a record of another
+ * author refers to it, or if another steward has voted to settle it. Only the first kind needs to be stored, under
+ * `confirmed/TOPIC`. If that value is lost, the records are unconfirmed again.
  */
 import type { NodeCouncil } from '#contracts/certificates.ts';
 import type { Write } from '#contracts/host.ts';
@@ -31,7 +31,10 @@ export interface ConfirmationsOptions {
 export interface Confirmations {
   /** Marks these records of this node as confirmed, because a peer has them. The topic must be open. */
   confirm(topic: Topic, ids: readonly RecordId[]): void;
-  /** The tips of this node's chain that no peer has shown. The cost does not grow with the ledger. */
+  /**
+   * The tips of this node's chain (the last record of each branch) that no peer has shown. The cost does not grow with
+   * the ledger.
+   */
   tipsNotShown(topic: Topic): readonly RecordId[];
   /** This node's unconfirmed records. The cost grows with the number of records since the newest confirmed one. */
   unconfirmed(topic: Topic): ReadonlySet<RecordId>;
@@ -75,7 +78,8 @@ export const createConfirmations = (options: ConfirmationsOptions): Confirmation
       if (id !== undefined) ends.push(id);
     }
     if (newer.size > 0 && knowledge.forked().includes(self)) {
-      // Branches share their beginning, so the end on one branch may have ancestors that `newer` has from another.
+      // Branches share their beginning, so the walk along one branch may have put ancestors of another branch's end
+      // into `newer`.
       const covered = new Set(ends);
       for (const id of knowledge.run(self, 1, Infinity).toReversed()) {
         if (!covered.has(id)) continue;

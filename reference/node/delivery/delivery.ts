@@ -24,7 +24,7 @@ import { createExchange } from './exchange.ts';
 import { createHoldings, type Holding, type Holdings, type HoldingsOptions } from './holdings.ts';
 import { createLags } from './lags.ts';
 
-/** The time between two probes of a peer. It leaves half of a stranger's rate limit to gossip. */
+/** The time between two probes of a peer. It leaves half of the lowest trust class's rate limit to gossip. */
 const ROUND_MS = 200;
 /** While no caller waits, the time between probes doubles up to this limit. After that, the node relies on digests. */
 const BACK_OFF_MS_MAX = 3_200;

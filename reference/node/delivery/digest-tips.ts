@@ -1,5 +1,6 @@
 /**
- * Finds out from a peer's digest which records the peer has, by reconstructing the tips of its chains.
+ * Finds out from a peer's digest which records the peer has, by reconstructing the peer's tips: the last record of each
+ * branch of each author's chain.
  *
  * The version vector (`clock`) of a digest has only counts, and after a fork one count can match several branches. So
  * this node looks up the tips that the counts suggest, and accepts them only if their hash equals the fingerprint of

@@ -1,9 +1,9 @@
 /**
  * One run of the command `sync`. Gossip moves the records, and this file finds out when gossip has finished.
  *
- * A connection can be dead, and its last digest old. So this node sends each peer its digests, which the peer answers
- * if it is ahead. Then it sends a _barrier_: a request (probe) for a random id. A connection keeps messages in order,
- * so the peer's digests arrive before its answer to the barrier.
+ * A connection can be dead, and its last digest old. So this node sends its own digests to each peer, and a peer that
+ * is ahead answers them. Then the node sends a _barrier_: a request (probe) for a random id. A connection keeps
+ * messages in order, so the peer's digests arrive before its answer to the barrier.
  */
 import type { SyncReport } from '#contracts/delivery.ts';
 import type { Host } from '#contracts/host.ts';
@@ -47,15 +47,18 @@ export const createExchange = (options: ExchangeOptions): Exchange => {
   let rounds = 0;
   let progress = { count: 0, atMs: host.monotonic() };
   /**
-   * The tips of each topic when the exchange first read them. They stay fixed, because an exchange on a busy node would
-   * never end if it had to deliver the newest tips.
+   * The tips (last records of the chains) of each topic when the exchange first read them. They stay fixed, because an
+   * exchange on a busy node would never end if it had to deliver the newest tips.
    */
   const goals = new Map<
     Topic,
     { readonly all: readonly RecordId[]; readonly own: readonly RecordId[] }
   >();
 
-  /** The holdings that must be in sync. Addresses are fetched if there is time, but no exchange fails without them. */
+  /**
+   * The peers and topics that must be in sync. The topic of addresses is left out: it is fetched if there is time, but
+   * missing addresses do not make an exchange fail.
+   */
   const required = (): readonly Holding[] =>
     holdings.all().filter(({ topic }) => topic !== ADDRESS_TOPIC);
 
@@ -77,8 +80,8 @@ export const createExchange = (options: ExchangeOptions): Exchange => {
     [...new Set(some.map(({ peer }) => peer))].sort();
 
   /**
-   * Whether a peer has this node's records of a topic. A topic that no connected peer has open counts as delivered,
-   * unless it is a ledger with unconfirmed records.
+   * Whether at least one peer has this node's records of a topic. A topic that no connected peer has open counts as
+   * delivered, unless it is a ledger with unconfirmed records.
    */
   const isDelivered = (topic: Topic, all: readonly Holding[]): boolean => {
     const readers = all.filter((holding) => holding.topic === topic);

@@ -29,7 +29,7 @@ export interface Holding {
   digest: Digest;
   /** When that digest arrived, in monotonic time. */
   receivedAtMs: number;
-  /** The tips that this digest describes, once they are known. */
+  /** The tips (last records of the chains) that this digest describes, once they are known. */
   tips: ReadonlySet<RecordId> | undefined;
   /** Whether the peer has answered a pull completely since this digest. */
   isPulled: boolean;

@@ -68,8 +68,8 @@ export const createLags = (gossips: Gossips, monotonic: Host['monotonic']): Lags
   const changes = new Map<Topic, { readonly count: number; readonly atMs: number }>();
 
   /**
-   * The time at which the records of a topic last changed. It also detects a change itself, because `onChange` is
-   * called only after the commit.
+   * The time at which the records of a topic last changed. This function compares the count of records itself, because
+   * `onChange` is called only after the commit.
    */
   const unchangedSinceMs = (topic: Topic): number => {
     const { count } = gossipOf(gossips, topic).knowledge;

@@ -1,9 +1,10 @@
 /**
- * Keeps the file `acknowledged.json`, with which a node detects that its store has lost records. A commit counts as
- * durable only when this file counts its records too.
+ * Keeps the file `acknowledged.json`, with which a node detects that its store has lost records. The node treats a
+ * commit as durable only when `acknowledged.json` counts the commit's records too.
  *
- * A damaged store can lose whole commits and still look consistent. So the node keeps this file, the _note_, outside of
- * the store. It contains _tallies_: the count and checksum of the records (`tally.ts`). Every commit takes three steps:
+ * A damaged store can lose whole commits and still look consistent. So the node keeps `acknowledged.json`, the _note_,
+ * outside of the store. It contains _tallies_: the count and checksum of the records (`tally.ts`). Every commit takes
+ * three steps:
  *
  *   1. the store syncs the writes
  *   2. the note with the new tallies is synced

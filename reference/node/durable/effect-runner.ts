@@ -137,8 +137,8 @@ export const createEffectRunner = (options: EffectRunnerOptions): EffectRunner =
       done();
     };
     steps.run(step.writes, committed, lost);
-    // The released entries get their own steps, after the step that stores the votes, so a restart reads the votes
-    // first.
+    // Entries that waited for these certificates get their own steps, after the step that stores the votes. So a
+    // restart reads the votes first.
     for (const id of step.certified) release(id);
     stepHooks.get(topic)?.();
   };
@@ -207,7 +207,10 @@ export const createEffectRunner = (options: EffectRunnerOptions): EffectRunner =
     }
   };
 
-  /** Adds the changes that certificates made to the commit of the record that completed these certificates. */
+  /**
+   * Adds the changes caused by certificates to the step, so that they are committed with the record that completed
+   * those certificates.
+   */
   const noteCouncil = ({ accepted, certified, changes, events }: CouncilStep, step: Step): void => {
     step.certified.push(...certified);
     if (changes.length > 0) step.writes.push(store.accepted(accepted));

@@ -1,10 +1,11 @@
 /**
- * Reads the stored records when a node starts. It visits them in the order of arrival, so parents come first. If the
- * node starts from a resume point (`resume-point.ts`), only the records after that point are visited.
+ * Reads the stored records when a node starts. Each has an _arrival_, a number that gives the order of storing. The
+ * records are visited in that order, so parents come first. If the node starts from a resume point (`resume-point.ts`),
+ * only the records after that point are visited.
  *
- * The node keeps a _tally_ (a count and checksum of its records) outside the store (`tally.ts`). If the store does not
- * match it, the store has lost records. Then each record is validated again, because it may be damaged. A record whose
- * ancestors are lost is set aside: it enters its topic again later, as if a peer had sent it.
+ * The node keeps a _tally_ (a count and checksum of its records) outside the store (`tally.ts`). If the store lacks
+ * something that the tally counts, it has lost records. Then each record is validated again, because it may be damaged.
+ * A record whose ancestors are lost is set aside: it enters its topic again later, as if a peer had sent it.
  */
 import type { Content } from '#contracts/content.ts';
 import { Fault, messageOf } from '#contracts/faults.ts';

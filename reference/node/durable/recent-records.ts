@@ -2,7 +2,7 @@
  * Keeps the current records of the topics that delete old records, in memory and in the store.
  *
  *   said/ID              a record
- *   left/TOPIC/AUTHOR    a chain mark: the last record of an author that was deleted from the topic
+ *   left/TOPIC/AUTHOR    a chain mark: the newest of this author's records that the topic has deleted
  *
  * Peers can send most of this data again, so damage here never keeps a node from starting. Each value begins with a
  * checksum (the hash of the rest), and a value with a wrong checksum is dropped.

@@ -63,8 +63,8 @@ export interface RecordStore {
    */
   load(visit: Visit, resumed?: Resumed): Promise<Noted>;
   /**
-   * Returns the records that were visited or kept since it last returned some, except those of added currencies and of
-   * topics with a retention. Returns undefined while there are fewer than `countMin`.
+   * Returns the ids and topics of the records that were visited or kept since the last result, except those of added
+   * currencies and of topics with a retention. Returns undefined while there are fewer than `countMin`.
    */
   arrivals(countMin: number): Arrivals | undefined;
   /**
@@ -73,13 +73,13 @@ export interface RecordStore {
    */
   holds(tally: AcknowledgedCount): Promise<boolean>;
   /**
-   * The stored entries of an added currency, in the order of arrival. It returns them only once, until `closed` is
-   * called for the topic.
+   * The stored entries of an added currency, in the order of arrival. A second call for the topic returns an empty
+   * list, unless `closed` was called in between.
    */
   entries(topic: Topic): readonly SignedRecord[];
   /** Remembers the entries of an added currency whose ledger is being closed. `entries` returns them in this order. */
   closed(topic: Topic, ids: readonly RecordId[]): void;
-  /** The tallies of all records, uncommitted ones included. */
+  /** The tallies (counts and checksums) of all records, uncommitted ones included. */
   tallies(): Tallies;
   /** The archive that has the records of a durable topic, for reading. */
   archiveOf(topic: Topic): Pick<Archive, 'tally' | 'arrival' | 'digest' | 'forgotten'>;
@@ -110,7 +110,10 @@ export interface RecordStore {
   forget(id: RecordId): readonly Write[];
   /** The stored data of a topic with a retention. A second call for the topic returns empty lists. */
   recall(topic: Topic): Recalled;
-  /** The writes that store the chain marks of a topic with a retention, and delete those that are undefined. */
+  /**
+   * The writes that store the chain marks (each author's last deleted record) of a topic with a retention, and delete
+   * the marks that are undefined.
+   */
   marks(topic: Topic, marks: ReadonlyMap<Did, ChainMark | undefined>): readonly Write[];
   /** The last own record in a topic with a retention. Undefined if there is none. */
   ownTip(topic: Topic): OwnTip | undefined;
