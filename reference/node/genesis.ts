@@ -99,7 +99,8 @@ export const readNetwork = (
   if (genesis.quorum > Math.max(1, stewards)) {
     throw invalid(`a quorum of ${genesis.quorum} is more than the number of stewards, ${stewards}`);
   }
-  // People type names in upper or lower case, so two such names could send a payment to the wrong member.
+  // People type names in upper or lower case, so with two names that differ only in case, the wrong member could be
+  // paid.
   const names = Object.keys(genesis.names);
   if (new Set(names.map((each) => each.toLowerCase())).size < names.length) {
     throw invalid('two names differ only in upper and lower case');

@@ -54,7 +54,7 @@ import { createTopics } from './topics/topics.ts';
 
 /**
  * Reads and checks the store, and makes a node from it. Rejects with a `Fault` if the store cannot be used. The node
- * does not listen or dial until the caller calls `start`.
+ * does not listen until the caller calls `start`.
  */
 export const createNode = async (options: NodeOptions): Promise<Node> => {
   const { network, signer, layers, settings, commandLines, notes, snapshots } = options;

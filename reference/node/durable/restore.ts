@@ -1,5 +1,6 @@
 /**
- * Restores the state of a node at start: replays the stored records into gossip, the ledger and the council.
+ * Restores the state of a node at start: replays the stored records into gossip, the ledger and the council (the layer
+ * for decisions by vote).
  *
  * The records are replayed in their original order of arrival. The resulting balances and heads are then compared with
  * those that were committed with the records. Each step of the node was one atomic commit, so only damage can make them

@@ -42,7 +42,10 @@ export interface ResumePoint {
 /** A point from which the layers have resumed. */
 export interface Resumed {
   readonly point: ResumePoint;
-  /** The stewards' records that the point covers, in order. They are not packed, so they must be replayed. */
+  /**
+   * The records of the stewards (the members who make final decisions) that the point covers, in order. They are not
+   * packed, so they must be replayed.
+   */
   readonly others: readonly RecordId[];
 }
 

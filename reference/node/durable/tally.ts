@@ -115,8 +115,8 @@ export const noteOf = ({ sum, own, ...counts }: AcknowledgedCount): Json => ({
 });
 
 /**
- * The inverse of `noteOf`. It validates nothing, so the caller must know that `noteOf` made the value, for example from
- * a checksum.
+ * The inverse of `noteOf`. It validates nothing, so the caller must pass an undamaged result of `noteOf`, such as one
+ * whose checksum was verified.
  */
 export const tallyOf = (note: Json): AcknowledgedCount => {
   const { sum, own, ...counts } = note as unknown as Omit<AcknowledgedCount, 'sum' | 'own'> & {

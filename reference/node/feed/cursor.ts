@@ -23,7 +23,10 @@ export interface Position {
    */
   readonly summed: number;
   readonly sum: bigint;
-  /** The number of the last certificate that the reader has reached. `heads` counts its heads that have been read. */
+  /**
+   * The number of the last certificate that the reader has reached. If it is a checkpoint, `heads` is how many of its
+   * heads have been read.
+   */
   readonly certificate: number;
   readonly heads: number;
   /** The entries that still have to be reported for the last arrival or head. */
@@ -31,8 +34,8 @@ export interface Position {
 }
 
 /**
- * A position, and the numbers of arrivals and certificates that the node had when it made the cursor. The items that
- * were returned so far reflect all of those.
+ * A position, and the numbers of arrivals and certificates that the node had when it made the cursor. The state shown
+ * in the items so far may depend on any of those arrivals and certificates.
  */
 export interface Cursor {
   readonly position: Position;

@@ -2,7 +2,8 @@
  * Serves the change feed of an account (`contracts/feed.ts`). The feed stores nothing: it reads two append-only lists.
  *
  *   arrivals      the records in the order in which they were stored. Each yields an entry, and may reveal a fork
- *   certificates  those that this node has accepted. Each yields a ruling, or the heads of a checkpoint
+ *   certificates  the final decisions that this node has accepted. Each yields a ruling on a dispute, or the heads
+ *                 of a checkpoint (the entries up to which it settles the authors' chains)
  *
  * After a fork or a checkpoint's head, a range of that author's chain is reported again (ranges.ts). A cursor is a
  * position in both lists (cursor.ts). A restored or damaged store may have other records before that position, which
@@ -51,7 +52,7 @@ export const createFeed = (options: FeedOptions): ReadFeed => {
 
   /**
    * The decision of an accepted certificate, as it applies to the ledger `topic`. A decision about an added currency is
-   * wrapped in a notice, and is unwrapped here.
+   * wrapped in a notice (a ruling that changes no balance), and is unwrapped here.
    */
   const decisionFor = (topic: Topic, number: number): Decision | undefined => {
     const decision = council.accepted[number - 1]?.decision;

@@ -1,9 +1,10 @@
 /**
- * Finds the earlier entries that the change feed must report again, because a new record or a checkpoint may have
- * changed their state.
+ * Finds the earlier entries that the change feed must report again, because a new record or a checkpoint (a decision
+ * that makes entries final) may have changed their state.
  *
- * A verdict never changes. Only a fork or a checkpoint changes the state of an entry, and each affects one range of one
- * author's chain. The ranges here may be too wide, because reporting an item again does no harm.
+ * The ledger's verdict on an entry never changes. Only a fork or a checkpoint changes the state of an entry, and each
+ * affects one range of one author's chain. The ranges here may be too wide, because reporting an item again does no
+ * harm.
  */
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Knowledge } from '#contracts/knowledge.ts';

@@ -5,7 +5,7 @@
  * timestamps too, because no entry may be dated before the previous one. But causal order gives bounds: a record was
  * signed after its ancestors and before its descendants. So a timestamp counts as wrong if it contradicts such records
  * by two other authors. One author is not enough, because that author's clock may be the wrong one. A timestamp in the
- * future needs no second author to count as wrong.
+ * future counts as wrong even if no record contradicts it.
  *
  * A record with a wrong timestamp gets the time of its newest parent. That time does not change, and no record that was
  * signed later is placed before it.

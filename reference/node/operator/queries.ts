@@ -27,7 +27,10 @@ export interface QueriesOptions {
   readonly history: Node['history'];
   /** Returns an upper bound for the current time. */
   readonly latestNow: () => number;
-  /** Makes an empty ledger and an empty council, to which all records can be added again. */
+  /**
+   * Makes an empty ledger and an empty council (the layer that turns votes into certificates), to which all records can
+   * be added again.
+   */
   readonly createLedgerAndCouncil: () => {
     readonly ledger: Ledger;
     readonly council: CouncilLayer;

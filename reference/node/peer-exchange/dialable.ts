@@ -3,8 +3,8 @@
  * its address note. It must not be able to make other nodes dial their own computers, link-local services, or a whole
  * network.
  *
- * Only the canonical spelling of an address is accepted, so that another spelling cannot bypass these rules or
- * `forget`.
+ * Only the canonical spelling of an address is accepted. Otherwise another spelling could bypass these rules, or the
+ * list of addresses that the operator has excluded (`forget` in `peer-exchange.ts`).
  */
 
 /** Matches a numeric host, a port, and the hash of a TLS certificate if the transport is WebTransport. */

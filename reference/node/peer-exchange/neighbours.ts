@@ -17,8 +17,8 @@ const MINUTE_MS = 60_000;
 /** The pause after the first attempt: as long as a dial can take. It doubles up to a minute. */
 const BACKOFF_MS_MIN = 5_000;
 /**
- * A connection that lasts this many rounds resets the backoff. A shorter one proves nothing, because a peer that blocks
- * this node closes the connection at once.
+ * A connection that lasts this many rounds (of about a second each) resets the backoff. A shorter one proves nothing,
+ * because a peer that blocks this node closes the connection at once.
  */
 const STABLE_ROUNDS = 5;
 
@@ -68,8 +68,8 @@ export const createNeighbours = (options: NeighboursOptions): Neighbours => {
   };
 
   /**
-   * The members to dial now, sorted by how long they have been due. An untried member is expected to answer, so it
-   * counts towards `NEIGHBOURS` like a connected one.
+   * The members to dial now, beginning with the one that has been due longest. An untried member is expected to answer,
+   * so it counts towards `NEIGHBOURS` like a connected one.
    */
   const dueMembers = (now: number): readonly Member[] => {
     const linked = new Set(peers());

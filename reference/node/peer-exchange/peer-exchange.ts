@@ -35,7 +35,10 @@ import { createOwnNote, type OwnNoteOptions } from './own-note.ts';
 const ROUND_MS = 1_000;
 /** The node looks up its own addresses once in this many rounds. */
 const ROUNDS_PER_LOOK = 5;
-/** The key of the forgotten addresses in the store. They are separated by spaces, the oldest first. */
+/**
+ * The key in the store of the forgotten addresses: those that the operator has excluded from dialling. They are
+ * separated by spaces, the oldest first.
+ */
 const FORGOTTEN = 'peers/forgotten';
 
 export interface PeerExchangeOptions extends Pick<OwnNoteOptions, 'author' | 'publish'> {

@@ -3,8 +3,9 @@
  *
  * Every byte of an answer is charged to the peer, whatever the topic. This debt falls at a constant rate. A peer that
  * owes more than the size of two full pulls has to wait: first for the shortest backoff of its trust class, and then
- * twice as long each time, until half of the debt is gone. Each pull also counts as open for the shortest backoff after
- * its answer, and the number of open pulls is limited. This limits many small pulls as well as a few large ones.
+ * twice as long each time, up to the longest. The backoff is reset when the debt falls below one full pull. Each pull
+ * also counts as open for the shortest backoff after its answer, and the number of open pulls is limited. This limits
+ * many small pulls as well as a few large ones.
  *
  * No peer is refused for ever, and no peer waits for another. Reconnecting does not clear the debt.
  */

@@ -4,8 +4,8 @@
  *
  * A peer's nonces contain the time on its clock (nonces.ts). Two nonces that show about the same skew make a _reading_.
  * A single nonce is not enough: it may be random, or may have waited in a buffer while this computer slept. A peer can
- * claim any time, so the median of the readings decides. A new network has hardly any members, so strangers count too,
- * but only until there are readings from two members.
+ * claim any time, so the median of the readings decides. A new network has hardly any members, so strangers (untrusted
+ * peers) count too, but only until there are readings from two members.
  *
  * If only one peer has a different time, either of the two clocks may be wrong. The time at which the kit was made is a
  * lower bound that needs no connection: a clock that shows an earlier time is behind.
@@ -20,7 +20,8 @@ import { timeOf } from './nonces.ts';
 const MADE_MS = 1_798_761_600_000;
 /**
  * Two clocks agree if they differ by at most this much. It is half of the skew that other nodes accept in a non-durable
- * topic, so the owner is warned before notes are refused. No live connection delays a nonce for so long.
+ * topic (one that deletes old records), so the owner is warned before records are refused there. No live connection
+ * delays a nonce for so long.
  */
 export const CLOCKS_DIFFER_MS_MAX = 300_000;
 /**
@@ -48,7 +49,8 @@ export interface Clocks {
   view(): ClockView;
   /**
    * Bounds for the true current time. They are equal unless it is unclear which clock is right, for example if only one
-   * peer has a different time. `latest` is Infinity if this computer's clock is behind and no peer has sent its time.
+   * peer has a different time. `latest` is Infinity if this computer's clock is behind and no valid reading shows by
+   * how much.
    */
   possible(): { readonly earliest: number; readonly latest: number };
   dateCause(timestamp: number): DateCause | undefined;

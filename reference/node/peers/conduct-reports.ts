@@ -2,8 +2,9 @@
  * Reports the good and bad actions of each peer (each a `Deed`) to the trust layer, which rates the peer's conduct.
  *
  * A peer is blamed only for its own actions. It is not blamed for a duplicate record, or for a record that waits for
- * its ancestors. Nor is it blamed for a topic that is not open here, or for an author who may not publish, because
- * other nodes may judge both differently. An entry that the ledger refuses is reported only if its author sent it.
+ * its ancestors. Nor is it blamed for a message about a topic that is not open here, because the topic may be open
+ * elsewhere, or for a record whose author may not publish, because each node decides that for itself. An entry that the
+ * ledger refuses is reported only if its author sent it.
  */
 import type { Effect } from '#contracts/effects.ts';
 import type { Host } from '#contracts/host.ts';

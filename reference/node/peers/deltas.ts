@@ -54,8 +54,9 @@ export type DeltaStatus = 'session_too_often' | 'digest_base_unknown' | 'message
 /** Compresses and expands the digests of one connection, and remembers their version vectors. */
 export interface Deltas {
   /**
-   * Returns a delta if the peer supports deltas and one is shorter, or else the digest itself. The caller must pass
-   * every digest that it sends, because its vector is remembered as a possible base.
+   * Returns a delta if the peer supports deltas, one is shorter, and the rate limit allows it. Otherwise returns the
+   * digest itself. The caller must pass every digest that it sends, because its vector is remembered as a possible
+   * base.
    */
   shorten(now: number, digest: Digest, peerReadsDeltas: boolean): DigestOnLink;
   /** Returns the whole digest that the peer has sent, and remembers its vector. */
