@@ -1,6 +1,6 @@
 /**
- * Builds the layers of one node, and passes each the other layers that it needs. This is the only place where layers
- * are connected to each other.
+ * Builds the layers of one node, and gives each layer the others that it needs. This is the only place where layers are
+ * connected to each other.
  */
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
@@ -39,8 +39,8 @@ import {
 const UNDATED = [WAITING_TOPIC, ADDRESS_TOPIC];
 
 /**
- * The state that is computed from entries and certificates. The node's `verify` computes it a second time, and compares
- * the two.
+ * The state that is computed from entries and certificates. `Node.verify` computes it a second time, and compares the
+ * two.
  */
 export interface LedgerAndCouncil {
   readonly ledger: Ledgers;

@@ -6,7 +6,8 @@
  *
  * - A pull needs one of `pullsMax` slots. The slot is free again when the pull is served, or one back-off after the
  *   peer has answered "wait". A pull without a slot is not sent: this node answers it locally with "wait".
- * - If this node is a stranger to the peer (the lowest trust class), it pauses between the messages that cost a token.
+ * - If this node is a stranger to the peer (the lowest trust class), it pauses between the messages that cost a token
+ *   of the peer's rate limit.
  *
  * No message reports which trust class a node has at a peer, so the class is an estimate. A wrong one costs only time.
  */
@@ -33,7 +34,7 @@ const POLL_MS = 100;
 const TURN_MS = 10;
 /**
  * The delay of a local "wait" answer, which imitates a peer's delay. A learner's gossip may pull again at once, and
- * without a delay the clock would never advance.
+ * without a delay a simulated clock would never advance.
  */
 const ANSWER_MS = 5;
 
@@ -129,7 +130,8 @@ export const createPacing = ({ host, classAt }: PacingOptions): Pacing => {
         takeSlot(peer, nonce, false);
         return true;
       }
-      // The council's topic goes first: entries wait for its certificates, and one of those may admit this node.
+      // The council's topic goes first: ledger entries wait for the certificates in it, and a certificate may make this
+      // node a member.
       const turn = topic === COUNCIL_TOPIC ? 0 : [...waiting.add(topic)].indexOf(topic) + 1;
       host.after(ANSWER_MS, () => receive(peer, deferred(request, waitMs + turn * TURN_MS)));
       return false;

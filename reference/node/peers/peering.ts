@@ -47,7 +47,7 @@ export interface PeeringOptions {
   readonly openSession: (link: Link, expected: Did | undefined) => Session;
   readonly onConnected: (peer: Did) => void;
   readonly onDisconnected: (peer: Did) => void;
-  /** Called once if no node answers at an address that the operator gave. */
+  /** Called once for each address that the operator gave, if dialling it leads to no link. */
   readonly onUnanswered?: (address: string, reason: string) => void;
 }
 

@@ -252,7 +252,8 @@ const onGossip = (context: Context, message: GossipMessage): void => {
 /** Drops the frame, or closes the link. */
 const onBadFrame = (context: Context, now: number, outcome: Refused<FrameStatus>): void => {
   const reason = `${outcome.status}: ${outcome.reason}`;
-  // After any other fault, the start of the next frame is unknown, or the peer has another version.
+  // Only a malformed message is tolerated. After any other fault, the start of the next frame is unknown, or the peer
+  // has another version.
   const isTolerated = outcome.status === 'message_malformed' && context.errorLimit.take(now);
   if (isTolerated) context.options.count('frame_refused', reason);
   else refuse(context, refused('frame_refused', reason));
@@ -285,7 +286,9 @@ const sendHello = (context: Context): void => {
   after(context, settings.helloRetryMs, sendHello);
 };
 
-/** The peer repeats its Hello until this node's proof has arrived, so a Hello is answered in every state. */
+/**
+ * Answers a Hello, even in the state `open`, because the peer repeats its Hello until this node's proof has arrived.
+ */
 const onHello = (context: Context, hello: Hello): void => {
   const { link, network } = context.options;
   const proof = context.handshake.answer(hello);

@@ -1,7 +1,7 @@
 /**
- * Makes a steward's node take part in ordering, the consensus that gives an approved decision the next certificate
- * number. The node signs the records that the council layer's `ordering` asks for, and keeps the timer for its
- * timeouts.
+ * Makes the node of a steward (a voter on final decisions) take part in ordering, the consensus that gives an approved
+ * decision the next certificate number. The node signs the records that the council layer's `ordering` asks for, and
+ * keeps the timer for its timeouts.
  *
  * The start of the timer is stored as a wall-clock time. Timeouts grow, so a timer that restarted with the node would
  * never expire on a laptop that is open for a minute at a time. Only liveness depends on the timer.

@@ -1,15 +1,16 @@
 /**
- * Makes a steward's node vote automatically for the decisions that it can verify, above all for checkpoints.
+ * Makes the node of a steward (a voter on final decisions) vote automatically for the decisions that it can verify,
+ * above all for checkpoints, which make ledger entries final.
  *
  * A checkpoint is computed from the ledger, so a node that follows the currency can verify it. People decide about
  * grants, rulings, and which branch of a fork counts. The decisions that result from a notice (a certificate for a new
  * name, currency or key) are computed too, so the node also proposes them and votes for them
  * (`layers/council/succession.ts`).
  *
- * With ordering, a yes is only an approval, which the node usually gives at once. If the stewards vote directly, a yes
- * is the steward's only vote for that certificate number. Then they take turns, so that these votes rarely split: a
- * node waits one turn for each steward before the proposer, and a moment more. If a second proposal by the same
- * proposer arrives, the node votes for neither.
+ * With ordering (a consensus that gives approved decisions their certificate numbers), a yes is only an approval, which
+ * the node usually gives at once. If the stewards vote directly, a yes is the steward's only vote for that certificate
+ * number. Then they take turns, so that these votes rarely split: a node waits one turn for each steward before the
+ * proposer, and a moment more. If a second proposal by the same proposer arrives, the node votes for neither.
  */
 import type { Abstention, Decision, OpenProposal, ProposalView } from '#contracts/certificates.ts';
 import type { CouncilLayer } from '#contracts/council.ts';
@@ -148,7 +149,7 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
 
   /**
    * Whether this node has approved an equal decision, or has made an automatic proposal for the next number. With
-   * ordering, a node proposes once for each number, and nothing that it could approve in another proposal.
+   * ordering, a further proposal is then needed only if `wouldReveal` is true.
    */
   const isProposed = (decision: Decision): boolean =>
     ordering.find(decision)?.approvers.includes(self) ||
@@ -162,8 +163,8 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
       );
 
   /**
-   * Whether this node has approved a valid proposal of this ruling, with whatever dispute. Each proposer adds its own
-   * dispute to a ruling, because earlier versions need one. One such proposal is enough.
+   * Whether this node has approved a valid proposal of this ruling, whichever dispute it names. Each proposer adds its
+   * own dispute to a ruling, because earlier versions need one. One such proposal is enough.
    */
   const isOpenWithDispute = (due: Decision): boolean =>
     due.kind === 'ruling' &&
@@ -181,7 +182,10 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
       );
     });
 
-  /** Proposes the due decision when this steward's turn comes, because the stewards before it may be offline. */
+  /**
+   * Proposes the due decision when this steward's turn comes. Every steward has a turn, because those before it may be
+   * offline.
+   */
   const proposeInTurn: Look = () => {
     if (settings.councilVotes === 0 || (isDirect() && council.open().length > 0)) return undefined;
     const decision = options.due();

@@ -1,6 +1,6 @@
 /**
- * Finds the proposed checkpoints that a steward's node can skip because a newer one *covers* them, so that checkpoints
- * do not queue up.
+ * Finds the proposed checkpoints (decisions that make ledger entries final) that a steward's node can skip because a
+ * newer one *covers* them, so that checkpoints do not queue up.
  *
  * A node skips a checkpoint if a newer one settles all its entries and has all its approvals. Without the second
  * condition, stewards who are online at different times could each approve a different newest checkpoint, and none

@@ -1,9 +1,9 @@
 /**
- * Checks proposed lists of stewards: a key that is replaced, or whose replacement is proposed, must not become a
- * steward.
+ * Checks proposed lists of stewards (the voters on final decisions): a key that is replaced, or whose replacement is
+ * proposed, must not become a steward.
  *
- * Any steward can propose to replace any key, so an open replacement must not work as a veto. It does not stop a list
- * that removes all supporters of the replacement, if the other stewards are a quorum. A list that already has its
+ * Any steward can propose to replace any key, so a proposed replacement must not work as a veto. It does not stop a
+ * list that removes all supporters of the replacement, if the other stewards are a quorum. A list that already has its
  * approvals waits only if this node knows that an honest steward is among the supporters.
  */
 import type { Decision, OpenReplacement } from '#contracts/certificates.ts';

@@ -1,12 +1,12 @@
 /**
  * Makes the founder's node propose the real spelling of the founding names and currencies, because names in
- * `network.json` have only letters from A to Z. The spelling goes into a *notice*: a ruling that carries a fact and
- * moves no balance.
+ * `network.json` have only ASCII characters. The spelling goes into a *notice*: a ruling (a decision of the stewards
+ * that can end a dispute) that carries a fact and moves no balance.
  *
- * If there are several stewards, a notice needs votes, and a node signs no vote while it has no peer. So the founder's
- * node first stores each notice as the `reason` of a dispute that objects to nothing. The dispute reminds the node to
- * propose the notice, and the ruling ends the dispute. Stewards with an earlier release can then vote for it too,
- * because they vote only for rulings that end a dispute.
+ * If there are several stewards, a notice needs votes, and a node signs no vote before it has met a peer. So the
+ * founder's node first stores each notice as the `reason` of a dispute that objects to nothing. The dispute reminds the
+ * node to propose the notice, and the ruling ends the dispute. Stewards with an earlier release can then vote for it
+ * too, because they vote only for rulings that end a dispute.
  *
  * A member such as 李 has no name in `network.json`. People vote on that name, so a person has to propose it.
  */

@@ -2,8 +2,8 @@
  * Lets a steward's vote that completes a quorum wait until its decision is certified.
  *
  * If enough stewards are online, ordering (their consensus on the next certificate) takes only a moment. The next
- * command of a person or a script then finds the certificate. Otherwise the wait ends after a few seconds, in which
- * this node has signed its own records for ordering.
+ * command of a person or a script then finds the certificate. If too few are online, the wait ends after a few seconds,
+ * in which this node has signed its own records for ordering.
  */
 import type { CouncilLayer } from '#contracts/council.ts';
 import type { Cancel, Host } from '#contracts/host.ts';

@@ -1,6 +1,6 @@
 /**
- * Signs a steward's records in the council's topic: proposals, votes, withdrawals and agreements to reopen a
- * certificate number. Each record is checked in the same atomic step that signs it.
+ * Signs the records of a steward (a voter on final decisions) in the council's topic: proposals, votes, withdrawals and
+ * agreements to reopen a certificate number. Each record is checked in the same atomic step that signs it.
  *
  * The check reads the records that the node has in that step, and no separate state. So a steward never votes twice for
  * one number or round, however many people and timers ask at once.
@@ -88,8 +88,8 @@ export const createSigning = (options: SigningOptions): Signing => {
     });
 
   /**
-   * Like `sign`, but first signs the announcement that this node can order, if it is missing. Without it, a record
-   * would seem to come from an earlier version.
+   * Like `sign`, but first signs the announcement that this node supports ordering (the stewards' consensus), if that
+   * is missing. Without the announcement, a record would seem to come from an earlier version.
    */
   const signAnnounced: Signing['sign'] = async (draft) => {
     if (ordering.announcement()) {
@@ -119,7 +119,8 @@ export const createSigning = (options: SigningOptions): Signing => {
     const { byHand, hasApproval } = ordering.agenda().find((each) => each.record === record)!;
     // A steward who proposes a decision again, so that earlier versions see it, also approves it again.
     if (record.author === self && !hasApproval) return undefined;
-    // A person may repeat the node's automatic approval, because that one is valid for one number only.
+    // A person may approve what the node has approved automatically, because an automatic approval is valid for one
+    // certificate number only.
     return (origin === 'by_person' ? byHand : voters).includes(self)
       ? refused(
           'already_voted',

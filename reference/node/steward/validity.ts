@@ -1,8 +1,9 @@
 /**
- * Checks, on a steward's node, whether a decision may be the next certificate.
+ * Checks, on the node of a steward (a voter on final decisions), whether a decision may be the next certificate.
  *
- * The node checks a decision when its steward proposes or votes, and again when the decision is about to be ordered. A
- * certificate in between may have made it invalid, and a wrong checkpoint would block all later certificates.
+ * The node checks a decision when its steward proposes or votes, and again when the decision is about to get its
+ * certificate number. A certificate in between may have made it invalid, and a wrong checkpoint would block all later
+ * certificates.
  */
 import type { Decision, Ruling } from '#contracts/certificates.ts';
 import type { AddedDecision, CouncilLayer, Finding, Validity } from '#contracts/council.ts';
@@ -36,7 +37,7 @@ export interface Checks extends Validity {
 
 interface Misfit {
   readonly reason: string;
-  /** True if the cause may only be that this node lacks records. */
+  /** True if the decision may be valid, and this node merely lacks the records that would show it. */
   readonly isUncertain?: true;
 }
 
@@ -72,8 +73,8 @@ export const createChecks = (options: ChecksOptions): Checks => {
     const found = ledger.disputes(topic).find(({ id }) => id === dispute);
     if (!found) return { reason: `there is no dispute ${dispute} in ${topic}`, isUncertain: true };
     if (found.state === 'ruled') return { reason: `dispute ${dispute} already has a ruling` };
-    // A notice must not end a real objection, because its approvals count for every ruling with the same fact,
-    // whichever dispute that ruling names.
+    // A notice (a ruling that only states a fact) must not end a real objection, because its approvals count for every
+    // ruling with the same fact, whichever dispute that ruling names.
     return succession.noticeIn(ruling) && isObjection(read(dispute)!.body as DisputeBody)
       ? { reason: `a notice cannot end dispute ${dispute}` }
       : undefined;

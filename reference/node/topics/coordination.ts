@@ -42,8 +42,8 @@ export const createCoordination = (options: CoordinationOptions): Node['coordina
   const { self, policies, gossips, store, topicPeers } = options;
 
   /**
-   * The policies that go into a snapshot. Private topics are left out, because `private/storage.ts` stores them. So is
-   * the address topic, because each start decides whether to open it.
+   * The policies that go into a snapshot. Private topics are left out, because `private/storage.ts` stores them. The
+   * address topic is left out too, because the node decides at each start whether to open it.
    */
   const snapshotted = (): readonly TopicPolicy[] =>
     policies.all().filter(({ topic }) => !isPrivate(topic) && topic !== ADDRESS_TOPIC);

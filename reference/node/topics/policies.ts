@@ -56,7 +56,7 @@ export const TRUST_POLICY: TopicPolicy = {
 };
 
 /**
- * Selects the topics of a snapshot that the operator opened. A topic whose name is too long for peers becomes local,
+ * Selects from a snapshot the topics that the operator opened. A topic whose name is too long for peers becomes local,
  * because a peer refuses the whole message that contains such a name. `onMadeLocal` is called for each such topic.
  */
 export const openedBefore = (

@@ -8,8 +8,8 @@
  * that the peer may read. If a peer asks for a private topic that it may not read, the answer is that the topic is
  * unknown.
  *
- * A peer may have lacked a topic when this node subscribed, or may have closed it since. If it later subscribes to that
- * topic, it has opened it. So this node subscribes again.
+ * A peer may have lacked a topic when this node subscribed, or may have closed it since. A later Subscribe from the
+ * peer shows that the topic is open there, so this node subscribes again.
  *
  * Subscriptions are remembered when a session ends, and in snapshots. So a peer that reconnects gets new records at
  * once. If it does not want a topic any more, it unsubscribes.

@@ -34,10 +34,11 @@ export interface TopicPeers extends Pick<Subscriptions, 'subscription'> {
   /** Handles a peer's message that subscribes, unsubscribes, or answers this node's subscription. */
   receive(peer: Did, message: SubscriptionMessage): void;
   /**
-   * Starts the gossip of a newly opened topic, and subscribes to it. The caller must first add its gossip to `gossips`.
+   * Starts the gossip of a newly opened topic, and subscribes to the topic. The caller must first add that gossip to
+   * `gossips`.
    */
   onTopicOpened(topic: Topic): void;
-  /** Ends the subscriptions to a closed topic. The caller must first remove its gossip from `gossips`. */
+  /** Ends the subscriptions to a closed topic. The caller must first remove the topic's gossip from `gossips`. */
   onTopicClosed(topic: Topic): void;
   subscribers(topic: Topic): readonly Did[];
   /** Checks the peers' right to read again: see `Subscriptions.review`. */

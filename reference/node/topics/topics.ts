@@ -71,7 +71,7 @@ export interface Topics {
   readonly named: NamedTopics;
   readonly coordination: Node['coordination'];
   readonly snapshotter: Snapshotter;
-  /** Performs the effects that a peer has caused. The signing guard sees them first. */
+  /** Performs the effects that a peer has caused. The signing guard (`authoring/signing-guard.ts`) sees them first. */
   readonly performRemote: (topic: Topic, effects: readonly Effect[]) => void;
 }
 

@@ -32,7 +32,7 @@ export interface NamedOptions {
   readonly privateStorage: Pick<PrivateStorage, 'registry' | 'rules'>;
   readonly privateTopics: PrivateTopics;
   readonly openTopics: Pick<OpenTopics, 'open' | 'close'>;
-  /** `publishNote` and `queries` take a topic by its name between nodes, which for a private topic is a hash. */
+  /** `publishNote` and `queries` take the name that nodes use for a topic. For a private topic, that name is a hash. */
   readonly publishNote: Node['publish'];
   readonly queries: Pick<Node, 'said' | 'topics' | 'knowledge'>;
 }
@@ -61,8 +61,8 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
   const { registry, rules } = options.privateStorage;
 
   /**
-   * The invitation that a name refers to, if any. `whose` selects the opener, and without it invitations by strangers
-   * are ignored.
+   * The invitation that a name refers to, if any. `whose` selects the opener. If `whose` is undefined, invitations by
+   * strangers (the lowest trust class) are ignored.
    */
   const invitationTo = (
     name: Topic,

@@ -181,8 +181,8 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
   };
 
   /**
-   * Accepts an invitation in place of the public topic of the same name, if that topic is empty and the opener is no
-   * stranger.
+   * Accepts an invitation in place of the public topic of the same name, if that topic is empty and in `undecided`, and
+   * the opener is no stranger.
    */
   const replacePublic = (topic: PrivateTopic): void => {
     const { name, opener } = topic;

@@ -78,8 +78,8 @@ const covers = (readers: ReadonlySet<Did>, list: readonly Did[]): boolean =>
   list.every((did) => readers.has(did));
 
 /**
- * Makes an empty registry. If there are too many invitations, one by a stranger (`isStranger`) is evicted for one by
- * another opener.
+ * Makes an empty registry. If there are too many invitations, one by a stranger (`isStranger`) is evicted to make room
+ * for one whose opener is no stranger.
  */
 export const createRegistry = (self: Did, isStranger: (opener: Did) => boolean): Registry => {
   /** The newest topic for each opener and name, in the order of their first arrival. */
