@@ -1,7 +1,7 @@
 /**
  * The scenario of the capstone's stage "real nodes", called the day: three processes with real connections on loopback.
- * The learner's node (`yours`) is cut off by a partition, a member double-spends, a steward settles payments, and the
- * learner's node is killed while it saves.
+ * A steward (a member who signs final decisions) settles payments, the learner's node (`yours`) is cut off by a
+ * partition, a member double-spends, and the learner's node is killed while it saves.
  */
 import { Fault } from '#contracts/faults.ts';
 import type { EntryBody, SignedRecord } from '#contracts/records.ts';
@@ -178,8 +178,8 @@ const healing = async (day: Day): Promise<Sums> => {
 };
 
 /**
- * Saves twice, and orders the node to kill itself during the second save. Only a save of lab 10 follows this order, and
- * a save with few disk calls ends before the kill.
+ * Saves twice, and orders the node to kill itself during the second save. Only the snapshot layer of lab 10 follows
+ * this order, and a save with few disk calls ends before the kill.
  */
 const saving = async ({ yours, say, narrator }: Day): Promise<void> => {
   say(`Night. You save a new topic, ${TOPIC}, and open a second one.`);

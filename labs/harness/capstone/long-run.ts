@@ -238,8 +238,8 @@ const playSteps = async (cluster: Cluster, begin: (step: string) => void): Promi
 };
 
 /**
- * Runs the long run with these layers in the learner's node. Returns undefined if all properties held, and rejects if a
- * layer throws.
+ * Performs the long run with these layers in the learner's node. Returns undefined if all properties held, and rejects
+ * if a layer throws.
  */
 export const playLongRun = async (
   seed: string,

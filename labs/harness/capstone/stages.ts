@@ -268,7 +268,7 @@ export const badWeek = async (
 
 // --- 3: real nodes ------------------------------------------------------------------------------------------
 
-/** Returns the learner's layer whose line or function is named in the trouble, if there is one. */
+/** Returns the learner's layer whose line or function is named in a node's failure (`trouble`), if there is one. */
 const blamed = (trouble: Trouble, grafts: readonly Grafted[]): Grafted | undefined => {
   if ('stack' in trouble) return blame(trouble.stack, grafts)?.code;
   const words = troubleWords(trouble, grafts);

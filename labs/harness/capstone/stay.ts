@@ -33,8 +33,8 @@ type Day = (
 ) => Promise<StageOutcome>;
 
 /**
- * Runs `day` with these layers, and returns its outcome. If it has passed, its nodes still run. `keep` is the result of
- * `keepCommand`.
+ * Runs `day` with these layers, and returns its outcome. If it has passed, its nodes still run. `keep` is the command
+ * for a permanent node, from `keepCommand`.
  */
 export type KeepNodes = (
   grafts: readonly Grafted[],

@@ -178,8 +178,8 @@ interface WitnessingTask<Input, Witness> extends QuestionTask<Input> {
     readonly isMet: (harms: readonly string[], witness: Witness) => boolean;
   };
   /**
-   * Lets the learner find a witness that is a list of steps by hand, on the page of `play`. The task must have
-   * `nameOf`.
+   * Lets the learner try out a witness step by step in the workbench (the labs in a browser). The witness must be a
+   * list of steps, and the task must have `nameOf`.
    */
   readonly byHand?: Pick<PlayedQuestion, 'verbs' | 'examples' | 'stepsMax'> & {
     /** Works like `play`, but adds no steps at the end, and returns the run for a picture. */

@@ -1,4 +1,7 @@
-/** Draws ledger entries with arrows to their parents, for the pictures of a lab's checks. The graph fits a phone. */
+/**
+ * Draws ledger entries with arrows to their parents, for the pictures of a lab's checks. The graph is small enough for
+ * a phone.
+ */
 import type { Finding } from '#checkpoint';
 import type { Box, Graph } from '#reference/picture/drawing.ts';
 import { counted } from '../context/layout.ts';

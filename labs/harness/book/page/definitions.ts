@@ -3,8 +3,8 @@
 /** The least distance from the edge of the window. */
 const MARGIN_PX = 8;
 /**
- * With this delay, a pointer that only passes over a term opens nothing, and one on its way into a definition closes
- * nothing.
+ * The delay lets the pointer pass over a term without opening its definition, and move into a definition without
+ * closing it.
  */
 const DELAY_MS = 200;
 

@@ -49,7 +49,8 @@ addEventListener('keydown', (event) => {
   // The workbench hides the header, and has a field of its own.
   for (const each of document.querySelectorAll<HTMLElement>('[role=search] input')) each.focus();
 });
-// The skip link must not change the URL's fragment, because the page of predictions stores its position there.
+// The skip link must not change the URL's fragment, because the playground's page of predictions stores its current
+// question there.
 document.querySelector('.skip')!.addEventListener('click', (event) => {
   event.preventDefault();
   Object.assign(document.querySelector('main')!, { tabIndex: -1 }).focus();

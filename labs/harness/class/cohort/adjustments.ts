@@ -65,8 +65,8 @@ export const lateTexts = (all: readonly Adjustment[]): string[] =>
   notesOf(all, (each) => lateTextOf(each, "the student's"));
 
 /**
- * Describes which version counts: `lab 02: the punctual version counts, with 100 points, and not the later one, with 80
- * points`.
+ * Describes whether the punctual version (from before the deadline) or the later one counts: `lab 02: the punctual
+ * version counts, with 100 points, and not the later one, with 80 points`.
  */
 export const versionTexts = (all: readonly Adjustment[]): string[] =>
   notesOf(all, ({ versions }) => versions?.text);

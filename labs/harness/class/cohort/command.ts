@@ -141,7 +141,7 @@ const run: Command['run'] = async (args, { places, note, say }) => {
     })),
     withSemicolon,
   };
-  // A grade is written to the history before it is written to a file that can be uploaded.
+  // A grade is written to `history.json` before it is written to a file that can be uploaded.
   const written = writtenAfter(before.written, uploads);
   writeHistory(out, { ...before, written });
   replaced.push(...(await writeReport(out, graded)));
@@ -170,7 +170,7 @@ const run: Command['run'] = async (args, { places, note, say }) => {
       `     open      ${shown(places, result.report)}`,
     );
   }
-  // The marks of the last run leave the history only after the differences are printed.
+  // The marks of the last run are removed from `history.json` only after the differences are printed.
   writeHistory(out, { labs: before.labs, punctual, written, decided: decidedOf(students) });
   return EXIT.ok;
 };

@@ -37,7 +37,10 @@ export interface Lateness {
   readonly lateMinutes: number;
   /** The time of the commit in ISO 8601, if a commit decided the lateness. */
   readonly commitTime?: string;
-  /** Which version counts, and a text about both. It is set if a punctual and a later version were compared. */
+  /**
+   * Which version counts, and a text about both. It is set if a punctual version (from before the deadline) and a later
+   * one were compared.
+   */
   readonly versions?: { readonly counts: 'punctual' | 'later'; readonly text: string };
   /** Why its punctual version cannot be graded. It may be the better one, so the lab has no mark. */
   readonly whyUncompared?: string;
@@ -136,7 +139,8 @@ export const takeAll = async (request: Download, into: string): Promise<Entrants
   const ofClass = labsOfClass(classFile);
   const { labs: named = LABS, areLabsKept } = request;
   const sought = areLabsKept && !ofClass ? [...new Set([...LABS, ...named])] : named;
-  // seed.txt is evidence, so each submission is opened before it has an owner.
+  // seed.txt follows from the name that a student typed, and so helps to find the owner. Therefore each submission is
+  // opened before it has an owner.
   const looks: (readonly [Delivery, TakenFiles])[] = [];
   for (const delivery of await deliveriesIn(folder.path, folder.skipped)) {
     looks.push([delivery, await takeFiles(delivery.uploads, nextFolder(), sought)]);

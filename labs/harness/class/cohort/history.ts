@@ -60,7 +60,7 @@ const kept = z.object({
 
 const history = z.object({
   schema: z.literal(HISTORY_SCHEMA),
-  /** The labs that count in this folder. Earlier releases wrote neither these nor the punctual versions. */
+  /** The labs that count in this folder. Earlier releases wrote neither `labs` nor `punctual`. */
   labs: z.array(z.string()).exactOptional(),
   punctual: z.array(kept).exactOptional(),
   written: z.array(written),

@@ -86,7 +86,8 @@ const byCommits = (time: FilesTime, due: string | undefined): Lateness => {
 
 /**
  * Computes the lateness from Moodle's worksheet. Moodle's times have no zone, and Moodle may have another deadline for
- * a student than the class file has. Therefore a lab is only as late as both the time and Moodle's status say.
+ * a student than the class file (`class.json`) has. Therefore a lab is only as late as both the time and Moodle's
+ * status say.
  *
  * @param measured The minutes from the lab's deadline to Moodle's time.
  */

@@ -35,7 +35,7 @@ export interface Listed extends Exported {
   readonly name: string;
   /** E-mail addresses, logins, numbers or names of files: how platforms call this student. */
   readonly also: readonly string[];
-  /** Whether the name that the student was told to type is unknown, as under anonymous marking. */
+  /** Whether it is unknown which name the student was told to type, as under anonymous marking. */
   readonly isNameUnknown?: boolean;
   /**
    * Whether the list is Moodle's worksheet in a language that the kit does not know, so that only the names are read.
@@ -82,7 +82,8 @@ const studentIn = (
       });
     }
   };
-  // Three spaces after a comment show that it has formatting in Moodle. A spreadsheet saves them without quotes.
+  // Three spaces after a comment show that it has formatting in Moodle. A spreadsheet saves them without quotes, so the
+  // cell is parsed again without trimming.
   const untrimmed = (column: string): string => {
     const at = columns.indexOf(column);
     const options = { delimiter: separator, relax_quotes: true, relax_column_count: true };

@@ -52,7 +52,9 @@ const dayMeanings = (text: string): readonly string[] => {
   });
 };
 
-/** Returns all possible meanings of a text in lower case, each as `2027-03-08` or `2027-03-08T23:59`. */
+/**
+ * Returns all possible meanings of a text, each as `2027-03-08` or `2027-03-08T23:59`. The text must be in lower case.
+ */
 const meaningsOf = (text: string): readonly string[] => {
   if (/^[45]\d{4}(?:[.,]\d+)?$/.test(text)) return serialMeanings(text);
   const [time = '', hour, minute, half] = TIME.exec(text) ?? [];

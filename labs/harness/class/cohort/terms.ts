@@ -25,8 +25,8 @@ const timeOf = (time: string): string => new Date(time).toISOString().replace(/\
 
 /**
  * Returns the seeds of the questions that a student may have answered. In a class, the questions follow from a name of
- * the student or of a partner. seed.txt only chooses among these names, so a copied seed.txt gains no points. If no
- * name is known, seed.txt alone decides.
+ * the student or of a partner. seed.txt, the seed that was handed in, only chooses among these names, so a copied
+ * seed.txt gains no points. If no name is known, seed.txt alone decides.
  */
 const seedsOf = (entrant: Entrant, { roster, classFile }: Setting, lab: Lab): readonly string[] => {
   const { student, partners, taken } = entrant;

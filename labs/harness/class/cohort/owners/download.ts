@@ -153,8 +153,8 @@ export const namesToType = ({ files, isFolder, senders }: Delivery): readonly st
   files.map((file) => (isFolder && !senders[0]!.platform ? `${file}/` : file));
 
 /**
- * Returns the texts in the column `also` that can only mean this submission. A folder may also end with `\`, as on
- * Windows.
+ * Returns the texts in the class list's column `also` that can only mean this submission. A folder's name may end with
+ * `\`, as on Windows.
  */
 export const exactNamesOf = (delivery: Delivery): readonly string[] => [
   ...namesToType(delivery),

@@ -49,8 +49,8 @@ const tailsOf = (parts: readonly string[], sign: string): readonly string[] =>
   parts.map((_, at) => parts.slice(at).join(sign));
 
 /**
- * Reads a name such as `Anna Kovács_123_assignsubmission_file`, which may also have the name and number of a group. The
- * default group has no number. In a download without folders, `_mine.zip` follows.
+ * Reads a name such as `Anna Kovács_123_assignsubmission_file`. The name and the number are those of a student or of a
+ * group. The default group has no number. In a download without folders, `_mine.zip` follows.
  */
 const moodle: Reader = (file) => {
   const [, name, number, uploaded = ''] =

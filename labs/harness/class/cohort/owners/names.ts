@@ -37,7 +37,10 @@ const rotations = (words: readonly string[]): readonly (readonly string[])[] =>
 export const keysOf = (name: string): readonly string[] =>
   asciiForms(name).map((form) => wordsOf(form).join(''));
 
-/** The keys under which a name is found. `wei.wang2` and `wei.x.wang` are also found as `weiwang`, whose namesakes they are. */
+/**
+ * The keys under which a name is found. `wei.wang2` and `wei.x.wang` are also found as `weiwang`, because these people
+ * have the same name.
+ */
 export const allKeysOf = (name: string): readonly string[] =>
   [name, name.replaceAll(/\d/g, '')]
     .flatMap(asciiForms)

@@ -1,6 +1,9 @@
 /**
- * Assigns the submissions of a class to its students. A claim is a match between a submission and a student. If several
- * submissions claim one student, they are graded together only if they seem to be parts of one person's work.
+ * Assigns the submissions of a class to its students. A claim is the result of matching a submission's sender to the
+ * class list. If several submissions claim one student, the best claim wins, together with those that belong with it.
+ *
+ * In the list's column `also`, a teacher writes further names of a student, and the names of their files. seed.txt
+ * holds the seed of a student's questions, which follows from the name that the student typed.
  */
 import { Fault } from '#contracts/faults.ts';
 import type { Lab } from '#labs/catalog.ts';
@@ -95,7 +98,7 @@ const belongTogether = (left: Claim, right: Claim): boolean => {
 
 /**
  * Chooses the best of the claims to one student, and the claims that belong with it. Returns none if two conflicting
- * claims are equally good.
+ * claims share the best rank.
  */
 const winnersOf = (claims: readonly Claim[]): readonly Claim[] => {
   const winners: Claim[] = [];

@@ -1,6 +1,7 @@
 /**
  * Indexes the class list, so that students can be looked up by each kind of evidence in a submission: number, group,
- * login, seed or name. A lookup can return several students, or none.
+ * login, name, or the seed of the questions, which follows from the name that a student typed. A lookup can return
+ * several students, or none.
  */
 import { type ClassFile, normalName, questionsSeed } from '#labs/harness/context/class-file.ts';
 import { grouped } from '../../report/grouped.ts';
@@ -20,7 +21,7 @@ export interface Roster {
   /** Finds the students with a name from which this seed follows. */
   readonly bySeed: Lookup;
   readonly byName: Lookup;
-  /** Finds the students with this name, and those whose name differs only in accents, order or middle names. */
+  /** Finds the students who have this name, or one that differs only in accents, order or middle names. */
   readonly bySimilarName: Lookup;
 }
 

@@ -1,6 +1,6 @@
 /**
  * Chooses which version of a lab counts if a student changed it after the deadline: the last punctual version, or the
- * later one less the penalty, whichever has more points.
+ * later one minus the penalty, whichever has more points.
  */
 import type { Lab } from '#labs/catalog.ts';
 import type { Result } from '../../../grading/result.ts';

@@ -34,8 +34,9 @@ const punctualityIn = (
 };
 
 /**
- * Whether the student's team and `also` names are still as in the earlier run. That run did not store which submission
- * it had graded, and a change in the list or in the team may have moved the submission to another student.
+ * Whether the student has the same team as in the earlier run, and still every name that the list's column `also` had
+ * then. That run did not store which submission it had graded, and a change in the list or in the team may have moved
+ * the submission to another student.
  */
 const isMatchedAlike = ({ student, partners }: Entrant, row: MarksRow): boolean => {
   const team = /^handed in with ([^;]+)/.exec(row('notes'))?.[1] ?? '';
@@ -48,7 +49,10 @@ const isMatchedAlike = ({ student, partners }: Entrant, row: MarksRow): boolean 
   );
 };
 
-/** Copies these labs before this run replaces them, and returns their records. A new folder has none. */
+/**
+ * Copies the punctual labs of the earlier run before this run replaces them, and returns their records. A new folder
+ * has none.
+ */
 export const keptByEarlierRelease = async (out: string, all: Entrants): Promise<Kept[]> => {
   const { entrants, labs, classFile } = all;
   const rows = (await marksIn(out))?.rows;

@@ -1,7 +1,8 @@
 /**
  * Finds the last punctual version of each lab that a student has changed after its deadline. If the times come from
- * git, that version is in the git history. Otherwise a commit could be backdated, so only a version that an earlier run
- * of `npm run grade cohort` has kept counts.
+ * git, that version is in the git history. If they come from the class list or a platform, the history is not trusted,
+ * because a commit could be backdated. Then only a version that an earlier run of `npm run grade cohort` has kept
+ * counts.
  */
 import path from 'node:path';
 import { messageOf } from '#contracts/faults.ts';

@@ -38,8 +38,8 @@ const wordsOf = (comment: string): string =>
   visible(comment.replaceAll(/<\/?p\b[^<>]*>|&#?\w+;|[&<>"']/g, ' '));
 
 /**
- * Whether the comment in a worksheet is one that was uploaded. Six spaces are the ends of two paragraphs, and the second
- * may hold the teacher's picture or recording.
+ * Whether the comment in a worksheet is one that was uploaded. A comment with six spaces in a row is not: they are the
+ * ends of two paragraphs, and the second may hold the teacher's picture or recording.
  */
 export const isSameComment = (shown: string, uploaded: string): boolean =>
   uploaded !== '' && !/ {6}/.test(shown) && wordsOf(shown) === wordsOf(uploaded);

@@ -102,8 +102,8 @@ const MOODLE_KEYS = {
 };
 
 /**
- * The layout for Moodle's gradebook, with the key that most students have. Each lab has a column too, because Moodle's
- * grades end at 100 by default.
+ * The layout for Moodle's gradebook, with the key that most students have. If several labs count, each has a column
+ * too, because Moodle's grades end at 100 by default.
  */
 const moodleGradebook = ({ entrants, labs }: Entrants): Layout => {
   const [name, key] = Object.entries(MOODLE_KEYS).sort(
