@@ -1,5 +1,5 @@
 /**
- * Grades one submission on Gradescope, where it is started as `autograder.ts /autograder 07,08`.
+ * Grades one submission on Gradescope. The arguments are a folder and the labs: `autograder.ts /autograder 07,08`.
  *
  * The results are written after each check. If Gradescope stops the grading at its time limit, the checks so far have
  * their points.

@@ -42,7 +42,8 @@ const build = async (
   await writeKit(root, files, draft, classFile);
   const programs = programsAmong(files);
   const ofLabs = await checkStarts({ kind: 'handout', root, folder: draft, programs });
-  // The reference of a teacher's lab may be its solution, and a solution may keep a file of the stub.
+  // The labs' sources and stubs may be copies of a solution's files: the reference of a teacher's lab may be its
+  // solution, and a solution may keep a file of the stub. So only the other files are checked.
   const others = files.filter((file) => !ofLabs.has(file) && !/^labs\/[^/]+\/stub\//.test(file));
   refuseCopies(root, others);
   return draft;

@@ -72,7 +72,7 @@ export const gradescope: Command = {
     for (const file of files) add(`kit/${file}`, readFileSync(join(root, file)));
     add(`kit/${CLASS_FILE}`, readFileSync(join(root, CLASS_FILE)));
     if (hasList) {
-      // Reading the list here finds any damage before the first student hands in.
+      // The list is read here, so that a damaged one is reported to the teacher and not to the first student.
       await readClassList(list);
       add(LIST_FILE, readFileSync(list));
     }

@@ -204,7 +204,7 @@ const checkPresent = (copy: KitCopy, needed: readonly Missing[]): void => {
 /**
  * Throws Fault `usage` with the cause and the next step if the copy could not start. The copy stays as it is.
  *
- * @returns the sources of its labs, from the root: checks, stubs, references, and what these import
+ * @returns the sources of its labs (checks, stubs, references, and what these import), as paths relative to the root
  */
 export const checkStarts = async (named: KitCopy): Promise<ReadonlySet<string>> => {
   const copy = { ...named, root: realpathSync(named.root), folder: realpathSync(named.folder) };

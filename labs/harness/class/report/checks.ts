@@ -9,7 +9,7 @@ export interface CheckCount {
   readonly check: Check;
   readonly passed: number;
   readonly failed: number;
-  /** The students whose code is not written, not handed in, or in a file that does not load. */
+  /** The number of students whose code is not written, not handed in, or in a file that does not load. */
   readonly others: number;
 }
 

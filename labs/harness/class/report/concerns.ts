@@ -31,7 +31,8 @@ export const hasHandedIn = ({ grade }: GradedStudent): boolean =>
   Object.keys(grade.submission.files).length > 0;
 
 /**
- * Reports the flags of one kind: if `isEmpty` is true, those that leave a mark empty, and otherwise those that do not.
+ * Reports a student's flags (remarks for the teacher) of one kind. If `isEmpty` is true, it reports those because of
+ * which a lab has no mark, and otherwise the others.
  */
 const flagged =
   (kind: Flag['kind'], isEmpty = false): Look =>

@@ -50,9 +50,9 @@ const sizeOf = (pieces: readonly Piece[], counts: (piece: Piece) => boolean): nu
   );
 
 /**
- * Removes the given pieces. A piece that contains much given code is a frame of the stub, in which a student has filled
- * gaps, so its inner pieces take its place. A piece whose outline is given loses its n-grams, because otherwise two
- * barely begun stubs would match.
+ * Removes the pieces whose fingerprints are in `given`, such as those of the stub. A piece that contains much given
+ * code is a frame of the stub, in which a student has filled gaps, so its inner pieces take its place. A piece whose
+ * outline is given loses its n-grams, because otherwise two barely begun stubs would match.
  */
 export const without = (pieces: readonly Piece[], given: ReadonlySet<string>): readonly Piece[] => {
   const isGiven = ({ fingerprint }: Piece): boolean => given.has(fingerprint);

@@ -19,7 +19,7 @@ export type Forms = readonly (readonly Piece[])[];
 /** The sources of a program. */
 export interface Sources {
   readonly files: readonly Forms[];
-  /** The files apart from answers and tests. A student who copies the program may not copy those. */
+  /** The files apart from answers and tests, which a student who copies the program might leave out. */
   readonly code: readonly Forms[];
 }
 

@@ -47,7 +47,7 @@ const LOG = [
   '--no-renames',
   'HEAD',
   '--',
-  // These folders are excluded, so that a student's copy of one of their files does not get the time of the original.
+  // These folders are excluded, so that a file that a student copied from them does not get the time of the original.
   ...['solutions', '**/reference', '**/node_modules'].map(
     (folder) => `:(exclude,glob)${folder}/**`,
   ),

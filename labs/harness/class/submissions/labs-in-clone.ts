@@ -1,6 +1,6 @@
 /**
- * Reads from the history of a student's clone when each lab was committed, its earlier versions, and the other branches
- * that have it.
+ * Reads the history of a student's clone. For each lab, it finds the commit time, the earlier versions, and the other
+ * branches that have the lab.
  */
 import { existsSync } from 'node:fs';
 import path from 'node:path';

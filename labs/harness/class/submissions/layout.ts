@@ -10,7 +10,10 @@ export const ARCHIVE = /\.(?:zipx?|tar|tgz|gz|7z|rar|xz|bz2|zst)$/i;
 
 /** The folders of a whole copy of the kit, apart from `labs/`. */
 const OF_ROOT = /^(?:modules|reference|solutions|test|dist|site|\.[^/]+)\//;
-/** Matches the learner's files in `labs/`. In an older clone, they lie next to the files of lab 07. */
+/**
+ * Matches the learner's files in `labs/`. In an older clone, the learner's files for lab 07 are in that lab's own
+ * folder.
+ */
 const OF_LEARNER = /^mine\/|^lab-07-gossip-sync\/(?:clock|log|gossip|answers)\.ts$/;
 /** Parts of the kit that are also found without the rest of it, as in a course folder. */
 const PART =

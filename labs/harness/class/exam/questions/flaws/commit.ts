@@ -1,6 +1,6 @@
 /**
  * The exam question about flaws for lab 17: changes to two-phase commit. The simulator of
- * `labs/harness/protocol-world/` runs a change for each payment and each event, such as a restart, a timeout or a
+ * `labs/harness/protocol-world/` tries each change with each payment and each event, such as a restart, a timeout or a
  * duplicated message.
  */
 import type { ProtocolHost, ProtocolNode } from '#contracts/protocol.ts';

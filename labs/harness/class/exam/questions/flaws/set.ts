@@ -40,8 +40,8 @@ interface Design extends Change<State> {
 }
 
 /**
- * Makes a replica from a data type that stores only whether one item is in the set. Items do not affect each other, so
- * a run needs only one.
+ * Makes a replica from a data type for a single item, whose `read` returns whether that item is in the set. Items do
+ * not affect each other, so a run needs only one.
  */
 const codeOf = <Kept extends object>(type: DataType<Kept, Update, boolean>): ProtocolNode =>
   replicaOf({ ...type, read: (state) => (type.read(state) ? ['milk'] : []) }) as ProtocolNode;

@@ -37,8 +37,8 @@ const revised =
   };
 
 /**
- * The ledger's trace without the first two entries. They have little causal history, so their known balance is mostly
- * 0.
+ * The ledger's trace without the first two entries. They have little causal history, so the payer's balance in that
+ * history (the "known balance") is mostly 0.
  */
 export const ledgerTrace: Drawer = revised(ledger.trace, ([part]) => {
   const answer = part!.answer.map((row) => row.slice(2));

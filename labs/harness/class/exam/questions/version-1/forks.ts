@@ -89,7 +89,7 @@ const NODES = ['ann', 'ben', 'cleo'];
 
 const fault: Template<Split, readonly string[]> = {
   check: explainCheck,
-  // The other inputs need a step less.
+  // The other inputs are not used, because their answers are one step shorter.
   suits: ({ second, apart }) => second === apart,
   pose(asked, answer) {
     const { node, entry, second } = asked;
