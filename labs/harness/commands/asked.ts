@@ -27,7 +27,8 @@ export const withFolder = (subject: Subject, action: string): FolderSubject => {
 };
 
 /**
- * Returns the subject for `as NAME`. The learner's own code then loses the name `mine`, so its result is not stored.
+ * Returns the subject for `as NAME`. A result is stored only for a subject named `mine`. The learner's own code is
+ * therefore named by its path here, so that a result with a student's questions is not stored.
  */
 const asStudent = (subject: Subject, student: string, { places }: CommandContext): Subject => ({
   ...subject,
@@ -37,8 +38,8 @@ const asStudent = (subject: Subject, student: string, { places }: CommandContext
 
 /**
  * Chooses the subject and the seeds. The seed of the questions comes from the graded folder, unless a student is named.
- * If somebody else's folder has no seed, this learner's seed is used, if there is one. Nothing is recorded in that
- * case.
+ * If somebody else's folder has no seed, this learner's seed is used, if there is one. No seed is stored for such a
+ * folder.
  */
 export const gradingOf = (
   lab: Lab,
@@ -84,8 +85,9 @@ export const openGrading = async (
 const DRAWN = /^[0-9a-f]{6}$/;
 
 /**
- * Refuses a token that was made from other questions than these: the replay would show another question than the one
- * that was answered. Throws Fault `usage` with what to type.
+ * Refuses a replay token (the short name of a failing input) that was made from other questions than those of this
+ * grading. The replay would show a different question than the one that was answered. Throws Fault `usage` with what to
+ * type.
  */
 export const refuseOthersToken = async (
   token: { readonly check: string; readonly seed: string },

@@ -150,8 +150,8 @@ const nextAfter = (failure: StageFailure, { stage, played, ofWords, seed }: Atte
   const { culprits } = failure;
   const [first] = culprits;
   if (stage === 0) return `npm run lab ${first!.lab.number}`;
-  // In the simulation, only the long run reports the step before its failure. `versus` plays short runs, so it would
-  // not help there.
+  // In the simulation, only a failure of the long run has `after`. `versus` plays short runs, so it would not help
+  // there.
   const isLongRun = stage === 1 && failure.after !== undefined;
   if (culprits.length === played && !isLongRun) return `npm run lab ${first!.lab.number} versus`;
   const layers = culprits.map(({ lab }) => lab.layer).join(',');

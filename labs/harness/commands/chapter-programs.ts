@@ -22,7 +22,7 @@ const namesIn = (folder: string): readonly string[] =>
 export const addPrograms = (places: Places, note: (line: string) => void): void => {
   const { root, course, state } = places;
   if (!findsKit(course)) {
-    // Only the first command in a project prints this advice, because that command also makes the state folder.
+    // The advice is printed only until a command has made the state folder, which the first one usually does.
     if (!existsSync(state)) {
       note('To have the kit in your editor too, make a course folder:');
       note('npx murmuration-kit new my-course');

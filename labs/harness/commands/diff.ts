@@ -122,7 +122,7 @@ const besideSolution = async (
   { places, state, paint }: CommandContext,
 ): Promise<readonly string[]> => {
   const { compare } = await import('./code/compare.ts');
-  // Answers that passed are right, however the solution finds them.
+  // After a pass, `answers.ts` is not compared: the answers are right, even if the solution finds them in another way.
   const { passed = false } = state.progress(lab.name);
   const files = lab.files.filter((file) => !passed || file !== 'answers.ts');
   const own = filesIn(folder).filter(

@@ -7,7 +7,7 @@ import { labOf } from '../context/lab-name.ts';
 /** With `--help`, the words are `help`, `07 help` or `07 graft help`, whatever else was typed. */
 export const labFlags = (typed: readonly string[]): Flags => {
   const flags = readFlags(typed, optionSpec);
-  // These two are subcommands, so `gate --help` lacks an operand and names no gate.
+  // These two are subcommands, and are left out here so that `gate --help` asks for help and does not name a gate.
   const { gate: _gate, replay: _replay, ...options } = optionSpec;
   const { asksFor } = readFlags(typed, options);
   if (asksFor !== 'help') return { ...flags, asksFor };

@@ -81,7 +81,7 @@ const culpritOf = (scenario: CheckResult | undefined, graded: readonly GradedLab
 
 // --- The report ---------------------------------------------------------------------------------------
 
-/** Describes a lab's points, and its first check that does not pass. */
+/** Describes a lab's points, and the check that its verdict would show in full. */
 const stateOf = ({ result, isUnbegun = false }: GradedLab): string => {
   if (isUnbegun) return 'not begun';
   const { problem, checks, points, pointsMax } = result;
@@ -114,8 +114,8 @@ const whereIn = ({ folder }: FolderSubject, { where }: CheckResult): SourceLine 
   };
 
 /**
- * Reports what went wrong in the node, and in which layer. The source line comes from the lab's first check that does
- * not pass, or else from the scenario.
+ * Reports what went wrong in the node, and in which layer. The source line comes from the check that the lab's own
+ * verdict would show, or else from the scenario.
  */
 const faultLines = (scenario: CheckResult, culprit: GradedLab, paint: Paint): string[] => {
   const { finding, reason = '' } = scenario;

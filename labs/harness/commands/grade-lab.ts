@@ -168,8 +168,8 @@ export const gradeOnce = async (
 };
 
 /**
- * The type check for one grading. A temporary copy gets none, because the compiler would not find the kit from there by
- * a path.
+ * The type check for one grading. A temporary copy of a submission gets none, because imports that name the kit by a
+ * path would not resolve from there.
  */
 export const typeCheckOf = ({ lab, subject }: Grading, watching: boolean): TypeCheck | undefined =>
   subject.folder !== undefined && !subject.isCopy
@@ -192,7 +192,7 @@ export const gradeLab = async (
     };
     const result = await gradeOnce(grader, grading, context, {
       ...(types && { onCheck: types.onCheck }),
-      // The verdict on a single check follows at once.
+      // With a single check, the verdict follows at once, so an endless loop needs no earlier report.
       ...(grading.check === undefined && { onLoop }),
     });
     if (json) {

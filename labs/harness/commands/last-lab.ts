@@ -13,8 +13,9 @@ import type { LabDefaults } from './request.ts';
 export const WATCHED_LAB = 'MURMURATION_WATCHED_LAB';
 
 /**
- * The lab that the learner worked on last. An earlier release stored only each lab's `turn`, and work from another
- * computer has no `turn` either. In that case, the latest lab of the course is chosen.
+ * The lab that the learner worked on last. The state file of an earlier release does not name it, so `turn`, the order
+ * in which the labs were changed, decides. Work from another computer has no `turn`, and then the begun lab that is
+ * latest in the course is chosen.
  */
 const lastLab = ({ places, state }: CommandContext): Lab | undefined => {
   const { labs, lastLab: name } = state.read();

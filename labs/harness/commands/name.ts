@@ -21,7 +21,7 @@ export const name = (student: string, { places, state, say }: CommandContext): n
   const meaning = classFile
     ? `Your questions in ${classFile.class} follow from this name, so write it as on the list of your class`
     : `A name matters only in a class: your teacher gives you the file ${CLASS_FILE} for ${places.course}. Without that file, your questions stay as they are`;
-  // Answers that were right for the questions of another name may be wrong for this one.
+  // Answers that were right under another name may be wrong under this one, so the next command grades them again.
   const next = Object.keys(state.read().labs).length > 0 ? 'npm run grade' : 'npm run lab';
   say(...hanging('', `You are ${student.trim()}. ${meaning}.`), nextLine(next));
   return 0;

@@ -79,7 +79,8 @@ const openLab = ({ assigned, progressOf }: Known): Lab | undefined => {
   const turnOf = (lab: Lab): number => {
     const { turn = 0 } = progressOf(lab);
     const status = statusOf(progressOf(lab));
-    // Grading an unchanged stub does not count as work. Files from an earlier release may have no `turn`.
+    // `turn` orders the labs by their last change. Grading an unchanged stub does not count as work, and files from an
+    // earlier release may have no `turn`.
     return status === 'stub' ? -1 : turn || Number(status === 'begun') - 1;
   };
   const turns = assigned.map(turnOf);

@@ -46,7 +46,8 @@ const openRun = async (
     seed: grading.seed,
     checks: [...after, check],
   });
-  // Until the checks that this check needs pass, its failure shows only their mistakes.
+  // This check may depend on others. While one of them does not pass, a failure of this check only repeats that
+  // mistake, and is not used.
   const first = result.checks.find(({ verdict }) => verdict !== 'pass');
   const checks = first?.id === check && first.verdict === 'fail' ? [first] : [];
   // An invalid line in the schedules fails without a token, so there is no run to begin with.

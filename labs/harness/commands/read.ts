@@ -12,8 +12,8 @@ import { field, fieldLine, nextLine } from '../context/layout.ts';
 import { shown } from '../context/places.ts';
 
 /**
- * Adapts the paths in chapters and labs, which name a learner's files as they are in a clone. The manual names both
- * places.
+ * Adapts chapters and labs to a course folder, because they name a learner's files by their paths in a clone. The
+ * manual names both places.
  */
 const forCourseFolder = (part: Part): Part => {
   if (part.title !== 'Course') return part;

@@ -24,7 +24,7 @@ export interface Best {
   readonly before?: number | undefined;
   /** Hash of the code that reached it. */
   readonly code: string;
-  /** The edition of the checks that measured it. */
+  /** The edition (a hash of the source) of the checks that measured the figure. */
   readonly edition: string;
 }
 
@@ -65,7 +65,9 @@ export interface LabProgress {
   readonly code?: string;
   /** Hash of the whole folder at that time, with its seed. Versions up to 1.0.0 stored none. */
   readonly files?: string | undefined;
-  /** The edition of the checks that gave the verdicts, or the pass of a gate. The first releases stored none. */
+  /**
+   * The edition of the checks that gave the verdicts, or with which a gate was passed. The first releases stored none.
+   */
   readonly edition?: string | undefined;
   /** The result from before an upgrade. It is kept while the files fail a check that they passed then. */
   readonly earlier?: Earlier | undefined;

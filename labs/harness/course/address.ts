@@ -25,7 +25,7 @@ const ofFolder = (folder: string): Address => ({
 /** The address from which the kit in that folder was installed. A version from the registry becomes a range. */
 export const addressOf = (root = ROOT): Address => {
   const packages = path.dirname(root);
-  // A kit outside of `node_modules` was installed as a link to its folder.
+  // A kit outside of `node_modules` has a folder of its own, such as one to which npm has made a link.
   if (path.basename(packages) !== 'node_modules') {
     return ofFolder(root);
   }

@@ -78,8 +78,8 @@ export const createByzantineMember = (
   let said = announce([]);
 
   /**
-   * Announces records to these nodes, and connects twice for that. The Hello of lab 06 (signed record) can sign a
-   * different text than dan's. The first connection then fails, and the second one works.
+   * Announces records to these nodes, and connects twice for that. In the handshake, the learner's code of lab 06
+   * (signed record) may sign a different text than dan does. The first connection then fails, and the second one works.
    */
   const tell = (to: readonly NodePlace[], signed: readonly SignedRecord[]): void => {
     const message = announce(signed);

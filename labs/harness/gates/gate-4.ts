@@ -1,6 +1,6 @@
 /**
  * The scenario of gate 4, the integration test of the last phase. The learner's node must resolve forks, restore its
- * state from a snapshot, and accept what a quorum of stewards has decided.
+ * state from a snapshot, and accept what a quorum of stewards (the members who vote on final decisions) has decided.
  */
 import type { Checkpoint } from '#checkpoint';
 import { scenario } from './scenario.ts';
@@ -11,7 +11,7 @@ const LINKS_END_MS = 5_000;
 /** With a quorum of four, one of the five stewards may be Byzantine. */
 const STEWARDS = 5;
 
-/** There are more than nine snapshots, because `10` comes before `9` if numbers are compared as strings. */
+/** More than nine snapshots expose code that compares their numbers as strings, where `10` comes before `9`. */
 const SNAPSHOTS = 11;
 
 /**

@@ -22,11 +22,11 @@ export interface Act {
   readonly text: string;
   readonly play: (stage: Stage) => void | Promise<void>;
   /**
-   * The expected balances, in whole hours. If there are several choices, the learner's rule decides, and all nodes must
-   * show the same one.
+   * The expected balances, in whole hours (the ledger's currency). If there are several choices, the learner's rule
+   * decides, and all nodes must show the same one.
    */
   readonly balances: Balances | readonly Balances[];
-  /** The number of the stewards' certificates that every node must have accepted. */
+  /** The number of certificates (decisions with the votes of a quorum) that every node must have accepted. */
   readonly certificates?: number;
   /** Why all nodes come to these balances. */
   readonly because: string;

@@ -59,7 +59,9 @@ const whyNotAgain = ({ events, end }: WorldRun, node: string, asked: readonly As
       };
 };
 
-/** Why a node did not get an entry by requesting its id, although an entry that it received depends on it. */
+/**
+ * Why a node did not get an entry by requesting its id, although the node received another entry that depends on it.
+ */
 const whyNotById = (run: WorldRun, node: string, entry: Entry): Why => {
   const { events, written, end } = run;
   const asked = events.flatMap((event, index) => {

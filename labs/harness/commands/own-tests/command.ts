@@ -128,7 +128,8 @@ export const test = async (request: LabRequest, context: CommandContext): Promis
   const { say } = context;
   const install = missingTools(['vitest']);
   const begun = labsToTest(request, context);
-  // Without vitest no folder has an example, and installing it comes first.
+  // Without vitest, no folder gets an example test. Labs without tests are then kept, so that the learner is first told
+  // to install vitest.
   const labs = request.lab || install !== undefined ? begun : begun.filter(hasTests);
   if (labs.length === 0) {
     say(

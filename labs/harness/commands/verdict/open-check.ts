@@ -75,7 +75,7 @@ const stepLines = ({ step }: ExplainedCheck, { lab, page }: FeedbackContext): st
 
 /** Whether a replay has events or lines that even the long verdict leaves out. */
 const isReplayLonger = ({ finding, reason, printed = '', events = 0 }: CheckResult): boolean => {
-  // With a reason beside the finding, the failure needs earlier inputs, and a replay has none.
+  // A failure with both a finding and a `reason` occurs only after earlier inputs, and a replay runs one input alone.
   if (finding && reason !== undefined) return false;
   if (printed.trimEnd().split('\n').length > FULL_ROOM.prints) return true;
   if (!finding) return false;

@@ -1,7 +1,7 @@
 /**
- * Adds a type error to the verdict of `npm run lab`. The loader strips types without checking them. So when a check has
- * failed, or all have passed, the compiler checks the learner's files in a separate process. The verdict is printed
- * meanwhile.
+ * Adds a type error to the verdict of `npm run lab`. The loader strips types without checking them. So after a failure,
+ * and in `watch` also after a pass, the compiler checks the learner's files in a separate process. The verdict is
+ * printed meanwhile.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -144,7 +144,7 @@ export const createTypeCheck = (
   return {
     onCheck(check) {
       if (!mayBeOfTypes(check) || compiler || command !== undefined) return;
-      // `problemOf` throws the same error.
+      // An error can be ignored here, because `problemOf` throws it later.
       ask(filesFor(check)).catch(() => {});
     },
     async problemOf({ checks }) {

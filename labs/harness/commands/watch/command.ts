@@ -53,7 +53,10 @@ export const commandPrompt = (behind: View, done: (command: Command | undefined)
 const LINES_MAX = 2_000;
 const DRAW_MS = 100;
 
-/** Shows the output of a command while it runs, and returns its last lines. Unless it names a lab, it is about `lab`. */
+/**
+ * Shows the output of a command while it runs, and returns its last lines. A command that names no lab is about the
+ * watched lab, `lab`.
+ */
 export const runCommand = async (
   { name, words }: Command,
   lab: Lab,

@@ -20,7 +20,7 @@ export const withDrawnFailureShrunk = async (
       const alone = await grade({ ...termsOf(grading), seed: grading.seed, checks: [check.id] });
       checks[place] = alone.checks[0]!;
     }
-    // A failure without a token cannot be drawn.
+    // A failure without a replay token, which names its input, cannot be drawn.
     if (checks[place]!.token !== undefined) break;
   }
   return { ...verdict, checks };
