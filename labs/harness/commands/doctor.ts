@@ -71,7 +71,7 @@ const store = async (): Promise<Probe> => {
   );
 };
 
-/** A multicast address from the block for use within a site, 239.255.0.0/16 (RFC 2365, 6.1). */
+/** A multicast address from the block for use within a site, 239.255.0.0/16 (RFC 2365). */
 const GROUP = '239.255.77.85';
 const LOOPBACK = '127.0.0.1';
 const MULTICAST_MS_MAX = 150;
