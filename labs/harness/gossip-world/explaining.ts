@@ -20,7 +20,10 @@ interface Asked {
   readonly lacks: Name;
   /** The node that writes nothing. */
   readonly silent: Name;
-  /** Whether the question is that of the first release: any node may lack an entry, even with the other fault. */
+  /**
+   * Whether the question is that of the first release: any node may lack an entry, and the schedule may also expose the
+   * other fault.
+   */
   readonly isAnyHarm: boolean;
 }
 
@@ -40,7 +43,8 @@ const lackingIn = ({ names, written, end }: WorldRun) =>
 
 /**
  * Returns a trace of how entries reached one node. If the node lacks entries, the trace covers the whole run. Otherwise
- * it ends when the node first delivers an entry whose message met a fault, or else at its last delivery.
+ * it ends when the node first delivers an entry whose message was lost, delayed or duplicated, or else at the node's
+ * last delivery.
  */
 const traceAbout = (run: WorldRun, node: string, lacking: readonly string[]) => {
   // The trace leaves out the steps, because they are printed above it.

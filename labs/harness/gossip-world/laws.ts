@@ -159,8 +159,8 @@ const loopOf = (run: WorldRun): readonly TraceLine[] => {
 };
 
 /**
- * Chooses the missing entry to report. That is `lowest`, whose parents are all stored, unless the node has seen no
- * mention of it. In that case a missing parent of a received entry is preferred.
+ * Chooses the missing entry to report. That is `lowest`, whose parents are all stored, unless the node has received
+ * neither `lowest` nor a child of it. In that case a missing parent of a received entry is preferred.
  */
 const entryToReport = ({ events, written, end }: WorldRun, node: string, lowest: Entry): Entry => {
   const isMissing = (entry: Entry): boolean => end[node]?.held.includes(entry) === false;
@@ -186,7 +186,9 @@ const judgeEnd = (
   const good = Object.keys(run.written).filter((entry) => !run.written[entry]!.bad);
   const links = reachable(play);
   const holds = (node: string, entry: string): boolean => run.end[node]!.held.includes(entry);
-  /** Whether one of these nodes has an entry, or should have: its author, or a node to which a visitor sent it. */
+  /**
+   * Whether one of these nodes has an entry, or should have: its author, or a node to which an outside peer sent it.
+   */
   const isThere = (nodes: readonly string[], entry: string): boolean => {
     const { author } = run.written[entry]!;
     const isVisitor = !run.names.includes(author);

@@ -12,7 +12,10 @@ interface Author {
   readonly delivered: readonly SignedRecord[];
 }
 
-/** Returns the next entry of the author's chain. Its parents are the newest entries of other authors. */
+/**
+ * Returns the next entry of the author's chain. Its parents are up to 16 entries of other authors that no delivered
+ * entry refers to.
+ */
 export const nextEntryOf = (
   { did, delivered }: Author,
   lines: readonly EntryLine[] = [],

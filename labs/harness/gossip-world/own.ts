@@ -73,8 +73,8 @@ export const withDigests = (given: Beginning): Schedule => ({
 });
 
 /**
- * The ways to end a schedule. The first adds no steps, because a law may already be broken. A replay token stores an
- * index into this list.
+ * The ways to end a schedule. The first adds no steps, because an invariant may already be broken. A replay token
+ * stores an index into this list.
  */
 export const ENDINGS: readonly ((given: Beginning) => Schedule)[] = [
   (given) => ({ ...given, seed: 'own', ending: [] }),

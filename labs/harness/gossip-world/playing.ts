@@ -25,7 +25,7 @@ export interface Law {
   readonly demands: Demands | ((schedule: Schedule) => Demands);
   readonly inputs: (random: Random) => readonly Schedule[];
   readonly written?: Kept<Schedule>;
-  /** Whether a shrunk schedule is still one for which the law must hold. */
+  /** Whether a shrunk schedule is still one for which the check's property (`law`) must hold. */
   readonly isFair?: (schedule: Schedule) => boolean;
   /** Rewrites a finding in the words of this check. */
   readonly sharpen?: (finding: Finding) => Finding;

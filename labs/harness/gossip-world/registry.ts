@@ -45,7 +45,7 @@ const isSame = ({ text, spellings }: Signed, record: SignedRecord): boolean => {
 
 const signed = new Map<string, Signed>();
 
-/** Most worlds have the same entries, so each is signed and verified once, unless some code has changed it. */
+/** Most runs have the same entries, so each is signed and verified once, unless some code has changed it. */
 const sign = (author: Author, draft: EntryDraft): Signed => {
   const key = JSON.stringify([author, draft]);
   const known = signed.get(key);

@@ -42,7 +42,7 @@ export interface WorldRun {
   readonly names: readonly string[];
   readonly written: { readonly [entry: Entry]: Written };
   readonly events: readonly Event[];
-  /** The nodes never stopped sending: the run was ended in the middle. */
+  /** Whether the run was stopped early, because the nodes never stopped sending. */
   readonly endless: boolean;
   /** Whether the run's failure is caused by a variable that the nodes share. */
   readonly shares?: boolean;

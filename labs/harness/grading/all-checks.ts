@@ -1,6 +1,7 @@
 /**
- * Grades all checks of a lab. It distributes them among the children (the processes that run the learner's code), and
- * then adds remarks, the lab's figure (a measured number to beat), and the state of a failed check's rules.
+ * Grades all checks of a lab. It distributes them among the children (the processes or Web Workers that run the
+ * learner's code). Then it adds remarks, which come from probes (extra inputs that cost no points), the lab's figure (a
+ * measured number to beat), and which rules of a failed check hold.
  */
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Check, Figure } from '#checkpoint';
@@ -101,7 +102,7 @@ export const gradeAll = async (
   const mayPass = (): boolean => results.every(({ verdict }) => verdict === 'pass');
   // The last checks are the slowest. Starting them first keeps one child from being idle at the end.
   const queue = [...checks.entries()].reverse().values();
-  // An infinite loop in an answer must not shorten the time limit of the code.
+  // An infinite loop in `answers.ts` must not shorten the time limit of the checks of the code.
   const [nextForCode, nextForAnswer] = [createTimeLimits(replyMs), createTimeLimits(replyMs)];
   const work = async (child: LoadedCode): Promise<void> => {
     const passed = new Map<number, Check>();

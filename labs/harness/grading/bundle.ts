@@ -1,6 +1,6 @@
 /**
- * Bundles the code under test into one script that returns each file's exports under the file's name. The bundle's
- * source map leads from a stack trace back to a source line.
+ * Bundles the code under test into one script that returns the "parts": each file's exports under the file's name. The
+ * bundle's source map leads from a stack trace back to a source line.
  */
 import path from 'node:path';
 import type * as esbuild from 'esbuild';
@@ -38,7 +38,7 @@ export interface Bundler {
   /**
    * Reads and bundles the current files. Later calls are much faster than the first.
    *
-   * @throws EditMismatch if an edit does not apply.
+   * @throws EditMismatch if an edit (a change to a source text, made in memory) does not apply.
    * @throws Error if the kit's own files cannot be bundled.
    */
   readonly rebuild: () => Promise<Bundle | LoadFailure>;

@@ -1,4 +1,7 @@
-/** Grades one check: runs it on its inputs, and explains a failure with the smallest failing input. */
+/**
+ * Grades one check: runs it on its inputs, and explains a failure with the smallest failing input and a token, a short
+ * string that replays this input.
+ */
 import type { Check } from '#checkpoint';
 import { allowanceText } from './allowance.ts';
 import { type Failure, NEEDS_TERMINAL } from './judge.ts';
@@ -131,7 +134,10 @@ const explain = async (
   return { reason: REMEMBERS, ...remembered(found.failure, text), ...named };
 };
 
-/** Returns the details of a pass. A goal and a figure are included only if all inputs passed without stand-ins. */
+/**
+ * Returns the details of a pass. A goal and a figure are included only if all inputs passed without stand-ins (the
+ * reference's functions in place of faulty ones).
+ */
 const proofOf = (
   check: Check,
   { observations, standIns, leftOutFor }: Decision,
@@ -224,7 +230,7 @@ export const gradeCheck = async (
         mayShrink,
       })),
     });
-    // A verdict shows what the code printed in every failure.
+    // A verdict shows the printed output of every failure, so a failure with such output is shrunk at once.
     if (!postpone || reply.printed !== undefined) return explainIn(loaded);
     postpone(explainIn);
     return explainIn(loaded, false);

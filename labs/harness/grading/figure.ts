@@ -7,7 +7,9 @@ import type { LoadedCode } from './target.ts';
 import { createTimeLimits } from './time-limit.ts';
 import { LIMITS } from './wire.ts';
 
-/** The figure gets more time, because its inputs are longer than a check's, and wasteful code needs its figure most. */
+/**
+ * The figure gets more time, because its inputs are longer than a check's, and the author of slow code needs it most.
+ */
 const TIME_FACTOR = 4;
 
 /** Returns undefined if the check has no `figureInputs`, or if the code fails on one of them. */

@@ -17,6 +17,6 @@ export const grade = (request: Target & GradeOptions): Promise<Result> =>
 /** Opens a grader for several gradings of the same folder. The caller closes it. */
 export const createGrader = (target: Target): Grader => createGraderOn(nodeHost, target);
 
-/** Runs the input that a token names. */
+/** Runs the input that a replay token identifies. */
 export const replay = (token: string, request: ReplayRequest): Promise<Replay> =>
   replayOn(nodeHost, token, request);

@@ -16,7 +16,7 @@ import type { ChildRequest, ChildExit, Limits, ChildMessage, Script } from './wi
 export interface GraderHost {
   /** The host's name for messages: `Node.js 20`. */
   readonly name: string;
-  /** The number of children that can run at the same time. */
+  /** The number of children (processes or workers that run the code under test) that can run at the same time. */
   readonly cores: number;
   readonly files: HostFiles;
   readonly bundler: HostBundler;

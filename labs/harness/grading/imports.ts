@@ -1,7 +1,7 @@
 /**
  * Provides the bundler plugin that restricts imports. A lab may import the kit's modules for labs, and the files in its
  * own folder. Any other import is an error at the importing line. The plugin is also the only place that loads the
- * files under test, so it applies the edits.
+ * files under test, so it applies the edits: changes to their texts, made in memory.
  */
 import path from 'node:path';
 import type { Loader, Metafile, OnResolveArgs, PartialMessage, Plugin } from 'esbuild';
@@ -11,7 +11,7 @@ import { candidatesOf, type ImportTarget, labFileOf, targetOf } from './import-p
 import { findExact, findSpelled } from './spelling.ts';
 import { ANSWERS, type Edit, isUnderTest, type Subject } from './subject.ts';
 
-/** The name of the generated entry module, which exports the parts. */
+/** The name of the generated entry module, which exports each of the lab's files. */
 export const ENTRY = '<parts>';
 
 export const RULE =

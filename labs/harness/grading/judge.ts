@@ -1,4 +1,4 @@
-/** Turns the reply of the process that ran the learner's code into a verdict, with the source line to look at. */
+/** Turns the reply of the process or worker that ran the learner's code into a verdict, with the line to look at. */
 import { messageOf } from '#contracts/faults.ts';
 import type { Check, Finding } from '#checkpoint';
 import type { Bundle } from './bundle.ts';

@@ -1,4 +1,6 @@
-/** Finds a lab's checks by id. The grader's child process also loads this file, so it imports only types. */
+/**
+ * Finds a lab's checks by id. The grader's child (a process or worker) also loads this file, so it imports only types.
+ */
 import type { Check, Checkpoint } from '#checkpoint';
 
 /** Returns the check with this id, which may be the check for the learner's own inputs. */

@@ -71,7 +71,10 @@ const marked = (
 /** One input of a check, and the answer that a token has stored for it, if any. */
 export interface ReplayInput {
   readonly check: Check;
-  /** The seeds of the run that produced the input. They determine the stand-ins. */
+  /**
+   * The seeds of the run that produced the input. They determine the stand-ins: the reference's functions that replace
+   * faulty ones.
+   */
   readonly seeds: Seeds;
   readonly input: unknown;
   readonly answer?: unknown;

@@ -38,7 +38,7 @@ export interface LeftOutInputs {
   readonly reportedBy: readonly string[];
 }
 
-/** An allowance lists the mistakes that a check excused, so that a slip costs points only once. */
+/** An allowance lists the mistakes that a check excused, so that a small mistake costs points only once. */
 export interface Allowance {
   readonly standIns?: readonly StandIn[];
   readonly leftOut?: LeftOutInputs;
@@ -84,7 +84,7 @@ export interface CheckResult extends Allowance {
   readonly proved?: string;
   /** The harder goal, if the check has one and has passed. */
   readonly goal?: Goal;
-  /** The lab's figure, if this check measures it, has passed, and was graded `withProgress`. */
+  /** The lab's figure (a number to beat), if this check measures it, has passed, and was graded `withProgress`. */
   readonly figure?: Figure;
   /** The result of each rule, if the check failed and was graded `withProgress`. At least one rule does not hold. */
   readonly rules?: readonly RuleResult[];
@@ -100,7 +100,7 @@ export const NEEDS_NEWER_NODE = /, which Node\.js \d+ lacks; Node\.js \d+ has it
 export const needsNewerNode = ({ reason = '' }: { readonly reason?: string }): boolean =>
   NEEDS_NEWER_NODE.test(reason);
 
-/** A remark is a failure that a probe of a passed check has found. It costs no points. */
+/** A remark is a failure that a probe (a set of extra inputs) of a passed check has found. It costs no points. */
 export interface Remark extends Pick<CheckResult, 'finding' | 'reason'> {
   /** The id of the check. */
   readonly check: string;

@@ -37,7 +37,7 @@ export interface RunnerOptions {
 type Scripts = Pick<LoadRequest, 'script' | 'filename' | 'others'>;
 
 export interface Runner {
-  /** Warms up the idle child until the parts are loaded, so that the checks then run faster. */
+  /** Warms up the idle child until the parts (the code under test) are loaded, so that the checks then run faster. */
   rehearse(): void;
   /** Stops the warm-up, to free the processor core for the bundler. `load` does this too. */
   endRehearsal(): void;

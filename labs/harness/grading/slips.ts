@@ -119,7 +119,10 @@ const standInsFor = async (inquiry: CheckContext): Promise<readonly StandIn[]> =
 };
 
 interface ConfirmedCause extends Cause {
-  /** Whether the control measures memory on a host that cannot. The failure is then neither counted nor excused. */
+  /**
+   * Whether the control (the failing input without the detail that triggers the mistake) measures memory on a host that
+   * cannot. The failure is then neither counted nor excused.
+   */
   readonly isUnmeasured?: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
  * Defines the subject: the set of source files that is graded. A subject is a learner's folder, the solution, or the
- * files of the reference that implement the same parts.
+ * files of the reference that implement the same parts. A part is one file of a lab, with its exports.
  */
 import { createHash } from 'node:crypto';
 import path from 'node:path';

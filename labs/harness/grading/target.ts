@@ -55,7 +55,9 @@ export type Target = Source & {
 
 /** The seeds of a run. */
 export interface Seeds {
-  /** The seed of this run. It has at most 16 letters, digits or underscores, because it is part of each token. */
+  /**
+   * The seed of this run. It has at most 16 letters, digits or underscores, because it is part of each replay token.
+   */
   readonly seed: string;
   /** The learner's seed, which is the same in every run. */
   readonly ownSeed: string;
@@ -67,7 +69,10 @@ export interface LoadedCode {
   readonly code: Code;
   readonly bundle: Bundle;
   readonly runner: Runner;
-  /** Watches for endless loops. It is absent for JSON and marks, because it can change the stand-ins of a pass. */
+  /**
+   * Watches for endless loops. A grading for JSON or for marks has no watch, because the watch can change which
+   * stand-ins (the reference's functions in place of faulty ones) a pass reports.
+   */
   readonly loops?: LoopWatch;
 }
 

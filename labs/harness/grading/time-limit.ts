@@ -1,7 +1,7 @@
 /**
  * Computes how long the code may run on one input. After a timeout, later checks get less time, because they often
  * reach the same infinite loop. "Later" refers to the order in which checks start, so a verdict depends neither on the
- * number of children nor on other work on the computer.
+ * number of children (processes or workers that run the code) nor on other work on the computer.
  */
 
 /** The time limit for one reply from a child. */

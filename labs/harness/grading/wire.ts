@@ -49,7 +49,10 @@ export interface RehearsalRequest {
   readonly rehearse: boolean;
 }
 
-/** Bundled code under test. The script evaluates to a function that takes `require` and returns the parts. */
+/**
+ * Bundled code under test. The script evaluates to a function that takes `require` and returns the parts: the exports
+ * of each file.
+ */
 export interface Script {
   readonly script: string;
   /** The script's name in stack traces. */

@@ -1,4 +1,4 @@
-/** Loads the code under test into a child process of the grader, for the duration of one callback. */
+/** Loads the code under test into a child of the grader (a process or worker), for the duration of one callback. */
 import { createBundler } from './bundle.ts';
 import type { GraderHost } from './host.ts';
 import type { BundledLab } from './others.ts';

@@ -1,6 +1,7 @@
 /**
  * Guards a process that runs a learner's code in a real node or a swarm. If this code throws, does not return, uses too
- * much memory or ends the process, the last line on standard error reports where that happened (`trouble.ts`).
+ * much memory or ends the process, the last line on standard error reports that, with the learner's line or function
+ * where it is known (`trouble.ts`).
  */
 import { Console } from 'node:console';
 import { pathToFileURL } from 'node:url';

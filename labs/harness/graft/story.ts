@@ -30,7 +30,7 @@ export interface Cast extends LocalCluster {
   readonly grafted: readonly Actor[];
   /** The numbers of the labs whose layers those nodes run. */
   readonly labs: readonly string[];
-  /** The checks of the played lab that the learner's code is known to fail. */
+  /** The checks of this story's lab that the learner's code is known to fail. */
   readonly failing: readonly string[];
   /** The members of the cooperative whose nodes are not started. */
   readonly absent: readonly Actor[];
@@ -47,7 +47,7 @@ export interface Story {
   readonly absent?: readonly string[];
   /** Whether the nodes find each other by mDNS on loopback, so that they need not be given addresses. */
   readonly multicast?: boolean;
-  /** Whether to omit the line that is printed when a node delivers a record. */
+  /** Whether to omit the line that is printed when a node delivers another node's record. */
   readonly quiet?: boolean;
   /** The default is QUIC, if this computer supports it. */
   readonly transport?: TransportKind;
@@ -176,8 +176,8 @@ const waitingOn = async (actor: Actor): Promise<number> => {
 };
 
 /**
- * Lists the entries that each node lacks and another has, one line per node. If all nodes have the same entries, it
- * returns one line, or none if they have no entries.
+ * Lists the entries that each node lacks and another has, one line per node. If all nodes have the same entries, the
+ * result is one line, or is empty if no node has any entry.
  */
 export const whoLacksWhat = async ({ actors: all }: LocalCluster): Promise<string[]> => {
   // A story can end before it has started every node.

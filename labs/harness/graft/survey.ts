@@ -20,7 +20,7 @@ export interface Survey {
   readonly first?: Failure;
 }
 
-/** Returns the first judgement against the code, and whether the child process died on that input. */
+/** Returns the first judgement against the code, and whether the grader's child process died on that input. */
 const judgeFirst = async (loaded: LoadedCode, check: Check, inputsMax: number) => {
   const inputs = check.inputs(drawFor(check, SEEDS)).slice(0, inputsMax);
   const { miss } = await decide({ loaded, check, seeds: SEEDS }, (standIns) =>

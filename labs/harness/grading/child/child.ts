@@ -35,7 +35,10 @@ class NotExported extends Error {
   override readonly name = 'NotExported';
 }
 
-/** Wraps the parts, so that reading a missing export throws an error that names the export. */
+/**
+ * Wraps the parts (the exports of the code under test, by file), so that reading a missing export throws an error that
+ * names the export.
+ */
 const guard = (modules: Parts): Parts => {
   const guarded = Object.keys(modules).map((file) => {
     const get = (_: object, name: PropertyKey): unknown => {

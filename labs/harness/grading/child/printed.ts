@@ -1,7 +1,8 @@
 /**
- * Provides the console of the code under test, in the grader's child process. The console captures output up to a
- * limit, to be shown with the check. A simulated network (a "world") that runs in the child also receives the output
- * immediately while it calls a node. Outside a child, the normal console is used, and a world receives nothing.
+ * Provides the console of the code under test, in the grader's child (a process or Web Worker). The console captures
+ * output up to a limit, to be shown with the check. A simulated network (a "world") that runs in the child also
+ * receives the output immediately while it calls a node. Outside a child, the normal console is used, and a world
+ * receives nothing.
  */
 import { heard, isQuiet, textOf } from '../../world/hearing.ts';
 import type { ConsoleOutput } from '../wire.ts';

@@ -19,7 +19,7 @@ const variableOf = (modules: Parts, place: Place): string | undefined => {
  * Returns the script with an added assignment for each place. The script's function takes the list of new values as its
  * second argument. Line numbers do not change, so the source map stays valid.
  *
- * @param modules The parts that the unchanged script returns.
+ * @param modules The exports that the unchanged script returns, by file.
  */
 export const withAssignments = (
   script: string,

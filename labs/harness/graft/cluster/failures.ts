@@ -41,7 +41,10 @@ export const floods = (name: string, to: string, messagesMax: number): Failure =
   place: placeOf('receive'),
 });
 
-/** Formats the lost variable of `shown`. If both logs look the same, it names the first command that differs. */
+/**
+ * Formats the variable `lost` of `shown`. If that reads the same as in `other`, both are logs, and the text names the
+ * first command that differs.
+ */
 const textOf = (lost: keyof typeof VARIABLES, shown: Stored, other: Stored): string => {
   const { text } = VARIABLES[lost];
   if (text(shown) !== text(other)) return text(shown);

@@ -57,7 +57,10 @@ export interface Promises {
   unstored(turn: Turn, stored: Stored): Promised | undefined;
 }
 
-/** Tracks the promises of one process. Its whole file at the start counts as promised, because it may have been. */
+/**
+ * Tracks the promises of one process. Its whole file at the start counts as promised, because the server may have
+ * promised all of it before the restart.
+ */
 export const createPromises = (peers: readonly string[], file: Stored): Promises => {
   let { term, votedFor, log } = file;
   /** The highest `matchIndex`, by peer and term. */

@@ -147,7 +147,8 @@ const starting = async (stage: Stage, transport: string): Promise<void> => {
     );
   }
   await electing(stage);
-  // A leader's no-op must be committed alone. Storing a command would hide that the no-op was not stored.
+  // If the leader has appended a no-op, the clients wait until it is committed. Otherwise the write of their first
+  // command would store the no-op too, and hide that the leader had not stored it.
   await cluster.until({ what: 'the first commit', symbol: 'advanceCommitIndex' }, () => {
     const state = leaderOf(cluster)?.state;
     return state && (state.commitIndex > 0 || termAt(state.log, state.log.length) !== state.term);
@@ -189,8 +190,8 @@ const isolatingLeader = async (stage: Stage): Promise<string> => {
 
 /**
  * Kills and restarts all servers. The one that is `behind` misses the next election, and learns the new term from an
- * AppendEntries that it must refuse. It therefore has to store that term without a vote or an entry that causes a write
- * anyway. The RequestVote arrives afterwards, so it has to store its vote without a change of term.
+ * AppendEntries that it must refuse. No vote and no new entry causes a write then, so the server must store the term on
+ * its own. The RequestVote arrives afterwards, so it must also store its vote without a change of term.
  */
 const losingAll = async (stage: Stage, behind: string): Promise<void> => {
   const { cluster, clients, say } = stage;
