@@ -1,7 +1,7 @@
 /**
- * Defines the tap: the part of a graft's test scenario (its story) that runs inside the node with the learner's layer.
- * From outside, a story would miss many faults, because the other layers repair them. For example, gossip fetches a
- * payment again that a wrong trust layer has dropped.
+ * Defines the tap. A graft runs the learner's layer in a real node, and tests it with a scenario (its story). The tap
+ * is the part of a story that runs inside that node. From outside, a story would miss many faults, because the other
+ * layers repair them. For example, gossip fetches a payment again that a wrong trust layer has dropped.
  */
 import type { Parts } from '#checkpoint';
 import type { NodeLayers } from '#contracts/layers.ts';

@@ -1,6 +1,6 @@
 /**
- * A visitor is a peer that a graft's test scenario controls directly. It uses real connections, and can send what no
- * correct node would. Its key is new, so no node knows it.
+ * Defines the visitor, a peer that the test scenario of a graft (a run of the learner's layer in a real node) controls
+ * directly. It uses real connections, and can send what no correct node would. Its key is new, so no node knows it.
  */
 import { randomBytes } from 'node:crypto';
 import { Fault } from '#contracts/faults.ts';

@@ -1,7 +1,7 @@
 /**
  * The watchdog: a worker thread that monitors the thread that runs a learner's code. If a call does not return, or the
- * process uses too much memory, it reports that and kills the process. It also kills a child process whose parent has
- * gone.
+ * process uses too much memory, it reports that and kills the process. If another command has started the process, the
+ * watchdog also kills it when that command has gone.
  */
 import { writeSync } from 'node:fs';
 import { parentPort, workerData } from 'node:worker_threads';

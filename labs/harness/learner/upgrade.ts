@@ -10,7 +10,10 @@ import type { Earlier, LabProgress } from '../context/state.ts';
 import type { Result } from '../grading/result.ts';
 import type { Progress } from './progress.ts';
 
-/** Returns the edition of a gate, which changes with the gate's scenario and with each lab that it grades. */
+/**
+ * Returns the edition of a gate (the test at the end of a phase). It changes with the gate's scenario and with each lab
+ * that the gate grades.
+ */
 export const editionOfGate = ({ number }: Phase): string => {
   const labs = LABS.filter(({ phase }) => phase <= number).map(({ name }) => name);
   return ['harness/gates', ...labs].map(editionOf).join(' ');

@@ -4,7 +4,7 @@
  *
  *   stub        every check reports that its task is not written; the warm-up's stub fails every check
  *   correct     the solution, the reference and the wheats (other correct programs) pass under every seed
- *   mutants     each of these wrong programs fails first in the check that it names, with its diagnosis
+ *   mutants     each of these wrong programs is caught first by the check that it names, with its diagnosis
  *   slips       a mutant with a small mistake fails no second check
  *   checks      none is idle: each catches a mutant that names it
  *   feedback    each diagnosis and each remark is triggered by a mutant

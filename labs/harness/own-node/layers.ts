@@ -1,6 +1,6 @@
 /**
- * Builds the layers of a learner's own node. Each lab's adapter makes a layer from the learner's functions, and a guard
- * checks that layer while it runs.
+ * Builds the layers of a learner's own node. Each lab's adapter makes a layer from the learner's functions. Most layers
+ * get a guard, which checks the layer while it runs.
  *
  * A graft (a test run in a real node) uses the same adapters without guards, because it has to show what a wrong layer
  * does. The learner's own node needs guards, because its key and its store outlive a mistake.
@@ -67,7 +67,7 @@ export const ownLayers = async (
     gossip: gossipOf(own, reporter),
     ...(own.quarantine && { quarantine: guardQuarantine(own.quarantine) }),
     ...(own.snapshot && { snapshot: guardSnapshot(own.snapshot, reporter) }),
-    // Discovery needs no guard, because it only suggests addresses, and the Hello proves who is there.
+    // Discovery needs no guard, because it only suggests addresses, and the handshake proves who is there.
     ...(own.discovery && { discovery: own.discovery }),
   };
 };

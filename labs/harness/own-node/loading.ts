@@ -57,8 +57,8 @@ const load = async (
 ): Promise<LoadedLab[]> => {
   const calls: Culprit[] = [];
   /**
-   * The call that returned last, if it was one of the mailbox. Only the mailbox uses a result after the call of its
-   * layer has ended.
+   * The call that returned last, if it belongs to the mailbox layer. An error outside of any call is blamed on it,
+   * because only the mailbox uses a result after the call of its layer has ended.
    */
   let returned: Culprit | undefined;
   const failed = (error: unknown): never => reports.threw(error, calls.at(-1) ?? returned);

@@ -11,7 +11,10 @@ export interface Letter {
   readonly to: string;
   readonly said: Said;
   readonly fate: Extract<Fate, 'waits' | 'comes late'>;
-  /** Its position, from 1, among the waiting messages with the same sender and receiver. A step uses this number. */
+  /**
+   * Its position, from 1, among the waiting messages with the same sender and receiver. A step uses this number. A
+   * delayed message has 0.
+   */
   readonly place: number;
 }
 

@@ -43,9 +43,9 @@ const redirectTo = (address: string): string => `<!doctype html>
 `;
 
 /**
- * Opens the address without passing it to the program that opens the browser. The address contains the token, and other
- * accounts on this machine can read the arguments of every command. So the browser opens a file that only this user can
- * read, and that file redirects to the address.
+ * Opens the address without passing it to the program that opens the browser. The address contains the server's secret
+ * token, and other accounts on this machine can read the arguments of every command. So the browser opens a file that
+ * only this user can read, and that file redirects to the address.
  *
  * @returns a function that removes the file.
  */

@@ -10,7 +10,7 @@ export interface Turns {
   readonly current: number;
 }
 
-/** The most turns that are kept. The oldest one is dropped first. */
+/** The most turns that are kept. To make room, the oldest turn other than the current one is dropped. */
 const TURNS_MAX = 9;
 
 /** Whether the input of a check is a schedule. In other inputs, the check itself plays the peers. */

@@ -44,8 +44,8 @@ import { findingIn, scheduleOf } from './search.ts';
 import { subjectOf, type CodeOf } from './subject.ts';
 
 /**
- * The number of the first random run. Most of the first hundred runs of a search are tiny. The scenes already cover
- * tiny runs, so only a few of them are played.
+ * The number of the first random run. Most runs with a number below 100 are tiny. The scenes already cover such short
+ * schedules, so most of these runs are skipped.
  */
 const FIRST_RUN = 84;
 /** A longer schedule does not fit into a token, so its failure keeps the token of its random run. */

@@ -1,6 +1,6 @@
 /**
- * Turns a run in the simulator of `explore` into the lines of text that a replay prints. A turn is all that a node does
- * for one event.
+ * Converts a run in the simulator of `explore` into the lines of text that a replay prints. A turn is all that a node
+ * does for one event.
  */
 import type { TraceLine } from '#checkpoint';
 import type { Cause, Effect, Message } from '#reference/sim/protocol/events.ts';

@@ -38,8 +38,8 @@ const lawsOf = (kind: string, laws: readonly Law[] = []): Laws<ProtocolRun> =>
   );
 
 /**
- * The shortest delay of a timer, which is allowed because a timer may be late. With shorter delays, a correct program
- * would use up its time limit in the waits of a scene.
+ * The shortest delay of a timer. Raising a shorter delay is allowed, because a timer may be late. With shorter delays,
+ * a correct program would use up its time limit in the waits of a scene.
  */
 const TIMER_MS_MIN = 50;
 

@@ -22,8 +22,8 @@ const isOldNews = ({ nodes }: World, { on, turn }: Line, node: string | undefine
 };
 
 /**
- * Whether a line belongs to the last requests, which only read the result, and can be left out. A trace needs only a
- * wrong answer to one of them, or the first that has to wait.
+ * Whether a line can be left out because it is about the last requests, which only read the result. Of these, a trace
+ * needs only a wrong answer, or the first request that has to wait.
  */
 const isLastLook = ({ nodes: { history } }: World, { on, turn, bad }: Line): boolean => {
   if (bad || (on !== 'request' && on !== 'answer')) return false;

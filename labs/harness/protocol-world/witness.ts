@@ -22,7 +22,10 @@ interface WitnessSteps {
   readonly verbs: readonly string[];
 }
 
-/** Reads an answer as steps in the first cluster, and keeps it in a token. A step that matches `banned` is refused. */
+/**
+ * Reads an answer as steps in the first cluster, and encodes it in a replay token. A step that matches `banned` is
+ * refused.
+ */
 export const witnessSteps = (
   clusters: readonly Cluster[],
   stepsMax: number,

@@ -76,7 +76,8 @@ export const hintsForFailure = (
   id: string,
   { diagnosis, reason, where }: Pick<Outcome, 'diagnosis' | 'reason' | 'where'>,
 ): FailureHints | undefined => {
-  // A reason takes precedence over a diagnosis, because the check saw only one of the inputs that cause the failure.
+  // A failure has both a reason and a diagnosis if the code keeps state between inputs. The reason takes precedence,
+  // because the check saw only one of the inputs that cause the failure.
   if (reason !== undefined) return BY_REASON.find(({ pattern }) => pattern.test(reason));
   if (diagnosis === undefined) return undefined;
   if (diagnosis === ANSWER_TYPE.key) return ANSWER_TYPE;

@@ -47,7 +47,7 @@ const pointOf = ({ names, end, events, endless }: WorldRun, at: string): Point =
 
 /** The time within which messages that are sent at once have arrived. */
 const SOON_SECONDS = 3;
-/** The pause before the next step, because a node may ignore a peer that sends too often. */
+/** The pause before the next step, because a node may ignore a peer's digests if they come too often. */
 const PAUSE_SECONDS = 7;
 /** The time within which all connected nodes have compared their digests, also over two hops. */
 const LATE_SECONDS = 400;

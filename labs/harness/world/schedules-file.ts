@@ -93,7 +93,9 @@ export const withLine = (text: string, line: string, { file, read }: OwnInputs):
   return next;
 };
 
-/** Writes a line as the numbers of a token: one for each of these pieces in it, and one for each other character. */
+/**
+ * Writes a line as the numbers of a replay token: one for each of these pieces in it, and one for each other character.
+ */
 export const inPieces = (
   pieces: readonly string[],
 ): { write(line: string): number[]; read(numbers: readonly number[]): string } => ({

@@ -77,8 +77,8 @@ export interface GuardedRecords extends Records {
 }
 
 /**
- * Guards the records layer. The reference makes the Hello, because learners choose their own text to sign, and two
- * nodes connect only if they sign the same text.
+ * Guards the records layer. The reference does the handshake (Hello), because learners choose their own text to sign,
+ * and two nodes connect only if they sign the same text.
  */
 export const guardRecords =
   (create: CreateRecords, reporter: Reporter): CreateRecords =>

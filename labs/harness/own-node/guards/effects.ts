@@ -100,7 +100,7 @@ export const createEffectCheck = (
       const objection = objectionTo(message);
       if (objection !== undefined) return drop(`a message (${message.type})`, objection);
       if (message.type !== 'digest') return [effect];
-      // A restored peer learns from digests what its key has signed.
+      // The digest must be correct, because a peer that was restored learns from digests what its own key has signed.
       const right = { ...message, ...summary() };
       if (delivered.length === 0 && !isDeepStrictEqual(right, message)) {
         reporter.warn(

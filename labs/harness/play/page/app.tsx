@@ -1,6 +1,7 @@
 /**
  * The root component of the `play` page, on which a learner decides what happens to each message. It shows the drawing
- * of the run, with all its controls.
+ * of the run, with all its controls. A turn is one list of steps that the learner has tried, and the ending is how the
+ * run would go on after them.
  */
 import { useMemo, useState } from 'preact/hooks';
 import {

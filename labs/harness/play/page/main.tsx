@@ -11,8 +11,8 @@ const TOKEN = 'play-token';
 const TURNS = 'play-turns';
 
 /**
- * Reads the token after the # of the address, and removes it from the address bar at once. This tab keeps it for a
- * reload.
+ * Reads the server's secret token after the # of the address, and removes it from the address bar at once. This tab
+ * keeps it for a reload.
  */
 const takeToken = (): string => {
   const given = location.hash.slice(1);

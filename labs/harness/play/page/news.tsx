@@ -17,7 +17,7 @@ interface NewsProps {
   readonly session: Session;
   readonly beginning: Beginning;
   readonly showLine?: ShowLine | undefined;
-  /** Whether the ending is shown in place of what happened so far. */
+  /** Whether the ending (how the run goes on after the steps) is shown in place of what happened so far. */
   readonly showsEnding: boolean;
   readonly showEnding: (shows: boolean) => void;
 }
