@@ -1,6 +1,6 @@
 /**
- * Records what the learner's `nameOf` computes for the signed records that their node verifies. This tap runs inside
- * the real node of lab 01's graft, and reports to `story.ts`.
+ * Records what the learner's `nameOf` computes for the signed records that their node verifies. This tap is part of lab
+ * 01's graft (a run of the learner's code in a real node). It runs inside that node, and reports to `story.ts`.
  */
 import type { Tap } from '../harness/graft/tap.ts';
 import { contentOf } from './parts.ts';

@@ -1,6 +1,6 @@
 /**
- * Records the chunks that the learner's decoder gets on the first connection of their node. This tap runs inside the
- * real node of lab 02's graft, and reports to `story.ts`.
+ * Records the chunks that the learner's decoder gets on the first connection of their node. This tap is part of lab
+ * 02's graft (a run of the learner's code in a real node). It runs inside that node, and reports to `story.ts`.
  */
 import type { Tap } from '../harness/graft/tap.ts';
 import type { Decoder } from './given.ts';

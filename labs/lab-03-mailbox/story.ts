@@ -31,7 +31,7 @@ const answered = async <Value>({ yours }: Cast, requests: Promise<Value>): Promi
   await waitForTap<Report>(yours, 'an answer for each caller', ({ posts, open, running }) => {
     const odd = Object.keys(posts).find((status) => status !== 'accepted' && status !== 'full');
     if (odd) throw new LayerFault(`your open mailbox answers a post with ${odd}`, "'accepted' or 'full'", POST);
-    // The shell calls `next` at once after each event, so an idle handler will get nothing more.
+    // The node calls `next` at once after each event, so an idle handler will get nothing more.
     if (open > 0 && running === 0) {
       const saw = `the handler is idle, and ${counted(open, 'accepted message has', 'accepted messages have')} no answer`;
       throw new LayerFault(saw, 'next() begins and ends every message that post() has accepted', NEXT);

@@ -1,7 +1,7 @@
 /**
- * Counts what happens in the mailbox for the requests of the node's owner. This tap runs inside the real node of lab
- * 03's graft, and reports to `story.ts`. Between the commands `stall` and `resume` the handler waits, so the mailbox
- * fills up on a computer of any speed.
+ * Counts what happens in the mailbox for the requests of the node's owner. This tap is part of lab 03's graft (a run of
+ * the learner's code in a real node). It runs inside that node, and reports to `story.ts`. Between the commands `stall`
+ * and `resume` the handler waits, so the mailbox fills up on a computer of any speed.
  */
 import type { CreateMailbox } from '#contracts/mailbox.ts';
 import { CHANGES_WAITING_MAX } from '#reference/daemon/serving/changes.ts';

@@ -198,7 +198,7 @@ const drawKeyOrder = (random: Random): string => {
 };
 
 /**
- * Checks the order of the keys. If an unusual value is refused or changed, the result shows no order, and 01.4 reports
+ * Checks the order of the keys. If an unusual value is refused or changed, the order cannot be judged, and 01.4 reports
  * that mistake.
  */
 const keysCheck = check<string, Given>({

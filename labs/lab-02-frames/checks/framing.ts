@@ -19,7 +19,7 @@ interface Body {
   readonly form: ByteForm;
   /** The number of later calls of `frame` with another body of this length. */
   readonly laterCalls?: number;
-  /** The same array got a frame before, with another byte in its middle. */
+  /** Whether `frame` was called before with the same array, which then had another byte in its middle. */
   readonly isRefilled?: true;
 }
 

@@ -24,7 +24,10 @@ export type Mistake = Pick<Finding, 'diagnosis' | 'headline' | 'because' | 'plac
 
 export interface Observed {
   readonly fed: readonly Fed[];
-  /** Whether the same chunks are decoded correctly as plain arrays and without a neighbour. It explains a failure. */
+  /**
+   * Whether the same chunks are decoded correctly as plain arrays and without a neighbour. It is used only to diagnose
+   * a failure.
+   */
   readonly isRightAlone?: boolean;
   /** Whether the first wrong body is correct if the stream ends with it. It is set only after a failure. */
   readonly isOverwritten?: boolean;

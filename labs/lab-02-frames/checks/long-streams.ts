@@ -41,7 +41,7 @@ interface Difference {
   readonly expected: string;
   /** The index of the body, if its bytes are wrong. */
   readonly index?: number;
-  /** That body is right if the stream ends with it. */
+  /** Whether the body at `index` is correct if the stream ends with it. */
   readonly isOverwritten?: boolean;
 }
 
@@ -231,7 +231,7 @@ const shorterThan = (long: LongStream): readonly LongStream[] => {
     sizes.length > 1 ? sizes.map((_, index) => sizes.toSpliced(index, 1)) : [];
   const shorter = bodyBytes.length === 1 ? below(bodyBytes[0]!).map((size) => [size]) : [];
   return [
-    // Where exactly a stack overflows differs from run to run, so the search does not come near it.
+    // The number of frames at which the stack overflows differs from run to run, so shrinking stays far below it.
     ...(frames > FRAMES_TRIED_MAX ? [1, 1_000] : below(frames)).map((less) => ({
       ...long,
       frames: less,

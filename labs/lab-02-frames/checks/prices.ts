@@ -28,7 +28,7 @@ interface Slow {
   /** How many bytes of the stream come, and how many in a chunk. */
   readonly bytes: number;
   readonly pieceBytes: number;
-  /** Whether the message of a pass omits this case. The reference is then not measured. */
+  /** Whether the feedback for a passed check omits this case. The reference is then not measured. */
   readonly isHidden?: true;
 }
 
@@ -283,7 +283,7 @@ export const priceCheck: Check = check<Slow, Price | null>({
   judge,
   causes({ input, observation, finding }) {
     if (observation === null) return [{ check: '02.4', control: SHORT_FRAMES }];
-    // The frame with `isHidden` is close to the highest limit, and 02.6 tests the limits.
+    // The `copying` frame with `isHidden` is close to the highest limit, and 02.6 tests the limits.
     const isAtLimit = input.isHidden && finding?.diagnosis === 'long-frame-lost';
     return isAtLimit ? [{ check: '02.6' }] : [];
   },

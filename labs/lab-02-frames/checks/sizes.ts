@@ -40,7 +40,10 @@ export const ONE_CHUNK: readonly (LongStream | Stream)[] = [
   streamOf([], { bodies: ['a1 a2', 'a1 a2', 'a1 a2'] }),
 ];
 
-/** The control for `ONE_CHUNK`: a single chunk that is at least as large, but has fewer frames. */
+/**
+ * A single chunk that is at least as large as those of `ONE_CHUNK`, but has fewer frames. It shows whether the size
+ * alone makes a decoder fail.
+ */
 export const FEWER_FRAMES: LongStream = { frames: 1_600, bodyBytes: [121], form: 'plain' };
 
 /** The streams of 02.4. They force a decoder to grow its buffer, and to use it again. */
@@ -86,7 +89,7 @@ export const AT_THE_LIMIT: readonly LongStream[] = [
   })),
 ].map((sizes) => ({ ...sizes, form: 'plain' }));
 
-/** The streams of 02.7. Each ends after a long frame, in its body, or in the short frame that follows it. */
+/** The streams of 02.7. Each has a long frame and then a short one, and ends inside or after one of the two. */
 export const LATE_ENDS: readonly LongStream[] = [256, 4_096, BEYOND.bits16].flatMap((bytes) =>
   [0, 1, 2, 4, 6, 7].map((missingBytes) => ({
     frames: 2,

@@ -10,8 +10,8 @@ type Absence = Required<Breach>;
 type Law = (number: number, message: Message, model: Model, story: Story) => Absence | undefined;
 
 /**
- * Diagnoses why a free handler got no message. It returns the earlier event that explains this, and the function that
- * had to react to it.
+ * Diagnoses why a free handler got no message. The result describes the likely cause, and names the function to look
+ * at.
  */
 const whyIgnored = (
   sinceMs: number,

@@ -117,7 +117,8 @@ export const causesOf = (
   const ids = Object.keys(OWN);
   return ids.slice(0, ids.indexOf(subject.id)).map((check) => ({
     check,
-    // A small mistake can show in every story. This control confirms that the check's own property still holds.
+    // A small mistake can show in every story, so no story would be left to pass. The same story, judged leniently,
+    // then confirms that the check's own property holds.
     control: { ...input, isLenient: true },
     isSame: (theirs) =>
       shown.some((kind) => kind === theirs.finding?.diagnosis || OWN[check]!.includes(kind)),

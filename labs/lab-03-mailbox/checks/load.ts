@@ -21,7 +21,7 @@ export interface Load {
   readonly slowMs?: number;
   /** The number of messages in a burst. They arrive `apartMs` apart, and a new burst begins every `everyMs`. */
   readonly burst?: number;
-  /** The default is 1. */
+  /** The time between the messages of a burst. The default is 1. */
   readonly apartMs?: number;
   /** Whether posting pauses after the slow message, until that message is done and every deadline has passed. */
   readonly hasPause?: boolean;

@@ -113,7 +113,10 @@ const VARIANTS: readonly Omit<Load, 'seed'>[] = [
   { ...LOADS[6]!, name: '10 ms, and once 190 ms', messages: 300, slowMs: 190 },
 ];
 
-/** The short stories of this check test what `post` returns during and after an overload. */
+/**
+ * Besides the long loads, this check runs short stories (test scenarios). They test what `post` returns during and
+ * after an overload.
+ */
 const POSTS: Subject = {
   id: '03.7',
   borrowed: ['more-than-the-places', 'stopped-when-open'],

@@ -10,8 +10,8 @@ import { every, many, sends, storyOf } from './story-check.ts';
 
 const TURNS = 10;
 /**
- * Pauses near the times that matter: the refill of one token and of a whole burst, the second after a change of class,
- * and the 2 s after which a peer is idle.
+ * Pauses near the times that matter: the refill of one token and of a whole burst, the 1 s for which an earlier class
+ * still counts, and the 2 s after which an idle peer must make room.
  */
 const PAUSES_MS = [0, 0, 0, 0, 1, 11, 45, 110, 195, 245, 255, 255, 600, 1_001, 2_000];
 const NAMES = ['ann', 'ben', 'cleo', 'dora', 'emil', 'fay', 'gus', 'hana', 'ivo'];
@@ -54,7 +54,10 @@ export const changingStories = (
 
 const CROWDS = combinations({
   peersMax: [2, 3, 4, 8],
-  /** One friend, enough to fill half of the memory, or more than all of it. */
+  /**
+   * A crowd has one friend (a peer above the class Isolated), enough to fill half of the memory, or more than fit in
+   * it.
+   */
   friendsShare: [0, 0.5, 2],
   isChanging: [false, true],
   draw: [1, 2],

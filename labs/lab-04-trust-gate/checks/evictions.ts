@@ -35,7 +35,7 @@ const inTurn = (keys: number, fromMs: number, everyMs = 0) =>
 const attack = (keys: number, atMs: number, friendCount = 0) =>
   many(5, () => [...friends(friendCount, 'Known', atMs), ...inTurn(keys, atMs)]).flat();
 
-/** dora sends after a quiet time, and again after another one. */
+/** dora sends after a quiet time (2 s without any message), and again after another one. */
 const dora = (trust: TrustClass) => sends('dora', trust, [QUIET_MS, 2 * QUIET_MS]);
 
 /** Zoe has more keys than there is memory for, and later a stranger comes. */
@@ -71,8 +71,8 @@ export const FRIEND_COMES: readonly Story[] = [
 ];
 
 /**
- * A friend empties its bucket, strangers come, and the friend sends again. In the three stories, the friend was a
- * stranger before, comes first, or comes last.
+ * Stories in which a friend empties its bucket, and sends again while strangers compete for the memory. The friend was
+ * a stranger before, comes before the strangers, or comes after them.
  */
 export const FRIEND_STAYS: readonly Story[] = [
   within(

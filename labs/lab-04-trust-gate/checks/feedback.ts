@@ -106,8 +106,8 @@ export const findingOf = (story: Story, answers: Answers, breach: Breach): Findi
 };
 
 /**
- * Returns a finding if the limiter returned something other than a boolean. A limiter with `slack` is exempt, because
- * it has already failed 04.3.
+ * Returns a finding if the limiter returned something other than a boolean. A limiter that is judged with `slack` (a
+ * tolerance) is exempt, because it has already failed 04.3.
  */
 export const noAnswer = (story: Story, answers: Answers): Finding | undefined => {
   const index = answers.findIndex((answer) => typeof answer !== 'boolean');

@@ -31,7 +31,7 @@ const KEY_BYTES = 2 ** 17;
 const LIMITERS = 10;
 const WAVES = 2;
 const PAUSE_MS = 2_000;
-/** One more than a stranger's burst, so that some are dropped. */
+/** The messages that a key sends as Isolated: one more than the burst of that class, so that some are dropped. */
 const MESSAGES = 3;
 
 /** The keys are made here, so that only the limiter has them afterwards. */

@@ -116,7 +116,7 @@ const count = (history: History, now: number, index: number, isHeard: boolean) =
     only.account.note(isHeard);
     return isWrong ? ({ role: 'only', rank, from: only.from } as const) : undefined;
   }
-  // The number of tokens at the end of the second after a change of class is unknown.
+  // The class has changed less than 1 s ago. It is unknown how many tokens are left when that time is over.
   history.only = countOf(rank, index + 1, slack, true);
   history.only.account.expects(now);
   if (isHeard && isTooMuch) {
