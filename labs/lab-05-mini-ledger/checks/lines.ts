@@ -54,7 +54,8 @@ const OBJECTING: Pick<Check<Signed, Observed>, 'place' | 'uses' | 'observe' | 'c
     const answer = answerTo(parts, signed);
     if (passesQuietly(() => followsWrongSums(parts, signed, answer)))
       return { answer, cause: '05.1' };
-    // If the account that loses hours signs it, an entry with two faults has only the one that 05.2 tests.
+    // An entry with both faults is tried again, signed by the account that loses hours. It then has only the fault that
+    // 05.2 tests.
     const author = changeOf(signed) !== 0n && victimOf(signed);
     const missesSides =
       author && passesQuietly(() => answerTo(parts, { ...signed, author }) === NONE);
@@ -142,7 +143,7 @@ export const balanceCheck: Check = check({
     ...AWKWARD_SIDES,
   ],
   judge: judgeBalance,
-  // The node refuses an entry with one line before it asks the code of this lab.
+  // These inputs cost no points, because the node refuses an entry with one line before it calls this lab's code.
   probes: [
     {
       name: 'single-line',

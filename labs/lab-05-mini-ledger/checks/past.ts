@@ -165,7 +165,8 @@ const reachCheck: Check = check({
     { moves: drawBraid(30, 0) },
     { moves: drawBraid(280, 0), isAskedLast: true },
   ],
-  // In the node, an author's own entry is the first parent, and an id is the hash of one entry.
+  // These inputs cost no points. In the node, an author's own entry is the first parent, and an id is the hash of one
+  // entry.
   probes: [
     {
       name: 'own-parent-last',

@@ -1,6 +1,6 @@
 /**
- * The questions of lab 05 (mini-ledger). In 05.9 the learner computes verdicts by hand. In 05.10 they make two faulty
- * nodes disagree, which judge an entry by all that they have stored instead of by its causal history.
+ * The questions of lab 05 (mini-ledger). In 05.9 the learner computes verdicts by hand. In 05.10 the learner makes two
+ * faulty nodes disagree. These nodes judge an entry by all that they have stored, instead of by its causal history.
  */
 import type { Check, Finding, TraceLine } from '#checkpoint';
 import type { CreateLedger, Payment } from '#given/lab-05-mini-ledger';

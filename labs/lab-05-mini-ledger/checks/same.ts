@@ -303,7 +303,7 @@ export const sameCheck: Check = check<Node, Observed>({
   judge: judgeNode,
   // The samples of this check (see `samples.ts`) test every function, so none can be replaced by the reference's.
   causes: causesInLines,
-  // In the node, no entry waits for one that is not yet signed.
+  // These inputs cost no points, because in the node no entry waits for one that is not yet signed.
   probes: [
     {
       name: 'remembered-draft',

@@ -214,7 +214,8 @@ export const verdictCheck: Check = check<History, Observed>({
   judge: (history, observed) => withoutLocation(judgeVerdicts(history, observed)),
   describe: ({ moves, isDraft }, { steps }) =>
     steps.map((step) => ({ text: judgedText(moves, step, isDraft) })),
-  // The node asks for a verdict only before it adds the entry, and reads the list of `add` at once.
+  // These inputs cost no points, because the node asks for a verdict only before it adds the entry, and reads the list
+  // of `add` at once.
   probes: [
     {
       name: 'asked-again',
@@ -228,7 +229,7 @@ export const verdictCheck: Check = check<History, Observed>({
       judge: ({ moves }, { steps }) => reusedList(moves, steps, historyText(moves)),
     },
   ],
-  // The last call is the one that threw or did not end.
+  // This text is shown if the code threw or did not return. Shrinking tends to leave the failing call as the last one.
   inputText: ({ moves, isDraft }) =>
     `${isDraft ? 'verdictOf' : 'verdictOf, then add'}, for each of: ${historyText(moves)}`,
   smaller: ({ moves, ...rest }) => smallerMoves(moves).map((each) => ({ moves: each, ...rest })),

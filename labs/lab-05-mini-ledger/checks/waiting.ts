@@ -321,7 +321,7 @@ export const waitingCheck: Check = check({
     play(createOf(load?.() ?? parts), createPast(), moves),
   judge: ({ moves }, steps) => withoutLocation(judgeArrivals(moves, steps)),
   describe: ({ moves }, steps) => arrivalLines(moves, steps),
-  // The node refuses a record with so many parents.
+  // This input costs no points, because the node refuses a record with 30 parents.
   probes: [
     {
       name: 'many-parents',

@@ -119,7 +119,7 @@ const didCheck: Check = check({
       return { did: typeof did === 'string' ? did : wordsOf(did), after: hexOf(key) };
     }),
   judge: judgeDid,
-  // In the node, only the learner's own code calls didOf.
+  // These inputs cost no points, because in the node only the learner's own code calls `didOf`.
   probes: [
     {
       name: 'key-in-a-view',
@@ -345,7 +345,7 @@ const keyCheck: Check = check({
       because: 'the key is what is left of the bytes behind ed 01',
     };
   },
-  // The node only asks whether there is a key, and keeps none.
+  // This input costs no points, because the node only asks whether there is a key, and keeps none.
   probes: [
     {
       name: 'kept-key',

@@ -84,7 +84,7 @@ const drawCases = (random: Random, text: string): readonly Case[] => {
       author: ben.did,
     }),
     forge('one character of the signature was changed', ONE_SIGNATURE, { signature: changed }),
-    // The node checks only the pattern of the DID in a Hello.
+    // Such an author can reach `isSignedBy`, because the node checks only the pattern of the DID in a Hello.
     forge('the last character of her DID is missing', NO_DID, { author: author.slice(0, -1) }),
   ];
 };

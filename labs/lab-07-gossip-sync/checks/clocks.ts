@@ -408,7 +408,7 @@ export const clockChecks: readonly Check[] = [
     },
     judge: judgeRecord,
     inputText: recordText,
-    // The first parent is kept, because it is the author's previous entry.
+    // The first parent is kept, because in most inputs it is the author's previous entry.
     smaller: (input) =>
       input.links
         .slice(1)

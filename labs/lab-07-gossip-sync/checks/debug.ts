@@ -8,7 +8,10 @@ import type { Step } from '#labs/harness/gossip-world/step.ts';
 import { THREE_NODES } from '#labs/harness/gossip-world/three-nodes.ts';
 import { FAULTS } from './faults.ts';
 
-/** Each node in turn loses a push and waits for a round of digests. Then another node misses one of its two pushes. */
+/**
+ * Each node in turn writes an entry whose pushes are both lost, and a round of digests follows. It then writes two more
+ * entries, and another node misses the first.
+ */
 const STEPS: readonly Step[] = [
   ...THREE_NODES.flatMap((writer, index): Step[] => {
     const [next, third] = [THREE_NODES[(index + 1) % 3]!, THREE_NODES[(index + 2) % 3]!];

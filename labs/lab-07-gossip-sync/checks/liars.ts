@@ -281,7 +281,8 @@ export const liarChecks: readonly Check[] = [
         isTriedBy: ({ lie }: Told) => STORIES[lie].rule === key,
         judge(told: Told, run: WorldRun) {
           const finding = judge(told, run);
-          // The judge looks for this diagnosis last, so a run that gets it has kept the other rules.
+          // This diagnosis counts only against the rule `orphans`. At the end of a run it is looked for last, so the
+          // other rules were kept. It can also arise in the middle of a run, and later events are then not judged.
           return key !== 'orphans' && finding?.diagnosis === 'waits-for-ever' ? undefined : finding;
         },
       })),

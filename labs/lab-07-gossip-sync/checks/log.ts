@@ -334,7 +334,7 @@ export const logChecks: readonly Check[] = [
     place: at('add'),
     uses: CLOCKS,
     inputs: ({ random }) => drawHistories(random),
-    // State outside `create` is judged by 07.8.
+    // Each input gets a fresh copy of the code, because state outside `create` is judged by 07.8.
     observe: (parts, history: History, _, load) =>
       observeLog(load ? quietly(load) : parts, history),
     judge,

@@ -1,6 +1,6 @@
 /**
- * The schedules of checks 07.5 to 07.10 of lab 07 (gossip sync): lists of writes, network faults and pauses. For each
- * check, simple fixed schedules come first, and then some that are generated from the seed.
+ * The schedules of checks 07.5 to 07.10 of lab 07 (gossip sync): lists of writes, network faults and pauses. Each check
+ * has some that are generated from the seed, and most begin with simple fixed ones.
  */
 import type { Random } from '#reference/sim/random.ts';
 import {
