@@ -15,7 +15,10 @@ const CONSTANTS = new Int32Array([0x428a2f98, 0x71374491, 0xb5c0fbcf, 0xe9b5dba5
 /** The message schedule of the current block. */
 const words = new Int32Array(ROUNDS);
 
-/** Mixes the block at this offset into the state. Rotations are written out, as calls are slow after a start. */
+/**
+ * Mixes the block at this offset into the state. Rotations are written out, because function calls are slow in a
+ * program that has just started.
+ */
 const compress = (state: Int32Array, message: DataView, offset: number): void => {
   for (let t = 0; t < 16; t++) words[t] = message.getInt32(offset + 4 * t);
   for (let t = 16; t < ROUNDS; t++) {

@@ -1,7 +1,7 @@
 /**
  * Records, inside the learner's node, what the table of lab 11 (discovery) contains after each announcement. The
- * scenario in `story.ts` needs this observer (a "tap"). From outside it would not notice a wrong table, because ann and
- * ben dial the learner's node from their own tables.
+ * scenario in `story.ts` needs this observer (a "tap"). From outside, a wrong table would go unnoticed, because the
+ * other nodes, ann and ben, dial the learner's node from their own tables.
  */
 import type { Tap } from '../harness/graft/tap.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The second scenario that `graft` plays for lab 12 (swarm consensus). Five stewards settle payments, and one of three
- * real nodes uses the learner's quorum.
+ * The second scenario that `graft` plays for lab 12 (swarm consensus). Five stewards (the members who vote on final
+ * decisions) settle payments, and one of three real nodes uses the learner's quorum.
  *
  * ann, ben and `yours` (the learner's) are nodes. dan and eve are stewards without a node. Three votes of five are a
  * majority but not a quorum, so nothing is settled. Then dan votes. His vote is a signed record, so anybody can deliver

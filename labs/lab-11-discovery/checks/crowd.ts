@@ -20,7 +20,7 @@ const [ann, ben, cleo] = [
 ];
 const gone = ({ did, address }: Sighting): Sighting => leaves(did, address);
 
-/** Starts the play with so many invented peers that ann takes the last slot. */
+/** Starts a play (a packet sequence) with invented peers in all slots but one, which ann takes. */
 const full = (play: Play): Play => ({ sybils: PEERS_MAX - 1, ...play });
 
 const withRoom = ({ steps }: Play): Play => ({ sybils: 2, steps });

@@ -66,7 +66,7 @@ export const explainCheck: Check = witnessing<Asked, readonly number[]>({
   symbol: 'explain',
   form: ['number'],
   subjects: 'nodes',
-  // With a period near 60 s, a packet every 30 s would follow each announcement by chance.
+  // ann's period stays below 57 s. Near 60 s, a packet every 30 s would follow each of her announcements by chance.
   draw: ({ own }) => [{ firstSecond: own.integer(20), everySeconds: 40 + own.integer(17) }],
   argumentsOf: (asked) => [asked],
   read(_, answer) {

@@ -1,6 +1,6 @@
 /**
- * Generates short packet sequences ("plays") for the checks of lab 11 (discovery), which mix new addresses, refreshes
- * and goodbyes. They are the same in every run, so that no verdict depends on the seed.
+ * Generates short packet sequences ("plays") for the checks of lab 11 (discovery). The plays mix new addresses,
+ * refreshes and goodbyes. They are the same in every run, so that no verdict depends on the seed.
  */
 import { createRandom, type Random } from '#reference/sim/random.ts';
 import { announces, inTime, isGoodbye, leaves, type Play, type Step } from './plays.ts';

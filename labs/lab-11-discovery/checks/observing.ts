@@ -131,8 +131,8 @@ const isCurrentRight = (parts: Parts, table: Table): boolean =>
   );
 
 /**
- * Lets the reference's `current` replace one that has only a small mistake: it must be right long before and long after
- * an address expires.
+ * Lets the reference's `current` replace the learner's if that has only a small mistake. To qualify, the learner's must
+ * be right long before and long after an address expires.
  */
 export const CURRENT: Replaceable = {
   file: 'table.ts',

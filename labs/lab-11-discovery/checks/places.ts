@@ -1,7 +1,7 @@
 /**
- * Check 11.7 of lab 11 (discovery) tests the learner's eviction policy, `places`, in simulated scenarios ("worlds")
- * with spoofing. In worlds with at most one attacker, on another host than ann's, her address may be missing only for a
- * limited time. The other worlds only show what the policy costs.
+ * Check 11.7 of lab 11 (discovery) tests the learner's eviction policy, `places`, in simulated scenarios ("worlds") in
+ * which attackers spoof the peer ann. In worlds with at most one attacker, on another host than ann's, her address may
+ * be missing only for a limited time. The other worlds only show what the policy costs.
  */
 import { check, type Check, type TraceLine } from '#checkpoint';
 import { remembering } from '#labs/harness/checks/remembering.ts';

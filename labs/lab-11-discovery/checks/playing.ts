@@ -92,7 +92,8 @@ const breachesIn = (
 ): readonly Breach[] => {
   const causesOf = (law: Law, step: Step, { diagnosis }: Mistake): readonly string[] => {
     const { steps } = controlOf?.(play) ?? play;
-    // The control play has no goodbyes, and so can lack this refresh. A duplicate then appears only in the real play.
+    // A control play that leaves out the goodbyes can lack this refresh. A duplicate then appears only in the original
+    // play.
     if (law === once && steps.length < play.steps.length && !isGoodbye(step)) return ['11.2'];
     return (also.includes(law) ? control : [])
       .flatMap((result, index) => {
@@ -177,8 +178,8 @@ export const playing = (terms: Terms) => {
     }: FailedInput<Play, Played>): readonly Cause<Play>[] => {
       if (input.isBasic) return [];
       if (observation) return [...new Set(breachIn(input, observation)?.causes)].map(causeIn);
-      // Code that cannot fill a table has not shown the behaviour that 11.5 tests, so filling it must succeed as a
-      // control.
+      // Code that cannot even fill a table has not shown the behaviour that 11.5 tests. Another check therefore counts
+      // as the cause only if the same play without its packets passes.
       const filled = !inControl.includes('11.5') && { control: { ...input, steps: [] } };
       const throwsThere = (theirs: FailedInput): boolean => theirs.thrownAt === thrownAt;
       return inControl.map((check) => ({ check, isSame: throwsThere, ...filled }));

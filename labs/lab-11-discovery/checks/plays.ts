@@ -24,8 +24,8 @@ export interface Play {
   /** Whether the play only tests that the table holds its peers. Such a play has no control play. */
   readonly isBasic?: boolean;
   /**
-   * Whether the play belongs to a probe with malformed DIDs. It is skipped if `current` fails for these DIDs, because
-   * 11.1 has a remark for that.
+   * Whether the play belongs to the probe (extra inputs without points) with malformed DIDs. It is skipped if `current`
+   * fails for these DIDs, because 11.1 reports that.
    */
   readonly hasOddDids?: boolean;
   readonly steps: readonly Step[];

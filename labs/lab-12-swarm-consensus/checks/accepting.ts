@@ -113,7 +113,7 @@ const FIXED: readonly Count[] = [
   ...['0a 1a 2a 3a', '3a 2a 0a 1b', '1a 0b 2a 3a', '0b 1a 2a 3a'].map((votes) => countOf(4, votes)),
   countOf(4, '0a 1b 2b 3b', false),
   countOf(7, '0a 1a 2b 3b 4b 5b 6b'),
-  // These votes do not fit into a 32-bit mask, or into a counter of one byte.
+  // The first case has too many votes for a 32-bit mask, and the second too many for a counter of one byte.
   countOf(49, series('a', 0, 33)),
   countOf(1_000, `${series('b', 0, 333)} ${series('a', 333, 667)}`),
   // If the counts are compared as strings, "11" is less than "5".
@@ -258,7 +258,7 @@ export const acceptCheck: Check = check({
   judge: findWrongDecision,
   probes: [
     {
-      // This is only a probe, because the `votesMin` of a real agent never changes.
+      // This is only a probe, which costs no points, because the `votesMin` of a real agent never changes.
       name: 'same-memory-again',
       inputs: () => [2, 4].map((earlier) => ({ ...countOf(4, '0a 1a 2a'), earlier })),
       text: () => 'accepts fails for the same memory with another votesMin',

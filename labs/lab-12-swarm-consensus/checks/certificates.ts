@@ -221,7 +221,7 @@ const sizesFor = (members: number): readonly [smallest: number, largest: number]
 
 /**
  * Returns the quorum sizes that this check accepts. They include the learner's `votesMin` even if it is wrong, because
- * 12.1 tests that, unless it would make every answer the same.
+ * that mistake belongs to 12.1. A `votesMin` that would make every answer the same is left out.
  */
 export const quorumsFor = (members: number, yours: number | null): readonly number[] => {
   const isUsable = yours !== null && (members < 4 || (0 < yours && yours <= members));
@@ -346,7 +346,7 @@ export const certificateCheck: Check = check({
       const votes = isFrozen ? frozen(list.votes) : list.votes.map((vote) => ({ ...vote }));
       if (earlier) {
         named('the call before', () => convinces(earlier.state, votes, earlier.members));
-        // The list is restored, because another probe tests whether `convinces` changes it.
+        // The list is restored, because the probe `frozen-votes` already tests whether `convinces` changes it.
         Object.assign(votes, list.votes);
       }
       return named(callOf(list), () => convinces(state, votes, members));
@@ -355,8 +355,8 @@ export const certificateCheck: Check = check({
   },
   judge: (certificate, seen) =>
     findIn(certificate, seen) ?? findIn(certificate, { ...seen, yours: null }),
-  // `convinces` may have its own copy of the formula in `votesMin`, which a stand-in cannot replace. Its answers show
-  // whether it does.
+  // `convinces` may have its own copy of the formula in `votesMin`. Replacing `votesMin` by the reference's would not
+  // repair that copy, so the answers of `convinces` must show whether it has the same mistake.
   causes({ input, observation, thrownAt }) {
     if (observation) return findIn(input, observation) ? [] : [{ check: '12.1' }];
     return [{ check: '12.1', isSame: (theirs) => theirs.thrownAt === thrownAt }];

@@ -96,7 +96,7 @@ export const quorumCheck: Check = check({
   },
   probes: [
     {
-      // This is only a probe, because in a larger swarm only a committee votes.
+      // This is only a probe, which costs no points, because in a swarm of this size only a committee votes.
       name: 'many-members',
       inputs: () => [9_999, 99_999, 999_999].flatMap(around),
       text: (members) => `votesMin fails for ${members} members`,

@@ -88,8 +88,8 @@ const drawMixed = (random: Random): readonly News[] => {
 const fixedNews = (): readonly (readonly News[])[] => [...FIXED, ...dense(80, drawMixed)];
 
 /**
- * The inputs of a probe, in which the first call has more than one state, or has votes. A swarm never does this: it
- * calls `vouch` as soon as the agent has its first state, before it reads the rest of the message.
+ * The inputs of a probe, which costs no points. Their first call has more than one state, or has votes. A swarm never
+ * does this: it calls `vouch` as soon as the agent has its first state, before it reads the rest of the message.
  */
 const ASKED_LATE: readonly (readonly News[])[] = [
   [receives(a, b), ...votesFor(b, 1, 3)],

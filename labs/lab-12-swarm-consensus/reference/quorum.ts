@@ -1,6 +1,6 @@
 /**
- * The reference's quorum size, vote count and committee size for lab 12 (swarm consensus), with the same exports as the
- * learner's `quorum.ts`.
+ * The reference's quorum size, vote count and committee size for lab 12 (swarm consensus). It has the interface of the
+ * learner's `quorum.ts`, and also exports `decidedBy` for `agent.ts`.
  */
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { smallestCommittee } from '#reference/swarm/sizing/committee.ts';

@@ -253,8 +253,8 @@ const judge = (asked: Asked, seen: Seen): Finding | undefined => {
 };
 
 /**
- * These cases are only probes, because a real swarm never has them: `rankBy` gives the members different ranks, no
- * group is empty, and `ambassadors` is called once for each group.
+ * These cases are probes, which cost no points, because a real swarm never has them: `rankBy` gives the members
+ * different ranks, no group is empty, and `ambassadors` is called once for each group.
  */
 const PROBES: readonly Probe<Asked, Seen>[] = [
   {

@@ -187,8 +187,8 @@ const observe = (parts: Parts, asked: Asked): Seen => {
 };
 
 /**
- * These cases are only probes, because only the learner's own `levels` calls `groups`. A real swarm is not empty, and
- * its group size is 2 or more.
+ * These cases are probes, which cost no points, because only the learner's own `levels` calls `groups`. A real swarm is
+ * not empty, and its group size is 2 or more.
  */
 const PROBES: readonly Probe<Asked, Seen>[] = [
   {

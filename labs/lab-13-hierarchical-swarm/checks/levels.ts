@@ -40,8 +40,8 @@ export interface Seen {
   readonly neverAtTop?: number;
   readonly rigged?: Election;
   /**
-   * The read counts of a `groups` that is too slow. It would run out of time with this many agents, so the input fails
-   * at once.
+   * The read counts (see `work.ts`) of a `groups` that is too slow. That function would run out of time with this many
+   * agents, so the input fails at once.
    */
   readonly slow?: Reads;
 }
@@ -262,8 +262,8 @@ const judge = (asked: Asked, seen: Seen | null): Finding | undefined => {
 const SMALL = { agents: 12, size: 4, ambassadors: 2, seed: 1 };
 
 /**
- * These cases are only probes, because a real swarm calls `levels` once, with a new `rank` and a copy of the learner's
- * own design.
+ * These cases are probes, which cost no points, because a real swarm calls `levels` once, with a new `rank` and a copy
+ * of the learner's own design.
  */
 const PROBES: readonly Probe<Asked, Seen | null>[] = [
   {

@@ -11,8 +11,8 @@ import { AMBASSADORS, GROUPS } from './slips.ts';
 import { FIXED, levelsOf, PLAIN } from './swarms.ts';
 
 /**
- * The control input. With the usual design, a `levels` that has only a small mistake still brings an update to nine
- * agents in ten.
+ * The input that must pass before a failure is attributed to 13.3. With this usual design, a `levels` that has only a
+ * small mistake still brings an update to nine agents in ten.
  */
 const USUAL: Begun = {
   agents: 2_000,

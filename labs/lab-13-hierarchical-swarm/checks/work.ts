@@ -26,9 +26,15 @@ interface Long {
 
 /** One pass over this list takes some hundredths of a second. A pass for each group takes many seconds. */
 const LONG: Long = { members: 400_000, size: 4 };
-/** No design that keeps its contacts inside a site has such groups. */
+/**
+ * This input is a probe, which costs no points, because no design that keeps its contacts inside a site has such large
+ * groups.
+ */
 const HUGE_GROUPS: Long = { members: 300_000, size: 150_000 };
-/** Sorting costs a little more for each member of a long list. */
+/**
+ * The factor by which the reads per member may grow, because sorting costs a little more for each member of a long
+ * list.
+ */
 const SLACK = 2;
 
 /** Wraps a list to count how often its items are read. Lists that its methods return are wrapped too. */

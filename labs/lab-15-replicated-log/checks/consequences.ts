@@ -1,6 +1,6 @@
 /**
- * Separates the properties ("laws") that a Raft run of lab 15 (replicated log) violates into independent mistakes, and
- * violations that may only follow from an earlier one.
+ * Decides which of the properties ("laws") that a Raft run of lab 15 (replicated log) violates are independent
+ * mistakes, and which may only follow from an earlier violation.
  */
 import { sharedLength } from '#labs/harness/raft-world/run.ts';
 import type { Turn } from '#labs/harness/raft-world/turns.ts';

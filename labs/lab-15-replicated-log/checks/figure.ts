@@ -1,5 +1,5 @@
 /**
- * Computes the figure that a learner can try to improve in lab 15 (replicated log): the round trips in which a new
+ * Computes the number that a learner can try to improve in lab 15 (replicated log): the round trips in which a new
  * leader repairs three logs. It also counts the entries that the leader sends.
  */
 import type { Check } from '#checkpoint';

@@ -1,6 +1,6 @@
 /**
  * The properties of lab 15 (replicated log) about commitment: when an entry may be committed (§5.3 and §5.4.2 of the
- * Raft paper), Leader Completeness and State Machine Safety.
+ * Raft paper), Leader Completeness and State Machine Safety. A turn is a single step of one server.
  */
 import { logText } from '#labs/harness/raft-world/describe.ts';
 import {
@@ -154,7 +154,7 @@ export const leaderCompleteness: Law = (turns) => {
 };
 
 /**
- * A server may treat only entries as committed that a leader has committed. With `appliesInOrder`, this is State
+ * A server may treat an entry as committed only if a leader has committed it. With `appliesInOrder`, this is State
  * Machine Safety.
  */
 export const followsCommit: Law = (turns) => {

@@ -1,6 +1,6 @@
 /**
  * The properties of lab 15 (replicated log) about elections: Election Safety (§5.2 of the Raft paper), the rules of
- * terms (§5.1), and the election restriction (§5.4.1).
+ * terms (§5.1), and the election restriction (§5.4.1). A turn is a single step of one server.
  */
 import { changesLog, logText, messageText } from '#labs/harness/raft-world/describe.ts';
 import { termAt, type Entry, type Said } from '#labs/harness/raft-world/run.ts';
@@ -99,8 +99,8 @@ const isAwaited = ({ node, place, received }: Turn, turns: readonly Turn[]): boo
 };
 
 /**
- * A server must follow a newer term. It may ignore a candidate while it has a leader (§6), and a reply that it is not
- * waiting for.
+ * A server must follow a newer term. It may ignore a candidate while it follows a leader (§6), and may ignore a reply
+ * that it is not waiting for.
  */
 export const followsNewerTerm: Law = (turns) =>
   firstOf(turns, (turn) => {
