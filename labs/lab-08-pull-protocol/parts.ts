@@ -13,7 +13,7 @@ const listOf =
   (value) =>
     Array.isArray(value) && value.every(isItem);
 
-/** -0 is refused here, because the grader would show it as 0. Neither is the number of an entry. */
+/** -0 is refused here, because the grader would show it as 0. No entry has the number 0 or -0. */
 const isWhole: Returns = (value) => Number.isInteger(value) && !Object.is(value, -0);
 const isRun: Returns = (value) =>
   isFields(value) &&

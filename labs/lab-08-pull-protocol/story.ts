@@ -168,7 +168,8 @@ const forked = async (cast: Cast): Promise<void> => {
     await tellFilter(cast);
   }
   const filters = (await filtersAt(ben)) - before;
-  // The learner's gossip of lab 07 asks only for ranges from version vectors, and for single entries by id.
+  // The learner's gossip of lab 07 needs no filter: it asks for ranges from version vectors, and for single entries by
+  // id.
   const isOtherGossip = labs.includes('07');
   if (filters === 0 && !isOtherGossip) throw new Error('the story of lab 08 ended without a filter');
   const how = filters === 0 ? 'no Bloom filter, because your gossip asks by id' : counted(filters, 'Bloom filter');

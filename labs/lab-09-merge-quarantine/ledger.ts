@@ -1,8 +1,9 @@
 /**
- * Makes a ledger of the node in which a fork choice rule of lab 09 (merge and quarantine) decides which entries count.
+ * Makes a ledger of the node in which a fork choice rule of lab 09 (merge and quarantine) decides which entries count
+ * (affect the balances).
  *
- * The ledger asks about one author at a time. The rule gets all entries of the topic that have a verdict, so that each
- * entry comes with everything that it references.
+ * The ledger asks about one author at a time. The rule gets all entries of the topic that have a verdict (accepted or
+ * refused), so that each entry comes with everything that it references.
  */
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { CreateLedger, StandingRule } from '#contracts/ledger.ts';
@@ -16,7 +17,7 @@ export const ledgerBy =
     const rule: StandingRule = (ids) => {
       const asked = new Set(ids);
       const { topic, author } = records.get(ids[0]!)!;
-      // The ledger leaves out entries of this author that the stewards have decided.
+      // The ledger leaves out this author's branches that conflict with a settled (final) entry.
       const isIn = (id: RecordId): boolean => {
         const record = records.get(id);
         if (!record || record.topic !== topic) return false;

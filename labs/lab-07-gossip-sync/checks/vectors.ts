@@ -7,7 +7,7 @@ import { literalOf, valueText } from '#labs/harness/world/value-text.ts';
 
 export const A_VECTOR = 'a Map in which each counter is a number from 1 on';
 
-/** JSON would turn these into `null` or 0 on their way to the grader. */
+/** Whether JSON would turn this counter into `null` or 0 on its way to the grader. */
 const isLost = (counter: unknown): boolean =>
   [undefined, null, Number.NaN, Infinity, -Infinity, -0].some((each) => Object.is(each, counter));
 

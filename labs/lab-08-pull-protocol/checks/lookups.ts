@@ -47,8 +47,8 @@ const CASES: readonly Case[] = [
 ];
 
 /**
- * Cases in which `data` is a view or a Buffer. They are only a probe, because the node copies the data of a filter into
- * a new Uint8Array.
+ * Cases in which `data` is a view or a Buffer. They are only a probe (a test without points), because the node copies
+ * the data of a filter into a new Uint8Array.
  */
 export const VIEWS: readonly Case[] = [
   [{ form: 'view' }],
@@ -146,7 +146,10 @@ export const judgeLookups = (
     : { ...finding, ...(earlier && remembers('has')) };
 };
 
-/** `has` counts as basically right if its answer depends on the id, in a filter in which half of the bits are 1. */
+/**
+ * Later checks can use the reference's `has` if the learner's fails 08.3 but is basically right: its answer depends on
+ * the id, in a filter in which half of the bits are 1.
+ */
 export const HAS: Replaceable = {
   file: 'filter.ts',
   symbols: ['has'],

@@ -52,7 +52,7 @@ const hidesLast = (asked: Asked): boolean => {
   return hidden.size === 1 && hidden.has(asked.items.at(-1)!.id);
 };
 
-/** Draws a log of which the peer lacks between one and three quarters, including an entry and its parent. */
+/** Draws a log of which the peer lacks between 25 % and 75 %, including an entry and its parent. */
 const drawWanted = (random: Random, length: number): readonly Item[] => {
   for (;;) {
     const items = drawLog(random, length);

@@ -142,8 +142,8 @@ const play = (fill: Fill, scene: Scene): Seen => {
 };
 
 /**
- * The shapes and the salt that the learner's code has chosen. The grader simulates the rounds with them, so the rounds
- * do not count towards the learner's time limit.
+ * The filter shapes (bits and hashes) and the salt that the learner's code has chosen. The grader simulates the rounds
+ * with them, so the rounds do not count towards the learner's time limit.
  */
 interface Decided {
   readonly scene: Scene;

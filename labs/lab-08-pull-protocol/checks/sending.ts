@@ -276,7 +276,7 @@ const judge = (asked: Request, seen: Seen): Finding | undefined => {
 /** Mistakes of an answer that has the right ids. */
 const OF_THE_FORM = ['sends-something-else', 'sends-twice', 'effect-before-cause'];
 
-/** A request with the same right answer, whose filter denies each entry of that answer. */
+/** A request with the same right answer, in which no entry of that answer is a false positive. */
 const withoutFalsePositives = (asked: Request): Request => {
   const missing = missingIn(asked);
   const items = asked.items.map((item) => ({ ...item, isHeld: !missing.has(item.id) }));

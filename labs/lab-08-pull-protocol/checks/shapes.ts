@@ -93,7 +93,10 @@ export const wrongShape = (shape: Shape, count: number): Omit<Finding, 'saw'> | 
   };
 };
 
-/** `shape` counts as basically right if more ids get more bits. */
+/**
+ * Later checks can use the reference's `shape` if the learner's fails 08.2 but is basically right: more ids get more
+ * bits.
+ */
 export const SHAPE: Replaceable = {
   file: 'filter.ts',
   symbols: ['shape'],

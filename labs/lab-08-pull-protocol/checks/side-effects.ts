@@ -8,11 +8,11 @@ import { quietly } from '#labs/harness/checks/quietly.ts';
 
 export type SideEffect = 'changes-an-argument' | 'result-changes-later';
 
-/** A part of an input. */
+/** A field that the inputs of several checks have. */
 export interface Sharing {
   /**
-   * Whether the caller goes on using the arguments and the result. Only probes set this. Otherwise each call gets
-   * copies.
+   * Whether the caller goes on using the arguments and the result. Only probes (tests without points) set this.
+   * Otherwise each call gets copies.
    */
   readonly isShared?: boolean;
 }

@@ -1,6 +1,6 @@
 /**
  * The part of check 09.2 in lab 09 (merge and quarantine) that tests the return type of `standing`, and that a result
- * does not depend on an earlier call. Its probes also test `forksIn`.
+ * does not depend on an earlier call. Its probes (tests without points) also cover `forksIn`.
  */
 import type { Finding, Parts, Probe } from '#checkpoint';
 import { named } from '#labs/harness/checks/calling.ts';
@@ -103,7 +103,10 @@ const bothWays = (
 const [A, B] = FORK;
 const AFTER_A = [A, signs('ann#2', A.id), signs('ann#3', 'ann#2')];
 
-/** Pairs of calls between which entries arrive, or disappear because the stewards have settled them. */
+/**
+ * Pairs of calls between which entries arrive or disappear. In a node, an entry disappears from the list if a
+ * conflicting entry has been made final.
+ */
 export const TWO_CALLS = bothWays(
   [[A], FORK],
   [[B], [B, A]],

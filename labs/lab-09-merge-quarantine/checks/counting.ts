@@ -1,6 +1,7 @@
 /**
  * Shared code for the checks of `forks.ts` in lab 09 (merge and quarantine). It makes histories of entries, and asks
- * the learner's `standing` which entries count. The ids are readable names, or hashes as in a real node.
+ * the learner's `standing` which entries count (affect the balances). The ids are readable names, or hashes as in a
+ * real node.
  */
 import type { Located } from '#labs/harness/checks/located.ts';
 import { createHash } from 'node:crypto';

@@ -49,7 +49,10 @@ const foundIn = (parts: Parts, history: History): Forks | null => {
   return forks.map((fork) => textOf(idsIn(fork)?.map(nameOf) ?? [`no list: ${valueText(fork)}`]));
 };
 
-/** `forksIn` counts as basically right if it finds the simplest fork. */
+/**
+ * Later checks can use the reference's `forksIn` if the learner's fails 09.1 but is basically right: it finds a simple
+ * fork.
+ */
 export const FORKS_IN: Replaceable = {
   file: 'forks.ts',
   symbols: ['forksIn'],

@@ -45,7 +45,8 @@ export const mixedPlays = (hasCopies: boolean): readonly Play[] => {
       return play;
     }),
   );
-  // Two cases are left to probes: an inbox with room for one item, and an item that expires before an older one.
+  // Two cases are left to probes (tests without points): an inbox with room for one item, and whether an item that
+  // expires before an older one frees its room.
   return all
     .filter(({ itemsMax }) => itemsMax > 1)
     .map((play) => {

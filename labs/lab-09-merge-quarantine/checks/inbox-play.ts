@@ -41,8 +41,8 @@ export interface Play {
   /** Keys have 64 digits, of which only the last ones differ. */
   readonly hasLongKeys?: boolean;
   /**
-   * If set, a second inbox gets an item before this one is made. With `between`, it has other limits and also gets the
-   * item before each step.
+   * If set, another inbox gets an item before the tested inbox is made. With `between`, that also happens before each
+   * step, and the other inbox has other limits.
    */
   readonly beside?: 'before' | 'between';
   /** Whether the play needs no rule of an earlier check. Only the keys in a list are then judged, in any order. */

@@ -323,8 +323,8 @@ const forgeryCheck = inboxCheck({
       ...mixedPlays(true),
     ];
   },
-  // The node never passes such values. They are probes of this check, because they can also break the handling of
-  // copies.
+  // The node never passes such values, so they are only probes (tests without points). They belong to this check,
+  // because they can also break the handling of copies.
   probes: [
     {
       name: 'clock-at-zero',

@@ -1,7 +1,7 @@
 /**
- * Measures the cost of a fork choice rule in lab 09 (merge and quarantine). mallory has a credit limit of 10 hours. She
- * has signed 50 conflicting entries, and pays somebody else 10 hours with each. They arrive at a node one by one, in
- * several orders. The worst result is shown, and does not affect the points.
+ * Measures the cost of a fork choice rule in lab 09 (merge and quarantine). mallory has a credit limit of 10 hours (the
+ * currency). She has signed 50 conflicting entries, and pays somebody else 10 hours with each. They arrive at a node
+ * one by one, in several orders. The worst result is shown, and does not affect the points.
  */
 import type { Figure, Goal } from '#checkpoint';
 import { createRandom } from '#reference/sim/random.ts';
@@ -12,7 +12,7 @@ const RIVALS = 50;
 const HOURS = 10;
 
 export interface Price {
-  /** The number of payments that counted, and later stopped counting. */
+  /** The number of payments that counted (affected the balances), and later stopped counting. */
   readonly takenBack: number;
   /** Hours that mallory owes at the end, and the most at any time. */
   readonly owed: number;
@@ -85,7 +85,7 @@ export const priceText = (yours: Price): string =>
 const TAKEN_BACK_MAX = 2;
 
 /**
- * The optional goal. None of the three simple rules meets it: that one, none or all of the conflicting entries count.
+ * The optional goal. It is not met by the three simple rules, which count one, none or all of the conflicting entries.
  */
 export const goalOf = ({ takenBack, owedMax, ofTwo }: Price): Goal => ({
   isMet: ofTwo === 1 && takenBack <= TAKEN_BACK_MAX && owedMax <= HOURS,

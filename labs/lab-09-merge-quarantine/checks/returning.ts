@@ -1,6 +1,7 @@
 /**
- * The part of check 09.4 in lab 09 (merge and quarantine) that tests that an entry which has stopped counting never
- * counts again. In its histories, the branches of a fork take turns at looking like the winner.
+ * The part of check 09.4 in lab 09 (merge and quarantine) that tests that an entry which has stopped counting
+ * (affecting the balances) never counts again. In its histories, the branches of a fork take turns at looking like the
+ * winner.
  */
 import type { Located } from '#labs/harness/checks/located.ts';
 import { createRandom } from '#reference/sim/random.ts';

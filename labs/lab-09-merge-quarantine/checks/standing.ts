@@ -1,7 +1,7 @@
 /**
  * Checks 09.3 and 09.4 of lab 09 (merge and quarantine) test the fork choice rule `standing`. Entries before a fork and
- * entries of other authors must count, and entries after a fork must not. The learner decides which of the conflicting
- * entries count.
+ * entries of other authors must count (affect the balances), and entries after a fork must not. The learner decides
+ * which of the conflicting entries count.
  */
 import { check, type Check } from '#checkpoint';
 import { withoutLocation, type Located } from '#labs/harness/checks/located.ts';
@@ -102,7 +102,7 @@ const costCheck: Check = check({
 export interface Asked extends History {
   /** `standing` is asked again after each entry that comes. */
   readonly isGrowing?: boolean;
-  /** Whether the input only measures the cost of the rule, and ignores its other fields. */
+  /** Whether the cost of the rule is measured instead. The other fields are then ignored. */
   readonly isPriced?: boolean;
 }
 

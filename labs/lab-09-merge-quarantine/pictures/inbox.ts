@@ -26,7 +26,9 @@ const ROWS_MAX = 14;
 const timesIn = (list: readonly string[], letter: string): number =>
   list.filter((each) => each === letter).length;
 
-/** The state of an item in a list. It is null if the item is absent, but a changed item in the list may be this one. */
+/**
+ * The state of an item in a list. For an absent item, it is null if the list has a changed item, which may be this one.
+ */
 const stateOf = (list: readonly string[], letter: string): Chip | null => {
   const times = timesIn(list, letter);
   if (times > 0) return { text: times === 1 ? 'listed' : `${times} times`, tone: 'active' };

@@ -12,7 +12,10 @@ const ledgerOf = (entries: readonly Entry[]) => {
   return ledger;
 };
 
-/** The ids keep the order of the list. Sorted ids would repair a learner's `standing` that takes the first to arrive. */
+/**
+ * The ids keep the order of the list. The grader can put this function in place of the learner's, and sorted ids would
+ * then hide the mistake of a `standing` that takes the first entry to arrive.
+ */
 export const forksIn = (entries: readonly Entry[]): readonly (readonly string[])[] =>
   ledgerOf(entries)
     .conflicts(TOPIC)

@@ -57,8 +57,8 @@ const UNUSUAL: readonly State[] = [
   '\u20AC'.repeat(100),
   // This string has all characters up to U+00FF, and the last ones before a gap in Unicode or its end.
   `${String.fromCharCode(...Array(256).keys())}\uD7FF\uFFFE\uFFFF\u{10FFFF}`,
-  // The pattern has characters of 1 to 4 bytes, and 11 bytes in all, so some character crosses a block boundary
-  // whatever the block size is.
+  // The pattern has characters of 1 to 4 bytes, and 11 bytes in all, so code that works in blocks of a usual size
+  // splits some character.
   { length: BEYOND.bits16, pattern: 'a\u00E9\u20AC\u{1F426}b' },
 ];
 

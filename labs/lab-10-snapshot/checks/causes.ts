@@ -44,7 +44,7 @@ export const loadsFromNothing = (saw: string): Finding => ({
 });
 
 interface Seen extends Explained {
-  /** What `load` gave in place of `undefined`, as it does on an empty disk. */
+  /** What `load` gave in place of `undefined`, if it gives the same on an empty disk. */
   readonly forNothing?: string | undefined;
 }
 

@@ -54,7 +54,8 @@ export const clueOn = (
   const hasState = (bytes: Uint8Array): boolean => {
     const text = attempt(() => functionsOf(reader).unseal(new Uint8Array(bytes)));
     if (typeof text !== 'string') return false;
-    // Every string includes the empty state, so that state must match exactly, unless no other state was ever saved.
+    // Every string includes the empty string. The empty state must therefore match exactly, unless no other state was
+    // ever saved.
     return allowed.some((state) =>
       state === '' && !isFirstSave ? text === '' : state !== undefined && text.includes(state),
     );

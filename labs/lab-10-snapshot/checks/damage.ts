@@ -79,7 +79,10 @@ interface Texts {
   readonly isNested?: true;
   /** Whether all files of the right length are passed in the same array, as by a reader that reuses its buffer. */
   readonly isOneArray?: true;
-  /** Whether a probe skips this input if such a string does not come back even from intact bytes. */
+  /**
+   * Whether a probe (a test without points) skips this input if such a string does not come back even from intact
+   * bytes.
+   */
   readonly isUnusual?: true;
 }
 

@@ -60,7 +60,10 @@ export const LONG_LIVES: readonly History[] = [
   { plain: 1_002, saves: [] },
 ];
 
-/** Histories for 10.5: a refused call after all generations exist, and a disk that also refuses the retries. */
+/**
+ * Histories for 10.5: a refused call after the program has made all its generations (saved states), and a disk that
+ * also refuses the retries.
+ */
 export const LATE_REFUSALS: readonly History[] = [
   ...combinations({ plain: [3], method: METHODS, skipped: [0, 1], times: [1] }),
   ...combinations({ plain: [0, 2], method: METHODS, skipped: [0], times: [OFTEN] }),
@@ -68,7 +71,7 @@ export const LATE_REFUSALS: readonly History[] = [
 
 const drawHistory = (random: Random, length: number): History => {
   const saves: Save[] = [];
-  // No fsync is refused while the page cache has changes of a killed program, because `labs/marks.md` leaves that case
+  // No `sync` is refused while the page cache has changes of a killed program, because `labs/marks.md` leaves that case
   // open.
   let isAfterKill = false;
   for (const letter of 'abcdefghijkl'.slice(0, length)) {
@@ -90,7 +93,7 @@ const drawHistory = (random: Random, length: number): History => {
     });
     if (fault !== 'refusal') isAfterKill = fault === 'SIGKILL';
   }
-  // The tenth save, where a counter gets a second digit, belongs to 10.3.
+  // A history has at most nine saves, because 10.3 tests the tenth, at which a counter gets a second digit.
   const plain = random.integer(4);
   return { plain, saves: saves.slice(0, 9 - plain) };
 };

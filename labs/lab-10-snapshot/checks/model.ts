@@ -53,7 +53,7 @@ interface Violation {
   readonly saves: number;
   /** The allowed states, in words. */
   readonly allowed: string;
-  /** What `load` gave after a power cut during the last save, or after that save. */
+  /** What `load` gave after a power cut that came during or after the last save. */
   readonly recovery?: Recovery;
   /** If there was no power cut, what `load` gave in the running program, and whether it is right after a restart. */
   readonly loaded?: { readonly words: string; readonly isRightAnew: boolean };

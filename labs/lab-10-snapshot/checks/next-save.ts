@@ -67,8 +67,8 @@ export const saveNext = ({
 };
 
 /**
- * The most saves in a row that are interrupted before the power is cut in the next one. Together they hit all files of
- * a program that uses three files in turn.
+ * The most saves in a row that are interrupted before the power is cut in the next one. These three saves hit all files
+ * of a program that uses three files in turn.
  */
 export const INTERRUPTED_MAX = 2;
 

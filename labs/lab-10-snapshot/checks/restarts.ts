@@ -32,7 +32,7 @@ interface States {
    * simpler states.
    */
   readonly isAwkward?: boolean;
-  /** Whether a probe skips this input if one of its states is lost even without a fault. */
+  /** Whether a probe (a test without points) skips this input if one of its states is lost even without a fault. */
   readonly isUnusual?: boolean;
 }
 
@@ -86,7 +86,7 @@ export const restartCheck: Check = check({
       next: drawState(random, next!),
       killedMax: index === 0 ? INTERRUPTED_MAX : 1,
     })),
-    // The very first save is interrupted, and the rest of its file follows a much shorter state.
+    // The very first save is interrupted. The next state is much shorter, so old bytes can follow it in the file.
     { cut: NODE_STATE, next: 'ann', killedMax: 1, isAwkward: true },
   ],
   probes: [

@@ -47,7 +47,9 @@ interface Saves {
    * simpler states.
    */
   readonly isAwkward?: boolean;
-  /** Whether a probe skips this input if its states do not come back from `seal` and `unseal`. */
+  /**
+   * Whether a probe (a test without points) skips this input if its states do not come back from `seal` and `unseal`.
+   */
   readonly isUnusual?: boolean;
 }
 
@@ -60,7 +62,7 @@ const drawSaves = (random: Random): readonly Saves[] =>
     { sizes: [3, 1], isSlow: false },
     { sizes: [1, 2, 3], isSlow: false },
     { sizes: [2, 8, 1, 1], isSlow: false },
-    // A number in a file or a name gets a second digit.
+    // With ten saves or more, a counter in a file or in a file name gets a second digit.
     { sizes: Array.from({ length: 10 }, () => 2), isSlow: true },
     { sizes: Array.from({ length: 11 }, () => 2), isSlow: true },
   ].map(({ sizes, isSlow }) => ({
