@@ -20,7 +20,9 @@ export interface OwnSchedule extends Schedule {
   readonly check?: string | undefined;
 }
 
-/** The default seed. The scenes use it too, so a line copied from a failed scene gives the same run. */
+/**
+ * The default seed. The scenes (fixed schedules) use it too, so a line copied from a failed scene gives the same run.
+ */
 export const SEED = 'scene';
 
 /** Within these four limits, a run fits into the time and the memory that one input may use. */

@@ -64,7 +64,7 @@ const playTask = (parts: Parts, task: Task, schedule: Schedule): RaftRun => {
  */
 const sceneLaws = new WeakMap<() => Parts, Map<Task, readonly Law[]>>();
 
-/** The laws that a program breaks in the scenes of a task. */
+/** The laws that a program breaks in the scenes (fixed schedules) of a task. */
 const brokenInScenes = (load: () => Parts, task: Task): readonly Law[] => {
   const known = sceneLaws.get(load) ?? new Map<Task, readonly Law[]>();
   sceneLaws.set(load, known);

@@ -1,9 +1,9 @@
 /**
  * The scenes of lab 15 (Raft): fixed schedules that lead a cluster into the known hard cases. They are the same under
- * every seed.
+ * every seed. The section "Schedules" of `lookup.md` explains the steps.
  *
- * No scene expects a particular outcome: if a Raft behaves differently in it, the same laws judge the run. A
- * `heartbeat` follows `propose`, because a leader may send new entries only with its next heartbeat.
+ * No scene expects a particular outcome: if a Raft behaves differently in it, the same laws (properties) judge the run.
+ * A `heartbeat` follows `propose`, because a leader is allowed to delay new entries until its next heartbeat.
  */
 import type { Goal, Schedule } from '#labs/harness/raft-world/run.ts';
 
@@ -24,7 +24,7 @@ export const ofTerm = (term: number, length: number): number[] =>
 /** s1 is the leader, and all servers know it. */
 const LED = 'timeout s1, heartbeat';
 const ENTRY = 'propose, heartbeat';
-/** Enough heartbeats for a leader that makes only one small step of log repair in each. */
+/** Enough heartbeats for a leader that makes only one small step of progress with each. */
 const SYNC = times(4, 'heartbeat');
 
 export const CALM = [
@@ -49,7 +49,7 @@ export const RIVALS = [
   // An old request finds a server that has not voted in its term.
   scene(3, 'split s3, timeout s1, timeout s2, heal, heartbeat, copy s1 s3'),
   scene(3, 'split s3, timeout s3, timeout s3, split s2, timeout s1'),
-  // An old vote arrives again, in a scene for servers that hold a pre-vote first.
+  // A vote of an earlier term arrives, as above. These steps are for servers that hold a pre-vote first.
   scene(
     3,
     `split s3, hold, timeout s1, pass s1 s2, pass s2 s1, pass s1 s2, split s2, timeout s1,
@@ -74,7 +74,7 @@ export const FAULTS = [
 
 export const RESTARTS = [
   scene(3, 'split s3, timeout s1, restart s2, split s1, timeout s3, restart s1', 'leader'),
-  // A server must store a new term without a vote, and a vote without a new term.
+  // A server must store a new term in which it has not voted, and a vote that does not change its term.
   scene(3, 'split s3, timeout s1, heal, heartbeat, restart s3, copy s1 s3, restart s3'),
   scene(3, 'timeout s1, split s1, timeout s2, heal, heartbeat s1, heartbeat s2, restart s1'),
 ];
@@ -106,11 +106,12 @@ export const REPAIRS = [
   scene(FIGURE_7, 'timeout s1', 'logs'),
   scene([ofTerm(1, 35), ofTerm(1, 35), []], 'timeout s1', 'logs'),
   scene(3, 'split s1, timeout s1, propose s1'),
-  // A server must recognise its leader even if it refuses the leader's requests, or if none of them is empty.
+  // A server must recognise its leader even if it refuses the leader's requests, or if all of them carry entries.
   scene([[1], [1], []], 'hold, timeout s1, timeout s3, release, heartbeat'),
   scene([[1], [], [1]], `split s2, ${LED}, heal, hold, ${times(11, 'wait 0.1, pass s1 s2')}`),
   scene(3, `${LED}, hold, propose s1, ${times(11, 'wait 0.1, pass s1 s2')}`),
-  // After a first match, a leader that does not wait for replies names an entry in the follower's wrong tail.
+  // After a first match, a leader that does not wait for replies sends a `prevLogIndex` that lies in the follower's
+  // wrong tail (extra entries that the leader never had).
   scene([[1], [1, 1, 1], [1]], 'timeout s1, lose s1 s2, propose s1, propose s1'),
   scene([[1], [1, 1, 1], [1]], `timeout s1, lose s1 s2, ${ENTRY}, ${ENTRY}`),
 ];
@@ -141,7 +142,7 @@ export const ECHOES = [
   ),
 ];
 
-/** Late requests reach a follower with entries that are acknowledged but not committed. */
+/** Late requests reach a follower whose entries are acknowledged but not committed. */
 export const UNCOMMITTED_ECHOES = [scene(5, `${LED}, split s1 s2, ${times(3, ENTRY)}, copy s1 s2`)];
 
 export const CANDIDATES = [
@@ -158,7 +159,8 @@ export const CANDIDATES = [
     scene(logs, 'timeout s1, timeout s1, stop s3', 'leader'),
     scene(logs, 'timeout s2'),
   ]),
-  // A server refuses one candidate, and then gets the request of another in the same term.
+  // A server refuses a candidate, and then gets a second request in the same term: from another candidate, or a copy of
+  // the first.
   scene([[], [1], [1]], 'hold, timeout s1, timeout s3, release'),
   scene([[1], [1, 1], [1, 1]], 'timeout s1, copy s1 s2'),
 ];
@@ -193,7 +195,7 @@ export const COMMITS = [
   scene(3, `${LED}, split s1, ${ENTRY}, timeout s2, propose s2, heartbeat s2`, 'applied'),
   wrongTail(0),
   wrongTail(35),
-  // Copies of a refusal send the leader too far back.
+  // Copies of a refusal make the leader lower its `nextIndex` too far.
   wrongTail(3, `heal, hold, heartbeat, pass s1 s3, split s3, release, ${times(4, 'copy s3 s1')}`),
   // Indexes get two digits, and a follower that has applied entries becomes the leader.
   scene(3, `${LED}, split s3, ${times(11, ENTRY)}, heartbeat, timeout s2`, 'applied'),
@@ -213,7 +215,8 @@ export const FIGURE_8 = [
     heartbeat s1, timeout s1, ${SYNC}, split s1, heartbeat s3, timeout s3`,
     'applied',
   ),
-  // Part (b) of the figure. With a no-op, an old entry travels alone only if it does not fit into the same message.
+  // The next scene begins as in part (b) of figure 8. The two after it have long logs for a leader that appends a
+  // no-op: it sends an old entry without the no-op only if both do not fit into one message.
   scene(
     [[1, 2], [1, 2], [1], [1], [1, 3]],
     `stop s5, timeout s1, ${SYNC}, stop s1, restart s5, timeout s5, timeout s5`,
@@ -223,7 +226,10 @@ export const FIGURE_8 = [
   scene([ofTerm(1, 130), [], [2]], `stop s3, timeout s1, propose s1, ${SYNC}`),
 ];
 
-/** A reply proves only an entry of an earlier term, and the leader has appended one of its own since the request. */
+/**
+ * A reply acknowledges only an entry of an earlier term, and the leader has appended an entry of its own term since the
+ * request.
+ */
 export const COMMAND_BEFORE_REPLY = [
   scene(
     [[1], [1], [2]],
@@ -252,14 +258,14 @@ export const RETRIES = [
   'timeout s1, pay ann ben 3 at s1, pay ann ben 4 at s1, restart s1, timeout s1, copy ann s1',
   // A refused payment stays refused, although the money has come.
   'timeout s1, pay ann ben 12 at s1, pay ben ann 5 at s1, copy ann s1',
-  // The entry is in the log, but of an earlier term.
+  // The entry of a retried payment is in the leader's log, but it is of an earlier term.
   'timeout s1, split s1, pay ann ben 3 at s1, restart s1, heal, timeout s1',
   // The entry is overwritten, and the retry comes to the same server.
   'timeout s1, split s1, pay ann ben 3 at s1, timeout s2, pay ben cleo 1 at s2, heal, heartbeat s2, timeout s1',
   // A client's session must also record refusals and reads.
   'timeout s1, lose s1 ann, pay ann ben 12 at s1, retry ann at s1',
   'timeout s1, read ann at s1, pay ann ben 3 at s1, copy ann s1',
-  // An old command is applied while the next one is open.
+  // An old command is applied while the client waits for the answer to its next one.
   'timeout s1, pay ann ben 3 at s1, hold, copy ann s1, pay ann ben 4 at s1, pass ann s1, release',
 ].map((steps) => scene(3, steps.replaceAll(/ at s\d/g, '$&, heartbeat'), 'answers'));
 
@@ -306,7 +312,8 @@ export const UNCONFIRMED_READS = [
     `${LED}, pay cleo ben 1 at s1, split s1 s2, timeout s3, pay ann ben 5 at s3, twice s2 s1, read ben at s1,
     copy s4 s1`,
   ),
-  // After a new read, the old leader gets a late copy of an earlier read, and then of the replies that confirmed it.
+  // After a new read, the old leader gets a late copy of an earlier read, and then copies of the replies that confirmed
+  // the earlier read.
   scene(
     3,
     `${LED}, pay ann ben 1 at s1, read cleo at s1, split s1, timeout s2, pay ann ben 5 at s2, read ben at s1,

@@ -2,8 +2,9 @@
  * Makes sure that a slip (a small mistake) costs points in only one check of lab 15 (Raft): a run is left out if the
  * first law that it breaks has already failed an earlier check.
  *
- * The evidence is the failure that the earlier check reports, or one of its scenes that breaks the same law. A mistake
- * that the scenes show may occur in nearly every run, so such a run is still searched for a second mistake.
+ * The evidence is the failure that the earlier check reports, or one of its scenes (fixed schedules) that breaks the
+ * same law. A mistake that the scenes show may occur in nearly every run, so such a run is still searched for a second
+ * mistake.
  */
 import type { Cause, FailedInput, Finding } from '#checkpoint';
 import type { RaftRun, Schedule } from '#labs/harness/raft-world/run.ts';

@@ -32,8 +32,8 @@ export interface Task extends Pick<
   readonly scenes: readonly Schedule[];
   readonly nemesis?: Nemesis;
   /**
-   * A replay token contains the index of its input, so these scenes and the walks come after the schedules of the
-   * nemesis.
+   * A replay token contains the index of its input. These scenes and the walks come after the schedules of the nemesis,
+   * so that they do not shift those indexes.
    */
   readonly lastScenes?: readonly Schedule[];
   readonly walks?: Walks;

@@ -93,7 +93,7 @@ const drawSteps = (
         : `pay ${parties.join(' ')} ${1 + random.integer(4)}`;
       steps.push(`${request} at ${leader}`, `exchange ${leader}`);
     }
-    // A leader may send only with its heartbeats.
+    // A leader is allowed to send nothing until its next heartbeat.
     if (chance(0.3)) steps.push(`heartbeat ${leader}`);
   };
 

@@ -3,7 +3,8 @@
  * message. Only a scene that ends with `calm` demands answers: that step ends the faults, and finishes with a read by
  * cleo.
  *
- * Brackets mark a scene's fault. Its control is the same scene without those steps, or with the steps after the `|`.
+ * Brackets mark a scene's fault. The _control_ is the same scene without those steps, or with the steps after the `|`.
+ * If the control fails too, the scene shows the mistake of an earlier check.
  */
 import type { Scene } from '#labs/harness/protocol-world/inputs.ts';
 
@@ -119,7 +120,7 @@ export const OLD_NEWS: readonly Scene[] = [
   `${inTurn('ann write 7')}, ${BEGUN}, [${oldReplies('ann')}], ${reads('s2 s3')}`,
   `ask ann write 5, pass ann s3, round ann s1 s2, [pass s3 ann, copy s1 ann], ${reads('s2 s3')}`,
   `${among('ben read', 's1 s2 s3')}, ${among('ann write 5', 's2 s3')}, ask ben read, [copy s2 ben 2, copy s2 ben], exchange ben s1 s2`,
-  // A write that begins again after a timeout takes effect twice.
+  // A write that began again after a timeout would take effect twice.
   `${BEGUN}, round ann s1, ${reads('s1 s2')}, ${among('ben write 7', 's1 s2 s3')}, [drop ann, wait 4], exchange ann s2 s3, ${reads('s2 s3')}`,
   ...MAJORITY,
 ];

@@ -89,8 +89,8 @@ export const isOneBank: Law = ({ history }) => {
 };
 
 /**
- * Aborting is always safe, so only this law demands a commit. The reads at the end of a `calm` show which payments the
- * balances cover.
+ * Aborting is always safe, so only this law demands a commit. The reads at the end of a `calm` (a time without faults)
+ * show which payments the balances cover.
  */
 export const commitsIfUndisturbed: Law = ({ history }) => {
   const balances = { ...BANK.initial };

@@ -3,7 +3,8 @@
  * message. Only a `calm` demands answers: that step ends the faults, and finishes with reads of all accounts. A payment
  * between two `calm` steps is undisturbed, and must commit if it is covered (within the payer's credit limit).
  *
- * Brackets mark a scene's fault. Its control is the same scene without those steps, or with the steps after the `|`.
+ * Brackets mark a scene's fault. The _control_ is the same scene without those steps, or with the steps after the `|`.
+ * If the control fails too, the scene shows the mistake of an earlier check.
  */
 import type { Scene } from '#labs/harness/protocol-world/inputs.ts';
 import {

@@ -9,7 +9,7 @@ export const PAY = 'ask c1 pay ann dora 5';
 export const IN_DOUBT = `${PAY}, round c1 valley, pass c1 hill`;
 /** c1 has both votes, and no shard has its decision. */
 export const DECIDED = `${PAY}, round c1 valley, round c1 hill`;
-/** Only the valley has the decision. In the control, the hill has it too. */
+/** Only the valley has the decision. In the control (the scene without its fault), the hill has it too. */
 export const HALF_TOLD = `${DECIDED}, round c1 valley, [drop hill|round c1 hill]`;
 /** The valley will refuse this payment, and the hill has voted yes. */
 export const DOOMED = 'ask c1 pay ann dora 11, round c1 hill';

@@ -42,7 +42,7 @@ export interface Knowledge {
   readonly mustKnow: (update: ProtocolCall, call: ProtocolCall) => boolean;
 }
 
-/** At the end of a `calm`, each replica has learned of every answered update. */
+/** At the end of a `calm` (a time without faults), each replica has learned of every answered update. */
 export const knowledgeOf = (history: readonly ProtocolCall[]): Knowledge => {
   const updates = history.filter((call) => !isRead(call));
   const reads = history.filter((call) => isRead(call) && call.response);

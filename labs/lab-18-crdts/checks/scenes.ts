@@ -3,7 +3,8 @@
  * demand no delivery before a `calm`: that step ends the faults, and finishes with a read at each replica. A scene runs
  * on the set unless it begins with `counter:`.
  *
- * Brackets mark a scene's fault. Its control is the same scene without those steps, or with the steps after the `|`.
+ * Brackets mark a scene's fault. The _control_ is the same scene without those steps, or with the steps after the `|`.
+ * If the control fails too, the scene shows the mistake of an earlier check.
  */
 import type { Scene } from '#labs/harness/protocol-world/inputs.ts';
 import { REPLICAS } from './clusters.ts';

@@ -28,7 +28,7 @@ interface EditorProps {
   readonly jump: Jump | undefined;
   /** The line that a check points at, and the verdict of that check. */
   readonly mark: { readonly line: number; readonly verdict: string } | undefined;
-  /** The access to TypeScript. This and `onEdit` are read each time that a file is opened. */
+  /** The connection to TypeScript's worker. This and `onEdit` are read each time that a file is opened. */
   readonly types: TypesContext;
   onEdit(file: string, text: string, line: number): void;
 }

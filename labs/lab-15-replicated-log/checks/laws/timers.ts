@@ -38,7 +38,7 @@ export const keepsATimer: Law = (turns) =>
     };
   });
 
-/** Whether the turn restarts the election timer according to figure 2 of the Raft paper. */
+/** Whether figure 2 of the Raft paper restarts the election timer in this turn (one server's handling of one input). */
 const mustPostpone = (turn: Turn): boolean =>
   receivedIn(turn, 'AppendEntries')?.term === turn.after.term || grants(turn);
 
@@ -61,8 +61,8 @@ const timesOutUnless =
       const since = turns.filter(
         (each) => each.node === node && each.place > reason.place && each.place <= turn.place,
       );
-      // The scenes test with RequestVote alone before they add the requests of an old leader, so an AppendEntries is
-      // the first suspect.
+      // An AppendEntries is the first suspect, because the scenes (fixed schedules) try RequestVote alone before they
+      // add the requests of an old leader.
       const suspect = since.find((each) => receivedIn(each, 'AppendEntries')) ?? turn;
       return {
         diagnosis: 'election-postponed',

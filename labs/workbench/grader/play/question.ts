@@ -9,7 +9,7 @@ import type { Beginning, PlayedSchedule, Whose } from '../../../harness/play/wor
 import type { Recording } from '../../../../reference/picture/recording.ts';
 
 /**
- * An answer may have fewer steps than this, but a longer schedule can help to find it. The limit is low, because these
+ * An answer must have fewer steps than this, but a longer schedule can help to find it. The limit is low, because these
  * runs have no timeout.
  */
 const STEPS_MAX = 20;

@@ -22,8 +22,8 @@ export const createRegrading = (
   let queue: Promise<unknown> = Promise.resolve();
   let latest = new AbortController();
   /**
-   * The loop watcher of the current grading. A child starts before its grading does, so it reads this variable for each
-   * input.
+   * The loop watcher of the current grading. A child worker starts before its grading does, so this variable is read
+   * again for each input.
    */
   let watchInput: WatchInput;
   const watchedHost: GraderHost = {
@@ -32,8 +32,8 @@ export const createRegrading = (
   };
 
   /**
-   * Returns the kept grader, or a new one if the list of the lab's files has changed. A grader bundles only those that
-   * were there at its first grading.
+   * Returns the kept grader, or a new one if the list of the lab's files has changed, because a grader bundles only the
+   * files that were there at its first grading.
    */
   const graderFor = async (files: Texts): Promise<Grader> => {
     host.files.write(files);

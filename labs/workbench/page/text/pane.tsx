@@ -20,7 +20,7 @@ const tabsOf = ({ lab, lesson }: LabContext): readonly TextTab[] => [
   'Look up',
 ];
 
-/** Returns the index of the section that explains the red check. It is the introduction until the first verdict. */
+/** Returns the index of the section that explains the failing check. It is the introduction until the first verdict. */
 const currentOf = ({ steps }: Lesson, { red = '', score }: Progress): number =>
   score === undefined
     ? 0
