@@ -4,7 +4,7 @@
  */
 import { table } from '#reference/terminal/text.ts';
 
-/** In which unit a figure is; times are printed in whichever of ns, us, ms and s reads best. */
+/** The unit of a figure. Times are printed in whichever of ns, us, ms and s reads best. */
 export type Unit = 'ms' | 's' | 'bytes' | 'messages' | 'hops' | '%' | '';
 
 export interface Figure {

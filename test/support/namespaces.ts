@@ -9,9 +9,9 @@ import { launch, type Started } from './command.ts';
 /** One of the machines. */
 export interface Machine {
   readonly name: string;
-  /** Its address on the first cable. */
+  /** The machine's address on the first cable. */
   readonly address: string;
-  /** Its end of the first cable. */
+  /** The network device at the machine's end of the first cable. */
   readonly device: string;
   /** Starts a program on it. */
   launch(program: string, words: readonly string[]): Started;

@@ -5,7 +5,7 @@ import type { Recording } from '../../../reference/picture/recording.ts';
 export interface Prediction {
   /** The title of its chapter. */
   readonly chapter: string;
-  /** Its name in addresses: `08`, `17b`. */
+  /** The prediction's name in URLs, such as `08` or `17b`. */
   readonly id: string;
   readonly title: string;
   /** The address of the section, from the playground. */
@@ -16,7 +16,7 @@ export interface Prediction {
   readonly command: string;
   /** The text of the program, if the command runs a file. */
   readonly source?: string;
-  /** If a browser cannot run the program: what it lacks, and the output that the chapter quotes. */
+  /** Set if a browser cannot run the program. It has what the browser lacks, and the output that the chapter quotes. */
   readonly recorded?: { readonly needs: string; readonly output: string };
 }
 

@@ -63,7 +63,7 @@ const DIGITS = Array.from('0123456789abcdef');
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
 const base64url = (bytes: readonly number[]): string => Buffer.from(bytes).toString('base64url');
 
-/** As many entries from the front as fit into a budget. The first one always does. */
+/** Returns the leading entries that fit into a budget, and at least the first one. */
 const within = (budget: number, entries: readonly Entry[]): Entry[] => {
   let bytes = 0;
   const end = entries.findIndex((entry, place) => {

@@ -70,7 +70,7 @@ const KEEP_BUSY_FRIENDS = {
   strangerGets: 'the bucket',
 } as const;
 
-/** For each diagnosis: its rule, and the change that its last hint asks for. */
+/** Maps each diagnosis to its rule, and to the change that its last hint asks for. */
 const ADVICE: Record<string, readonly [string, Partial<Policy>]> = {
   'keys-in-turn': ['strangers share a limit', { strangerGets: 'the bucket' }],
   'keys-among-friends': ['strangers share a limit', KEEP_BUSY_FRIENDS],

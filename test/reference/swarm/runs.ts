@@ -16,7 +16,7 @@ export const fanOutOf = (agents: number): number => {
   return agents <= 100 ? 5 : 8;
 };
 
-/** So many liars, drawn by the seed; agent 0 writes, and is one of them only where the writer must lie. */
+/** Chooses `count` Byzantine agents by the seed. The writer, agent 0, is among them only if the fault needs that. */
 export const adversaryOf = (
   agents: number,
   lie: SwarmLie,

@@ -150,7 +150,7 @@ describe('a handout', () => {
       expect.stringContaining('./rumor.ts'),
     ]);
     expect(read('README.md')).not.toContain('murmuration-kit new');
-    // Its program names a mutant.
+    // The script in this folder imports from `test/labs/`, which students do not get.
     expect(files).not.toContain('.docs/pictures');
   });
 
