@@ -100,8 +100,8 @@ export const vocabularies = async (): Promise<readonly OptionSpec[]> => {
 const TAKEN_FOR: { readonly [flag: string]: string } = { of: 'offline' };
 
 /**
- * npm reads `--dry` as the beginning of `--dry-run`, so that variable counts as `dry`. Otherwise a command that was
- * meant as a dry run would sign.
+ * npm reads `--dry` as the beginning of `--dry-run`, so the variable of `dry-run` counts as `dry`. Otherwise a command
+ * that was meant as a dry run would sign.
  */
 const NPM_NAMES: { readonly [flag: string]: string } = { dry: 'dry-run' };
 

@@ -140,7 +140,7 @@ const epilogue = async (
   await page.close();
 };
 
-/** Makes three keys, one genesis that names them, and a data directory for each. */
+/** Makes three keys, one genesis (founding document) that names them, and a data directory for each. */
 const rehearse = async (
   directory: string,
   transport: TransportKind,

@@ -66,7 +66,7 @@ export const tellOfDeliveries =
 /** Pads a node's name to the width of its column. */
 export const pad = (name: string): string => nodeName(name).padEnd(9);
 
-/** Writes one genesis that names all nodes into the data directory of each. The first node is the founder. */
+/** Writes one genesis (founding document) with all nodes into the data directory of each. The first is the founder. */
 export const foundTogether = async (actors: readonly Actor[], title: string): Promise<void> => {
   const [founder, ...others] = actors as [Actor, ...Actor[]];
   const words = new Map([

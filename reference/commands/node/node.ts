@@ -106,7 +106,8 @@ export const node = async (typed: readonly string[]): Promise<number> => {
   const name = currentName(asked);
   const isHelp = words[0] === 'help';
   const found = Object.hasOwn(subcommands, name) ? subcommands[name] : undefined;
-  // `verify` is both plumbing and a subcommand: it checks a signature on standard input, or the store of this node.
+  // `verify` is both a plumbing (low-level) command, which checks a signature on standard input, and a subcommand,
+  // which checks the store of this node.
   if (isPlumbing(name) && (!found || (!isHelp && isPiped(words)))) {
     const { commands, optionSpec, run } = plumbing;
     if (isHelp) {

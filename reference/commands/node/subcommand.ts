@@ -1,7 +1,7 @@
 /**
  * The type and the builders of the subcommands of `npm run node`. Most subcommands are plain data for `question`: their
- * options, the one method that they call on a node, and how to print its answer. A subcommand that does more, such as
- * writing a file, has a `run` of its own.
+ * options (`words`), the one method that they call on a node, and how to print its answer. A subcommand that does more,
+ * such as writing a file, has a `run` of its own.
  */
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';

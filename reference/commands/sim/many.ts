@@ -40,7 +40,10 @@ interface Tally {
   readonly failed: TrialOutcome[];
   /** For each canary, the number of seeds that it took to catch it, or undefined if it was not caught. */
   readonly caught: Map<string, number | undefined>;
-  /** The lines that `json` prints, collected as the result of the option `envelope`. Without it, the list is empty. */
+  /**
+   * The lines that `json` prints, collected for the option `envelope` (one JSON object at the end). Otherwise it is
+   * empty.
+   */
   readonly lines: object[];
   interrupted: boolean;
 }

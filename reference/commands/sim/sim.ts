@@ -148,7 +148,7 @@ const readKnobs = (args: ParsedArgs): Trial['knobs'] => {
   };
 };
 
-/** A trial has only the options that apply, so that a run without them keeps its replay command and its JSON. */
+/** A field is set only if it applies, so that it does not appear in the replay command and the JSON of other runs. */
 const readChurn = (args: ParsedArgs): ChurnOptions => {
   const churn = share(args, 'churn', 0, 1);
   const peers = wholeNumber(args, 'peers', PEERS_DEFAULT, [1, NODES_MAX - 1]);

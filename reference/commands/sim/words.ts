@@ -1,6 +1,6 @@
 /**
- * The options of `npm run sim`. They have their own file, because `dashes.ts` reads them and must not load the
- * simulator.
+ * The options ("words") of `npm run sim`. They have their own file, because `dashes.ts` reads them and must not load
+ * the simulator.
  */
 import { randomInt } from 'node:crypto';
 import { envelope } from '../../terminal/envelope.ts';

@@ -17,7 +17,7 @@ import { readPlan, replayWords, type Plan } from './plan.ts';
 import type { SwarmPlayed } from './play.ts';
 import { runPlan, spreading } from './spreading.ts';
 
-/** The tree takes 64 bytes of memory and two hashes for each agent. */
+/** The Merkle tree takes 64 bytes of memory and two hashes for each agent. */
 export const AUDIT_AGENTS_MAX = 5_000_000;
 
 const stateOf = ({ agent, version, id }: Report): string =>

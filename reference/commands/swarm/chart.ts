@@ -23,7 +23,7 @@ export const percent = (share: number): string => {
   return Number(text) === 0 ? '< 0.0001 %' : `${text} %`;
 };
 
-/** After this many repetitions of the same figure, further rounds are collapsed into one line. */
+/** After this many rounds in a row with the same figure, further ones are collapsed into one line. */
 const SAME_MAX = 2;
 
 /**

@@ -1,6 +1,6 @@
 /**
- * The type of a form of `npm run swarm`: one kind of run, such as `compare` or `audit`, with the options that it
- * accepts.
+ * The type of a form of `npm run swarm`: one kind of run, such as `compare` or `audit`, with the options ("words") that
+ * it accepts.
  */
 import type { ParsedArgs, OptionSpec } from '../../terminal/words.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Writes the output files of `npm run swarm`. For each option that names a file, it has a test that recognises an
- * earlier output of that option.
+ * Writes the output files of `npm run swarm`. For each option ("word") that names a file, it has a test that recognises
+ * an earlier output of that option.
  */
 import { resolve } from 'node:path';
 import { Fault } from '#contracts/faults.ts';

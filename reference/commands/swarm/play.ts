@@ -82,7 +82,7 @@ interface Observers extends SwarmObservers {
   readonly telemetry: SwarmTelemetry;
 }
 
-/** A digest: version, id, framing. */
+/** The size of a digest: version, id and framing. */
 const DIGEST_BYTES = 40;
 /** The size of a signed state with a short value, without a certificate. */
 const BODY_BYTES = 200;

@@ -1,4 +1,4 @@
-/** Reads the lines of a text file for `node import`. The file may have empty lines, and the line ends of any system. */
+/** Reads the lines of a text file for `node import`. It may have empty lines, and the line ends of Unix or Windows. */
 import { isUtf8 } from 'node:buffer';
 import { plainText } from '#reference/host/plain-text.ts';
 import { readLines } from '#reference/terminal/read-input.ts';

@@ -1,6 +1,6 @@
 /**
- * The command `node council`, for the decisions of the stewards: shows their state, proposes, votes, withdraws and
- * reopens, and exports or verifies a file of certificates.
+ * The command `node council`, for the decisions of the stewards (the members who vote on certificates): shows their
+ * state, proposes, votes, withdraws and reopens, and exports or verifies a file of certificates.
  */
 import { STEWARDS_MAX } from '#contracts/certificates.ts';
 import { Fault, messageOf } from '#contracts/faults.ts';

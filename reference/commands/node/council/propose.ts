@@ -45,7 +45,7 @@ const proposalWords: OptionSpec = {
   by: { value: 'KEY', summary: 'replace: the fingerprint or DID of the new key', isNewer: true },
 };
 
-/** Words of decisions that released versions do not know. */
+/** The options of decisions that released versions do not know. */
 const noticeWords: OptionSpec = {
   name: { value: 'NAME', summary: 'member: the name', byDefault: 'the wished one', isNewer: true },
   decimals: {
@@ -213,9 +213,9 @@ const TERMS: { readonly [kind in Kind]: readonly string[] } = {
 };
 
 /**
- * Refuses an option that the decision would ignore: `grant bob amount 500` would raise no limit. Two cases get only a
- * warning: `reason`, which changes no decision, and a checkpoint's unused options, except `until`, which would seem to
- * limit what it covers.
+ * Refuses an option that the decision would ignore: `grant bob amount 500` would raise no limit. `reason` gets only a
+ * warning, because it changes no decision. So do the unused options of a checkpoint, except `until`, which would seem
+ * to limit what the checkpoint covers.
  */
 const checkTerms = (kind: Kind, args: ParsedArgs): void => {
   const idle = wordsBesides(args, [...TERMS[kind], 'anyway', 'data', 'json']);

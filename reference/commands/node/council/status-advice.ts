@@ -1,4 +1,7 @@
-/** The advice of `council status`: who is awaited, who must upgrade, and the safest way out of split votes. */
+/**
+ * The advice of `node council status`: which stewards are awaited, who must upgrade, and the safest way out of split
+ * votes. The stewards' certificates are numbered, and a "number" here is the place of one in that sequence.
+ */
 import type { ResultOf } from '#reference/operations/methods.ts';
 import { short } from '#reference/operations/shared/phrases.ts';
 import type { Older } from '../subcommand.ts';

@@ -155,7 +155,7 @@ const createEventPrinter = (
     const isOfCouncil = event.event === 'heard' && event.record.topic === COUNCIL_TOPIC;
     if ((isOfCouncil || event.event === 'certified') && printCalls() && isOfCouncil) return;
     if (isOfCouncil && isOfRounds(event.record)) return;
-    // For other members, only the decisions matter.
+    // For members who are not stewards, only the decisions matter.
     if (isOfCouncil && !values.has('verbose') && !node.council.view().isSteward) return;
     const news = newsOf(node, event);
     if (event.event === 'heard' && event.record.topic === WAITING_TOPIC && !news) return;
@@ -173,7 +173,7 @@ export interface OwnNode extends Pick<DaemonOptions, 'layers' | 'layerReport'> {
 /** Runs a node until it is told to stop; gives the exit code. */
 export const runNode = async (home: Home, args: ParsedArgs, own?: OwnNode): Promise<number> => {
   const { values } = args;
-  // These modules are loaded late, because every other subcommand imports this file too and needs none of them.
+  // These modules are loaded late: every subcommand loads this file, and a call to a running node needs none of them.
   const { rememberedLinks } = await import('./remembered-links.ts');
   const { sharing, ...links } = rememberedLinks(home, args, 'start');
   const { readSettings, settingsSchema } = await import('#reference/config.ts');

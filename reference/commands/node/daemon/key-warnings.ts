@@ -1,6 +1,6 @@
 /**
  * The warnings of `node start` about replaced keys, each printed once: that the node's own key is replaced, and each
- * unmoved payment (one of an old key that the balance moved to the new key does not include).
+ * unmoved payment (a payment of a replaced key whose debt has not moved to the new key).
  */
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';

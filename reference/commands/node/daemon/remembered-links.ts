@@ -51,7 +51,9 @@ const moveWarning = (before: string, now: string): string | undefined => {
   return hasMoved(before, now) ? `this node had ${what} before. ${AFTER_MOVE}` : undefined;
 };
 
-/** The same warning for a node that listens at all addresses, if the main address of its computer has changed. */
+/**
+ * The same warning for a node that listens at all addresses, if its computer has lost its main address and has another.
+ */
 const hostWarning = async (
   before: string | undefined,
   now: string | undefined,

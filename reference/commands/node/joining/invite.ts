@@ -56,7 +56,7 @@ const placeOfStopped = async (home: Home): Promise<Place> => {
   return { listening, running: false };
 };
 
-/** Checks the typed addresses. Over WebTransport, it adds the hash of the certificate to each. Throws Fault `usage`. */
+/** Checks the typed addresses. Over WebTransport, it adds the TLS certificate's hash to each. Throws Fault `usage`. */
 const typedAddresses = (typed: readonly string[], listening: string): readonly string[] => {
   const wrong = typed.find((address) => !isInvitable(address) || address.includes('/'));
   if (wrong !== undefined || typed.length > INVITATION_ADDRESSES_MAX) {

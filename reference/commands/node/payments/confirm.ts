@@ -1,4 +1,7 @@
-/** Lets `node pay` ask the user for confirmation before a payment that its payee could not spend. */
+/**
+ * Lets `node pay` ask the user for confirmation before a payment that its payee could not spend, because the payer's
+ * key has forked (signed conflicting entries).
+ */
 import { createInterface } from 'node:readline';
 import { refused, type Refused } from '#contracts/outcome.ts';
 import { printWarning } from '#reference/terminal/print.ts';

@@ -103,7 +103,7 @@ const sign = (input: Uint8Array): Result => {
       ? ok({ did: signer.did, signature: hex(signer.sign(message.value)) })
       : message;
   }
-  const draft = record as unknown as Draft; // `open` checks every field below.
+  const draft = record as unknown as Draft; // The call of `open` below checks every field.
   if (draft?.author !== signer.did) {
     return refused(
       'unauthorised',

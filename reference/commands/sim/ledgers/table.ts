@@ -16,7 +16,7 @@ const COLUMNS_MAX = 80;
 const LABEL_COLUMNS = 29;
 /** In a narrow terminal, the cells stand below their label, with this indent. */
 const INDENT = 2;
-/** A gossip payment that takes this long has waited for more than its disk. */
+/** A gossip payment that takes this long has waited for a peer's digest, and not only for its disk. */
 const DIGEST_WAIT_MS_MIN = 100;
 
 /** A row without cells spans the table. */

@@ -176,7 +176,7 @@ const voteStep = (algorithm: AlgorithmName, voters: number): Step => {
       expected: `The largest run that can be simulated has ${grouped(agentsMax)} agents:`,
     };
   }
-  // The formulas count a quorum of at least 3.
+  // The formulas assume a quorum of at least 3, so no figures are given for fewer than 4 agents.
   return { command, expected: agents < 4 ? 'To run it:' : `Expect ${figures} for the vote:` };
 };
 

@@ -22,7 +22,7 @@ interface Search {
   runs: number;
   /** The number of runs in which a correct agent gave up a leader. */
   viewChanges: number;
-  /** The number of gossip runs that had a faulty writer, and no decision. */
+  /** The number of gossip runs that had a faulty writer (the fixed sender), and no decision. */
   excused: number;
   found?: { readonly again: string; readonly reason: readonly string[]; readonly exit: number };
 }

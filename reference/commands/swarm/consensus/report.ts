@@ -48,8 +48,8 @@ const causeOf = (options: RunOptions): string | undefined => {
 };
 
 /**
- * Byzantine agents tamper at random. So a run with too many of them that violated no property says nothing about the
- * algorithm's bound.
+ * Agents with `lie tamper` change messages at random. So a run that has too many of them and violates no property says
+ * nothing about the algorithm's bound.
  */
 const luckOf = (options: RunOptions): string | undefined =>
   options.faults.liars[0]?.lie === 'tamper' && excuseOf(options) === 'too-many-liars'

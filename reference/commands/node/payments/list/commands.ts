@@ -140,7 +140,7 @@ const dueIn = (listed: readonly Listed[], { payments }: Check) =>
 
 /**
  * Signs batch after batch, until all is paid or Ctrl-C is pressed. If another command signs meanwhile, the list is
- * checked again. Returns the new entries, and the number of peers that they were sent to.
+ * checked again. Returns the ids of the new entries, and the number of connected peers.
  */
 const payAll = async (
   node: OpenNode,
