@@ -48,7 +48,7 @@ export interface Timeline extends Captioned {
 
 /** A vertex of a graph: an entry, a group of agents, the votes for a state. */
 export interface Box {
-  /** Unique in its graph. */
+  /** The name, which must be unique in its graph. */
   readonly name: string;
   readonly lines?: readonly string[] | undefined;
   readonly tone?: Tone | undefined;

@@ -6,7 +6,7 @@ import { holds, type NodeState } from './holding.ts';
 import { momentAt, type Moment } from './moment.ts';
 import type { About, Entry, Event, Recording, Said } from './recording.ts';
 
-/** Whether a finding is about an entry that the node lacks in this state. */
+/** Whether a finding (the violation that a check reports) is about an entry that the node lacks in this state. */
 export const isMissing = (about: About | undefined, nodes: readonly NodeState[]): boolean => {
   const state = nodes.find(({ name }) => name === about?.node);
   return about?.entry !== undefined && state !== undefined && !holds(state, about.entry);

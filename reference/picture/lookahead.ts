@@ -1,7 +1,7 @@
 /**
  * Looks ahead in a recorded run to find out which of the entries that arrive at a node wait there, and which are
- * dropped. A recording has only the number of waiting entries. But a dropped entry is never delivered unless it is sent
- * again.
+ * dropped. A recording has only the number of waiting entries. But an entry that is delivered later without being sent
+ * again must have waited.
  */
 import type { Entry, Event, Said } from './recording.ts';
 

@@ -1,6 +1,9 @@
 /**
  * The types of a recorded run of several nodes: all the data from which a picture of it is drawn. The simulated
  * networks of the labs and the simulator both record this format, as JSON.
+ *
+ * There are three kinds of run: of gossip, of a replicated log, and of "any protocol", which means a run of the general
+ * protocol simulator in `reference/sim/protocol/`.
  */
 
 /** An entry by its author and number: `ann#3`. If the author has forked, a letter follows: `ann#3b`. */
@@ -195,7 +198,7 @@ export interface Recording {
   readonly apart?: readonly Pair[];
   /** The state of each server at the beginning. Only a run of a replicated log has this. */
   readonly replicas?: { readonly [name: string]: Replica };
-  /** The card of each node at the beginning. Only a run of any protocol (see `reference/sim/protocol/`) has this. */
+  /** The card of each node at the beginning. Only a run of any protocol has this. */
   readonly cards?: { readonly [name: string]: Card };
   /** Every entry that exists. No node may hold an entry that is marked `bad`. */
   readonly written: {

@@ -5,7 +5,7 @@ import type { Counters, StepEvent, Event, Fate, Recording, Said } from './record
 
 type Say = Extract<Event, { readonly on: 'say' }>;
 
-/** `ann, ben and cleo`; a long list ends with how many more there are. */
+/** Items as a list: `ann, ben and cleo`. A long list ends with how many more there are. */
 export const listed = (items: readonly string[], max = 6): string => {
   if (items.length <= 1) return items[0] ?? 'nothing';
   if (items.length <= max) return `${items.slice(0, -1).join(', ')} and ${items.at(-1)!}`;
@@ -112,7 +112,10 @@ export const missSentence = (
     : `The message to ${node} that was held back is lost.`;
 };
 
-/** Describes a timer, an invocation or a response. These events have a moment only in a run of any protocol. */
+/**
+ * Describes a timer, an invocation or a response. These events have a moment only in a run of the general protocol
+ * simulator (`reference/sim/protocol/`).
+ */
 export const laneSentence = (
   event: Extract<Event, { readonly on: 'timer' | 'invoke' | 'return' }>,
 ): string => {

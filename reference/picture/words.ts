@@ -7,7 +7,7 @@ export const clockText = (clock: Counters): string => {
   return `{${parts.map(([name, count]) => `${name} ${count}`).join(', ')}}`;
 };
 
-/** `ann#1 ann#2`, or `nothing`; a long list is cut in the middle. */
+/** Items as text: `ann#1 ann#2`, or `nothing`. A long list is cut in the middle. */
 export const listText = (items: readonly string[], max = 8): string => {
   if (items.length === 0) return 'nothing';
   if (items.length <= max) return items.join(' ');

@@ -20,7 +20,10 @@ import { nameOf } from '../shared/people.ts';
 import { short } from '../shared/phrases.ts';
 import { unitOf, unitText } from '../shared/units.ts';
 
-/** Refuses an entry about which the stewards have ruled, because to give it back as well moves the amount twice. */
+/**
+ * Refuses an entry about which the stewards (the members who decide disputes) have ruled, because to give it back as
+ * well moves the amount twice.
+ */
 const ruledAlready = (
   node: Node,
   { id, topic }: SignedRecord,
@@ -41,7 +44,10 @@ const ruledAlready = (
   );
 };
 
-/** The entries of this node that refund an entry, in whole or in part. They show if a refund is repeated by mistake. */
+/**
+ * The entries of this node that refund an entry, in whole or in part. They are looked up so that nobody refunds twice
+ * by mistake.
+ */
 const refundsOf = (node: Node, { id, topic }: SignedRecord): readonly HistoryRow[] =>
   node.history(topic, node.did).filter(({ record, verdict, standing }) => {
     const counts = verdict.status === 'accepted' && standing === 'stands';

@@ -1,7 +1,7 @@
 /**
- * Makes and compares the fingerprints by which a steward identifies the key of a newcomer. A fingerprint is the end of
- * a DID, short enough to compare aloud. Anybody can ask for any name, so only the fingerprint shows whose key is
- * asking. A node of any version shows it, as a part of its DID.
+ * Makes and compares the fingerprints by which a steward (a member who admits newcomers) identifies the key of a
+ * newcomer. A fingerprint is the end of a DID, short enough to compare aloud. Anybody can ask for any name, so only the
+ * fingerprint shows whose key is asking. A node of any version shows it, as a part of its DID.
  */
 import type { Did } from '#contracts/identifiers.ts';
 import { quoted } from '#reference/terminal/quoted.ts';

@@ -12,7 +12,7 @@ export const unconfirmedOf = (node: Node) =>
     .map((each) => ({ ...unitOf(each), count: node.unconfirmed(ledgerTopic(each.name)).size }))
     .filter(({ count }) => count > 0);
 
-/** `no peer is known to hold 2 of your payments in hours, and 1 in kWh`. */
+/** The counts as text: `no peer is known to hold 2 of your payments in hours, and 1 in kWh`. */
 export const unconfirmedText = (all: readonly Unconfirmed[]): string => {
   const parts = all.map(
     (each, place) => `${each.count}${place === 0 ? ' of your payments' : ''} in ${unitText(each)}`,

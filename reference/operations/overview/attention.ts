@@ -45,7 +45,7 @@ const notice = (text: string, words: string): Notice => ({
   command: `npm run node ${words}`,
 });
 
-/** `ann`, `ann and ben`, `ann, ben, cleo and 2 more`. */
+/** Names as a list: `ann`, `ann and ben`, `ann, ben, cleo and 2 more`. */
 const namesOf = (node: Node, dids: readonly Did[]): string =>
   listed([...new Set(dids)].map((did) => nameOf(did, node.network.genesis)).sort(), NAMES_MAX);
 
@@ -267,6 +267,8 @@ const CHECKS = [
   lostLinks,
 ];
 
-/** The notices, the most urgent first. Commands have no `data DIR`. */
+/**
+ * The notices, the most urgent first. Their commands lack the words `data DIR`, which name the node's data directory.
+ */
 export const attentionOf = (node: Node, situation: Situation): readonly Notice[] =>
   CHECKS.flatMap((check) => check(node, situation) ?? []);

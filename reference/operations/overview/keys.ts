@@ -1,6 +1,6 @@
 /**
- * Makes the notices in a node's overview about forks, replaced keys and votes. This reads whole chains, so it is done
- * again only after a change.
+ * Makes the notices (problems that need attention) in a node's overview about forks, replaced keys and votes. This
+ * reads whole chains, so it is done again only after a change.
  */
 import type { CouncilView, OpenProposal } from '#contracts/certificates.ts';
 import { ledgerTopic } from '#contracts/identifiers.ts';

@@ -46,6 +46,6 @@ export const periodOf = ({
   };
 };
 
-/** ` from 2026-12-01 to 2026-12-31`, as far as it was typed. */
+/** The period as text, as far as it was typed: ` from 2026-12-01 to 2026-12-31`. */
 export const periodText = ({ values }: ParsedArgs): string =>
   ['from', 'to'].map((word) => (values.has(word) ? ` ${word} ${values.get(word)}` : '')).join('');

@@ -42,7 +42,8 @@ const transferIn = (
 };
 
 /**
- * The records of an author that count and are dated `since` or later, oldest first. Dates never decrease along a chain.
+ * The records of an author that count (take effect in the ledger) and are dated `since` or later, oldest first. Dates
+ * never decrease along a chain, so the search stops at the first older one.
  */
 const chainSince = (
   node: Node,

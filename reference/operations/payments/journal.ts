@@ -1,6 +1,7 @@
 /**
  * The journal of a ledger: everything that changes balances, in the order in which people read it, with the balances
- * after each line. These are the entries, and the rulings of the stewards.
+ * after each line. These are the entries, and the rulings with which the stewards (the members who make final
+ * decisions) end disputes.
  */
 import type { Decision, Ruling } from '#contracts/certificates.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -131,7 +132,8 @@ const entriesOf = (node: Node, topic: Topic, accounts: readonly Did[]): readonly
 };
 
 /**
- * The ruling in a decision, if it has one for this topic. In a currency that the stewards added, a notice carries it.
+ * The ruling in a decision, if it has one for this topic. In a currency that the stewards added, the ruling is wrapped
+ * in another decision, called a notice.
  */
 const rulingIn = (node: Node, topic: Topic, decision: Decision): Ruling | undefined => {
   const ruling = node.decisions.carriedBy(decision) ?? decision;

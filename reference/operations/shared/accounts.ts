@@ -41,7 +41,7 @@ export const isPossibleKey = (did: string): boolean => {
 export const COMMON_LENGTH = 12;
 /** In a similar DID, at most this many characters are wrong, missing, doubled or swapped. */
 const MISTAKES_MAX = 2;
-/** Two mistakes change at most four of five parts. */
+/** A DID is cut into this many parts. Two mistakes change at most four of five, so a similar DID has an equal part. */
 const PARTS = 5;
 
 /** The account that was probably meant: it differs from a typed DID in a character or two. */

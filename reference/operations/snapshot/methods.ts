@@ -29,7 +29,10 @@ const save = async (node: Node) => {
   return ok(extent(node.coordination()));
 };
 
-/** Checks both generations. A generation is good if the node would load it at a start without a warning. */
+/**
+ * Checks both generations, the current and the previous one. Refuses unless the current one is good, because a start
+ * that falls back to the previous one gives a warning.
+ */
 const verify = async (node: Node) => {
   const snapshots = storeOf(node);
   const current = await snapshots.read('current');

@@ -5,7 +5,7 @@ import type { Conduct, Statement } from '#contracts/trust.ts';
 import { change, method, notRunning, ok, person, who } from '../shared/method.ts';
 import { nameOf } from '../shared/people.ts';
 
-/** Rows of one list. */
+/** One list has at most this many rows. */
 export const TRUSTED_ROWS_MAX = 1_000;
 
 export const hundredths = (number: number): number => Math.round(number * 100) / 100;

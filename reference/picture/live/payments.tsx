@@ -40,7 +40,7 @@ export const Payments = ({ nodes, unit, look }: PaymentsProps) => {
   const [kept, keep] = useState('');
   const payments = paymentsOf(nodes);
   const count = Math.max(payments.length, ...nodes.map((node) => node.payments.count));
-  // A page with several nodes needs no such notice, because it shows exactly which nodes lack a payment.
+  // A page with several nodes needs no notice about unconfirmed payments, because it shows which nodes lack a payment.
   const unconfirmed = nodes.length === 1 ? nodes[0]!.unconfirmed : undefined;
   return (
     <section class="payments" aria-labelledby="payments">

@@ -30,7 +30,7 @@ export interface Person {
   readonly limit: string;
 }
 
-/** An entry of the ledger, or a ruling of the stewards. */
+/** An entry of the ledger, or a ruling of the stewards (the members who make final decisions). */
 export interface ShownPayment {
   readonly id: string;
   /** The name of the entry, such as `ann#3`. A ruling has none. */

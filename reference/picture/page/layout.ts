@@ -25,7 +25,7 @@ export interface DrawingRow {
 /** What becomes of a message: it arrives once or twice, is lost, or nothing has been decided. */
 export interface End {
   readonly as: 'arrives' | 'lost' | 'waits';
-  /** The moment at which that happens. If the message is lost or waits at once, it is the moment of sending. */
+  /** The moment at which that happens. For a message that waits, or is lost at once, it is the moment of sending. */
   readonly moment: number;
   /** A late copy arrives. */
   readonly isCopy?: boolean;

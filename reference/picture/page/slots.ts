@@ -12,7 +12,7 @@ import type { Entry } from '../recording.ts';
 export type SlotKind = 'held' | 'waiting' | 'empty' | 'behind' | 'aside' | 'wrong';
 
 export interface Slot {
-  /** `3`, `1–37`, `+12`. */
+  /** The text of the slot: `3`, `1–37`, `+12`. */
   readonly text: string;
   readonly as: SlotKind;
 }

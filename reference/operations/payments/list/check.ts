@@ -68,7 +68,7 @@ const createReadLine = (node: Node, columns: readonly string[]) => {
     const currency = found.value;
     const amount = parseAmount(asked.amount, currency.decimals);
     if (!amount.ok) return amount;
-    // A line that is paid needs no confirmation of its payee.
+    // A line that is already paid needs no confirmation of its payee.
     const confirmed = findPayee(asked.to, asked.anyway === true);
     const payee = confirmed.ok ? confirmed : findPayee(asked.to, true);
     if (!payee.ok) return payee;

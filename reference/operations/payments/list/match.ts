@@ -142,7 +142,8 @@ export const matchLines = (
       return !rests.get(identity)!.next().done;
     };
   };
-  // The answer `as-paid` may have put the tags of two lines on one payment, and left a second, similar payment free.
+  // A person's answer `as-paid` (this doubtful line is paid) may have put the tags of two lines on one payment, and
+  // left a second, similar payment free.
   const hasTag = counter(equal, (at) => [hashes[at]!]);
   const confirmed = lines.map((line, at) =>
     hasTag(at) || line.settled === 'paid' ? similar.take(line, keys[at]!, free) : undefined,

@@ -1,4 +1,7 @@
-/** A pure function that estimates the height of texts on lanes and arrows, on the page of a run of any protocol. */
+/**
+ * A pure function that estimates the height of texts on lanes and arrows, on the page of a run of the general protocol
+ * simulator (`reference/sim/protocol/`).
+ */
 
 /** These values are the same as in the style sheet, which cuts off longer texts. */
 const [LINES_MAX, LINE_PX] = [3, 15];

@@ -1,4 +1,7 @@
-/** Draws a node of any protocol on the page of a run: its state on its card, and its actions on its lane. */
+/**
+ * Draws a node of the general protocol simulator (`reference/sim/protocol/`) on the page of a run: its state on its
+ * card, and its actions on its lane.
+ */
 import { useMemo } from 'preact/hooks';
 import type { Moments, NodeState } from '../../moments.ts';
 import type { Card } from '../../recording.ts';
