@@ -82,7 +82,9 @@ type Ask = <Name extends MethodName>(
   onlyRunning?: boolean,
 ) => Promise<MethodAnswer<ResultOf<Name>>>;
 
-/** Methods that report or repair a loss. They wait for the check of the records that a quick start skipped. */
+/**
+ * Methods that report or repair a loss of records. They wait for the check of the records that a quick start skipped.
+ */
 const NEED_ALL_RECORDS: ReadonlySet<MethodName> = new Set([
   'network.status',
   'home.status',

@@ -1,6 +1,6 @@
 /**
- * Reads and writes `acknowledged.json`, the note in which a node records what it has acknowledged. It also detects
- * whether the data directory (the home) is a copy.
+ * Reads and writes `acknowledged.json`, the note in which a node counts the records that it has acknowledged as stored,
+ * so that it can detect a loss. This module also detects whether the data directory (the home) is a copy.
  *
  * The file has two lines that are written in turn, so that a power cut damages at most the one that was being written.
  * Each is overwritten in place, so no name or length changes, and a whole group of notes needs only one small sync.
@@ -20,7 +20,7 @@
  * are recognised by their times, which are no finer than a hundredth of a second.
  *
  * `modules/manual/storage.md` lists the copies that are not detected. A false alarm (after a change of owners, modes or
- * disk) costs a question to a peer.
+ * disk) makes the node ask a peer before it signs.
  */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
@@ -31,7 +31,9 @@ import { writeFileDurably } from './durable-file.ts';
 import { systemFiles } from './files.ts';
 import { createGroupCommit } from './group-commit.ts';
 
-/** A line has room for the node's last own record in each of 64 currencies and in the council. */
+/**
+ * A line has room for the node's last own record in each of 64 currencies, and in the stewards' topic (the council).
+ */
 const LINE_BYTES = 16_384;
 const LINES = 2;
 /** The unit that a disk writes at once. A line usually needs only one. */
@@ -96,7 +98,8 @@ const isSame = (noted: Place, now: Place): boolean => {
   if (noted.changed !== now.changed) return false;
   if (BigInt(now.changed) % COARSE_NS === 0n) return true;
   if (noted.inode === now.inode) return noted.note === undefined || noted.note === now.note;
-  // On Unix, a network drive may have new inodes after a mount. But only a copy was created after its last change.
+  // On Unix, a network drive may have new inodes after a mount. So the times decide: only a copy has a creation time
+  // that is later than its change time.
   return process.platform !== 'win32' && BigInt(now.created ?? 0) <= BigInt(now.changed);
 };
 

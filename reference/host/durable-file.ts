@@ -41,7 +41,7 @@ export const writeFileDurably = async (
     await beforeNamed?.(temporary);
     await (replace ? files.rename(temporary, path) : takeName(temporary, path, mode, files));
   } finally {
-    await files.remove(temporary).catch(() => undefined); // It may be renamed already, or never made.
+    await files.remove(temporary).catch(() => undefined); // It may have been renamed, or never created.
   }
   await files.syncFolder(dirname(path));
 };

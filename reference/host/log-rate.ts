@@ -1,7 +1,7 @@
 /**
  * Limits the rate of a node's log, so that a peer cannot fill the disk by causing the same event again and again. Each
- * event gets a fixed number of lines in each window of time. Its next line says how many were left out, so that no
- * count is lost.
+ * kind of event gets a fixed number of lines in each window of time. The next line of that kind says how many were left
+ * out, so that no count is lost.
  */
 
 /** The most lines of one event in one window of `SPAN_MS`. */

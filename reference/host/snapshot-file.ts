@@ -129,7 +129,7 @@ const moveAside = (path: string, extension: string): string =>
 const newerAdvice = (path: string): string =>
   `Start the program that wrote it, or go on without this snapshot: ${moveAside(path, 'newer')}`;
 
-/** The Fault for a snapshot of another key, whose topics and tips are not ours. */
+/** The Fault for a snapshot of another key, whose topics and tips (its last own records) are not ours. */
 export const otherFault = (path: string, owner: string): Fault =>
   new Fault(
     'snapshot_other',

@@ -14,7 +14,7 @@ export const VERDICTS = [
   'converged',
   /** Correct agents accepted different states of one version. */
   'split',
-  /** Correct agents accepted a state that the writer never wrote. */
+  /** Correct agents accepted a state that the writer (the sender of the broadcast) never wrote. */
   'felled',
   /** Nobody accepted anything. */
   'undecided',

@@ -93,8 +93,8 @@ const targetOf = async (file: string): Promise<Target> => {
 };
 
 /**
- * Why an older backup may have records that this one would lack. A stopped node with a sealed key is not asked: it would
- * need the passphrase. `lossBy` compares the two files in any case.
+ * Why an older backup may have records that this one would lack. A stopped node with a sealed (encrypted) key is not
+ * asked: it would need the passphrase. `lossBy` compares the two files in any case.
  */
 const doubtAbout = async (home: Home, isSealed: boolean): Promise<string | undefined> => {
   const node = openNode(home);
@@ -184,7 +184,7 @@ export const backup = async (
   const target = await targetOf(file);
   const doubt = target.older && (await doubtAbout(home, seed === undefined));
   if (doubt) throw new Fault('usage', `${file} ${doubt}`);
-  // The files are read before the store, so that the copy of the store has all records that they acknowledge.
+  // The files are read before the store, so that the copy of the store has all records that `acknowledged.json` counts.
   const files = await readFiles(home);
   const startFile = await readIfThere(join(home.directory, START_FILE));
   const isSealed = seed === undefined || sealed;

@@ -76,7 +76,8 @@ export const packBackup = (
       yield lineOf({ file, base64: Buffer.from(bytes).toString('base64') });
     }
     yield* store;
-    // Earlier versions refuse an unknown file, but ignore an unknown key of the store.
+    // `start.json` is written as a key of the store, because earlier versions refuse an unknown file, but ignore an
+    // unknown key.
     if (startFile !== undefined) yield lineOf([START_FILE, startFile]);
   }
   async function* closed(): AsyncGenerator<Uint8Array> {

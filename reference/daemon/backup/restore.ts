@@ -102,7 +102,10 @@ const unpack = async (file: string, home: Home): Promise<Header> => {
   return header;
 };
 
-/** Refuses to restore a plain key where others could read it, because a node would not start with such a key. */
+/**
+ * Refuses to restore a plain (unencrypted) key where others could read it, because a node would not start with such a
+ * key.
+ */
 const refuseOpenKey = async (file: string, { directory, restoringPath }: Home): Promise<void> => {
   if (!(await isOpenToOthers(restoringPath))) return;
   await rm(restoringPath);

@@ -16,7 +16,10 @@ export interface FoundingCurrency extends Currency {
   readonly credit: PromisedCredit;
 }
 
-/** `time credits` may be meant as one name, and a founding cannot be undone. `hours €` are two. */
+/**
+ * Whether a text may be meant as one name, like `time credits`. It is then not split at its spaces, because a founding
+ * cannot be undone. `hours €` are two names.
+ */
 const mayBeOneName = (text: string): boolean => /\p{L} +[\p{L}\p{N}]/u.test(text);
 
 /** `1 500` may be meant as one amount. */

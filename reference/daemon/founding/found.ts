@@ -15,8 +15,8 @@ import { readMembers } from './members.ts';
 import { listed } from '#reference/terminal/words.ts';
 
 /**
- * Reads the stewards by name, and the quorum. The quorum must be so large that two certificates cannot get the same
- * number.
+ * Reads the stewards (the members who vote on final decisions) by name, and their quorum. The quorum must be so large
+ * that two different decisions cannot both get it for the same certificate number.
  */
 const readOffice = (
   words: ReadonlyMap<string, string>,

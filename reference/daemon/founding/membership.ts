@@ -1,4 +1,4 @@
-/** Implements `node init`: creates a key, and founds a cooperative if the options name a network. */
+/** Implements `node init`: creates a key if there is none, and founds a cooperative if the options name a network. */
 import type { Spellings } from '#contracts/certificates.ts';
 import { Fault } from '#contracts/faults.ts';
 import type { Did, NetworkId } from '#contracts/identifiers.ts';

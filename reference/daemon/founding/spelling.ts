@@ -2,7 +2,8 @@
  * Converts names and currencies from the spelling that people use to the spelling in `network.json`.
  *
  * Released versions read only names of the letters A to Z there. So the file says `Jorg` and `eur`, and has no name for
- * 李. The missing spellings become a decision of the stewards, which the founder proposes.
+ * 李. The missing spellings become a decision that the founder proposes to the stewards, the members who make a
+ * network's final decisions.
  */
 import type { Spellings } from '#contracts/certificates.ts';
 import type { Genesis } from '#contracts/genesis.ts';

@@ -52,8 +52,8 @@ const unfinished = ({ directory }: Home): Fault =>
   );
 
 /**
- * Asks at the terminal for the passphrase of a sealed key, and returns the seed. Throws `passphrase_wrong` if none is
- * typed.
+ * Asks at the terminal for the passphrase of a sealed (encrypted) key, and returns the seed. Throws `passphrase_wrong`
+ * if there is no terminal, or if the passphrase is empty or wrong.
  */
 const readSealed = async (home: Home): Promise<Uint8Array> => {
   const typed = await askSecret(`passphrase of the key in ${home.keyPath}: `);
@@ -114,7 +114,8 @@ const noteKey = async ({ directory }: Home, madeHere: Did | null): Promise<void>
 
 /**
  * Opens the notes of a home whose store is open. A key that has neither a note nor a store beside it was copied here.
- * That is noted before the store is written, because a store without a note counts as one of the first release.
+ * That is noted before the store is written, because a store without a note counts as one of the first release, and so
+ * as the original.
  */
 export const openNotes = async (home: Home, store: DurableStore): Promise<HomeNotes> => {
   if (isNewStore(store)) await noteKey(home, null);

@@ -1,6 +1,6 @@
 /**
  * Explains what to type if a command finds no running node in its data directory (`Home`). The user may have meant
- * another directory, so the message names those in which a node runs.
+ * another directory, so the message names folders of the working directory in which a node runs.
  */
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -21,7 +21,10 @@ import { formatAmount } from '#reference/operations/shared/amounts.ts';
 import { unitText } from '#reference/operations/shared/units.ts';
 import type { Overview, OwnAccount, OwnPayment } from '#reference/picture/live/scene.ts';
 
-/** The newest bookings that name the member, also under a replaced key, oldest first. */
+/**
+ * The newest bookings (entries, and rulings of the stewards on disputes) that name the member, also under a replaced
+ * key, oldest first.
+ */
 const bookingsOf = (node: Node, topic: Topic, { payments }: Overview): readonly Booking[] => {
   const keys = node.council.keysOf(node.did);
   const byDate = keys.flatMap((key) => node.history(topic, key, undefined, PAYMENTS_MAX));

@@ -1,7 +1,8 @@
 /**
  * The control server's queue for requests that change something. They run one at a time, in the order of arrival.
- * Requests that only read do not wait for them. If the queue is full, a request gets `busy` at once. If it takes too
- * long, it gets `deadline_exceeded`, with a reason that says whether it was begun.
+ * Requests that only read do not wait for them, except the review of a payment (`orders.ts`). If the queue is full, a
+ * request gets `busy` at once. If it takes too long, it gets `deadline_exceeded`, with a reason that says whether it
+ * was begun.
  */
 import type { CreateMailbox } from '#contracts/mailbox.ts';
 import { refused } from '#contracts/outcome.ts';

@@ -177,8 +177,8 @@ const request = async (
 };
 
 /**
- * The body of the response for this path, by default to a GET. Throws the Faults of `callNode`, also if the body breaks
- * off.
+ * Requests this path, by default with GET, and returns the body of the response. Throws the Faults of `callNode`, also
+ * if the body breaks off.
  */
 const readPath = async (
   control: Control,

@@ -12,8 +12,8 @@
  *   POST /stop     ends the node, as Ctrl-C does
  *   GET  /         the live page. It contains no data: it needs the token, and fetches the data with it
  *
- * Requests that only read are answered at once. Changes go through a mailbox (`changes.ts`), and each stream of events
- * has its own (`watcher.ts`).
+ * A method that only reads is answered at once. Changes and reviews go through a mailbox (`changes.ts`), and each
+ * stream of events has its own (`watcher.ts`).
  */
 import { randomBytes } from 'node:crypto';
 import { pipeline } from 'node:stream/promises';

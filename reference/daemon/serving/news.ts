@@ -1,6 +1,6 @@
 /**
- * Describes an event of a node in a line for its member, such as who paid whom, or what the stewards decided. It needs
- * the records of the node for that.
+ * Describes an event of a node in a line for its member, such as who paid whom, or what the stewards (the members who
+ * vote on final decisions) decided. It needs the records of the node for that.
  */
 import { COUNCIL_TOPIC, type Certified, type VoteBody } from '#contracts/certificates.ts';
 import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
@@ -65,7 +65,8 @@ const councilNews = (node: Node, { kind, author, body }: SignedRecord): string |
 
 const decisionNews = (node: Node, { number, decision }: Certified): string | undefined => {
   const notice = node.council.noticeIn(decision);
-  // Such a notice has no effect, or a later one has changed its facts.
+  // A notice is a certificate for a new name, currency or key. One with a `fault` has no effect, or a later notice has
+  // changed its facts.
   if (notice?.fault !== undefined) return undefined;
   const fact = notice?.fact;
   if (fact && 'names' in fact && fact.credit) {
@@ -92,7 +93,7 @@ const forkNews = (node: Node, decision: MergeDecision): string | undefined => {
     : `${decisionLine(decision)}. In a fork, ${allPrintable(effects.join('. In another fork, '))}. To see all forks: npm run node ledger conflicts`;
 };
 
-/** A request is news only to a steward, and only while it is open. */
+/** A request to join is news only to a steward, and only while it is open. */
 const requestNews = (node: Node, record: SignedRecord): string | undefined => {
   const { author } = record;
   if (!node.council.view().isSteward || !isRecent(node, record) || membersOf(node).has(author))

@@ -2,8 +2,8 @@
  * Answers `POST /review` and `POST /sign` of the control server. It calls the methods of `pay` and `refund`, and turns
  * their results into texts for the live page. An order is one such call.
  *
- * A reviewed order is idempotent, and the node stores nothing for that: a payment carries the `once` of its preview,
- * and an entry is refunded only once.
+ * A reviewed order is idempotent, and the node stores nothing for that: a payment carries the `once` of its preview, so
+ * it is refused if an equal one was signed since. An entry is refunded only once.
  */
 import * as z from 'zod';
 import type { Refused } from '#contracts/outcome.ts';
@@ -30,7 +30,9 @@ const STATES: { readonly [status: string]: Failure['state'] } = {
   node_not_running: 'unknown',
 };
 
-/** A preview has these refusals only after it has looked for an entry that pays the order. */
+/**
+ * The refusals that prove an order unpaid: a preview gives them only after it has found no entry that pays the order.
+ */
 const UNPAID = new Set([
   'key_replaced',
   'over_limit',

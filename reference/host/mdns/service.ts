@@ -77,8 +77,8 @@ export const recordsOf = (announcement: Announcement, ttl: number): Answer[] => 
 };
 
 /**
- * Whether a question is about one of these records, and the asker does not know it. Only shared records are known answers:
- * nobody asks for another one that is still valid.
+ * Whether a question is about one of these records, and the asker does not know it. Only shared (PTR) records are
+ * compared with the known answers, because nobody asks for a unique record while its own copy is still valid.
  */
 export const isAskedFor = (
   records: readonly Answer[],

@@ -7,7 +7,10 @@ import { capital } from '#reference/picture/sentences.ts';
 import type { Review } from '../messages.ts';
 import type { Paying, Pending } from './paying.ts';
 
-/** People copy a command, a DID or an amount from the end of a text. */
+/**
+ * Matches the texts that get no full stop: questions, and texts from whose end people copy a command, a DID or an
+ * amount.
+ */
 const OPEN_END = /npm run|npx |did:key:|: type |\?$/;
 
 /** Shows a message of a command as a sentence. A DID at its beginning stays as it is. */
