@@ -185,7 +185,10 @@ export interface History {
   readonly authored: ReadonlySet<RecordId>;
   /** Records that only members who left for good have stored. Each may wait on a node for another one of them. */
   readonly gone: ReadonlySet<RecordId>;
-  /** Whether a liar may have signed descendants of a record that no honest node got. They expire only after minutes. */
+  /**
+   * Whether a Byzantine member may have signed descendants of a record that no honest node got. These descendants wait
+   * until the nodes give them up, minutes later.
+   */
   readonly mayWait: boolean;
 }
 

@@ -70,7 +70,7 @@ export const createFiles = (options: SimulatedFilesOptions = {}): SimulatedFiles
     async write(bytes, position) {
       const failure = failures.get(calls.length);
       const takenMax = Math.min(failure?.taken ?? bytes.length, writeBytesMax);
-      const taken = new Uint8Array(bytes.subarray(0, takenMax)); // The operating system also copies them.
+      const taken = new Uint8Array(bytes.subarray(0, takenMax)); // A real write copies the bytes too.
       if (taken.length > 0) apply({ operation: 'write', file, position, bytes: taken });
       called('write', path);
       return taken.length;
@@ -132,7 +132,8 @@ export const createFiles = (options: SimulatedFilesOptions = {}): SimulatedFiles
     },
     async stamp(path) {
       called('stamp', path);
-      // Only a write changes a file here, and the inode identifies a written file, so it also serves as `changed`.
+      // This disk keeps no change times, so `changed` repeats the inode, also after a write. That is enough for
+      // `host/acknowledged-file.ts`, which reads `changed` only from a file that is never written.
       return { inode: String(fileAt(path)), changed: String(fileAt(path)) };
     },
     async rename(from, to) {

@@ -32,9 +32,11 @@ export interface Canary {
   readonly on: number;
   /** The nemeses without which the bug may not show. */
   readonly nemeses: readonly string[];
-  /** The bug shows only if members come and go. A run has this churn, unless the word `churn` gives another one. */
+  /** The bug shows only if members come and go. A run has this churn, unless the command line sets `churn`. */
   readonly churn?: number;
-  /** The bug is in the council. A run has this many stewards, unless the word `stewards` gives another number. */
+  /**
+   * The bug is in the council. A run has this many stewards (voting members), unless the command line sets `stewards`.
+   */
   readonly stewards?: number;
   /** The bug shows only in this scenario of the council. */
   readonly scenario?: string;

@@ -41,7 +41,8 @@ export const floats: Mutant = (create) => (options) => {
     );
   return {
     ...balancing(ledger, shown),
-    // `balance` stays correct, because the node compares it with the stored balances at its next start.
+    // `balance` stays correct. Otherwise the next start would fail, when it compares `balance` with the stored
+    // balances.
     balance: ledger.balance,
     add(record) {
       const change = ledger.add(record);

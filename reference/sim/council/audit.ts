@@ -117,7 +117,10 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
       chain.slice(0, number - 1).filter(({ decision }) => decision.kind === 'stewards').length
     ]!;
 
-  /** The key of a notice comes from its content alone, because each proposer may name a different dispute in it. */
+  /**
+   * A notice is a ruling that only announces something, such as a new name. It is identified by that announcement
+   * alone, because each proposer may name a different dispute in the ruling.
+   */
   const keyOf: Audit['keyOf'] = (decision) => {
     const text = content.canonicalize(noticeIn(content, decision) ?? decision);
     return text.ok ? text.value : '';

@@ -52,13 +52,13 @@ export interface CouncilReport {
   readonly certificates: number;
   /** Decisions that a quorum of honest stewards approved, and that an earlier certificate made invalid. */
   readonly passedOver: number;
-  /** Numbers that needed a round above 0. */
+  /** How many certificate numbers needed a round above 0. */
   readonly contested: number;
   /** The highest round in which an honest steward prevoted. */
   readonly roundMax: number;
   /** Numbers for which an honest steward had to sign a second binding proposal. */
   readonly proposedTwice: number;
-  /** The records of liars that the member who relays holds in the end. */
+  /** How many records of liars the member who relays (the last node) holds in the end. */
   readonly lies: number;
   /** Backups that were restored. */
   readonly restored: number;
@@ -163,7 +163,10 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
     }),
   );
 
-  /** The ambushes that wait for a ballot. The end of the faults ends them, and their partitions too. */
+  /**
+   * The pending ambushes. Each will cut off the next steward who signs a ballot of its step. The end of the faults ends
+   * them, and their partitions too.
+   */
   let ambushes: readonly Extract<CouncilAction, { do: 'ambush' }>[] = [];
 
   const springAmbush = ({ author, body }: Proposal | Vote): void => {
@@ -189,7 +192,7 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
     later(LOOK_MS, look);
   };
 
-  /** The business of each matter, by the matter's JSON. Actions with equal matters thus mean the same decision. */
+  /** One `Business` for each matter to decide, by its JSON. So actions with equal matters mean the same decision. */
   const businesses = new Map<string, Business>();
   const businessOf = (matter: Matter): Business => {
     const key = JSON.stringify(matter);

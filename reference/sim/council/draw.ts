@@ -143,7 +143,10 @@ const drawAmbushes = (random: Random): readonly Action[] =>
     return action(0, { do: 'ambush', step, forMs: between(random, 1_000, 10_000) });
   });
 
-/** With sessions, stewards dial only the member who relays. Otherwise each node dials a few lasting nodes before it. */
+/**
+ * If the stewards take turns online (`sessionMs`), they dial only the member who relays. Otherwise each node dials a
+ * few nodes that have a lower index and stay to the end.
+ */
 const drawPeers = (random: Random, roles: Roles): readonly (readonly number[])[] =>
   placesFrom(0, roles.nodes).map((node) => {
     if (roles.sessionMs) return node < roles.honest ? [roles.honest] : [];

@@ -3,8 +3,9 @@
  * choose which nodes receive it.
  *
  * A liar learns each record of an honest steward at the moment of signing, and partitions do not affect it. It signs
- * only well-formed records, because nodes stop listening to a peer that sends others. Most of its records follow its
- * announcement or no record, so its chain forks at each of them, and each can be sent without the others.
+ * only well-formed records, because nodes stop listening to a peer that sends others. Most of its records have no
+ * predecessor, or directly follow its announcement that it supports ordering (the stewards' consensus). So its chain
+ * forks at each of them, and each can be sent without the others.
  */
 import { COUNCIL_TOPIC, type Decision, type ProposalBody } from '#contracts/certificates.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';

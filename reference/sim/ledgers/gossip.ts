@@ -47,7 +47,7 @@ export const createGossipLedger = async (setup: Setup, layers: NodeLayers): Prom
     return verdict.status === 'accepted' && standing === 'stands';
   };
 
-  /** The cheat signs each of her payments as her first, and hands it to the payee like a cheque. */
+  /** The member who spends twice signs each of her payments as her first, and hands it to the payee like a cheque. */
   const handOver = async (node: Node, { id, to, amount }: Payment): Promise<RecordId> => {
     const record = cheat.sign({
       after: undefined,

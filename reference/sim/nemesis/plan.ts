@@ -79,7 +79,7 @@ export interface CouncilPlan {
   readonly hasNewKey?: boolean;
 }
 
-/** A payment or a fault. Nodes are named by their place, from 0, and times are virtual milliseconds. */
+/** A payment, a fault or a council action. Nodes are named by their place, from 0. Times are virtual milliseconds. */
 export type FaultAction =
   | CouncilAction
   | { readonly do: 'pay'; readonly from: number; readonly to: number; readonly amount: number }

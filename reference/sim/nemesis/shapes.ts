@@ -21,8 +21,8 @@ export const minorityThird = (order: readonly number[]): Cut[] =>
   halves(order, Math.max(1, Math.floor(order.length / 3)));
 
 /**
- * Each node reaches a different majority: the nodes form a ring, and each reaches its nearest neighbours. With up to
- * three nodes that would cut nothing, so one pair is cut instead.
+ * Each node reaches a different majority: the nodes form a ring, and each reaches its nearest neighbours. A ring of up
+ * to three nodes would cut nothing, so there one pair is cut instead.
  */
 export const majoritiesRing = (order: readonly number[]): Cut[] => {
   const count = order.length;

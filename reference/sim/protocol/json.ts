@@ -48,7 +48,7 @@ export const copyOf = (value: unknown, depth = 0): unknown => {
   return copy;
 };
 
-/** Like `copyOf`, but allows undefined, as an answer, a view or a disk may be. */
+/** Like `copyOf`, but also accepts undefined, because an answer, a view or a disk may be undefined. */
 export const copyIfAny = (value: unknown): unknown => (value === undefined ? value : copyOf(value));
 
 export const isRecord = (value: unknown): value is Record<string, unknown> =>

@@ -1,4 +1,7 @@
-/** The state of one node in `explore`, the simulator for any protocol: its disk, clock, timers and open requests. */
+/**
+ * The state of one node in `explore`, the simulator for any protocol: its disk, clock, timers and open requests. The
+ * same `Member` stands for the node across its crashes.
+ */
 import type { Message } from './events.ts';
 import type { ProtocolCall, ProtocolHandlers, ProtocolRole } from '#contracts/protocol.ts';
 

@@ -11,7 +11,10 @@ export interface Move {
   readonly from: string;
   readonly to: string;
   readonly serial: number;
-  /** The message that this step moved in an earlier run. Shrinking changes the numbers, so it matches by content. */
+  /**
+   * The message that this step moved in an earlier run. Shrinking changes the serial numbers, so the step finds its
+   * message by content.
+   */
   readonly like?: Message | undefined;
 }
 

@@ -64,7 +64,7 @@ export class Scheduler {
     if (hasTold && next === 'store') return this.crashes(member, beforeStoreShare);
     if (steps.length < this.sparedUntil) return false;
     const share = hasTold && next === 'send' ? inBroadcastShare : anywhereShare;
-    // A crash is rarer here, because a request that has reached no other node tests little.
+    // A crash is rarer in the turn of a new request, because a request that has reached no other node tests little.
     return this.crashes(member, steps.at(-1)?.verb === 'ask' ? share / 4 : share);
   };
 

@@ -78,8 +78,8 @@ const shortest = (first: World, seed: string, firstRun: number, runs: number): W
 };
 
 /**
- * Tries up to `runs` runs, and returns a failing one, shrunk. Throws if nothing happens in any run, because every
- * property then holds trivially.
+ * Tries up to `runs` runs, and returns a failing one, shrunk. Throws if no run has a request, a message or a timer,
+ * because every property then holds trivially.
  */
 export const search = (subject: Subject, seed: string, runs: number): World | undefined => {
   let isIdle = true;

@@ -13,7 +13,8 @@ const cardAfter = (card: Card, effect: Effect): Card => {
 };
 
 /**
- * The first outcome of each message, such as `receive` or `lose`. One without it is still in the network at the end.
+ * The first outcome of each message, such as `receive` or `lose`. A message that has none is still in the network when
+ * the run ends.
  */
 const fatesIn = (causes: readonly (Cause | Effect | undefined)[]): ReadonlyMap<Message, string> =>
   new Map(
@@ -36,7 +37,9 @@ const namesIn = (world: World, { turns }: Story): readonly string[] => {
   return breaksAlways(world) && kept.length > 0 ? kept : world.nodes.names;
 };
 
-/** Describes the failure of the run. `lastTurn` has the index of that turn in `events`, and its node. */
+/**
+ * Describes the failure of the run. `lastTurn` has the index in `events` at which the last turn begins, and its node.
+ */
 const foundIn = (
   world: World,
   events: readonly Event[],

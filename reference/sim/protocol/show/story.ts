@@ -7,11 +7,14 @@ import { isAction, type Cause, type Effect, type Event, type Message } from '../
 import { valueText } from '../json.ts';
 import type { World } from '../world.ts';
 
-/** Timers and the time after the faults can have thousands of turns. At most this many distinct ones are shown. */
+/**
+ * Timers and the time after the faults can have thousands of turns. Besides the turns that must be shown (`neededIn`),
+ * at most this many distinct ones are shown.
+ */
 const OPTIONAL_TURNS_MAX = 24;
 /**
- * If there are more turns before the faults end, only the first and last ones are shown. Only a run that is not shrunk
- * has so many.
+ * If more turns than this come before the faults end, those in the middle may be left out. Only a run that is not
+ * shrunk has so many.
  */
 const EARLY_TURNS_MAX = 600;
 
