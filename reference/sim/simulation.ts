@@ -69,7 +69,9 @@ export interface SimulationReport {
   readonly traceHash: string;
   /** The changes of membership. Only a run with churn has this field. */
   readonly members?: Turnover;
-  /** The results of the stewards' council. Only a run with a council has this field. */
+  /**
+   * The results of the council, in which some members ("stewards") run consensus. Only a run with a council has them.
+   */
   readonly council?: CouncilReport;
 }
 
@@ -79,7 +81,7 @@ const LIVENESS_MS = 240_000;
 export const SETTLE_MS = 3_000;
 /** The longest virtual time for which the clock runs before pending promises get a turn. */
 const TURN_MS = 250;
-/** The simulated operator restarts a node whose store has failed at this interval, until that helps. */
+/** The interval at which the simulated operator restarts a node whose store has failed, until that helps. */
 const OPERATOR_MS = 2_000;
 /** The default limit on what a node sends, also under faults. A node should answer messages, and not echo them. */
 const FRAMES_PER_LINK_SECOND_MAX = 100;

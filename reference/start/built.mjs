@@ -4,8 +4,8 @@
  * Started file by file through a loader, a command costs a second of processor time (`npm run node help`: 1.1 s). As a
  * script it costs 0.2 s, of which Node.js takes 0.09 s. A module that is imported lazily stays a separate file beside
  * the script. A manifest lists the sources of a program, with their sizes and modification times. The program is
- * rebuilt as soon as one of them differs, and only then. Concurrent builds do not conflict: each writes its own folder,
- * and the manifest names one of them.
+ * rebuilt as soon as one of them differs. Concurrent builds do not conflict: each writes its own folder, and the
+ * manifest names one of them.
  *
  * The project may be moved, or copied with its modification times. So the cache uses only relative paths.
  */
@@ -42,7 +42,7 @@ const signatureOf = (file) => {
   return `${size} ${mtimeMs}`;
 };
 
-/** A file that changed less than this before a build began may be in the build in its old or its new version. */
+/** If a file changed during a build, or up to this long before it, the build may have its old or its new version. */
 const MARGIN_MS = 50;
 
 /**

@@ -1,6 +1,6 @@
 /**
  * Installs the packages of a clone if any are missing or the installation is incomplete. `npm test` begins with this
- * file. So does `npm start`, whose argument `demo` requires only the packages that a node needs.
+ * file. So does `npm start`, which passes the argument `demo`: then only the packages that a node needs are required.
  *
  * Old versions of Node.js read this file too. Only what `import()` loads may be written for new ones.
  */

@@ -16,8 +16,8 @@ endWithNpm(file);
 const report = (error) => {
   const advice = systemAdvice(error);
   if (advice !== undefined) return [advice];
-  // An error in the sources has `errors`. If the packages are the cause, esbuild does not run at all, or finds a wrong
-  // version of one.
+  // An error that esbuild finds in the sources has the field `errors`. If the packages are the cause, esbuild does not
+  // run at all, or finds a wrong version of one.
   const isOfFiles = error instanceof Error && 'errors' in error;
   if (isOfFiles && !areOtherVersions()) return undefined;
   return ['The installed packages do not fit this computer or this kit.', `Type: ${INSTALL}`];

@@ -17,8 +17,8 @@ const typedIn = () => {
 const isHere = (folder) => path.relative(realpathSync(folder), realpathSync('.')) === '';
 
 /**
- * Changes to the folder in which the command was typed. A process that was started outside of the project's root keeps
- * its working folder.
+ * Changes to the folder in which the command was typed, unless the process was started in a folder other than the
+ * project's root.
  */
 export const enterWorkingFolder = () => {
   const folder = typedIn();

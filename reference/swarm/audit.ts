@@ -1,7 +1,7 @@
 /**
- * Encodes and verifies the swarm's audit proof: a Merkle proof that an aggregator counted an agent with a certain
- * state. It is smaller than a kibibyte for a swarm of any size: 752 bytes for a million agents, of which 640 are the
- * path.
+ * Encodes and verifies the swarm's audit proof: a Merkle proof that the aggregator, which collects a report from every
+ * agent, counted an agent with a certain state. It is smaller than a kibibyte for up to 2^28 agents: 752 bytes for a
+ * million, of which 640 are the path.
  *
  * It shows what was reported to the aggregator, not that the report is right. If all agents agree, the leaves differ
  * only in the agent's number. The quorum certificate is what proves agreement.

@@ -3,7 +3,8 @@
  * the form for a clone, `npm run lab 07`. A project that has the kit as a package may lack these scripts: there it is
  * `npx murmuration-kit lab 07`.
  *
- * A suggested `node` command also gets the data directory of the command that is running, and its `with mine`.
+ * A suggested `node` command also gets the data directory of the command that is running. One that leads to starting a
+ * node also gets its option `with mine`, which selects the learner's own layers.
  *
  * Text that a user has written is not changed: `asWritten` marks it before it goes into a line.
  */
@@ -53,7 +54,7 @@ const hasDataWord = (command: string): boolean =>
 export const withDataWords = (text: string, words: string): string =>
   text.replaceAll(OF_NODE, (command: string, at: number) => {
     // A node does not know its directory, so it writes `data DIR`. `claim` is always meant for the node that refuses to
-    // sign.
+    // sign, so the directory of the running command replaces that placeholder.
     if (/ claim (?:anyway )?data DIR$/.test(command))
       return command.replace(' data DIR', () => words);
     const [before, after] = [text.slice(0, at), text.slice(at + command.length)];

@@ -48,8 +48,8 @@ export const readNamedText = async (path: string, bytesMax: number): Promise<Buf
 const NEWLINE = 0x0a;
 
 /**
- * Yields the lines as they arrive, including empty ones. A line that is longer than `bytesMax` is yielded, incomplete,
- * as soon as that is known. Its rest is skipped, because it may never end.
+ * Yields the lines as they arrive, including empty ones. A line that is longer than `bytesMax` is yielded as soon as
+ * that is known, so it may be incomplete. Its rest is skipped, because it may never end.
  */
 export async function* readLines(
   input: AsyncIterable<string | Buffer>,

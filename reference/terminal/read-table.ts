@@ -13,7 +13,7 @@ import { readNamedText } from './read-input.ts';
 const BYTES_MAX = 4_194_304;
 const ROWS_MAX = 10_000;
 const COLUMNS_MAX = 1_000;
-/** The heading must be among this many lines. Empty lines do not count. */
+/** The heading must be within this many lines from the top. Empty lines do not count. */
 const TITLE_LINES_MAX = 20;
 const SEPARATORS = [',', ';', '\t'] as const;
 

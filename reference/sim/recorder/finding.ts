@@ -103,8 +103,8 @@ const missingText = ({ node, entry = '' }: About, events: readonly Event[]): str
 };
 
 /**
- * The finding for the first violated property, with what the node did as its headline; undefined if every property
- * held. `left` names the nodes that left permanently.
+ * The finding for a violated property or a stalled run; otherwise undefined. Of several violations, it prefers the
+ * first that a single event caused. `left` names the nodes that left permanently.
  */
 export const findingOf = (
   { verdict, violations, members }: SimulationReport,

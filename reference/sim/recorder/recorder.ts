@@ -149,7 +149,6 @@ export const createRecorder = (plan: Plan, founding: NodeLayers): Recorder => {
 
       const wrapped: Gossip = {
         ...gossip,
-        // Getters are not copied live.
         knowledge: gossip.knowledge,
         start: (now) => noting(gossip.start(now)),
         publish(now, record) {

@@ -233,7 +233,7 @@ const isFrozen = ({ frozenVoters }: Candidate): boolean => frozenVoters !== unde
 const votesLacking = ({ frozenVoters, votes }: Candidate, theirs: Uint8Array): readonly Vote[] =>
   votersLacking(frozenVoters!, theirs).map((voter) => votes.get(voter)!);
 
-/** The same for an agent that sends only its own vote. */
+/** Like `votesLacking`, for an agent that sends only its own vote. */
 const ownVoteLacking = (
   { frozenVoters, votes }: Candidate,
   theirs: Uint8Array,

@@ -65,7 +65,7 @@ export const chanceOf = (
 
 /**
  * Places Byzantine agents at equal distances, so that few of them lead one after another. Silent ones are followers.
- * Every other attack needs a leader, so agent 0 is then one of them.
+ * Every other attack needs a leader, so agent 0 is then Byzantine.
  */
 export const spreadLiars = (agents: number, count: number, lie: AlgorithmLie): Liar[] =>
   Array.from({ length: count }, (_, index) => ({

@@ -56,7 +56,7 @@ interface Disk {
   committed?: Certificate;
 }
 
-/** The rules that protect a decision when the leader changes. A canary replaces one of them. */
+/** The rules that protect a decision when the leader changes. A canary (a planted bug) replaces one of them. */
 export interface HotStuffRules {
   /** Whether a leader extends the offered certificate instead of the best one so far (the paper's highQC). */
   isHigher(offered: Certificate, best: Certificate): boolean;

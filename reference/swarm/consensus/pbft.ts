@@ -77,7 +77,7 @@ interface Disk {
   committed?: Certificate;
 }
 
-/** The rules that protect a decision when the leader changes. A canary replaces one of them. */
+/** The rules that protect a decision when the leader changes. A canary (a planted bug) replaces one of them. */
 export interface PbftRules {
   /** The request that a new view must propose, because an earlier view may have committed it (4.4). */
   carriedOver(changes: readonly ViewChange[]): ClientRequest | undefined;

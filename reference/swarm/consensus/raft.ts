@@ -42,7 +42,7 @@ interface Disk {
   readonly log: Entry[];
 }
 
-/** The rules that protect a decision when the leader changes. A canary replaces one of them. */
+/** The rules that protect a decision when the leader changes. A canary (a planted bug) replaces one of them. */
 export interface RaftRules {
   /** The election restriction (5.4.1): whether a voter may elect a candidate whose log ends there. */
   isUpToDate(candidate: Position, voter: Position): boolean;

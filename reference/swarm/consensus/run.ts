@@ -78,7 +78,7 @@ export interface ConsensusRun {
   readonly traceHash: string;
 }
 
-/** Why the algorithm does not promise progress with these liars. Undefined if it does. */
+/** Why the algorithm does not promise progress with these Byzantine agents ("liars"); undefined if it does. */
 export const excuseOf = ({
   algorithm,
   agents,
@@ -92,7 +92,7 @@ export const excuseOf = ({
   return !replacesLeader && liars.some(({ agent }) => agent === 0) ? 'faulty-writer' : undefined;
 };
 
-/** Whether the run broke a law that the algorithm promises with these liars. */
+/** Whether the run violated a property that the algorithm promises with these Byzantine agents. */
 export const breaksPromise = (options: RunOptions, { violation }: ConsensusRun): boolean => {
   if (violation === undefined) return false;
   const excuse = excuseOf(options);

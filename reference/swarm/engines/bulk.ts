@@ -58,7 +58,7 @@ export interface BulkRun {
   traceHash(): string;
 }
 
-/** The number of a level's members that contact a peer. It is the same in every round. */
+/** The number of members that contact a peer in one level of the hierarchy. It is the same in every round. */
 const callersIn = ({ members, groupStarts }: Level, stamps: Uint8Array): number => {
   let callers = 0;
   for (let group = 0; group + 1 < groupStarts.length; group++) {

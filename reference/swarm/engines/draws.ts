@@ -80,8 +80,8 @@ export function* contactsOf(
 }
 
 /**
- * Chooses `count` agents other than `spared`, in ascending order (Knuth, selection sampling). This picks the silent or
- * Byzantine agents. It uses its own stream of the seed, apart from those of the rounds.
+ * Chooses `count` agents other than `spared`, in ascending order (Knuth, selection sampling), for example the silent or
+ * Byzantine ones. It uses its own stream of the seed, apart from those of the rounds.
  */
 export const chosenAgents = (
   agents: number,

@@ -1,6 +1,6 @@
 /**
- * The message engine of the swarm simulator: up to about a thousand agents, some of them Byzantine, exchange real
- * messages with real signatures. A run is a pure function of its options.
+ * The message engine of the swarm simulator: up to 2 000 agents, some of them Byzantine, exchange real messages with
+ * real signatures. A run is a pure function of its options.
  *
  * Rounds are strictly synchronous: all agents begin a round before its first contact, and send only what they knew at
  * that time. An engine that let them pass on what they learn during the round would converge up to a third faster than

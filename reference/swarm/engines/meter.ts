@@ -30,8 +30,8 @@ export interface Meter {
   /** Reports the load of the agents. Call it after the last round. */
   finish(): void;
   /**
-   * The hash of the run, in 64 hex digits. Two runs have the same one if and only if they went alike, agent by agent
-   * and round by round.
+   * The hash of the run, in 64 hex digits. It covers the options and, for each round, the state of every correct agent
+   * and the counts of contacts, messages and bytes.
    */
   traceHash(): string;
 }

@@ -16,7 +16,10 @@ export interface SwarmRun {
   readonly held: readonly Standing[];
   /** Whether no two correct agents accepted different states of one version. */
   readonly isSafe: boolean;
-  /** Whether all correct agents accepted the writer's proposal. That is not promised for a Byzantine writer. */
+  /**
+   * Whether all correct agents accepted the writer's proposal. It is false if the writer is Byzantine, because liveness
+   * is not promised then.
+   */
   readonly isLive: boolean;
   /** One proof for each agent that equivocated, sorted by the agent's number. */
   readonly evidence: readonly Equivocation[];

@@ -53,7 +53,7 @@ export const createStage = (options: MessageOptions, telemetry: SwarmTelemetry):
   const voters = committee ?? numbers;
   const quorum = quorumOf(voters.length);
   const proposal = isLiar.has(writer) ? undefined : proposalAfter(start, keys);
-  // If the writer is Byzantine, the holders begin with the first of its two states.
+  // If the writer is Byzantine, the holders begin with the first of its states.
   const held = proposal ?? pairOf(keys, start, adversary?.valueSeed)[0];
   const holders = new Set([writer, ...(options.holders ?? [])]);
   const drops = new Map<Drop, number>();

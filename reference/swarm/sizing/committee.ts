@@ -4,8 +4,9 @@
  *
  * Deterministic agreement among a million agents, of which a third are Byzantine, takes more than (f / 2)^2 messages,
  * 2.8 * 10^10 (Dolev and Reischuk, 1985). A sample that is drawn after the Byzantine agents are fixed is as good as the
- * whole swarm, unless it has more of them than its quorum tolerates. That probability is computed here exactly. The
- * price is a safety margin: if their share is near a third, no size is safe, and from 0.30 on no committee is offered.
+ * whole swarm, unless it has more of them than its quorum tolerates. The probability of such a sample is computed here
+ * exactly. The price is a safety margin: if nearly a third of the swarm is Byzantine, no size is safe, and from a share
+ * of 0.30 on no committee is offered.
  */
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import type { AgentNumber } from '#contracts/swarm.ts';
@@ -28,7 +29,7 @@ const logChoose = (total: number, count: number): number => {
   return sum;
 };
 
-/** The most Byzantine members that a committee tolerates: floor((members - 1) / 3), as in the contract. */
+/** The most Byzantine members that a committee tolerates: floor((members - 1) / 3), as in `contracts/swarm.ts`. */
 const faultsMaxOf = (members: number): number => Math.floor((members - 1) / 3);
 
 /**

@@ -59,8 +59,8 @@ export const expectedShares = ({ agents, fanOut, silentShare }: Spreading): read
 export const expectedRounds = (spreading: Spreading): number => expectedShares(spreading).length;
 
 /**
- * A closed formula for people to read: the rounds without silent agents, within one round of the recurrence (Karp et
- * al., 2000, for fan-out 1).
+ * A closed formula for the rounds without silent agents (Karp et al., 2000, for fan-out 1). Rounded, it is within one
+ * round of `expectedRounds`.
  */
 export const closedFormRounds = (agents: number, fanOut: number): number =>
   Math.log(agents) / Math.log(2 * fanOut + 1) + Math.log(Math.log(agents)) / Math.log(fanOut + 1);

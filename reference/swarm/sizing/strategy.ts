@@ -51,8 +51,8 @@ export interface Cost extends Work, Electorate {
 
 export interface Candidate extends Cost {
   /**
-   * `unsafe` means that it does not tolerate Byzantine agents, and `needless` that it pays for them although there are
-   * none.
+   * `unsafe` means that the algorithm does not tolerate Byzantine agents, and `needless` that it pays for tolerating
+   * them although there are none.
    */
   readonly fit: 'fits' | 'too-slow' | 'too-many-messages' | 'unsafe' | 'needless';
 }
