@@ -48,8 +48,8 @@ export interface NodeOptions extends KeyOptions {
   /** The addresses to dial, as `host:port`. For WebTransport, the form is `host:port/hash`. */
   readonly peers?: readonly string[] | undefined;
   /**
-   * Asks the stewards to admit this node's key under this name, unless it is already a member. Give a steward the key's
-   * fingerprint, which is in the field `newcomer` of `network.status`.
+   * Asks the stewards (the members who decide on admissions) to admit this node's key under this name, unless it is
+   * already a member. Give a steward the key's fingerprint, which is in the field `newcomer` of `network.status`.
    */
   readonly wishedName?: string | undefined;
   /**

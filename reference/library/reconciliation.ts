@@ -28,9 +28,7 @@ interface Question {
 
 /** The answer to a Question. */
 interface Answer {
-  /**
-   * The ids that the asker lacks, sorted. If there are `IDS_MAX`, which is the most, the asker asks for the next ones.
-   */
+  /** The ids that the asker lacks, sorted, at most `IDS_MAX`. If the list is full, the asker asks for the next ones. */
   readonly ids: readonly string[];
   /** Ranges in which the sets differ. The asker asks about these next. */
   readonly differing: readonly string[];

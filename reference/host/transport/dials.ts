@@ -2,7 +2,7 @@
  * Manages the dials in progress for both transports, so that each dial gets exactly one result within its timeout.
  *
  * Several events can end a dial: the result of the attempt, the deadline, or the closing of the transport. The first
- * one counts. A link that opens after it is closed.
+ * one counts. If the attempt opens a link later, that link is closed.
  */
 import { messageOf } from '#contracts/faults.ts';
 import type { Did } from '#contracts/identifiers.ts';

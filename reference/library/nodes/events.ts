@@ -2,9 +2,9 @@
 import type { RecordId } from '#contracts/identifiers.ts';
 
 /**
- * An event of a node. It is reported after the change is durable there. People have their names from `network.json`.
- * The node also has other events, for the commands of the kit, and a later release may add some here: ignore those that
- * you do not know.
+ * An event of a node. It is reported after the change is durable on that node. People have their names from
+ * `network.json`. The node also has other events, for the commands of the kit, and a later release may add some here:
+ * ignore those that you do not know.
  */
 export type NodeEvent =
   | { event: 'connected' | 'disconnected'; peer: string }

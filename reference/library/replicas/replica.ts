@@ -91,8 +91,8 @@ export interface Replica {
    * because the new record would be a fork. In a ledger, it also throws an Error after a fork of your own, because no
    * new payment would count.
    *
-   * If `deliver` throws during this call, the record is signed, and is in `records()`. It is delivered and sent later,
-   * so do not publish it again. While a record waits for `deliver`, no other is signed.
+   * If `deliver` throws for the new record, that record is signed, and is in `records()`. It is delivered and sent
+   * later, so do not publish it again. While `deliver` keeps throwing for an earlier record, no new one is signed.
    */
   publish<Kind extends RecordKind>(
     kind: Kind,

@@ -119,7 +119,7 @@ const lineView = (node: Node, { account, debit, credit }: EntryLine, decimals: n
 const agreementOf = (node: Node, given: Json) => {
   const read = readAgreement(given, node.isDid);
   if (!read.ok) return read;
-  // Other nodes read the same document, so the name must be exact: a singular does not match its plural here.
+  // Other nodes read the same document, so a singular such as `hour` does not match the currency `hours` here.
   const currency = currencyOf(node, read.value.currency, currencyNamed);
   return currency.ok
     ? ({ ok: true, value: { contract: read.value, ...currency.value } } as const)

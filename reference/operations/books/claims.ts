@@ -32,8 +32,8 @@ export const claimedBy = (record: Json): Claimed => {
 };
 
 /**
- * The topics that balances follow from, in the order of an export. The council is first, because entries name
- * certificates.
+ * The topics that balances follow from, in the order of an export. The council's topic is first, because ledger entries
+ * refer to its certificates.
  */
 export const topicsOfBooks = (currencies: Pick<Genesis, 'currencies'>['currencies']): Topic[] => [
   COUNCIL_TOPIC,

@@ -14,8 +14,8 @@ import { brief, noteOf } from '../shared/phrases.ts';
 import { labelOf, nameIn, typedName, type Finding } from './findings.ts';
 
 /**
- * Follows the waiting ancestors of `record` to the end. Returns that waiting record, and the parent that it lacks, if
- * any.
+ * Follows the waiting ancestors of `record` to the end. Returns the last waiting record, and the parent that it lacks,
+ * if any.
  */
 const rootOf = (
   replica: Replica,
@@ -41,8 +41,8 @@ export const waitingFinding = (node: Node, replica: Replica, record: SignedRecor
   }
   const isPrevious = parent === previous;
   const lacked = isPrevious ? labelOf(node, { author, sequence: sequence - 1 }) : brief(parent);
-  // A sequence number can be looked up in the vectors of peers. It is usable only if this node has no other branch with
-  // it.
+  // A sequence number can be looked up in the vectors of peers. It identifies the missing record only if this node has
+  // no record of another branch with that number.
   const isUnique = isPrevious && (replica.knowledge.clock().get(author) ?? 0) < sequence - 1;
   // The author is the peer to ask, because an author stores all parents of their own record.
   const source = author === node.did ? '' : `${typedName(node, author)} `;

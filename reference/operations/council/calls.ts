@@ -31,7 +31,10 @@ export const createCalls = (node: Node): (() => readonly string[]) => {
   };
 };
 
-/** If the stewards vote directly, each has one vote for a number, and a new proposal uses it up. */
+/**
+ * Refuses a new proposal while another waits for this steward's vote, if the stewards vote directly. Each then has only
+ * one vote for a certificate number, and a new proposal uses it up.
+ */
 export const voteWanted = (node: Node): Refused<'vote_wanted'> | undefined => {
   const [first] = waitingHere(node);
   if (!first || node.council.view().ordering.mode !== 'direct') return undefined;

@@ -20,7 +20,7 @@ import { replaceWish } from './replacements.ts';
 export const wish = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('checkpoint'),
-    /** An added currency. The founding ones have one checkpoint. */
+    /** A currency that was added after the founding. The founding currencies share one checkpoint. */
     currency,
     deciding: z.array(idPrefix).max(64).optional(),
     anyway: z.boolean().optional(),
@@ -53,7 +53,10 @@ export const wish = z.discriminatedUnion('kind', [
   newcomersWish,
   currencyWish,
 ]);
-/** The requests that need a single decision. The others need a notice, which further decisions follow. */
+/**
+ * The requests that need a single decision. The others begin with a notice (a decision about a new name, currency or
+ * key), and further decisions follow it.
+ */
 type Wish = Exclude<
   z.infer<typeof wish>,
   { readonly kind: 'replace' | 'member' | 'members' | 'newcomers' | 'currency' }

@@ -117,7 +117,10 @@ const stewardsGist = (
   ].join('; ');
 };
 
-/** What a decision is about. Notices, and decisions about an added currency, are rulings in their form only. */
+/**
+ * The subject of a decision. Notices (about a new name, currency or key) and decisions about an added currency are
+ * rulings only in their form.
+ */
 export const subjectOf = (node: Node, decision: Decision): string => {
   const carried = node.decisions.carriedBy(decision);
   if (carried) return carried.kind;

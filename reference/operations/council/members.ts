@@ -88,7 +88,10 @@ const otherCurrencies = (node: Node, lent: string, claims: readonly Claim[]): re
       claims.some(({ account }) => node.credit(ledgerTopic(name), account).limit === 0n),
     );
 
-/** Proposes names for these accounts: as many as a notice has room for, or all if one steward decides. */
+/**
+ * Proposes names for these accounts: as many as fit in one notice (the decision that carries them), or all if one
+ * steward decides.
+ */
 export const nameMembers = async (
   node: Node,
   asked: z.infer<typeof memberWish> | z.infer<typeof membersWish>,

@@ -31,8 +31,8 @@ import {
 } from './votes.ts';
 
 /**
- * With several stewards, a steward's node must be running, because it may sign only what is consistent with its records
- * that the others store.
+ * With several stewards, a steward's node must be running: a new signature must not contradict its earlier records,
+ * which the others may store.
  */
 const needsOthers = (node: Node) => {
   const { isSteward, office } = node.council.view();
@@ -57,7 +57,8 @@ const propose = async (node: Node, asked: z.infer<typeof wish>) => {
   const isChoice = asked.kind === 'checkpoint' && (asked.deciding ?? []).length > 0;
   const proposed = await node.council.propose(decision.value);
   if (!proposed.ok) return withNames(node, proposed);
-  // A running node votes for a plain checkpoint in its turn. All else is a vote of the person who proposes it.
+  // A running node votes for a checkpoint that decides no fork later, in its turn. Any other proposal gets the
+  // proposer's vote at once.
   const byHand = asked.kind !== 'checkpoint' || isChoice || node.address === undefined;
   const voted = byHand ? await node.council.vote(proposed.value) : undefined;
   const movedBalances =
@@ -190,7 +191,7 @@ export const councilMethods = {
     ok(waitingList(node)),
   ),
   'council.propose': change('proposes the next certificate', wish, async (node, asked) => {
-    // Other refusals keep their DIDs, because they repeat a DID that was typed.
+    // Only the refusal `not_a_steward` gets names, because the others repeat a DID that was typed.
     const answer = await propose(node, asked);
     return !answer.ok && answer.status === 'not_a_steward' ? withNames(node, answer) : answer;
   }),

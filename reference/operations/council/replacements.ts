@@ -128,7 +128,7 @@ export const oldKeyIn = (node: Node, decision: Decision): string | undefined => 
 
 /**
  * Refuses a list of stewards that overrules an open replacement by removing its supporters, because the key may really
- * be lost.
+ * be lost. With `anyway`, the callers skip this check.
  */
 export const unconfirmedList = (
   node: Node,

@@ -73,7 +73,10 @@ const unnamedIn = ({ grants, names }: Genesis): readonly Did[] => {
   return [...new Set(grants.map(({ account }) => account))].filter((did) => !named.has(did));
 };
 
-/** Stewards whose vote an open proposal lacks. A direct vote for any proposal is the steward's only one. */
+/**
+ * The stewards whose vote is missing for an open proposal. In the mode `direct`, a steward has only one vote for a
+ * certificate number, so a vote for any proposal uses it up.
+ */
 const missingVotes = (node: Node, { office, open, ordering }: CouncilView): readonly string[] => {
   const isSpent = (steward: Did): boolean =>
     ordering.earlier.includes(steward) && ordering.tied.some((each) => each.steward === steward);
@@ -116,8 +119,9 @@ const orderingView = (node: Node, { ordering }: CouncilView) => ({
 });
 
 /**
- * This steward's proposals that were passed over, and that nobody has decided or proposed again. Checkpoints are left
- * out, because they are proposed routinely.
+ * This steward's recent proposals that were passed over, and that nobody has decided or proposed again. The steward is
+ * advised to repeat them. Checkpoints are left out: they may come from a daily job, or from the node itself when a key
+ * is replaced.
  */
 const notChosen = (node: Node, { passedOver, open }: CouncilView): readonly string[] => {
   const own = passedOver
@@ -175,7 +179,9 @@ export const status = (node: Node) => {
     suspended: view.suspended.map((each) => undecidedView(node, each)),
     ordering: orderingView(node, view),
     replacements: council.replacements().map((each) => replacementView(node, each)),
-    /** What notices promised and stewards have not certified. */
+    /**
+     * The grants that a notice (a decision about a new name, currency or key) has promised, and that are not certified.
+     */
     promised: council.promised().map((decision) => gist(node, decision)),
     /** Founding members without a name. */
     unnamed: unnamedIn(genesis),

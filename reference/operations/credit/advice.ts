@@ -30,7 +30,10 @@ export const shortfallText = (shortfall: Shortfall, isSteward: boolean): string 
   return `${amount} ${unitText(shortfall)} short of credit, because the credit check ignores ${cause}. ${cure}`;
 };
 
-/** The most unmoved payments that are listed for one key, because a thief can sign any number of them. */
+/**
+ * The most unmoved payments (see `unmoved.ts`) that are listed for one replaced key, because a thief can sign any
+ * number of them.
+ */
 const UNMOVED_SHOWN_MAX = 20;
 
 /** For each replaced key: a line for each unmoved payment, and then what to do. */

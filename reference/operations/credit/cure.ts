@@ -69,7 +69,10 @@ const shifted = (cover: Cover, gap: Gap): Terms => {
   };
 };
 
-/** The gap at the time of a lease. Clocks can be wrong, so a lease that is exactly a cure counts as one at any date. */
+/**
+ * The gap at the time of a lease (a grant with its date). Clocks can be wrong, so a lease that is exactly a cure counts
+ * as one at any date.
+ */
 const gapAt = (lease: Lease, byDate: readonly GapChange[], earlier: readonly Cover[]): Gap => {
   let [gap, dated] = [NO_GAP, NO_GAP];
   const later = new Map<bigint, Gap>();

@@ -56,8 +56,8 @@ const checkpointWith = (node: Node, ids: ReadonlySet<RecordId>): number =>
   }) + 1;
 
 /**
- * The changes that one forked key causes. From its first fork on, verdicts count only the entry with the smallest id,
- * while balances count the chosen branch.
+ * The changes that one forked key causes. From its first fork on, verdicts count only one entry: the conflicting one
+ * with the smallest id. Balances count the chosen branch.
  */
 const changesBy = (node: Node, key: ForkedKey): readonly CausedChange[] => {
   const { records, decided } = key.forks[0]!;

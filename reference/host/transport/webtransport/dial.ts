@@ -158,7 +158,10 @@ const connect = async (
   }
 };
 
-/** The dialling half of a transport. The DID that is expected is proven by the Hello, not here. */
+/**
+ * The dialling half of a transport. The expected DID is not checked here: the Hello (the nodes' own handshake) proves
+ * it.
+ */
 export const createDialler = (context: WebTransportContext): Dials =>
   createDials({
     dialTimeoutMs: context.settings.dialTimeoutMs,
