@@ -34,7 +34,7 @@ export interface Entry {
   readonly id: string;
   /** The ids of its parents. A node can store it only if it has all of them. */
   readonly links: readonly string[];
-  /** Its size in a message, in bytes. */
+  /** The entry's size in a message, in bytes. */
   readonly bytes: number;
 }
 

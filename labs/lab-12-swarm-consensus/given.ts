@@ -17,7 +17,7 @@ export interface Vote {
  * The states and votes that one agent has received for the next version. The object is frozen, so you cannot change it.
  */
 export interface Memory {
-  /** At most two states, oldest first. Each has a correct hash and the signature of the writer. */
+  /** The states that the agent keeps: at most two, oldest first. Each has a correct hash and the writer's signature. */
   readonly states: readonly StateId[];
   /**
    * The votes in the order of their arrival, including this agent's own. Each is by a member and for one of `states`,

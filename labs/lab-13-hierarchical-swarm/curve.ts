@@ -115,7 +115,7 @@ const tableOf = (rows: readonly Row[], key: keyof Design, own: Design): readonly
   ...rows.map((row) => rowText(row, key, own)),
 ];
 
-/** Both lines as a picture. */
+/** Formats the curve as two tables: by the number of super-peers, and by the size of a group. */
 export const curveLines = ({ byAmbassadors, bySize }: Curve, own: Row): readonly string[] => [
   'Each row has the rounds, the cross-site contacts of an agent, and the largest group. @ is yours, | is the limit, and x in place of o fails 13.5.',
   `Groups of ${grouped(own.size)}, by super-peers:`,

@@ -16,7 +16,7 @@ import { farIn, membersIn, SILENT_SHARE, siteOf, type Levels } from './swarm.ts'
 
 const [MEMBERS_MAX, GROUPS_MAX, LEVELS_SHOWN] = [10, 3, 6];
 
-/** Up to `max` items in their order. Those with a higher priority are kept first. */
+/** Selects up to `max` items, and keeps their order. Items with a higher priority are selected first. */
 const someOf = <Item>(
   items: readonly Item[],
   max: number,
@@ -106,7 +106,7 @@ interface View {
   readonly details?: (group: Group, superPeers: number) => Pick<Box, 'lines' | 'tone'>;
 }
 
-/** For each level, the groups to draw: the marked one, and those that share members with drawn ones. */
+/** Selects the groups to draw on each level: the marked one, and those that share members with drawn ones. */
 const shownIn = (levels: Levels, { mark, agent }: View): Levels => {
   const marked = new Set(mark?.group);
   let below = new Set<number>();

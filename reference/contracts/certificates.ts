@@ -177,7 +177,7 @@ export interface Replacement extends Replaced {
 export interface OpenReplacement extends Replaced {
   /** The id of the proposal. */
   readonly id: RecordId;
-  /** Its proposer, and the stewards who approve it. */
+  /** The proposer of the replacement, and the stewards who approve it. */
   readonly supporters: readonly Did[];
   /**
    * Whether the list can be approved in spite of this replacement. That needs all three conditions:

@@ -246,7 +246,7 @@ export type NodeEvent =
 
 /** A topic as operators see it: its policy, and counts of its records. */
 export interface TopicView extends TopicPolicy {
-  /** For a private topic: the node that decides who may read it. Topics of different openers may have the same name. */
+  /** The node that decides who may read a private topic. Topics of different openers may have the same name. */
   readonly opener?: Did;
   /** The connected readers whose program is too old for private topics. */
   readonly outdated?: readonly Did[];

@@ -7,7 +7,7 @@ import { join, posix } from 'node:path';
 import { allLabs, type Lab } from '#labs/catalog.ts';
 
 export interface Page {
-  /** Its file, from the root of the kit. Its links are relative to this path. */
+  /** The page's file, as a path from the root of the kit. The page's links are relative to this path. */
   readonly path: string;
   /** The text of the page, as Markdown. */
   readonly text: string;

@@ -16,7 +16,7 @@ export interface Sheet extends Place {
    * headings.
    */
   readonly body: string;
-  /** Its Content Security Policy. */
+  /** The page's Content Security Policy. */
   readonly policy?: string;
 }
 

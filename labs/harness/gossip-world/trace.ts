@@ -77,7 +77,7 @@ export const nonceText = (nonce: string | undefined): string => `${nonce?.slice(
 
 const GAP: TraceLine = { text: '...' };
 
-/** At most TRACE_MAX lines: some of the first, the last four, and the one at the index `kept`. */
+/** Shortens a trace to at most TRACE_MAX lines: some of the first, the last four, and the one at the index `kept`. */
 const shortened = (lines: readonly TraceLine[], kept: number): readonly TraceLine[] => {
   if (lines.length <= TRACE_MAX) return lines;
   const tail = lines.length - 4;

@@ -30,7 +30,7 @@ export interface RandomRun {
   readonly cluster: string;
   readonly faults: readonly ProtocolFault[];
   readonly seed: number;
-  /** Its number in the search. */
+  /** The number of this run in the search. */
   readonly run: number;
 }
 

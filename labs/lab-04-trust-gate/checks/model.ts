@@ -39,7 +39,7 @@ interface History {
   lower: number;
   /** The bucket of its present class. */
   only: Count;
-  /** For each class, the admitted messages. */
+  /** The admitted messages of each trust class. */
   admitted: readonly Count[];
   /** For each class, a count of all messages since the last pause, or undefined once they have exceeded its rate. */
   sent: readonly (Count | undefined)[];

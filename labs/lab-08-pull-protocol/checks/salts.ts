@@ -27,10 +27,10 @@ const SALTS = 30;
 const FIRST_SALT = '-Az09_bY-_w';
 
 interface Seen {
-  /** For each call: the salt that `fill` got, and the one in its filter. */
+  /** The salts of each call: the one that `fill` got, and the one in its filter. */
   readonly salts: readonly (readonly [given: string, used: string])[];
   readonly followed: number;
-  /** For each call: how many of the followed ids were false positives of all filters so far. */
+  /** The number of followed ids that were false positives of all filters so far, after each call. */
   readonly hidden: readonly number[];
   /** An id that is a false positive of every filter. */
   readonly always?: string;

@@ -25,7 +25,7 @@ import { createOutbox } from './outbox.ts';
 
 /** One bidirectional stream. Only one read and one write may be in progress at a time. */
 export interface ByteStream {
-  /** Up to `bytesMax` bytes; null at the clean end of the stream; rejects when the connection ends. */
+  /** Reads up to `bytesMax` bytes. Returns null at the clean end of the stream. Rejects when the connection ends. */
   read(bytesMax: number): Promise<Uint8Array | null>;
   /** Resolves when flow control took all of it; the array may be used again then. */
   write(bytes: Uint8Array): Promise<void>;

@@ -17,7 +17,7 @@ export interface Links {
   readonly parents: readonly RecordId[];
   /** The lower bound for the next timestamp: that of `previous` in a topic that keeps all records, and otherwise 0. */
   readonly previousTimestamp: number;
-  /** In a topic that deletes old records: the sequence number from which this node can send all its own records. */
+  /** The sequence number from which this node can send all its own records, in a topic that deletes old records. */
   readonly floor?: number;
 }
 

@@ -36,7 +36,7 @@ export type Newest = (count: number, among?: readonly RecordId[]) => readonly Bo
 export const createNewest = (node: Node, topic: Topic): Newest => {
   /** The records that the current search and the one before it have read. */
   let [current, earlier] = [new Map<RecordId, Dated>(), new Map<RecordId, Dated>()];
-  /** For each record with a date in the future: the date of the newest record that it cites. */
+  /** Maps each record with a date in the future to the date of the newest record that it cites. */
   const estimates = new Map<RecordId, number>();
 
   const read = (id: RecordId): Dated => {

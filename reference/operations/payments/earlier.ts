@@ -7,7 +7,7 @@ import { isCounting } from './journal.ts';
 export interface Earlier {
   readonly id: RecordId;
   readonly timestamp: number;
-  /** Its currency, payee and amount as one text. */
+  /** The payment's currency, payee and amount as one text. */
   readonly transfer: string;
   /** The memo, or '' if the payment has none. */
   readonly memo: string;

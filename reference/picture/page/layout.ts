@@ -9,7 +9,7 @@ export interface Lane {
 
 /** A row of the drawing: one moment, or several that happen at nodes without a lane. */
 export interface DrawingRow {
-  /** Its index among the rows. */
+  /** The index of this row in the drawing. */
   readonly place: number;
   readonly first: number;
   readonly last: number;

@@ -15,7 +15,7 @@ export const changing = (
   change: (effects: readonly Effect[]) => readonly Effect[],
 ): Gossip => ({
   ...gossip,
-  // A spread copies only the current value of a getter.
+  // The spread omits `knowledge` if it is a getter of a class.
   knowledge: gossip.knowledge,
   start: (now) => change(gossip.start(now)),
   publish: (now, record) => change(gossip.publish(now, record)),

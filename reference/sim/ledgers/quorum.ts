@@ -56,7 +56,7 @@ const votesFor = ({ transfer, choices }: Ballot): number =>
 
 const createReplica = ({ nodes, votesMin, send, after }: ReplicaOptions) => {
   const balances = new Map<string, number>();
-  /** By slot: the payment that has this node's vote. */
+  /** Maps each slot to the payment that has this node's vote. */
   const voted = new Map<string, number>();
   /** The slots that have a certificate, each with the nodes that are known to hold it. */
   const certified = new Map<string, Set<number>>();

@@ -156,7 +156,7 @@ const startServer = (
  * @param load Called at each start of a server.
  */
 export const createRaftLedger = (setup: Setup, load: () => RaftProgram): Ledger => {
-  /** By client: how many commands it has sent. */
+  /** The number of commands that each client has sent. */
   const serials = new Map<string, number>();
   /** The name of each payment's command, by the id of the payment. */
   const names = new Map<number, string>();

@@ -26,7 +26,7 @@ export interface PaymentReport extends Omit<Attempt, 'node' | 'submittedAtMs'> {
   readonly node: string;
   /** It was asked for during the partition, and had no answer when the partition ended. */
   readonly waited: boolean;
-  /** Only in the quorum ledger: the votes that its node has collected for it. */
+  /** The votes that `node` has collected for the payment. Only the quorum ledger has votes. */
   readonly votes?: number;
 }
 

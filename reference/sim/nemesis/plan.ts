@@ -149,7 +149,7 @@ export interface Plan {
   readonly liars: number;
   /** How many of the last nodes are not founders, and run only after they have joined. The default is 0. */
   readonly newcomers?: number;
-  /** For each node, the nodes that it dials. By default it dials all. Every node also dials the liars. */
+  /** The nodes that each node dials. By default a node dials all others. Every node also dials the Byzantine nodes. */
   readonly peers?: readonly (readonly number[])[];
   /** By default the first node is the only steward, and the laws of the council are not checked. */
   readonly council?: CouncilPlan;

@@ -149,6 +149,7 @@ export const createRecorder = (plan: Plan, founding: NodeLayers): Recorder => {
 
       const wrapped: Gossip = {
         ...gossip,
+        // The spread omits `knowledge` if it is a getter of a class.
         knowledge: gossip.knowledge,
         start: (now) => noting(gossip.start(now)),
         publish(now, record) {

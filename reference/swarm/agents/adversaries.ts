@@ -136,7 +136,7 @@ const createLiar = ({ start }: LiarContext, { show, calls, overheard }: Script):
   };
 };
 
-/** Neither asks nor answers. */
+/** Makes a faulty agent that sends no request and no answer. */
 const createSilent = (scene: LiarContext): Liar => createLiar(scene, { show: () => undefined });
 
 /**

@@ -18,7 +18,7 @@ export interface SwarmWorld {
   areaOf(agent: AgentNumber): number;
   /** The time of one message, in whole milliseconds. It is the same in both directions. */
   delayMs(from: AgentNumber, to: AgentNumber): number;
-  /** Up to `count` other agents, the nearest first. */
+  /** Returns up to `count` other agents, the nearest first. */
   nearest(agent: AgentNumber, count: number): readonly AgentNumber[];
 }
 

@@ -98,7 +98,7 @@ const privateAmong = (files: readonly string[]): readonly string[] => {
   return files.filter((file) => PRIVATE.test(file) || isOfReport(file));
 };
 
-/** Those of these files that a teacher has copied from an exam. */
+/** Returns the files among `files` that a teacher has copied from an exam. */
 const examsAmong = (root: string, files: readonly string[]): readonly string[] =>
   files.filter(
     (file) => statSync(join(root, file)).isFile() && isOfExam(readFileSync(join(root, file))),

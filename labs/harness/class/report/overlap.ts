@@ -22,7 +22,7 @@ const EDITED_GRAMS = 3 * GRAM_LENGTH;
 /** A shorter statement, such as `return x`, is in every program, whether the stub has it or not. */
 const GIVEN_MIN = 10;
 
-/** These pieces, and all pieces inside them. */
+/** Returns the given pieces, and all pieces inside them. */
 export const withInner = (pieces: readonly Piece[]): readonly Piece[] =>
   pieces.flatMap((piece) => [piece, ...withInner(piece.inner)]);
 

@@ -25,7 +25,7 @@ export interface Sources {
 
 /** A correct program of the kit. */
 export interface KitProgram extends Sources {
-  /** Its name in the report: `solution`, `reference` or `correct program "NAME"`. */
+  /** The name of the program in the report: `solution`, `reference` or `correct program "NAME"`. */
   readonly name: string;
 }
 

@@ -23,7 +23,7 @@ export interface Upload {
   readonly path: string;
   /** The name that the student gave it, without what the platform has added. */
   readonly name: string;
-  /** Its files that could not be unpacked from the download. The path '' means the upload itself. */
+  /** The upload's files that could not be unpacked from the download. The path '' means the upload itself. */
   readonly skipped?: readonly Entry[];
   /** The files of a commit, which are opened in place of the folder. */
   readonly entries?: readonly Entry[];

@@ -27,7 +27,7 @@ export interface TakenFiles extends Pick<Submission, 'files' | 'notes'> {
    * among the notes.
    */
   readonly doubtsOf: (lab: Lab) => readonly string[];
-  /** Those of the notes that say how a lab's files were taken. */
+  /** The notes that explain how a lab's files were taken, by lab. */
   readonly labNotes?: ReadonlyMap<Lab, readonly string[]>;
   /** The files of each lab whose text is not the stub's. */
   readonly written: ReadonlyMap<Lab, readonly File[]>;

@@ -16,7 +16,7 @@ const SHOWN_CHARACTERS = 32;
 /** After such a pause, the token bucket of every class is full. */
 const REFILL_MS = 1_000;
 
-/** Both values as text. Long ones are cut to the place where they begin to differ. */
+/** Formats two values as text. Long ones are cut to the place where they begin to differ. */
 const excerpts = (...values: readonly [unknown, unknown]): readonly string[] => {
   const [left = '', right = ''] = values.map((value) =>
     typeof value === 'string' ? value : (JSON.stringify(value) ?? 'undefined'),

@@ -97,7 +97,7 @@ export const PROMISES: Section = {
 export const BROADCAST_NOTE =
   'Gossip solves an easier problem, Byzantine reliable broadcast: it never replaces its leader, and may never decide if the leader is faulty.';
 
-/** For each row of costs: its figure, and how that is written. */
+/** The rows of costs in the comparison. Each has a figure, and a way to format it. */
 const COSTS = {
   'rounds to first': [(run) => firstDecisionOf(run)!, grouped],
   'rounds to last': [(run) => run.rounds.length, grouped],

@@ -24,7 +24,7 @@ const PAYMENTS: TableKind = {
 export interface Listed {
   readonly line: number;
   readonly cells: { readonly [Column in (typeof COLUMNS)[number]]?: string | true };
-  /** Its cells in the columns that are not read. */
+  /** The row's cells in the columns that are not read. */
   readonly unread: readonly string[];
   /**
    * The payees of lines inside its quoted cells that look like payments, as happens if a quotation mark is not closed.

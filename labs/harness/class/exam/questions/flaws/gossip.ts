@@ -31,7 +31,7 @@ interface Delivery extends Change<State> {
 const sumOf = (vector: Vector): number => vector.reduce((sum, count) => sum + count, 0);
 const merged = (a: Vector, b: Vector): Vector => a.map((count, at) => Math.max(count, b[at]!));
 
-/** By how much each counter of the timestamp exceeds that of the node. */
+/** Returns by how much each counter of the entry's timestamp exceeds the node's counter. */
 const leadsOf = ({ timestamp }: Entry, stored: Vector): Vector =>
   timestamp.map((count, at) => Math.max(0, count - stored[at]!));
 
