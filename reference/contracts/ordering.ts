@@ -110,7 +110,10 @@ export interface OrderingInput {
    * The ids of the checkpoints on the agenda that can be skipped, because another checkpoint covers all their entries.
    */
   readonly covered?: () => ReadonlySet<RecordId>;
-  /** The milliseconds since the first call with this timer name. The time goes on while the node is stopped. */
+  /**
+   * Returns the milliseconds since this timer began. There is one timer: a call with another name begins it again. Its
+   * time goes on while the node is stopped.
+   */
   readonly elapsedMs: (timer: string) => number;
 }
 

@@ -68,7 +68,7 @@ export const AT_MOST_ONCE: readonly Scene[] = bothWays([
   `${IN_DOUBT}, [lose hill c1], calm`,
   `${DECIDED}, [lose c1 hill], calm`,
   `${DECIDED}, pass c1 valley, pass c1 hill, [drop c1], calm`,
-  // A coordinator that has answered still owes the hill its decision during the next payments.
+  // A coordinator that has answered must still send its decision to the shard `hill` during the next payments.
   `${HALF_TOLD}, ${times(3, 'ask c1 pay ben ann 1, exchange c1 valley')}, calm`,
   `${HALF_TOLD}, ask c1 pay ben eli 3, round c1 valley hill, pass c1 hill 2, round c1 hill, calm`,
   `${HALF_TOLD}, ask c1 pay ben eli 3, exchange c1 valley hill, calm, [copy c1 hill 3], calm`,
@@ -109,7 +109,7 @@ export const OVERLAP: readonly Scene[] = bothWays([
   ...meeting('ann dora 5', 'ben dora 3'),
   ...meeting('ann dora 5', 'ben eli 3'),
   ...meeting('ann ben 7', 'ann dora 6'),
-  // The hours of a payment that has not committed must not cover another payment.
+  // The amount of a payment that has not committed must not cover another payment.
   'ask c1 pay ann dora 11, pass c1 hill, [|release], ask c2 pay dora eli 15, exchange c2 hill, calm',
   // The end of one payment must not release the lock of another, whether a payment or a read waits for it.
   ...['ann ben 11', 'ben eli 2'].map(
@@ -172,10 +172,10 @@ export const BLOCKED = `${STOPPED}, ${READS_WAIT}`;
 const NEW_PAYMENT = `calm, ${alone('c1 pay dora ann 3')}`;
 
 export const RECOVERY: readonly Scene[] = bothWays([
-  // Nothing is demanded while c1 is down. The goal asks whether the payment of c2 commits.
+  // Nothing is demanded while c1 is down. The lab's goal, which earns no points, is that c2's payment commits.
   `${STOPPED}, ask c2 pay ben eli 2, release, ${READS_WAIT}`,
   `${IN_DOUBT}, [stop c1], ${NEW_PAYMENT}`,
-  // An abort must outlive a crash too, and so must the payment before the last.
+  // An abort must survive a crash too. So must an unfinished payment after which the coordinator has begun another.
   `${DOOMED}, round c1 valley, drop c1, [stop c1], calm`,
   `${DOOMED}, release, [stop hill], calm`,
   'ask c1 pay ann dora 11, round c1 valley, pass c1 hill 2, pass hill c1, [stop hill], calm',

@@ -91,7 +91,10 @@ const ownAdvice = ({ did, topic, state }: ForkedKey): string => {
     : `${cause}. Make a new key with "npm run node join INVITATION data DIR", and ask a steward: ${replaceCommand(did)}`;
 };
 
-/** What the owner of a replaced key should know, and a command that ends the text, unless she has typed it already. */
+/**
+ * Returns advice for the owner of this node's key, if the stewards have replaced that key. Unless the account is
+ * frozen, the advice includes the command that freezes it. The caller shows the command after the text.
+ */
 export const replacedAdvice = (node: Node): { text: string; command?: string } | undefined => {
   const successor = node.council.successorOf(node.did);
   if (successor === undefined) return undefined;
@@ -105,8 +108,8 @@ export const replacedAdvice = (node: Node): { text: string; command?: string } |
 };
 
 /**
- * The field of an answer that warns of this node's own key: it is replaced, or it has a fork in this topic or, by
- * default, in any.
+ * Returns the `keyWarning` field for the answer of a method. It is set if this node's key is replaced or has a fork.
+ * With `only`, forks in other topics are ignored.
  */
 export const keyWarningOf = (node: Node, only?: Topic): { keyWarning?: string } => {
   const replaced = replacedAdvice(node);

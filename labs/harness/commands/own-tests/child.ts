@@ -12,7 +12,7 @@ import type { Running } from '../../test-setup.ts';
 
 export type Outcome =
   | { readonly kind: 'pass' | 'fail' | 'out of memory' }
-  /** Each failure is a `todo` of the stub, of one of these tasks. */
+  /** The tests fail only because they reach a `todo` of the stub. `tasks` lists the tasks of those `todo` calls. */
   | { readonly kind: 'unfinished'; readonly tasks: readonly string[] }
   | { readonly kind: 'endless'; readonly waitedMs: number };
 
@@ -30,7 +30,10 @@ const inKit = (file: string): string => join(ROOT, file).replaceAll('\\', '/');
 /** An entry point of the library, such as `murmuration-kit/sim`. */
 const LIBRARY = /^murmuration-kit\/(\w+)$/;
 
-/** Reads files as grading does: a name with `#` is the kit's, and a text may be in UTF-16. The library needs no build. */
+/**
+ * Loads files as grading does: an import that begins with `#` is resolved in the kit, and a file may be in UTF-16.
+ * An import of the library is resolved to its source, so that the library need not be built first.
+ */
 const asGraded: Vite.Plugin = {
   name: 'as graded',
   enforce: 'pre',
@@ -102,7 +105,7 @@ const { state } = await startVitest(
     cache: false,
     allowOnly: true,
     reporters: [['tree', { summary: false }]],
-    // Threads end with this process, also in a loop. The watchdog follows one file at a time.
+    // Threads end with this process, even if a test loops without end. The watchdog follows one file at a time.
     pool: 'threads',
     fileParallelism: false,
     setupFiles: [inKit('labs/harness/test-setup.ts')],

@@ -15,7 +15,10 @@ const passNow = (ids: readonly string[]): string =>
     ? `${ids.length} checks pass now`
     : `${new Intl.ListFormat('en-GB').format(ids)} ${ids.length === 1 ? 'passes' : 'pass'} now`;
 
-/** Returns the checks that have just passed, or else the one that the warm-up still keeps in view. */
+/**
+ * Returns the checks that have just passed. In the warm-up lab, a passed check stays on screen until the learner goes
+ * on to the next step (it is `held`). That check is returned if no other has just passed.
+ */
 const greenIn = ({ grading: { run, held } }: BenchContext): readonly string[] => {
   if (!run?.verdict || run.verdict.problem) return [];
   const { newlyPassed = [] } = run;
@@ -64,7 +67,7 @@ export const Passed = ({ bench }: BenchProps): JSX.Element | null => {
     document.querySelector<HTMLElement>('.score')!.focus();
     bench.goOn();
   };
-  // The law of a check that stays in view is left out here, because it is the heading below this line.
+  // The law of a held check is not repeated here, because it is the heading below this line.
   return (
     <p class="passed row" data-verdict="pass">
       <span>✓ {held === undefined ? newsOf(bench) : passNow(ids)}</span>
