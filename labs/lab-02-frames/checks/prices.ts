@@ -58,6 +58,11 @@ const FRAMES = 8;
 const FRAME_BYTES = 65_536;
 const DECODERS = 4;
 const MIB = 1_048_576;
+/**
+ * A measurement of all decoders can be wrong by 300 KiB, which is 75 MiB for 1 000 peers. So the feedback gives no
+ * number for a cost below this.
+ */
+const SHOWN_BYTES_MIN = 100 * MIB;
 /** What 1 000 peers that announce a frame and then stop may cost, to meet the goal. */
 const GOAL_BYTES = 128 * MIB;
 /**
@@ -302,7 +307,9 @@ export const priceCheck: Check = check<Slow, Price | null>({
       }
       // One peer costs little, and there can be many.
       const [here, there] = [yours, reference].map((bytes) =>
-        1_000 * bytes < MIB ? 'under 1 MiB' : sizeText(1_000 * bytes),
+        1_000 * bytes < SHOWN_BYTES_MIN
+          ? `under ${sizeText(SHOWN_BYTES_MIN)}`
+          : sizeText(1_000 * bytes),
       );
       const isReserved = slow.case === 'announced' && yours > slow.bodyBytes / 2;
       const why = isReserved ? '. It reserves memory for bytes that may never come' : '';

@@ -44,3 +44,13 @@ it.each(['waiting', 'idle'])('fails no %s decoder for memory that other code fre
   freeOtherMemoryLate();
   expect(priceCheck.judge(slow, priceCheck.observe({ frames: growing }, slow))).toBeUndefined();
 });
+
+it.each([
+  { yours: 70_000, shown: 'under 100 MiB' },
+  { yours: 2 ** 18, shown: '250 MiB' },
+])('shows $yours bytes for each of 1 000 peers as $shown', ({ yours, shown }) => {
+  const price = { yours, reference: 3_000, isFound: false };
+  expect(priceCheck.proves!(1, [price], [slows.at(-1)])).toContain(
+    `this code holds ${shown}, reference under 100 MiB`,
+  );
+});
