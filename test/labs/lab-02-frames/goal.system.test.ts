@@ -50,7 +50,7 @@ it.each([
   { yours: 2 ** 18, shown: '250 MiB' },
 ])('shows $yours bytes for each of 1 000 peers as $shown', ({ yours, shown }) => {
   const price = { yours, reference: 3_000, isFound: false };
-  expect(priceCheck.proves!(1, [price], [slows.at(-1)])).toContain(
+  expect(priceCheck.proves(1, [price], [slows.at(-1)])).toContain(
     `this code holds ${shown}, reference under 100 MiB`,
   );
 });
