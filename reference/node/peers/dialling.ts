@@ -29,6 +29,7 @@ const UNANSWERED_MS = 2_000;
 /** The maximum number of announced addresses of one peer. Anybody can announce more, so the oldest one is evicted. */
 const ANNOUNCED_MAX = 4;
 
+/** The parts of the node that `createDialling` needs to decide whom to dial, and to open a session. */
 export interface DiallingOptions {
   readonly self: Did;
   readonly host: Pick<Host, 'after' | 'monotonic' | 'random' | 'log' | 'transport'>;
@@ -114,6 +115,7 @@ const targetAt = (address: string, did: Did | undefined): Target => ({
   gone: false,
 });
 
+/** Makes the address list of one node. It is empty at first, and `add` schedules the first dial. */
 export const createDialling = (options: DiallingOptions): Dialling => {
   const { self, host, settings, hasDuplicateKey, isWanted, hasRoom, openSession, onUnanswered } =
     options;
