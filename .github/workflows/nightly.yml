@@ -1,4 +1,4 @@
-# What is too slow for each commit: more seeds, larger sizes, and all of CI on the oldest and the newest Node.js.
+# What is too slow for each commit: more seeds, larger sizes, and all of CI with its variants.
 name: Nightly
 
 on:
@@ -26,23 +26,19 @@ jobs:
       - name: Get Node.js
         uses: actions/setup-node@949feb2413d6458794dcd2491c4babbbce0c15c1 # v7.1.0
         with:
-          node-version: '24'
+          node-version: '26'
       - name: Install the development tools
         run: npm ci
       - name: Search
         run: npm run ${{ matrix.script }}
 
   ci:
-    name: CI on Node.js ${{ matrix.node }}
+    name: All of CI
     runs-on: ubuntu-latest
     timeout-minutes: 150
-    strategy:
-      fail-fast: false
-      matrix:
-        node: ['20', '26']
     # The system tests need Debian's packages, and the rights to make network namespaces and to mount disks.
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     steps:
       - name: Get the sources
@@ -51,8 +47,5 @@ jobs:
           persist-credentials: false
       - name: Let the tests list the files of a clone that another user owns
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # Node.js 20 comes with npm 10, which ignores `--ignore-scripts` when it packs.
-      - name: Get npm 11
-        run: npm install --global npm@11
       - name: Run CI
         run: bash .ci/run full

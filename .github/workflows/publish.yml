@@ -44,8 +44,8 @@ jobs:
       - name: Get Node.js
         uses: actions/setup-node@949feb2413d6458794dcd2491c4babbbce0c15c1 # v7.1.0
         with:
-          # Staging needs npm 11.15, which Node.js has from 24.18 on.
-          node-version: '^24.18'
+          # Staging needs npm 11.15, which the first releases of Node.js 26 lack.
+          node-version: '^26.15'
           # Another run could have put anything into a cache.
           package-manager-cache: false
       - name: Compare the tag with the version in package.json

@@ -1,4 +1,4 @@
-# The system tests and the site, in parts of .ci/run that each get a machine. nightly.yml has other versions of Node.js.
+# The system tests and the site, in parts of .ci/run that each get a machine.
 name: System tests
 
 on:
@@ -26,7 +26,7 @@ jobs:
         parts: ['system 1/4', 'system 2/4', 'system 3/4', 'system 4/4', docs]
     # The system tests need Debian's packages, and the rights to make network namespaces and to mount disks.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     steps:
       - name: Get the sources

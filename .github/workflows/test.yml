@@ -1,4 +1,4 @@
-# The quick tests and the checks, on the oldest Node.js that the kit supports and on each maintained one.
+# The quick tests and the checks, on each version of Node.js that the kit supports.
 # The quick tests also run on macOS and Windows.
 name: Tests
 
@@ -27,7 +27,7 @@ jobs:
       fail-fast: false
       matrix:
         system: [ubuntu-latest, macos-latest, windows-latest]
-        node: ['20.19', '22', '24', '26']
+        node: ['26']
     steps:
       - name: Get the sources
         uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1

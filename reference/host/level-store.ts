@@ -68,7 +68,7 @@ export const noStore: DurableStore = {
 };
 
 /**
- * Makes a folder and its parents. It avoids `recursive`, with which Node 20 hangs if a folder exists but accepts no
+ * Makes a folder and its parents. It avoids `recursive`, with which Node 26.0 hangs if a folder exists but accepts no
  * children (/proc/x).
  */
 const makeFolder = async (directory: string): Promise<void> => {

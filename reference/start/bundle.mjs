@@ -134,7 +134,7 @@ export const scriptOptions = (outdir, toRoot) =>
     sourcesContent: false,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     charset: 'utf8',
     legalComments: 'none',
     logLevel: 'silent',

@@ -28,7 +28,7 @@ const read = (file) => JSON.parse(readFileSync(join(ROOT, file), 'utf8'));
 
 const { engines, dependencies, devDependencies } = read('package.json');
 
-/** The oldest version of Node.js that runs the kit, such as `20.19`. */
+/** The oldest version of Node.js that runs the kit, such as `26`. */
 export const NODE_MIN = engines.node.replace('>=', '');
 
 /** What to do about a Node.js that is too old. */
@@ -39,8 +39,8 @@ export const NODE_ADVISED = [
 ];
 
 /**
- * @param {string} version such as `20.20.2`
- * @param {string} versionMin such as `20.19` or `21`
+ * @param {string} version such as `26.15.1`
+ * @param {string} versionMin such as `26` or `26.4`
  */
 export const isAtLeast = (version, versionMin) => {
   const [major = 0, minor = 0] = version.split('.').map(Number);
@@ -48,15 +48,8 @@ export const isAtLeast = (version, versionMin) => {
   return major > majorMin || (major === majorMin && minor >= minorMin);
 };
 
-/**
- * The oldest version that somebody with this Node.js needs. Node.js 21 has `crypto.hash` only from 21.7 on.
- *
- * @param {string} version
- */
-export const nodeMinFor = (version) => (version.startsWith('21.') ? '21.7' : NODE_MIN);
-
 /** @param {string} version of Node.js */
-export const isNewEnough = (version) => isAtLeast(version, nodeMinFor(version));
+export const isNewEnough = (version) => isAtLeast(version, NODE_MIN);
 
 /**
  * The names of the packages that are not installed.

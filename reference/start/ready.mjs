@@ -2,7 +2,7 @@
  * Explains why this computer cannot run the programs of the kit: Node.js is too old, or packages are missing. Like
  * needs.mjs, this file is written for Node.js 12.
  */
-import { isNewEnough, missingPackages, NODE_ADVISED, nodeMinFor } from './needs.mjs';
+import { isNewEnough, missingPackages, NODE_ADVISED, NODE_MIN } from './needs.mjs';
 
 /** If more packages than this are missing, a list of their names does not help. */
 const NAMED_MAX = 3;
@@ -18,7 +18,7 @@ export const obstacle = (file, install) => {
   if (!isNewEnough(node)) {
     return [
       `Node.js ${node} is too old for this kit.`,
-      `It needs Node.js ${nodeMinFor(node)} or newer.`,
+      `It needs Node.js ${NODE_MIN} or newer.`,
       ...NODE_ADVISED,
     ];
   }

@@ -43,8 +43,6 @@ const asWritten = (place, url, line, column) => {
 
 /** From now on, a map is read when a stack first needs it. */
 export const mapStacks = () => {
-  const format = Error.prepareStackTrace?.bind(Error);
-  // Early versions of Node.js 21 have no default `Error.prepareStackTrace` to wrap.
-  if (!format) process.setSourceMapsEnabled(true);
-  else Error.prepareStackTrace = (...given) => String(format(...given)).replace(PLACE, asWritten);
+  const format = Error.prepareStackTrace.bind(Error);
+  Error.prepareStackTrace = (...given) => String(format(...given)).replace(PLACE, asWritten);
 };

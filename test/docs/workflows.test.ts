@@ -30,7 +30,7 @@ it('tests and checks each push and pull request, also on the oldest Node of the 
   const { on, jobs } = workflow('test.yml');
   expect(Object.keys(on)).toEqual(['push', 'pull_request', 'workflow_call']);
   expect(commandsOf(jobs['test']!)).toEqual(expect.arrayContaining(['npm test', 'npm run check']));
-  expect(jobs['test']!.strategy?.matrix.node).toContain(/\d+\.\d+/.exec(engines.node)?.[0]);
+  expect(jobs['test']!.strategy?.matrix.node).toContain(engines.node.replace('>=', ''));
 });
 
 it.each([
@@ -53,11 +53,12 @@ it('runs every shard of the system tests for a pull request', () => {
   expect(shards).toEqual(shards.map((_, index) => `system ${index + 1}/${shards.length}`));
 });
 
-it('runs the system tests on the Node that grades a class, and every night on the oldest one', () => {
+it('runs the system tests on the Node that grades a class, and every night with their variants', () => {
   const [, major] = /node-version: '(\d+)'/.exec(textOf(`${HANDOUT}/grade.yml`)) ?? [];
   expect(parse(textOf(`${OWN}/system.yml`)).jobs.system.container.image).toMatch(`node:${major}-`);
-  const oldest = /\d+/.exec(JSON.parse(textOf('package.json')).engines.node)?.[0];
-  expect(workflow('nightly.yml').jobs['ci']!.strategy?.matrix.node).toContain(oldest);
+  const nightly = parse(textOf(`${OWN}/nightly.yml`)).jobs.ci;
+  expect(nightly.container.image).toMatch(`node:${major}-`);
+  expect(commandsOf(nightly)).toContain('bash .ci/run full');
 });
 
 it('publishes only after all tests and the installation have passed', () => {

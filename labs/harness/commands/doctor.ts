@@ -8,7 +8,7 @@ import { createSocket } from 'node:dgram';
 import { dirname, join } from 'node:path';
 import { messageOf } from '#contracts/faults.ts';
 import { systemAdvice } from '#start/system-errors.mjs';
-import { isNewEnough, nodeMinFor } from '#start/needs.mjs';
+import { isNewEnough, NODE_MIN } from '#start/needs.mjs';
 import { tryWriting } from '#start/try-writing.mjs';
 import { LABS } from '#labs/catalog.ts';
 import { shown, type Places } from '../context/places.ts';
@@ -20,14 +20,14 @@ export interface Probe {
   readonly problem?: string;
 }
 
-/** Whether a version of Node, such as `20.20.2`, is new enough. */
+/** Whether a version of Node, such as `26.15.1`, is new enough. */
 export const nodeFinding = (version: string): Probe => {
   const name = `Node ${version}`;
   return isNewEnough(version)
     ? { name }
     : {
         name,
-        problem: `the kit needs ${nodeMinFor(version)} or later: install the version marked LTS from https://nodejs.org`,
+        problem: `the kit needs ${NODE_MIN} or later: install the version marked LTS from https://nodejs.org`,
       };
 };
 

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 
-/** Returns the topmost folder that it made. It avoids the option `recursive`, with which Node 20 hangs on /proc/x. */
+/** Returns the topmost folder that it made. It avoids the option `recursive`, with which Node 26.0 hangs on /proc/x. */
 export const makeFolder = (folder: string): string | undefined => {
   if (existsSync(folder)) return undefined;
   const above = makeFolder(path.dirname(folder));

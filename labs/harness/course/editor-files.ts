@@ -54,7 +54,7 @@ export const editorFilesOf = (project: Project): { readonly [path: string]: obje
   },
   '.devcontainer/devcontainer.json': {
     name: 'Murmuration',
-    image: 'mcr.microsoft.com/devcontainers/javascript-node:24-bookworm',
+    image: 'mcr.microsoft.com/devcontainers/javascript-node:26-bookworm',
     postCreateCommand: project.install,
     waitFor: 'postCreateCommand',
     // Each node of a demo or a graft opens ports, and each port would bring a notification.

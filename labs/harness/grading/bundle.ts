@@ -197,6 +197,7 @@ const optionsOf = ({ files }: GraderHost, subject: Subject, reading: SourcesRead
     banner: { js: '(function (require) { "use strict";' },
     footer: { js: `return ${parts}; })` },
     platform: 'node',
+    // The workbench runs the same script in a browser, so the newest syntax is translated.
     target: 'node20',
     charset: 'utf8',
     treeShaking: false,

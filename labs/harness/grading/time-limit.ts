@@ -34,10 +34,7 @@ export const createTimeLimits = (limitMs: number): (() => CheckTimeLimit) => {
   return () => {
     const place = begun++;
     const earlier = ended;
-    let end = () => {};
-    const own = new Promise<void>((resolve) => {
-      end = resolve;
-    });
+    const { promise: own, resolve: end } = Promise.withResolvers<void>();
     ended = Promise.all([earlier, own]);
     const shortMs = limitMs * SHARE_AFTER_LOOP;
     const limitNowMs = () => (firstLoop <= place ? shortMs : limitMs);

@@ -150,15 +150,6 @@ const rehearse = async (
   return { yours, ann, ben, actors, grafted, labs, failing, absent: without, say };
 };
 
-/** Creates a promise, together with the function that resolves it. */
-const createNews = <Value>() => {
-  let tell: (value: Value) => void = () => {};
-  const told = new Promise<Value>((resolve) => {
-    tell = resolve;
-  });
-  return { tell, told };
-};
-
 /** How a story ended. */
 export type StoryEnding =
   | { readonly how: 'told' | 'interrupted' }
@@ -249,15 +240,15 @@ export const playNodes = async <Value>(
   conclude: (ending: StoryEnding, cast: Cast) => Promise<Value>,
 ): Promise<Value> => {
   const { story, say: teller, tally } = play;
-  const interruption = createNews<StoryEnding>();
-  const misfortune = createNews<StoryEnding>();
-  const onSignal = (): void => interruption.tell({ how: 'interrupted' });
+  const interruption = Promise.withResolvers<StoryEnding>();
+  const misfortune = Promise.withResolvers<StoryEnding>();
+  const onSignal = (): void => interruption.resolve({ how: 'interrupted' });
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
   for (const signal of signals) process.on(signal, onSignal);
   const logged = (name: string, line: string): void => {
     if (name === 'yours' && tally?.read(line)) return;
     const trouble = readTrouble(line);
-    if (trouble) misfortune.tell({ how: 'trouble', trouble });
+    if (trouble) misfortune.resolve({ how: 'trouble', trouble });
   };
 
   const directory = await mkdtemp(path.join(tmpdir(), 'murmuration-graft-'));
@@ -282,11 +273,11 @@ export const playNodes = async <Value>(
       (): StoryEnding => ({ how: 'told' }),
       (error: unknown): StoryEnding => ({ how: 'failed', error }),
     );
-    let ending = await Promise.race([told, interruption.told, misfortune.told]);
+    let ending = await Promise.race([told, interruption.promise, misfortune.promise]);
     if (ending.how === 'failed') {
       // A node's last log line, or the news of its exit, may still be on the way.
       const later = setTimeout(STOP_TIMEOUT_MS, ending);
-      ending = await Promise.race([interruption.told, misfortune.told, later]);
+      ending = await Promise.race([interruption.promise, misfortune.promise, later]);
       const trouble = grafted.map(({ ended }) => troubleOfEnd(ended, NODE)).find((each) => each);
       if (ending.how === 'failed' && trouble) ending = { how: 'trouble', trouble };
     }

@@ -7,7 +7,7 @@
  *   npm run matrix seeds 100       100 seeds, for a run overnight
  *   npm run matrix without 07.4    leaves a check out, and must then fail: a negative control
  */
-import modules from 'node:module';
+import { registerHooks } from 'node:module';
 import { availableParallelism } from 'node:os';
 import { Fault } from '#contracts/faults.ts';
 import { answerFlags } from '#reference/commands/dashes.ts';
@@ -32,6 +32,7 @@ import {
   type MatrixRow,
 } from './matrix.ts';
 import { gradePairs, type GradedPair } from './mutant-pairs.ts';
+import * as oldPaths from './old-paths-hook.mjs';
 import { playPairs, type Pair } from './pairs.ts';
 import { stop } from '../grading/grade.ts';
 
@@ -201,10 +202,7 @@ const main = async (typed: readonly string[]): Promise<number> => {
   return isClean(matrix) && isFitting && wrongPairs.length === 0 ? EXIT.ok : EXIT.failed;
 };
 
-// Node.js 20 has only `register`, and Node.js 26 prints a warning when that is used.
-const { registerHooks } = modules as { readonly registerHooks?: (hooks: object) => void };
-if (registerHooks) registerHooks(await import('./old-paths-hook.mjs'));
-else modules.register('./old-paths-hook.mjs', import.meta.url);
+registerHooks(oldPaths);
 try {
   process.exitCode = await main(process.argv.slice(2));
 } catch (error) {

@@ -6,7 +6,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { ROOT } from '#start/bundle.mjs';
 import { movedTo } from '#start/old-paths.mjs';
 
-/** @type {import('node:module').ResolveHook} */
+/** @type {import('node:module').ResolveHookSync} */
 export const resolve = (name, context, next) => {
   const isRelative = name.startsWith('../') && context.parentURL?.startsWith('file:');
   const file = isRelative && movedTo(ROOT, fileURLToPath(new URL(name, context.parentURL)));

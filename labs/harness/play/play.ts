@@ -46,8 +46,7 @@ export const play = async (playing: Playing): Promise<number> => {
   const page = await bundlePage(PAGE);
   const checkpoint = await lab.checkpoint();
   const world = openWorld({ lab, subject, rules, note: context.note });
-  let died = (_reason: Error): void => {};
-  const broken = new Promise<Error>((resolve) => (died = resolve));
+  const { promise: broken, resolve: died } = Promise.withResolvers<Error>();
   const beginning = {
     ...beginningFor(lab, checkpoint, rules),
     commands: {

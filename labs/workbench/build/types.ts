@@ -17,8 +17,6 @@ export const readTypesSetup = (): TypesSetup => {
   const { paths = {}, ...terminal } = readOptions();
   const options = {
     ...terminal,
-    // A browser runs built-ins that Node.js 20 lacks, so only the editor can warn of them.
-    lib: ['lib.es2023.d.ts'],
     typeRoots: [`${KIT}node_modules/@types`],
     paths: Object.fromEntries(Object.entries(paths).map(([name, to]) => [name, to.map(inKit)])),
   };

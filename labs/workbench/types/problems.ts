@@ -4,27 +4,9 @@
 import ts from 'typescript';
 import { clearestOf } from '../../harness/commands/verdict/mistakes/diagnostics.ts';
 import { mistakeIn } from '../../harness/commands/verdict/mistakes/mistakes.ts';
-import { NEWER_BUILT_INS } from '../../harness/grading/child/built-ins.ts';
 import type { TypeProblem } from './protocol.ts';
 
 type FileProblem = Omit<TypeProblem, 'file'>;
-
-/**
- * Returns a warning if the word is a built-in of a newer Node.js. A browser runs such code, and its checks pass, but
- * they fail in a terminal with an older Node.js.
- */
-const newerBuiltInOf = (word: string, message: string): string | undefined => {
-  const found = NEWER_BUILT_INS.find(
-    ({ owner, member }) =>
-      member === word &&
-      (owner === 'globalThis' ||
-        new RegExp(`does not exist on type '\\w*${owner.split('.')[0]}`).test(message)),
-  );
-  return (
-    found &&
-    `${word} needs Node.js ${found.since}. It may pass here, but fails where an older Node.js grades your work.`
-  );
-};
 
 export const problemsOf = (program: ts.Program, source: ts.SourceFile): readonly FileProblem[] => {
   const spanOf = (from: number, to: number): Pick<TypeProblem, 'from' | 'to' | 'line'> => ({
@@ -40,8 +22,6 @@ export const problemsOf = (program: ts.Program, source: ts.SourceFile): readonly
   const problemOf = (error: ts.Diagnostic): FileProblem => {
     const { start = 0, length = 0 } = error;
     const message = ts.flattenDiagnosticMessageText(error.messageText, '\n');
-    const newer = newerBuiltInOf(source.text.slice(start, start + length), message);
-    if (newer) return explained(start, start + length, newer);
     return {
       ...spanOf(start, start + length),
       message,

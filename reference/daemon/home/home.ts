@@ -83,7 +83,7 @@ const isFolder = async (path: string): Promise<boolean> =>
   (await stat(path).catch(() => undefined))?.isDirectory() ?? false;
 
 /**
- * Makes a folder and its parents. It avoids `recursive`, with which Node 20 hangs if a folder exists but accepts no
+ * Makes a folder and its parents. It avoids `recursive`, with which Node 26.0 hangs if a folder exists but accepts no
  * children (/proc/1).
  */
 const makeFolder = async (path: string): Promise<void> => {

@@ -63,10 +63,8 @@ export const createSupervisor = (options: SupervisorOptions): Supervisor => {
   let endAtMs: number | undefined;
   let cause: Error | undefined;
 
-  let hasEnded: (ending: Ending) => void = () => undefined;
-  const ended = new Promise<Ending>((resolve) => (hasEnded = resolve));
-  let hasStarted: (how: 'running' | 'ended') => void = () => undefined;
-  const started = new Promise<'running' | 'ended'>((resolve) => (hasStarted = resolve));
+  const { promise: ended, resolve: hasEnded } = Promise.withResolvers<Ending>();
+  const { promise: started, resolve: hasStarted } = Promise.withResolvers<'running' | 'ended'>();
 
   /** The time limit of an operation. The first start has none, because it may wait for a person. */
   const allowedMs = (action: 'start' | 'stop'): number | undefined => {

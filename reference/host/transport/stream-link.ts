@@ -66,8 +66,7 @@ export const createStreamLink = (options: StreamLinkOptions): StreamLink => {
   let reading = false;
   let wasFull = false;
   let flushDeadline: NodeJS.Timeout | undefined;
-  let resolveGone: () => void;
-  const gone = new Promise<void>((resolve) => (resolveGone = resolve));
+  const { promise: gone, resolve: resolveGone } = Promise.withResolvers<void>();
 
   /** Only the read in progress calls this. So a link ends once, and after all received bytes were delivered. */
   const end = (reason: CloseReason): void => {

@@ -31,7 +31,7 @@ describe('a ledger with the rules of a learner', () => {
   it.each([
     ['without forks', (move: Move) => ({ ...move, back: undefined })],
     ['with forks', (move: Move) => move],
-  ])('answers as the reference does over random histories %s', (_, change) => {
+  ])('answers as the reference does over random histories %s', async (_, change) => {
     // A gossip knows the records of one topic, so no record of a node links to another one.
     const inOneTopic = (move: Move): Move => ({
       ...change(move),
@@ -50,7 +50,7 @@ describe('a ledger with the rules of a learner', () => {
       }
       expect(observe(own, records)).toEqual(observe(reference, records));
     });
-    fc.assert(alike, { numRuns: 400 });
+    await fc.assert(alike, { numRuns: 400 });
   });
 
   it('shows the balances of the learner, and gives its verdicts', () => {

@@ -43,7 +43,7 @@ const carry = (
 const cuts = [fc.integer({ min: 0, max: LENGTH }), fc.integer({ min: 1, max: 12 })] as const;
 
 describe('a ledger', () => {
-  test('unpacks any beginning of any history, takes the rest, and answers as the plain ledger', () => {
+  test('unpacks any beginning of any history, takes the rest, and answers as the plain ledger', async () => {
     const alike = fc.property(movesOf(LENGTH), ...cuts, (moves, cut, size) => {
       const records = distinct(build(moves));
       const [first, second, plain] = [
@@ -57,7 +57,7 @@ describe('a ledger', () => {
       expect(observe(second, records)).toEqual(observe(plain, records));
       expect(idsOf(records).map(second.verdict)).toEqual(idsOf(records).map(first.verdict));
     });
-    fc.assert(alike, { numRuns: 300 });
+    await fc.assert(alike, { numRuns: 300 });
   });
 
   test('keeps amounts exact that a number cannot hold', () => {
@@ -124,7 +124,7 @@ describe('a log', () => {
     runs: DIDS.map((author) => log.run(author, 1, LENGTH)),
   });
 
-  test('unpacks any beginning of any history, takes the rest, and shows the same', () => {
+  test('unpacks any beginning of any history, takes the rest, and shows the same', async () => {
     const alike = fc.property(movesOf(LENGTH), ...cuts, (moves, cut, size) => {
       const [first, second] = [createLog(HOURS), createLog(HOURS)];
       const records = build(moves).filter((record) => first.add(record));
@@ -132,10 +132,10 @@ describe('a log', () => {
       for (const record of records.slice(cut)) second.add(record);
       expect(shown(second)).toEqual(shown(first));
     });
-    fc.assert(alike, { numRuns: 500 });
+    await fc.assert(alike, { numRuns: 500 });
   });
 
-  test('that gives up records which nothing names shows the same as one that never had them', () => {
+  test('that gives up records which nothing names shows the same as one that never had them', async () => {
     const alike = fc.property(
       movesOf(LENGTH),
       fc.array(fc.nat(), { maxLength: 12 }),
@@ -164,6 +164,6 @@ describe('a log', () => {
         }
       },
     );
-    fc.assert(alike, { numRuns: 500 });
+    await fc.assert(alike, { numRuns: 500 });
   });
 });

@@ -24,7 +24,7 @@ describe('two sets of ids', () => {
   it('find exactly what one of them lacks, in both directions', async () => {
     const size = fc.nat(300);
     await fc.assert(
-      fc.asyncProperty(size, size, size, async (shared, mine, theirs) => {
+      fc.property(size, size, size, async (shared, mine, theirs) => {
         const [onlyMine, onlyTheirs] = [idsOf(1_000, 1_000 + mine), idsOf(2_000, 2_000 + theirs)];
         const laptop = createIdSet([...idsOf(0, shared), ...onlyMine]);
         const server = createIdSet([...idsOf(0, shared), ...onlyTheirs]);

@@ -108,17 +108,29 @@ describe.each([`${START} vitest`, `${LAB} 01 test`])('%s', (words) => {
   });
 });
 
-it.each(['21.7.3', '22.11.0'])(
-  'on Node.js %s, the tests name the version that they need, and nodes and labs run',
-  VARIANT,
+/** The program of another version of Node.js, from npm. */
+const nodeOf = async (version: string): Promise<string> => {
+  const [folder, name] = [temporary(), `node-${process.platform}-${process.arch}`];
+  writeFileSync(join(folder, 'package.json'), '{}');
+  await npmDone(folder, 'install', `${name}@${version}`);
+  return join(folder, 'node_modules', name, 'bin/node');
+};
+
+itSampled(['20.19.0', '24.13.0'])(
+  'on Node.js %s, commands name the version that they need',
   async (version) => {
-    const [clone, folder] = [withoutViteBinary, temporary()];
-    const name = `node-${process.platform}-${process.arch}`;
-    writeFileSync(join(folder, 'package.json'), '{}');
-    await npmDone(folder, 'install', `${name}@${version}`);
-    const node = join(folder, 'node_modules', name, 'bin/node');
-    expect(await type(clone, `${START} vitest`, node)).toEqual(says(4, /22\.12/));
-    expect(await type(clone, `${LAB} 01 test`, node)).toEqual(says(4, /22\.12/));
-    expect(await type(clone, `${LAB} 07 graft of solution`, node)).toMatchObject({ code: 0 });
+    const node = await nodeOf(version);
+    for (const words of [`${START} vitest`, `${LAB} 01`]) {
+      expect(await type(withoutViteBinary, words, node)).toEqual(
+        says(4, /needs Node\.js 26 or newer/),
+      );
+    }
   },
 );
+
+it('on the oldest Node.js of the package, nodes and labs run', VARIANT, async () => {
+  const node = await nodeOf('26.0.0');
+  expect(await type(withoutViteBinary, `${LAB} 07 graft of solution`, node)).toMatchObject({
+    code: 0,
+  });
+});

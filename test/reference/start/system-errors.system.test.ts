@@ -12,7 +12,6 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { systemAdvice } from '#start/system-errors.mjs';
 import { isNewEnough, NODE_MIN } from '#start/needs.mjs';
-import { runsVite } from '#start/vitest-problem.mjs';
 import { fallbackFolder } from '#start/fallback-folder.mjs';
 import { cleanUp, launch, ROOT, temporary, type Ran } from '#test/support/command.ts';
 
@@ -106,21 +105,9 @@ it('starts a file that is named with its whole path, as a service does', async (
 });
 
 it('compares versions of Node.js with the one in package.json', () => {
-  const [major, minor] = NODE_MIN.split('.').map(Number) as [number, number];
-  expect(isNewEnough(`${NODE_MIN}.0`)).toBe(true);
-  expect(isNewEnough(`${major + 2}.0.0`)).toBe(true);
-  expect(['21.6.2', '21.7.0'].map(isNewEnough)).toEqual([false, true]);
-  expect(isNewEnough(`${major}.${minor - 1}.9`)).toBe(false);
-  expect(isNewEnough(`${major - 1}.99.0`)).toBe(false);
-});
-
-it('knows the versions of Node.js that the installed Vite asks for', () => {
-  const { engines } = JSON.parse(
-    readFileSync(join(ROOT, 'node_modules/vite/package.json'), 'utf8'),
-  );
-  expect(engines.node).toBe('^20.19.0 || >=22.12.0');
-  const versions = ['20.18.3', '20.19.0', '21.0.0', '22.11.0', '22.12.0', '23.0.0', '26.1.0'];
-  expect(versions.filter(runsVite)).toEqual(['20.19.0', '22.12.0', '23.0.0', '26.1.0']);
+  const major = Number(NODE_MIN);
+  const versions = [`${major - 1}.99.0`, `${major}.0.0`, `${major + 2}.0.0`];
+  expect(versions.map(isNewEnough)).toEqual([false, true, true]);
 });
 
 it.each([

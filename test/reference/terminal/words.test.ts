@@ -69,10 +69,10 @@ describe('reading words', () => {
     },
   );
 
-  it('loses and invents nothing, whatever is typed', () => {
+  it('loses and invents nothing, whatever is typed', async () => {
     const typed = fc.array(fc.oneof(fc.constantFrom('seed', 'nodes', 'json'), fc.string()));
     const warn = vi.spyOn(console, 'error').mockImplementation(() => {});
-    fc.assert(
+    await fc.assert(
       fc.property(typed, (words) => {
         warn.mockClear();
         let args: ParsedArgs;
@@ -185,9 +185,9 @@ describe('numbers in words', () => {
 });
 
 describe('what was meant', () => {
-  it('counts edits as a metric does: symmetric, zero for itself alone, no shorter by a detour', () => {
+  it('counts edits as a metric does: symmetric, zero for itself alone, no shorter by a detour', async () => {
     const word = fc.string({ maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(word, word, word, (a, b, c) => {
         expect(distance(a, a)).toBe(0);
         expect(distance(a, b)).toBe(distance(b, a));

@@ -124,8 +124,8 @@ const observe = (knowledge: Knowledge) => ({
 });
 
 describe('what is held, as a list and as the indexes of the reference', () => {
-  it('answers alike after every record of any history', () => {
-    fc.assert(
+  it('answers alike after every record of any history', async () => {
+    await fc.assert(
       fc.property(movesOf(30), (moves) => {
         const [plain, reference] = [createLog(HOURS), createTopicLog(HOURS)];
         for (const record of build(moves).filter(({ topic }) => topic === HOURS)) {
@@ -138,11 +138,11 @@ describe('what is held, as a list and as the indexes of the reference', () => {
     );
   });
 
-  it('counts with the same vector clocks', () => {
+  it('counts with the same vector clocks', async () => {
     const clock: fc.Arbitrary<VectorClock> = fc
       .dictionary(fc.constantFrom(...DIDS), fc.integer({ min: 1, max: 3 }))
       .map((counts) => new Map(Object.entries(counts) as [Did, number][]));
-    fc.assert(
+    await fc.assert(
       fc.property(clock, clock, (left, right) => {
         expect(compare(left, right)).toBe(referenceClocks.compare(left, right));
         expect(entriesOf(merge(left, right))).toEqual(

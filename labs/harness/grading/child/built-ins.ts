@@ -1,6 +1,6 @@
 /**
- * Lists the built-ins added after Node.js 20, and sets traps: getters that report a read of a missing built-in. The
- * grader uses them to explain a failure that a newer Node.js would not have.
+ * Lists recent built-ins, which an older browser may lack, and sets traps: getters that report a read of a missing
+ * built-in. The grader uses them to explain a failure that the code would not have in Node.js.
  */
 import { SCRIPT } from '../wire.ts';
 
@@ -51,18 +51,17 @@ export const ITERATORS = 'Iterator.prototype';
 export const TRAPPED = 'MissingBuiltIn';
 
 const objectOf = (owner: string): object | undefined => {
-  // Node.js 20 has this prototype, but no global `Iterator`.
+  // An older browser has this prototype, but no global `Iterator`.
   if (owner === ITERATORS) return Reflect.getPrototypeOf(Reflect.getPrototypeOf([].values())!)!;
   const [name, prototype] = owner.split('.');
   const global = Reflect.get(globalThis, name!) as { readonly prototype: object } | undefined;
   return prototype ? global?.prototype : global;
 };
 
-export const NEWER_BUILT_INS: readonly BuiltIn[] = Object.entries(ADDED).flatMap(
-  ([version, owners]) =>
-    Object.entries(owners).flatMap(([owner, members]) =>
-      members.split(' ').map((member) => ({ owner, member, since: Number(version) })),
-    ),
+const NEWER_BUILT_INS: readonly BuiltIn[] = Object.entries(ADDED).flatMap(([version, owners]) =>
+  Object.entries(owners).flatMap(([owner, members]) =>
+    members.split(' ').map((member) => ({ owner, member, since: Number(version) })),
+  ),
 );
 
 /** Returns the listed built-ins that this runtime lacks. */

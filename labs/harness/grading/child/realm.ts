@@ -50,7 +50,7 @@ const KEPT = new Set(
 /** Matches the globals in which the kit's libraries keep their internal state. These stay readable, but are frozen. */
 const OF_LIBRARIES = /^__/;
 
-/** Libraries detect their platform with `typeof navigator`, so this global must be absent, as in Node.js 20. */
+/** Libraries detect their platform with `typeof navigator`, so this global must be absent. */
 const ABSENT = 'navigator';
 
 /** The debugger of VS Code sets this global to `true`, and it cannot be deleted or defined again. */

@@ -25,10 +25,8 @@ const WRAPPERS = [
   ['setpriv', '--pdeathsig', 'KILL'],
 ];
 
-/** The option that turns on the permission model. Node.js 20 calls it `--experimental-permission`. */
-const PERMISSION = ['--permission', '--experimental-permission'].find((option) =>
-  process.allowedNodeEnvironmentFlags.has(option),
-);
+/** The option that turns on the permission model. */
+const PERMISSION = '--permission';
 
 /** A script that prints the resources that its process cannot access. */
 const PROBE = `
@@ -60,13 +58,12 @@ export const findSandbox = async (): Promise<Sandbox> => {
     const longer = [...wrapper, ...next];
     if (process.platform === 'linux' && (await tryOut(longer, '--version'))) wrapper = longer;
   }
-  const options = PERMISSION === undefined ? [] : [PERMISSION];
-  const kept = await tryOut(wrapper, ...options, '--no-warnings', '--eval', PROBE);
+  const kept = await tryOut(wrapper, PERMISSION, '--no-warnings', '--eval', PROBE);
   if (!kept?.length) return { words: 'runs in a process of its own', wrapper };
   return {
     words: `cannot reach ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(kept)}`,
     wrapper,
-    ...(PERMISSION !== undefined && { permission: PERMISSION }),
+    permission: PERMISSION,
   };
 };
 

@@ -85,7 +85,7 @@ export const makeCertificate = (now: number, lastsMs: number): Certificate => {
   const certificate = der(SEQUENCE, body, ALGORITHM, der(0x03, Buffer.from([0]), signature));
   const read = new X509Certificate(certificate);
   return {
-    pem: `${read.toString()}${privateKey.export({ format: 'pem', type: 'pkcs8' }).toString()}`,
+    pem: `${read.toString()}${privateKey.export({ format: 'pem', type: 'pkcs8' })}`,
     ...factsOf(read),
   };
 };

@@ -5,7 +5,7 @@
  * A connection must become a link within `dialTimeoutMs`, and the number of connections is limited. Each connection may
  * have one session with one stream. Everything else that HTTP offers (other methods, WebSocket, HTTP/1) is refused.
  */
-import type { Http2SecureServer, Http2Session, ServerHttp2Stream } from 'node:http2';
+import type { Http2SecureServer, Http2Session, Http2Stream } from 'node:http2';
 import type { Socket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import type { Link, Listener } from '#contracts/transport.ts';
@@ -153,7 +153,7 @@ const serve = (
 
   const [libraryHandler] = http.listeners('stream');
   http.removeAllListeners('stream');
-  const isWelcome = (stream: ServerHttp2Stream, headers: { readonly [name: string]: unknown }) => {
+  const isWelcome = (stream: Http2Stream, headers: { readonly [name: string]: unknown }) => {
     const arrival = stream.session && arrivals.get(placeOf(stream.session.socket));
     if (!isOpen || arrival === undefined || arrival.isTaken) return false;
     if (linkCount >= settings.inboundLinksMax) return false;
@@ -161,10 +161,10 @@ const serve = (
     arrival.isTaken = true;
     return true;
   };
-  http.on('stream', (stream, headers) => {
+  http.on('stream', (stream, headers, ...rest) => {
     stream.on('error', () => undefined);
     try {
-      if (isWelcome(stream, headers)) libraryHandler?.call(http, stream, headers);
+      if (isWelcome(stream, headers)) libraryHandler?.call(http, stream, headers, ...rest);
       else if (stream.session !== undefined) endConnection(stream.session);
     } catch {
       stream.destroy();

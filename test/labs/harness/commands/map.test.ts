@@ -245,11 +245,10 @@ describe('the map', () => {
 
 describe('the doctor', () => {
   it.each([
-    ['20.18.3', false],
-    ['18.20.0', false],
-    ['20.19.0', true],
-    ['22.0.0', true],
-    ['24.1.0', true],
+    ['20.20.2', false],
+    ['25.9.0', false],
+    ['26.0.0', true],
+    ['28.1.0', true],
   ])('Node %s', (version, fine) => {
     expect(nodeFinding(version).problem === undefined).toBe(fine);
   });

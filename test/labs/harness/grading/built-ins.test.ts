@@ -2,9 +2,6 @@
 import { expect, it } from 'vitest';
 import { missingBuiltIns } from '#labs/harness/grading/child/built-ins.ts';
 
-it('misses only built-ins of a later Node.js', () => {
-  const version = Number.parseInt(process.versions.node);
-  const missing = missingBuiltIns();
-  expect(missing.filter(({ since }) => since <= version)).toEqual([]);
-  expect(missing.some(({ member }) => member === 'union')).toBe(version < 22);
+it('misses no built-in, so a learner may use all of them', () => {
+  expect(missingBuiltIns()).toEqual([]);
 });

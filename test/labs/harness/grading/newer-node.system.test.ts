@@ -1,5 +1,5 @@
-/** Code with a newer built-in passes where Node.js has it, and is told which Node.js has it everywhere else. */
-import { afterAll, expect, it } from 'vitest';
+/** Code with a recent built-in passes in Node.js. A host that lacks it, such as an older browser, names it as the reason. */
+import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { stop } from '#labs/harness/grading/grade.ts';
 import { gradeFiles } from './fixture/lab.ts';
 
@@ -10,27 +10,29 @@ const VERSION = Number.parseInt(process.versions.node);
 const adding = (statement: string) =>
   `export const add = (a, b) => { ${statement}; return a + b; };`;
 
+/** Removes a built-in from the grader's process for one test. The child keeps it, so the code must fail by itself. */
+const lack = (owner: object, member: string): void => {
+  const descriptor = Object.getOwnPropertyDescriptor(owner, member)!;
+  Reflect.deleteProperty(owner, member);
+  onTestFinished(() => void Object.defineProperty(owner, member, descriptor));
+};
+
+const reasonsFor = async (sum: string) => {
+  const { checks } = await gradeFiles({ 'sum.ts': sum }, { checks: ['01.1'] });
+  return checks.filter(({ verdict }) => verdict !== 'pass').map(({ reason }) => reason);
+};
+
 it.each([
-  ['Set.prototype.union', 22, 'sum.ts', adding('const union = new Set().union(new Set())')],
-  ['Iterator.prototype.map', 22, 'sum.ts', adding('const all = [a].values(); all.map(String)')],
-  ['Iterator', 22, 'sum.ts', `Iterator.from([]); ${adding('')}`],
-  [
-    'Object.groupBy',
-    22,
-    'answers.ts',
-    'export const total = Object.groupBy([2], Boolean).true[0];',
-  ],
-  [
-    'Map.prototype.getOrInsert',
-    26,
-    'sum.ts',
-    adding('try { new Map().getOrInsert(a, b); } catch { return -1; }'),
-  ],
-])('%s', async (name, since, file, text) => {
-  const { checks } = await gradeFiles({ [file]: text });
-  const reasons = checks.filter(({ verdict }) => verdict !== 'pass').map(({ reason }) => reason);
-  const reason = `${file}:1 uses ${name}, which Node.js ${VERSION} lacks; Node.js ${since} has it`;
-  expect([...new Set(reasons)]).toEqual(VERSION < since ? [reason] : []);
+  ['Set.prototype.union', 22, Set.prototype, 'new Set().union(new Set())'],
+  ['Iterator.prototype.drop', 22, Iterator.prototype, '[a].values().drop(1)'],
+  ['Object.groupBy', 22, Object, 'Object.groupBy([2], Boolean)'],
+  ['Map.prototype.getOrInsert', 26, Map.prototype, 'try { new Map().getOrInsert(a, b); } catch {}'],
+])('%s', async (name, since, owner, statement) => {
+  expect(await reasonsFor(adding(statement))).toEqual([]);
+  lack(owner, name.split('.').at(-1)!);
+  expect(await reasonsFor(adding(`${statement}; a++`))).toEqual([
+    `sum.ts:1 uses ${name}, which Node.js ${VERSION} lacks; Node.js ${since} has it`,
+  ]);
 });
 
 it.each([
@@ -39,6 +41,8 @@ it.each([
   "if (typeof Object.groupBy === 'function') Object.groupBy([], String); a++",
   "if ('union' in Set.prototype) new Set().union(new Set()); a++",
 ])('does not blame Node.js for %s', async (statement) => {
+  lack(Set.prototype, 'union');
+  lack(Object, 'groupBy');
   const { checks } = await gradeFiles({ 'sum.ts': adding(statement) }, { checks: ['01.1'] });
   expect(checks[0]!.verdict).toBe('fail');
   expect(JSON.stringify(checks)).not.toContain('Node.js');

@@ -1,5 +1,5 @@
 /** Tokens: short, readable again, refused when damaged. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Fault } from '#contracts/faults.ts';
 import { checkSeed, readToken, type Token, writeToken } from '#labs/harness/grading/token.ts';
@@ -13,14 +13,14 @@ describe('a token', () => {
     expect(readToken(word)).toEqual(token);
   });
 
-  it('is read as it was written', () => {
+  it('is read as it was written', async () => {
     const tokens = fc.record({
       check: fc.constantFrom('01.1', '13.14'),
       seed: fc.stringMatching(/^[0-9A-Za-z_]{1,16}$/),
       choices: fc.array(fc.nat(5_000), { minLength: 1, maxLength: 8 }),
       code: fc.stringMatching(/^[0-9a-f]{6}$/),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(tokens, (each) => {
         const word = writeToken(each)!;
         expect(word.length).toBeLessThanOrEqual(64);

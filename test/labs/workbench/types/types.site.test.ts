@@ -23,8 +23,6 @@ it('finds no error in any stub or solution, and ships no solution', () => {
 });
 
 it.each([
-  ['new Set([1]).union(new Set([2]))', 'union needs Node.js 22'],
-  ['new Map().keys().map(String)', 'map needs Node.js 22'],
   ['new Set([1]).map(String)', "Property 'map' does not exist"],
   ['1n + 1', 'a bigint mixed with a number'],
 ])('explains %s', (code, words) => {
@@ -35,4 +33,12 @@ it.each([
   const problems = types.problems(files);
   expect(problems[0]).toMatchObject({ line: 2, message: expect.stringContaining(words) });
   expect(problems.at(-1)!.file).toBe('a.ts');
+});
+
+it.each([
+  'new Set([1]).union(new Set([2]))',
+  'new Map().keys().map(String)',
+  'new Map<number, number>().getOrInsert(1, 2)',
+])('accepts %s, which Node.js has', (code) => {
+  expect(types.problems({ 'a.ts': `export const value = ${code};` })).toEqual([]);
 });

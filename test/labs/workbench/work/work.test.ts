@@ -1,5 +1,5 @@
 /** A browser's storage loses no work: with two tabs, a newer stub, a reset, or when it refuses. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { questionsSeed } from '#labs/harness/context/class-file.ts';
 import { keyOf } from '#labs/workbench/work/storage.ts';
@@ -55,9 +55,9 @@ describe('two tabs', () => {
     expect(openTab().work().files).toEqual({ 'a.ts': 'left', 'b.ts': 'right, left' });
   });
 
-  it('lose no typed word, whichever events they miss and whenever the storage is full', () => {
+  it('lose no typed word, whichever events they miss and whenever the storage is full', async () => {
     const step = fc.tuple(fc.nat(1), fc.constantFrom('a.ts', 'b.ts'), fc.boolean(), fc.boolean());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 30, size: 'max' }), (steps) => {
         const browser = openBrowser();
         const tabs = [browser.openTab(), browser.openTab()];

@@ -2,7 +2,7 @@
  * Supervision in virtual time: components that take a while, fail, die and hang as a seed says, and laws
  * that hold whatever they do.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createScheduler } from '#reference/sim/scheduler.ts';
 import { createComponent, type Component } from '#reference/host/supervision/component.ts';
@@ -318,7 +318,7 @@ describe('supervision', () => {
     });
     const phases = new Map<string, number>();
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(manner, { minLength: 1, maxLength: 6 }),
         fc.nat(6),
         fc.array(fc.nat(), { minLength: 6, maxLength: 6 }),

@@ -81,8 +81,8 @@ describe('the canonical text', () => {
     expect(canonical(Buffer.from(bits, 'hex').readDoubleBE())).toBe(text);
   });
 
-  test('is read back as the value it was written from', () => {
-    fc.assert(
+  test('is read back as the value it was written from', async () => {
+    await fc.assert(
       fc.property(json, (value) => {
         const text = canonical(value);
         const strict = content.parse(bytesOf(text));
@@ -94,13 +94,13 @@ describe('the canonical text', () => {
     );
   });
 
-  test('knows nothing of the order in which keys were set', () => {
+  test('knows nothing of the order in which keys were set', async () => {
     const orders = fc
       .uniqueArray(fc.string({ unit: 'binary' }), { maxLength: 8 })
       .chain((keys) =>
         fc.tuple(fc.constant(keys), fc.shuffledSubarray(keys, { minLength: keys.length })),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(orders, ([keys, shuffled]) => {
         const objectOf = (list: readonly string[]): unknown =>
           Object.fromEntries(list.map((key) => [key, keys.indexOf(key)]));
@@ -258,7 +258,7 @@ describe('reading', () => {
     expect(statusOf(content.parseCanonical(bytesOf(text)))).toBe('not_canonical');
   });
 
-  test('whatever bytes come: no exception, and what is accepted has one canonical form', () => {
+  test('whatever bytes come: no exception, and what is accepted has one canonical form', async () => {
     const mutated = fc
       .tuple(
         json,
@@ -270,7 +270,7 @@ describe('reading', () => {
         const at = place % (text.length + 1);
         return bytesOf(text.slice(0, at) + character + text.slice(at));
       });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.uint8Array({ maxLength: 64 }), mutated), (bytes) => {
         const strict = content.parse(bytes);
         const isCanonical = strict.ok && asText(bytes) === canonical(strict.value);
@@ -301,11 +301,11 @@ describe('reading', () => {
 });
 
 describe('names', () => {
-  test('a hash is SHA-256: of "abc" as FIPS 180-4 has it, of any text as @noble/hashes has it', () => {
+  test('a hash is SHA-256: of "abc" as FIPS 180-4 has it, of any text as @noble/hashes has it', async () => {
     expect(content.hash('abc')).toBe(
       'ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 200 }), (text) => {
         expect(content.hash(text)).toBe(Buffer.from(sha256(bytesOf(text))).toString('hex'));
       }),
@@ -318,11 +318,11 @@ describe('names', () => {
     expect(content.id({ b: { id: 1, signature: 3 }, a: 1 })).not.toEqual(id);
   });
 
-  test('two values have one id exactly where they have one canonical text', () => {
+  test('two values have one id exactly where they have one canonical text', async () => {
     const small = fc.dictionary(fc.constantFrom('a', 'b', 'id'), fc.nat(1), {
       noNullPrototype: true,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(small, small, (left, right) => {
         const text = ({ id: _id, ...rest }: Record<string, number>): string => canonical(rest);
         const [leftId, rightId] = [content.id(left), content.id(right)];
@@ -339,12 +339,12 @@ describe('names', () => {
   });
 });
 
-test('keys are in the order of `sort`, whether an object has few or many', () => {
+test('keys are in the order of `sort`, whether an object has few or many', async () => {
   const keys = fc.uniqueArray(fc.string({ unit: 'grapheme', maxLength: 3 }), {
     maxLength: 40,
     size: 'max',
   });
-  fc.assert(
+  await fc.assert(
     fc.property(keys, (names) => {
       const text = content.canonicalize(Object.fromEntries(names.map((name) => [name, 0])));
       const fields = names.toSorted().map((name) => `${JSON.stringify(name)}:0`);

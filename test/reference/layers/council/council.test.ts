@@ -70,9 +70,9 @@ describe('a chain of certificates', () => {
     expect(chainOf(councilOf([strange, ...votes(strange, anna, ben, cleo)]))).toEqual([]);
   });
 
-  test('never has two proposals of one number while at most one of four lies', () => {
+  test('never has two proposals of one number while at most one of four lies', async () => {
     const other = propose(dan, undefined);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.subarray([anna, ben, cleo]), fc.boolean(), (forOne, backwards) => {
         const forOther = [anna, ben, cleo].filter((did) => !forOne.includes(did));
         const said = [one, other, ...votes(one, dan, ...forOne), ...votes(other, dan, ...forOther)];
@@ -84,7 +84,7 @@ describe('a chain of certificates', () => {
     );
   });
 
-  test('is the same whatever the order of arrival; what was certified stays', () => {
+  test('is the same whatever the order of arrival; what was certified stays', async () => {
     const rival = propose(dan, undefined);
     const change: Decision = { kind: 'stewards', stewards: [anna, ben], quorum: 2 };
     const three = propose(cleo, two, change);
@@ -101,7 +101,7 @@ describe('a chain of certificates', () => {
       ...votes(three, anna, ben, cleo, dan),
       ...votes(four, anna, ben),
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(all, { minLength: all.length }), (order) => {
         const council = createChain({ first, votesMin });
         let before: readonly RecordId[] = [];

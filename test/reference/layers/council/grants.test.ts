@@ -101,9 +101,9 @@ const small = fc.nat(1_000);
 const numbers = (length: number) => fc.array(small, { minLength: 3, maxLength: length });
 
 describe('entries and the records of the council', () => {
-  test('in any order, some twice, with a steward who lies, are one state', () => {
+  test('in any order, some twice, with a steward who lies, are one state', async () => {
     const seen = { settled: 0, bought: 0, vain: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(
         movesOf(LENGTH),
         numbers(20),
@@ -139,13 +139,13 @@ describe('entries and the records of the council', () => {
     expect(Math.min(seen.settled, seen.bought, seen.vain)).toBeGreaterThan(0);
   });
 
-  test('where two of four lie, two nodes may know different certificates, and no entry has two verdicts', () => {
+  test('where two of four lie, two nodes may know different certificates, and no entry has two verdicts', async () => {
     // Which of the two is the larger grant is what a lie would be for.
     const forBoth = [...votes(one, cleo, dan), ...votes(rival, cleo, dan)];
     const here = [one, ...votes(one, anna), ...votes(one, cleo, dan)];
     const there = [rival, ...votes(rival, ben), ...votes(rival, cleo, dan)];
     let apart = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(movesOf(LENGTH), numbers(20), numbers(60), (moves, names, weights) => {
         const records = naming(moves, names);
         const rest = shuffled([...records, ...here, ...there, ...forBoth], weights);

@@ -119,7 +119,7 @@ describe('names', () => {
     expect(node.say({ replaces: alice, account: tom })).toMatch(/replaced/);
   });
 
-  test('are one table, with certificates and votes in any order', () => {
+  test('are one table, with certificates and votes in any order', async () => {
     const node = createNode();
     const credit = { currency: 'hours', baseline: 100, cap: 1_000 };
     node.say({
@@ -138,7 +138,7 @@ describe('names', () => {
     const expected = node.succession.genesis();
     expect(Object.keys(expected.names)).toContain('Thomas');
     const shuffles = fc.shuffledSubarray(node.records, { minLength: node.records.length });
-    fc.assert(
+    await fc.assert(
       fc.property(shuffles, (records) => {
         const other = createNode();
         for (const record of records) other.hear(record);

@@ -151,10 +151,10 @@ const shuffled = <Item>(items: readonly Item[], weights: readonly number[]): Ite
     .map(({ item }) => item);
 
 describe('a replaced key', () => {
-  test('is one state, with certificates, a late entry and a second claim in any order', () => {
+  test('is one state, with certificates, a late entry and a second claim in any order', async () => {
     const seen = { moved: 0, granted: 0, late: 0 };
     const numbers = fc.array(fc.nat(1_000), { minLength: 3, maxLength: 60 });
-    fc.assert(
+    await fc.assert(
       fc.property(movesOf(20), numbers, numbers, (moves, left, right) => {
         const first = createHearer();
         const items: SignedRecord[] = [];

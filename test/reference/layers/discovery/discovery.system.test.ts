@@ -268,7 +268,7 @@ describe('discovery', () => {
     expect(discovery.tick(86_400_000)).toEqual([{ event: 'lost', did: PEER }]);
   });
 
-  it('tells by its events exactly what its list holds, whatever is seen', () => {
+  it('tells by its events exactly what its list holds, whatever is seen', async () => {
     const step = fc.record({
       wait: fc.integer({ min: 0, max: 3_000 }),
       who: fc.integer({ min: 0, max: 5 }),
@@ -276,7 +276,7 @@ describe('discovery', () => {
       ttlSeconds: fc.integer({ min: 0, max: 4 }),
       isTick: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const discovery = create({ self: SELF });
         const told = new Set<string>();

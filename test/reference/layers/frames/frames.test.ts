@@ -291,9 +291,9 @@ describe('a stream', () => {
     }
   });
 
-  test('in any pieces, empty ones included, gives the same messages', () => {
+  test('in any pieces, empty ones included, gives the same messages', async () => {
     const cuts = fc.array(fc.nat(stream.length), { maxLength: 40 });
-    fc.assert(
+    await fc.assert(
       fc.property(cuts, (places) => {
         const edges = [0, ...places, stream.length].toSorted((left, right) => left - right);
         const pieces = edges.map((edge, index) => stream.subarray(edges[index - 1] ?? 0, edge));
@@ -387,7 +387,7 @@ describe('a stream', () => {
     }
   });
 
-  test('of any bytes raises no exception', () => {
+  test('of any bytes raises no exception', async () => {
     const hostile = fc
       .array(fc.oneof(fc.uint8Array({ maxLength: 20 }), fc.constantFrom(...messages)), {
         maxLength: 6,
@@ -397,7 +397,7 @@ describe('a stream', () => {
           part instanceof Uint8Array ? joined([lengthOf(part.length), part]) : frames.encode(part),
         ),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(hostile, fc.uint8Array({ maxLength: 8 }), (parts, tail) => {
         const decoder = frames.decoder();
         const outcomes = decoder.push(joined([...parts, tail]));

@@ -1,5 +1,5 @@
 /** Records that name a certificate: they wait for it within the bounds that there are, and enter when it comes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -110,7 +110,7 @@ describe('a record that names a certificate', () => {
   });
 });
 
-it('in any order of records and certificates all members hold the same in the end, and no invented one', () => {
+it('in any order of records and certificates all members hold the same in the end, and no invented one', async () => {
   const certificates = ['one', 'two', 'three'].map(inventedId);
   const moves = fc.array(
     fc.record({
@@ -124,7 +124,7 @@ it('in any order of records and certificates all members hold the same in the en
   const authors = [mallory, trudy, quinn, signerOf('honest'), signerOf('fifth')];
   let neverEntered = 0;
   let entered = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(moves, fc.nat(1_000), (history, seed) => {
       const written: SignedRecord[] = [];
       for (const [index, { author: who, after, sees, names }] of history.entries()) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -138,8 +138,8 @@ describe('forks', () => {
     }
   };
 
-  it('keep the two smallest children and those that others rest on, on every node, in any order', () => {
-    fc.assert(
+  it('keep the two smallest children and those that others rest on, on every node, in any order', async () => {
+    await fc.assert(
       fc.property(forkedMoves, fc.nat(1_000), (moves, seed) => {
         const history = historyOf(moves);
         const random = createRandom(`${seed}`);

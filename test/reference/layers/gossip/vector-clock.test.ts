@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ClockOrder, VectorClock } from '#contracts/clock.ts';
 import type { Did } from '#contracts/identifiers.ts';
@@ -25,8 +25,8 @@ const REVERSE: { readonly [Order in ClockOrder]: ClockOrder } = {
 };
 
 describe('the merge of vector clocks', () => {
-  it('is commutative, associative and idempotent', () => {
-    fc.assert(
+  it('is commutative, associative and idempotent', async () => {
+    await fc.assert(
       fc.property(clock, clock, clock, (a, b, c) => {
         expect(compare(merge(a, b), merge(b, a))).toBe('equal');
         expect(compare(merge(merge(a, b), c), merge(a, merge(b, c)))).toBe('equal');
@@ -35,8 +35,8 @@ describe('the merge of vector clocks', () => {
     );
   });
 
-  it('is the smallest clock that neither side exceeds', () => {
-    fc.assert(
+  it('is the smallest clock that neither side exceeds', async () => {
+    await fc.assert(
       fc.property(clock, clock, clock, (a, b, c) => {
         const merged = merge(a, b);
         for (const side of [a, b]) expect(['before', 'equal']).toContain(compare(side, merged));
@@ -46,8 +46,8 @@ describe('the merge of vector clocks', () => {
     );
   });
 
-  it('spells equal knowledge alike: zeros are left off', () => {
-    fc.assert(
+  it('spells equal knowledge alike: zeros are left off', async () => {
+    await fc.assert(
       fc.property(clock, clock, (a, b) => {
         expect([...merge(a, b).values()]).not.toContain(0);
         const respelled = new Map(withoutZeros(a).reverse());
@@ -58,16 +58,16 @@ describe('the merge of vector clocks', () => {
 });
 
 describe('the comparison of vector clocks', () => {
-  it('is antisymmetric: each order from the other side is its reverse', () => {
-    fc.assert(
+  it('is antisymmetric: each order from the other side is its reverse', async () => {
+    await fc.assert(
       fc.property(clock, clock, (a, b) => {
         expect(compare(b, a)).toBe(REVERSE[compare(a, b)]);
       }),
     );
   });
 
-  it('is transitive', () => {
-    fc.assert(
+  it('is transitive', async () => {
+    await fc.assert(
       fc.property(clock, clock, clock, (a, b, c) => {
         if (compare(a, b) === 'before' && compare(b, c) === 'before') {
           expect(compare(a, c)).toBe('before');
@@ -76,8 +76,8 @@ describe('the comparison of vector clocks', () => {
     );
   });
 
-  it('says equal exactly of clocks that differ in zeros alone', () => {
-    fc.assert(
+  it('says equal exactly of clocks that differ in zeros alone', async () => {
+    await fc.assert(
       fc.property(clock, clock, (a, b) => {
         const same = JSON.stringify(withoutZeros(a)) === JSON.stringify(withoutZeros(b));
         expect(compare(a, b) === 'equal').toBe(same);
@@ -95,8 +95,8 @@ describe('the comparison of vector clocks', () => {
 });
 
 describe('the clock of a record', () => {
-  it('is after the clock of everything it names, with its own number as its own component', () => {
-    fc.assert(
+  it('is after the clock of everything it names, with its own number as its own component', async () => {
+    await fc.assert(
       fc.property(fc.array(clock, { maxLength: 4 }), (links) => {
         const author = authors[0]!;
         const sequence = 1 + Math.max(0, ...links.map((link) => link.get(author) ?? 0));

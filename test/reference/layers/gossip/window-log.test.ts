@@ -1,5 +1,5 @@
 /** The log of a topic that forgets: what leaves, what stays known of it, and what its links do meanwhile. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
@@ -212,8 +212,8 @@ describe('whatever comes and goes', () => {
     { maxLength: 40 },
   );
 
-  it('heads are what is held and not named by what is held; no more is kept than asked', () => {
-    fc.assert(
+  it('heads are what is held and not named by what is held; no more is kept than asked', async () => {
+    await fc.assert(
       fc.property(steps, (taken) => {
         const log = createWindowLog(TOPIC);
         const last = new Map<string, SignedRecord>();

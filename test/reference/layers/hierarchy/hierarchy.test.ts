@@ -1,5 +1,5 @@
 /** Groups and ambassadors: the shape, what it costs, and what becomes of a swarm whose ambassadors are silent. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { create } from '#reference/layers/hierarchy/hierarchy.ts';
 import { blake3 } from '#reference/layers/swarm/blake3.ts';
@@ -49,8 +49,8 @@ describe('the overlay', () => {
     }
   });
 
-  it('sends from every group its ambassadors, of its own members alone', () => {
-    fc.assert(
+  it('sends from every group its ambassadors, of its own members alone', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 2, max: 600 }),
         fc.integer({ min: 2, max: 50 }),

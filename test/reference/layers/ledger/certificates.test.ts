@@ -98,9 +98,9 @@ const shuffled = <Item>(items: readonly Item[], weights: readonly number[]): Ite
     .map(({ item }) => item);
 
 describe('a ledger with certificates', () => {
-  test('is the same function of the set in both ledgers, in any order of arrival', () => {
+  test('is the same function of the set in both ledgers, in any order of arrival', async () => {
     let decided = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         movesOf(LENGTH),
         fc.array(fc.nat(1_000), { minLength: 1, maxLength: 5 }),
@@ -138,8 +138,8 @@ describe('a ledger with certificates', () => {
     expect(decided).toBeGreaterThan(0);
   });
 
-  test('conserves: rulings and settled forks leave the sum at zero', () => {
-    fc.assert(
+  test('conserves: rulings and settled forks leave the sum at zero', async () => {
+    await fc.assert(
       fc.property(movesOf(LENGTH), fc.array(fc.nat(1_000), { maxLength: 5 }), (moves, choices) => {
         const records = build(moves.map(forking));
         const ledger = createReference({ genesis });

@@ -79,7 +79,7 @@ const surplusOf = (ledger: Ledger, records: readonly SignedRecord[]): RecordId[]
     .filter((family) => family.length > 0);
 
 describe('the reference ledger and the plain ledger', () => {
-  test('answer alike after every record of any delivery of any history', () => {
+  test('answer alike after every record of any delivery of any history', async () => {
     const states = new Map<DisputeState, number>();
     const alike = fc.property(movesOf(LENGTH), deliveryOf(LENGTH, true), (moves, delivery) => {
       const records = build(moves);
@@ -90,17 +90,17 @@ describe('the reference ledger and the plain ledger', () => {
         states.set(state, (states.get(state) ?? 0) + 1);
       }
     });
-    fc.assert(alike, { numRuns: 200 });
+    await fc.assert(alike, { numRuns: 200 });
     // A test that never saw a dispute of each kind would be silent about it. Few histories settle one;
     // none is ruled where nothing is certified (certificates.test.ts).
     const reachable = DISPUTE_STATES.filter((state) => state !== 'ruled');
     for (let lot = 0; lot < 100 && states.size < reachable.length; lot++) {
-      fc.assert(alike, { numRuns: 20, seed: lot });
+      await fc.assert(alike, { numRuns: 20, seed: lot });
     }
     expect([...states.keys()].sort()).toEqual([...reachable].sort());
   });
 
-  test('answer alike where forks are many and deep, and surplus children are forgotten', () => {
+  test('answer alike where forks are many and deep, and surplus children are forgotten', async () => {
     let forgotten = 0;
     const forking = (move: Move): Move => ({
       ...move,
@@ -128,16 +128,16 @@ describe('the reference ledger and the plain ledger', () => {
       feedBoth([...records].reverse(), reference, plain);
       expect(observe(reference, records)).toEqual(observe(plain, records));
     });
-    fc.assert(alike, { numRuns: 100 });
+    await fc.assert(alike, { numRuns: 100 });
     // A test that never reached the case would be silent about it. Few histories do.
     for (let lot = 0; lot < 50; lot++) {
       if (forgotten > 0) break;
-      fc.assert(alike, { numRuns: 20, seed: lot });
+      await fc.assert(alike, { numRuns: 20, seed: lot });
     }
     expect(forgotten).toBeGreaterThan(0);
   });
 
-  test('answer alike over a long history of mostly honest authors', () => {
+  test('answer alike over a long history of mostly honest authors', async () => {
     const numbers = fc.tuple(fc.nat(DIDS.length - 1), fc.nat(DIDS.length - 1), fc.nat(1_000));
     const honest = ([author, provider, dice]: readonly [number, number, number]): Move => ({
       author,
@@ -150,7 +150,7 @@ describe('the reference ledger and the plain ledger', () => {
       about:
         dice % 9 === 0 ? { back: dice % 4, how: dice % 2 === 0 ? 'dispute' : 'refund' } : undefined,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(numbers, { minLength: 250, maxLength: 250 }), (moves) => {
         const records = build(moves.map(honest));
         const [reference, plain] = [after(createReference, records), after(createPlain, records)];
@@ -162,9 +162,9 @@ describe('the reference ledger and the plain ledger', () => {
 });
 
 describe('any order, split and duplication of delivery', () => {
-  test('gives the same verdicts, standing, balances, tips, conflicts, credit and history', () => {
+  test('gives the same verdicts, standing, balances, tips, conflicts, credit and history', async () => {
     const deliveries = fc.tuple(deliveryOf(LENGTH, false), deliveryOf(LENGTH, false));
-    fc.assert(
+    await fc.assert(
       fc.property(movesOf(LENGTH), deliveries, (moves, [one, other]) => {
         const records = build(moves);
         const inOrder = observe(after(createReference, records), records);

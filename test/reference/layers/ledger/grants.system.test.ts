@@ -108,9 +108,9 @@ const statusesOf = (ledger: Ledger, records: readonly SignedRecord[]) =>
   records.map(({ id }) => ledger.verdict(id)?.status);
 
 describe('grants by certificate', () => {
-  test('any order, and any repetition, gives one answer in both ledgers', () => {
+  test('any order, and any repetition, gives one answer in both ledgers', async () => {
     const seen = { pending: 0, bought: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(...cases, weights, (moves, choices, names, order) => {
         const records = naming(moves, names);
         const chain = chainOf(choices);
@@ -149,7 +149,7 @@ describe('grants by certificate', () => {
     expect(Math.min(seen.pending, seen.bought)).toBeGreaterThan(0);
   });
 
-  test('who hides a certificate never has more credit than who names it', () => {
+  test('who hides a certificate never has more credit than who names it', async () => {
     let needed = 0;
     const never = fc.property(...cases, small, (moves, choices, names, amount) => {
       const records = naming(moves, names);
@@ -172,11 +172,11 @@ describe('grants by certificate', () => {
         if (first > 0) needed += 1;
       }
     });
-    fc.assert(never, { numRuns: 200 });
+    await fc.assert(never, { numRuns: 200 });
     // A test in which nobody ever needed a certificate would be silent about it.
     for (let lot = 0; lot < 50; lot++) {
       if (needed > 0) break;
-      fc.assert(never, { numRuns: 20, seed: lot });
+      await fc.assert(never, { numRuns: 20, seed: lot });
     }
     expect(needed).toBeGreaterThan(0);
   });

@@ -38,7 +38,7 @@ const forking = (move: Move): Move => ({
   back: move.back ?? (move.amount % 3 === 0 ? move.amount % 7 : undefined),
 });
 
-test('the frontiers of the incremental ledger give the answer of `standing`, in any order of arrival', () => {
+test('the frontiers of the incremental ledger give the answer of `standing`, in any order of arrival', async () => {
   let forks = 0;
   const agree = fc.property(movesOf(LENGTH), deliveryOf(LENGTH, false), (moves, delivery) => {
     const records = deliver(build(moves.map(forking)), delivery);
@@ -50,6 +50,6 @@ test('the frontiers of the incremental ledger give the answer of `standing`, in 
     expect(new Set(stands)).toEqual(standing(linked));
     forks += forksIn(linked).length;
   });
-  fc.assert(agree, { numRuns: 200 });
+  await fc.assert(agree, { numRuns: 200 });
   expect(forks).toBeGreaterThan(0);
 });

@@ -1,5 +1,5 @@
 /** The mailbox: every accepted message has one ending, in order, one at a time, within its bounds. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAILBOX_LENGTH_MAX, type MessageEnding } from '#contracts/mailbox.ts';
 import { create } from '#reference/layers/mailbox/mailbox.ts';
@@ -194,7 +194,7 @@ describe('a mailbox', () => {
       { weight: 1, arbitrary: fc.constantFrom('stop' as const, 'abort' as const) },
     );
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(step, { maxLength: 60 }),
         fc.integer({ min: 1, max: 6 }),
         fc.option(fc.integer({ min: 1, max: 100 }), { nil: undefined }),

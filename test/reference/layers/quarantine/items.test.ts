@@ -128,7 +128,7 @@ describe('the items and a list that is filtered', () => {
     now: fc.integer({ min: 0, max: 250 }),
   });
 
-  it('say the same after every step, a restart among them', () => {
+  it('say the same after every step, a restart among them', async () => {
     let evictions = 0;
     const same = fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => {
       let items = createItems(limits);
@@ -167,10 +167,10 @@ describe('the items and a list that is filtered', () => {
       }
       evictions += items.evicted;
     });
-    fc.assert(same, { numRuns: 100 });
+    await fc.assert(same, { numRuns: 100 });
     // A test that never evicted would be silent about it; a hundred lives evict 83 times at worst so far.
     for (let lot = 0; lot < 10; lot++)
-      if (evictions <= 100) fc.assert(same, { numRuns: 20, seed: lot });
+      if (evictions <= 100) await fc.assert(same, { numRuns: 20, seed: lot });
     expect(evictions).toBeGreaterThan(100);
   });
 });

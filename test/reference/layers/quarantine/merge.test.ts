@@ -71,9 +71,9 @@ const idsIn = (decision: MergeDecision): RecordId[] => [
 ];
 
 describe('a decision', () => {
-  it('has every entry in exactly one list, and says what the ledger says', () => {
+  it('has every entry in exactly one list, and says what the ledger says', async () => {
     const seenLists = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(movesOf(LENGTH), deliveryOf(LENGTH, true), fc.nat(6), (moves, delivery, size) => {
         const records = build(moves);
         const { ledger, mergeBatch } = world(records);
@@ -114,12 +114,12 @@ describe('a decision', () => {
     );
   });
 
-  it('of any order and split of one delivery differs, and the state and the inbox do not', () => {
+  it('of any order and split of one delivery differs, and the state and the inbox do not', async () => {
     const sizes = fc.array(fc.integer({ min: 1, max: 9 }), {
       minLength: LENGTH,
       maxLength: LENGTH,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(movesOf(LENGTH), deliveryOf(LENGTH, false), sizes, (moves, delivery, cuts) => {
         const records = build(moves);
         const [one, other] = [world(records), world(records)];

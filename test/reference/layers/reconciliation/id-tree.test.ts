@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { IdIndex } from '#contracts/knowledge.ts';
@@ -22,13 +22,13 @@ const prefixesOf = (ids: readonly RecordId[]): string[] => [
 ];
 
 describe('the tree of ids', () => {
-  it('follows from the set alone, whatever came and went in which order', () => {
+  it('follows from the set alone, whatever came and went in which order', async () => {
     const numbers = fc.uniqueArray(fc.integer({ min: 0, max: 400 }), { maxLength: 200 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         numbers,
         numbers,
-        fc.infiniteStream(fc.double({ min: 0, max: 1 })),
+        fc.iterator(fc.double({ min: 0, max: 1 })),
         (some, others, chance) => {
           const kept = new Set(some);
           const passing = others.filter((number) => !kept.has(number));

@@ -66,9 +66,9 @@ describe('a DID', () => {
     expect(createSigner(one).did).toBe('did:key:z6MkjchhfUsD6mmvni8mCdXHw216Xrm9bQe2mBH1P5RDjVJG');
   });
 
-  test('spells its key, whatever its bytes', () => {
+  test('spells its key, whatever its bytes', async () => {
     const keys = fc.uint8Array({ minLength: 32, maxLength: 32 });
-    fc.assert(
+    await fc.assert(
       fc.property(keys, (key) => {
         const did = records.did(key);
         expect(did).toMatch(/^did:key:z6Mk[1-9A-HJ-NP-Za-km-z]{44}$/);
@@ -77,12 +77,12 @@ describe('a DID', () => {
     );
   });
 
-  test('is no DID with any one character replaced, unless it is that of another key', () => {
+  test('is no DID with any one character replaced, unless it is that of another key', async () => {
     const change = fc.tuple(
       fc.nat(alice.did.length - 1),
       fc.string({ minLength: 1, maxLength: 1 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(change, ([at, character]) => {
         const did = alice.did.slice(0, at) + character + alice.did.slice(at + 1);
         const key = records.publicKey(did);
@@ -186,10 +186,10 @@ describe('a signature', () => {
     expect(records.verify(alice.did, message, Uint8Array.of(...signature, 0))).toBe(false);
   });
 
-  test('is judged as noble without ZIP 215 judges it, honest or changed by a bit anywhere', () => {
+  test('is judged as noble without ZIP 215 judges it, honest or changed by a bit anywhere', async () => {
     const bytes32 = fc.uint8Array({ minLength: 32, maxLength: 32 });
     const change = fc.constantFrom('none', 'key', 'message', 'signature');
-    fc.assert(
+    await fc.assert(
       fc.property(bytes32, bytes32, change, fc.nat(511), (seed, text, changed, bit) => {
         const signer = createSigner(seed);
         const parts = { key: publicKeyOf(signer.did), message: text, signature: signer.sign(text) };
@@ -358,10 +358,10 @@ describe('a record', () => {
 
   const idOf = (draft: Draft): { id: string } => ({ id: records.sign(draft, alice).id });
 
-  test('with any bit of its signature changed is refused', () => {
+  test('with any bit of its signature changed is refused', async () => {
     const record = wire(entry());
     const signature = Buffer.from(record.signature, 'base64url');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(511), (bit) => {
         const changed = Buffer.from(signature);
         changed[bit >> 3] = (changed[bit >> 3] ?? 0) ^ (1 << (bit & 7));
@@ -596,9 +596,9 @@ describe('a record', () => {
     expect(seen).toEqual([alice.did, bob.did]);
   });
 
-  test('from anywhere in JSON opens or is refused, and raises no exception', () => {
+  test('from anywhere in JSON opens or is refused, and raises no exception', async () => {
     const names = fc.constantFrom(...Object.keys(wire(entry())), 'floor', '__proto__');
-    fc.assert(
+    await fc.assert(
       fc.property(names, fc.jsonValue({ maxDepth: 3 }), (name, value) => {
         const fields = [...Object.entries(wire(entry())), [name, value] as const];
         const claim = Object.fromEntries(fields) as Json;

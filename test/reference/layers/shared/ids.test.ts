@@ -14,7 +14,7 @@ const TEXTS = [
   '',
 ];
 
-test('whatever is added and removed, each id has its row and each row its id', () => {
+test('whatever is added and removed, each id has its row and each row its id', async () => {
   const alike = fc.property(fc.array(fc.constantFrom(...TEXTS), { size: 'large' }), (toggled) => {
     const [ids, plain] = [new Ids<string>(), new Map<string, number>()];
     for (const id of toggled) {
@@ -26,5 +26,5 @@ test('whatever is added and removed, each id has its row and each row its id', (
     expect(ids.held().map((row) => [ids.at(row), row])).toEqual([...plain]);
     expect(ids.size).toBe(plain.size);
   });
-  fc.assert(alike, { numRuns: 50 });
+  await fc.assert(alike, { numRuns: 50 });
 });

@@ -36,8 +36,8 @@ const names = fc
   .filter((text) => nameFault(text) === undefined);
 
 describe('a name', () => {
-  it('is the same in every spelling of its letters', () => {
-    fc.assert(
+  it('is the same in every spelling of its letters', async () => {
+    await fc.assert(
       fc.property(names, (name) => {
         const spellings = [
           name.normalize('NFD'),
@@ -62,8 +62,8 @@ describe('a name', () => {
     expect(foldedName(typed)).toBe('محمدرضا');
   });
 
-  it('has a form for network.json that released versions read, or none', () => {
-    fc.assert(
+  it('has a form for network.json that released versions read, or none', async () => {
+    await fc.assert(
       fc.property(names, (name) => {
         expect(plainName(name) ?? 'none').toMatch(/^[A-Za-z][A-Za-z0-9_-]{0,31}$/);
       }),

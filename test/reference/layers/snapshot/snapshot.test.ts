@@ -1,6 +1,6 @@
 /** Layer 10: what was said comes back, damage never does. */
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Did, Json, RecordId, Topic } from '#contracts/identifiers.ts';
 import {
@@ -79,8 +79,8 @@ const state: fc.Arbitrary<CoordinationState> = fc.record({
 });
 
 describe('a snapshot', () => {
-  it('comes back as it was, and equal states have equal bytes', () => {
-    fc.assert(
+  it('comes back as it was, and equal states have equal bytes', async () => {
+    await fc.assert(
       fc.property(state, (each) => {
         const bytes = snapshot.encode(each);
         const decoded = snapshot.decode(bytes);
@@ -301,8 +301,8 @@ describe('a hostile snapshot', () => {
     expect(({} as { readonly polluted?: unknown }).polluted).toBeUndefined();
   });
 
-  it('never throws, whatever stands under a checksum that fits', () => {
-    fc.assert(
+  it('never throws, whatever stands under a checksum that fits', async () => {
+    await fc.assert(
       fc.property(fc.json({ maxDepth: 6 }), (json) => {
         expect(snapshot.decode(sealed(JSON.stringify(JSON.parse(json))))).toMatchObject({
           ok: false,

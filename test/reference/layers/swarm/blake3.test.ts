@@ -1,7 +1,7 @@
 /** The short BLAKE3 is BLAKE3: official vectors, the library at every length, and the specification's tree. */
 import { blake3 as library } from '@noble/hashes/blake3.js';
 import { bytesToHex, concatBytes } from '@noble/hashes/utils.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { blake3 } from '#reference/layers/swarm/blake3.ts';
 
@@ -33,8 +33,8 @@ describe('BLAKE3 of short inputs', () => {
     }
   });
 
-  it('equals the library on random inputs, wherever in a buffer they lie', () => {
-    fc.assert(
+  it('equals the library on random inputs, wherever in a buffer they lie', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 1_100 }), fc.nat(7), (bytes, before) => {
         const inside = concatBytes(new Uint8Array(before).fill(255), bytes).subarray(before);
         expect(blake3(inside)).toEqual(library(bytes));

@@ -1,5 +1,5 @@
 /** The Merkle tree, beside the recursive definition of RFC 6962, 2.1, and the two forgeries it must refuse. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MerkleProof } from '#contracts/swarm.ts';
 import { blake3 } from '#reference/layers/swarm/hash.ts';
@@ -57,12 +57,12 @@ describe('a Merkle tree', () => {
     }
   });
 
-  it('fails with any bit of root, leaf or path turned over', () => {
+  it('fails with any bit of root, leaf or path turned over', async () => {
     const bytesOf = fc.array(fc.uint8Array({ minLength: 1, maxLength: 80 }), {
       minLength: 1,
       maxLength: 40,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(bytesOf, fc.nat(), fc.nat(), (leaves, place, turn) => {
         const at = place % leaves.length;
         const { root, prove } = createTree(leaves);

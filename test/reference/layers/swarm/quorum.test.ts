@@ -1,5 +1,5 @@
 /** Quorum and tally: how many decide, and what was counted. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { TallyStatus } from '#contracts/swarm.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
@@ -14,8 +14,8 @@ describe('a quorum', () => {
     expect(create().quorum(1_000)).toEqual({ members: 1_000, faultsMax: 333, votesMin: 667 });
   });
 
-  it('shares an honest member with every other one, and the honest alone make one', () => {
-    fc.assert(
+  it('shares an honest member with every other one, and the honest alone make one', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 2 ** 32 }), (members) => {
         const { faultsMax, votesMin } = quorumOf(members);
         expect(3 * faultsMax + 1).toBeLessThanOrEqual(members);
@@ -68,14 +68,14 @@ describe('a tally', () => {
     expect(tally.equivocators()).toEqual([]);
   });
 
-  it('says what a plain count over the set of votes says, in whatever order they came', () => {
+  it('says what a plain count over the set of votes says, in whatever order they came', async () => {
     const vote = fc.record({
       epoch: fc.integer({ min: 0, max: 1 }),
       version: fc.integer({ min: 1, max: 2 }),
       id: fc.constantFrom(A, B, 'c'.repeat(64)),
       voter: fc.integer({ min: 0, max: 4 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(vote, { maxLength: 40 }),
         fc.integer({ min: 3, max: 4 }),

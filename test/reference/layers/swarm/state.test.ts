@@ -1,5 +1,5 @@
 /** A state: its name, its signature, and that an agent's states rise one by one. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SignedState, Standing } from '#contracts/swarm.ts';
 import {
@@ -95,7 +95,7 @@ describe('what may follow an accepted state', () => {
     expect(isAuthentic(KEYS, short)).toBe(false);
   });
 
-  it('whatever is offered, accepted versions rise by exactly one, each linked to the one before', () => {
+  it('whatever is offered, accepted versions rise by exactly one, each linked to the one before', async () => {
     const offer = fc.record({
       jump: fc.constantFrom(-1, 0, 1, 1, 1, 1, 1, 2, VERSION_MAX),
       epoch: fc.constantFrom(0, 0, 0, 0, 0, 1),
@@ -104,7 +104,7 @@ describe('what may follow an accepted state', () => {
       writer: fc.constantFrom(0, 0, 0, 0, 1),
     });
     let accepted = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(offer, { minLength: 10, maxLength: 30 }), (offers) => {
         const chain: Standing[] = [GENESIS];
         for (const { jump, epoch, isLinked, isSigned, writer } of offers) {

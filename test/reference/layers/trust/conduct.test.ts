@@ -65,9 +65,9 @@ describe('the conduct of a peer', () => {
     expect(trust.conduct(0, ANN).level).toBe('good');
   });
 
-  it('stays between 0 and 1 whatever happens, and a clock that stands or goes back forgives nothing', () => {
+  it('stays between 0 and 1 whatever happens, and a clock that stands or goes back forgives nothing', async () => {
     const happening = fc.tuple(fc.constantFrom(...DEEDS), fc.integer({ min: -1_000, max: 9e5 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(happening, { maxLength: 200 }), (happenings) => {
         const { trust } = trusting();
         let now = 0;

@@ -53,9 +53,9 @@ const words = fc.array(word, { maxLength: 30 });
 const founding = fc.array(fc.record({ from: person, to: person, score: share }), { maxLength: 8 });
 
 describe('a score', () => {
-  it('is what the plain rule says, whenever it is asked, while records come in and time goes on', () => {
-    fc.assert(
-      fc.property(founding, words, fc.infiniteStream(fc.nat(4)), (edges, said, steps) => {
+  it('is what the plain rule says, whenever it is asked, while records come in and time goes on', async () => {
+    await fc.assert(
+      fc.property(founding, words, fc.iterator(fc.nat(4)), (edges, said, steps) => {
         const { trust, clock } = trusting(edges);
         const records = said.map(attestation);
         for (const [index, record] of records.entries()) {
@@ -70,8 +70,8 @@ describe('a score', () => {
     );
   });
 
-  it('is the same in whatever order the records come, forked authors and all', () => {
-    fc.assert(
+  it('is the same in whatever order the records come, forked authors and all', async () => {
+    await fc.assert(
       fc.property(
         founding,
         words.chain((said) =>
@@ -89,8 +89,8 @@ describe('a score', () => {
     );
   });
 
-  it('never falls because one more person vouches', () => {
-    fc.assert(
+  it('never falls because one more person vouches', async () => {
+    await fc.assert(
       fc.property(founding, words, word, (edges, said, more) => {
         const isNew =
           !edges.some(({ from, to }) => from === more.author && to === more.subject) &&
@@ -107,8 +107,8 @@ describe('a score', () => {
     );
   });
 
-  it('never comes above Known by what others say alone', () => {
-    fc.assert(
+  it('never comes above Known by what others say alone', async () => {
+    await fc.assert(
       fc.property(founding, words, (edges, said) => {
         const { trust } = trusting(edges.filter(({ to }) => to !== DIA));
         for (const each of said) {

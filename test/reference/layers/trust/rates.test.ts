@@ -116,13 +116,13 @@ describe('a class that flaps', () => {
     expect([heard, clock.now]).toEqual([0, START_MS]);
   });
 
-  it('never lets more through than the best of its classes would all the time', () => {
+  it('never lets more through than the best of its classes would all the time', async () => {
     const step = fc.record({
       passedMs: fc.constantFrom(0, 10, 100, 200, 250),
       name: fc.constantFrom(...TRUST_CLASSES),
       messages: fc.constantFrom(1, 5, 60),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 1, maxLength: 60 }), (steps) => {
         const ranks = steps.map(({ name }) => TRUST_CLASSES.indexOf(name));
         const best = TRUST_CLASSES[Math.max(...ranks)]!;

@@ -1,5 +1,5 @@
 /** Byte quotas: how much a peer may get, by its class, and how that changes with time. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Did } from '#contracts/identifiers.ts';
 import { BUDGETS, TRUST_CLASSES, type TrustClass } from '#contracts/trust.ts';
@@ -65,9 +65,9 @@ describe('a byte quota', () => {
     expect(byteQuotas.pull(60_000, BEN)).toEqual({ answer: 'wait', waitMs: 1_500 });
   });
 
-  it('never lets anybody wait longer than its class says, whatever it drew and when', () => {
+  it('never lets anybody wait longer than its class says, whatever it drew and when', async () => {
     const draws = fc.array(fc.tuple(fc.nat(3_000), fc.nat(10_000_000)), { maxLength: 60 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...TRUST_CLASSES), draws, (name, drawn) => {
         const byteQuotas = byteQuotasOf(name);
         let now = 0;

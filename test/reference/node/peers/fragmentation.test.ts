@@ -1,5 +1,5 @@
 /** Fragmentation: a message of any length crosses the wire in frames that fit, and nothing of it is lost. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Did, Json, RecordId } from '#contracts/identifiers.ts';
 import { BATCH_MAX, type TopicMessage } from '#contracts/messages.ts';
@@ -59,8 +59,8 @@ const restOf = (message: TopicMessage): object => {
 };
 
 describe('the fragments of a message', () => {
-  it('hold every record and id once and in order, each within its bounds and a frame', () => {
-    fc.assert(
+  it('hold every record and id once and in order, each within its bounds and a frame', async () => {
+    await fc.assert(
       fc.property(messages, (message) => {
         const fragments = fragmentsOf(message);
         expect(fragments.length).toBeGreaterThan(0);

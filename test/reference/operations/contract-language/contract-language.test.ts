@@ -4,7 +4,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   FUEL_MAX,
@@ -463,8 +463,8 @@ describe('a hostile document', () => {
     );
   });
 
-  it('any JSON at all is read or refused, and never breaks anything', () => {
-    fc.assert(
+  it('any JSON at all is read or refused, and never breaks anything', async () => {
+    await fc.assert(
       fc.property(
         fc.jsonValue({ maxDepth: 6 }),
         fc.constantFrom('requires', 'body', 'state', 'rules'),
@@ -556,12 +556,12 @@ const turned = (json: Json): Json => {
 describe('laws', () => {
   const seen = new Map<string, number>();
 
-  it('a run is a function, ends, conserves and has one payer; refused, it changes nothing', () => {
+  it('a run is a function, ends, conserves and has one payer; refused, it changes nothing', async () => {
     const parameters = [
       { name: 'hours', type: 'integer' },
       { name: 'helper', type: 'did' },
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(
         ruleBody,
         fc.integer({ min: -5, max: 50 }),

@@ -72,9 +72,9 @@ const operation = fc
     }),
   }));
 
-it('finds the violation that the plain search finds, or an order that gives every output', () => {
+it('finds the violation that the plain search finds, or an order that gives every output', async () => {
   const verdicts = new Set();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 8 }), (history) => {
       const [found, expected] = [keyValue, plain].map((model) =>
         checkLinearizability(model, history),

@@ -1,5 +1,5 @@
 /** The bulk engine: its model, its hooks, its refusal to let silent agents take part, its hash. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { create as hierarchyOf } from '#reference/layers/hierarchy/hierarchy.ts';
 import { blake3 } from '#reference/layers/swarm/blake3.ts';
@@ -38,9 +38,9 @@ const plainly = ({ overlay, fanOut, seed, source, silent, roundsMax }: BulkOptio
 };
 
 describe('the bulk engine', () => {
-  it('does what the model says, flat and in groups, with silent agents', () => {
+  it('does what the model says, flat and in groups, with silent agents', async () => {
     const hierarchy = hierarchyOf(blake3);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 2, max: 400 }),
         fc.integer({ min: 1, max: 4 }),
@@ -103,8 +103,8 @@ describe('the bulk engine', () => {
 });
 
 describe('who is silent', () => {
-  it('is drawn by the seed, sorted, distinct, and never the one that is spared', () => {
-    fc.assert(
+  it('is drawn by the seed, sorted, distinct, and never the one that is spared', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 300 }),
         fc.nat(300),

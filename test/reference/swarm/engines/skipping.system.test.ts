@@ -1,5 +1,5 @@
 /** The skipping engine gives every run the same chance as the bulk engine, and its counts are true. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bulkRun, type BulkRun } from '#reference/swarm/engines/bulk.ts';
 import { chosenAgents, flatOverlay } from '#reference/swarm/engines/draws.ts';
@@ -121,8 +121,8 @@ describe('the skipping engine beside the bulk engine', () => {
 });
 
 describe('the skipping engine', () => {
-  it('counts all contacts, and exactly the agents that have learned the state', () => {
-    fc.assert(
+  it('counts all contacts, and exactly the agents that have learned the state', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 2, max: 200 }),
         fc.integer({ min: 1, max: 4 }),

@@ -1,5 +1,5 @@
 /** The choice of an algorithm: its counts are those of real runs, it answers everybody, and it never wavers. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ALGORITHMS, type AlgorithmName } from '#reference/swarm/consensus/catalog.ts';
 import { createSharedKeys } from '#reference/swarm/consensus/signing.ts';
@@ -78,8 +78,8 @@ describe('the costs', () => {
     expect(spreads).toEqual(ALGORITHMS.map(() => spreads[0]));
   });
 
-  it('only grow with the size', () => {
-    fc.assert(
+  it('only grow with the size', async () => {
+    await fc.assert(
       fc.property(demand, fc.integer({ min: 1, max: 2_000 }), (asked, more) => {
         for (const algorithm of ALGORITHMS) {
           const agents = Math.min(STRATEGY_AGENTS_MAX, asked.agents + more);
@@ -94,8 +94,8 @@ describe('the costs', () => {
 });
 
 describe('the choice', () => {
-  it('is there for every size, deadline and kind of fault', () => {
-    fc.assert(
+  it('is there for every size, deadline and kind of fault', async () => {
+    await fc.assert(
       fc.property(demand, (asked) => {
         const chosen = chooseStrategy(asked);
         expect(chosen.isInTime).toBe(chosen.latencyMs <= asked.latencyMsMax);
@@ -106,8 +106,8 @@ describe('the choice', () => {
     );
   });
 
-  it('is gossip only if no consensus fits', () => {
-    fc.assert(
+  it('is gossip only if no consensus fits', async () => {
+    await fc.assert(
       fc.property(demand, (asked) => {
         const { algorithm, estimates } = chooseStrategy(asked);
         const fitting = estimates.filter(({ fit }) => fit === 'fits').map((each) => each.algorithm);

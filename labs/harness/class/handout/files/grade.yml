@@ -26,7 +26,7 @@ jobs:
       - name: Get Node.js
         uses: actions/setup-node@949feb2413d6458794dcd2491c4babbbce0c15c1 # v7.1.0
         with:
-          node-version: '24'
+          node-version: '26'
           cache: npm
       - name: Install the kit
         run: npm ci

@@ -3,12 +3,13 @@
 set -euo pipefail
 
 apt-get update
-apt-get install --yes --no-install-recommends ca-certificates curl
+# Node.js does not start without libatomic1.
+apt-get install --yes --no-install-recommends ca-certificates curl libatomic1
 
 cd /tmp
-node='node-v24.22.0-linux-x64.tar.gz'
-curl --fail --silent --show-error --remote-name "https://nodejs.org/dist/v24.22.0/$node"
-echo "28ea0a438de9a13bd7891fd758eee6c7819ee8af5442dfd8d45bd65e56d4228c  $node" | sha256sum --check
+node='node-v26.15.1-linux-x64.tar.gz'
+curl --fail --silent --show-error --remote-name "https://nodejs.org/dist/v26.15.1/$node"
+echo "1866b4e5a0116e006cdffd40c32980429760613406df18fa5e8900efd0a662cd  $node" | sha256sum --check
 tar --extract --file "$node" --directory /usr/local --strip-components 1
 
 cd /autograder/source/kit

@@ -137,20 +137,20 @@ test.each([
   await expect(request()).rejects.toThrow(cause);
 });
 
-test('a row is flagged if it needs a later Node.js, and its result is not kept', async () => {
+test('a result for which an older Node.js lacked a built-in is graded again', async () => {
   const [from, to] = [join(temporary(), 'submissions'), join(temporary(), 'out')];
   const { files } = (await programsOf(LAB))[0]!;
   const content = `new Map().getOrInsert(1, 2);\n${files['content.ts']}`;
   writeFiles(join(from, 'ann', LAB.name), { ...files, 'content.ts': content });
-  const isLacking = !('getOrInsert' in Map.prototype);
   expect(await cohort(from, to)).toMatchObject({ code: 0 });
-  for (const file of ['marks.csv', 'index.html']) {
-    expect(readFileSync(join(to, file), 'utf8').includes('Node.js 26 has it')).toBe(isLacking);
-  }
+  expect(gradeOf(to, 'ann').points).toBe(100);
   // The stored result is changed to look as if another Node.js had written it.
   const stored = join(to, 'students', 'ann', 'grade.json');
   const text = readFileSync(stored, 'utf8');
-  writeFileSync(stored, text.replaceAll(/\d+ lacks/g, '18 lacks'));
+  const older = JSON.parse(text);
+  older.labs[0].checks[0].reason =
+    'content.ts:1 uses Map.prototype.getOrInsert, which Node.js 24 lacks; Node.js 26 has it';
+  writeFileSync(stored, JSON.stringify(older));
   await cohort(from, to);
   expect(readFileSync(stored, 'utf8')).toBe(text);
 });

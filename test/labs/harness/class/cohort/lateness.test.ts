@@ -29,6 +29,7 @@ const graded = ({
   student = {},
   delivery = {},
   decisions = [],
+  checks = [],
 }) => {
   const files = Object.fromEntries(written.map((lab) => [`${lab.name}/${lab.files[0]}`, 'work']));
   const times = commits.map((time, place) => [
@@ -49,7 +50,7 @@ const graded = ({
     },
   };
   const setting = { labs, classFile, entrants: [entrant] };
-  const grade = { labs: labs.map(() => ({ points: 80, pointsMax: 100, checks: [] })) };
+  const grade = { labs: labs.map(() => ({ points: 80, pointsMax: 100, checks })) };
   const flags = flagsIn(setting)(entrant, grade);
   const all = { ...entrant, grade, flags, adjustments: adjustmentsOf(entrant, setting) };
   return {
@@ -69,6 +70,12 @@ it.each([
 ])('a commit on %s leaves %d points, and the other lab alone', (time, points) => {
   const { labs, mark } = graded({ commits: [time, '18T12:00'] });
   expect([labs, mark]).toEqual([[points, 80], `${points + 160} of 300`]);
+});
+
+it('notes a failure that a later Node.js would not have, and takes no further points', () => {
+  const reason = 'a.ts:1 uses Set.prototype.next, which Node.js 26 lacks; Node.js 28 has it';
+  const { notes, mark } = graded({ checks: [{ id: '01.1', verdict: 'fail', reason }] });
+  expect([notes, mark]).toEqual([expect.stringContaining(reason), '240 of 300']);
 });
 
 it('takes no points in a class with only one date', () => {

@@ -1,6 +1,6 @@
 /** Every format of a result: well-formed whatever learners' code says, and equal in its total. */
 import { parse as parseCsv } from 'csv-parse/sync';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { SaxesParser } from 'saxes';
 import { Parser as TapParser } from 'tap-parser';
 import { describe, expect, it } from 'vitest';
@@ -80,7 +80,7 @@ const grades: fc.Arbitrary<Grade> = fc
     labs,
   }));
 
-const holds = (property: (grade: Grade) => void): void =>
+const holds = (property: (grade: Grade) => void): Promise<void> =>
   fc.assert(fc.property(grades, property), { numRuns: 30 });
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
@@ -102,8 +102,8 @@ const elements = (xml: string, wanted: string): readonly { readonly [name: strin
 };
 
 describe('a result', () => {
-  it('is read as it was written, also with fields of a later kit', () => {
-    holds((grade) => {
+  it('is read as it was written, also with fields of a later kit', async () => {
+    await holds((grade) => {
       expect(readGrade(writtenGrade(grade))).toEqual(grade);
       expect(readGrade(JSON.stringify({ ...grade, later: 1 }))).toEqual(grade);
       expect(readGrade(JSON.stringify({ ...grade, points: grade.points + 1 }))).toBeUndefined();
@@ -111,8 +111,8 @@ describe('a result', () => {
     expect(readGrade('{')).toBeUndefined();
   });
 
-  it('is XML for JUnit', () => {
-    holds((grade) => {
+  it('is XML for JUnit', async () => {
+    await holds((grade) => {
       const xml = FORMATS.junit.write(grade);
       const points = elements(xml, 'property').filter(({ name }) => name === 'points');
       expect(sum(points.map(({ value }) => Number(value)))).toBe(grade.points);
@@ -126,16 +126,16 @@ describe('a result', () => {
     });
   });
 
-  it('is a page in which texts stay texts', () => {
-    holds((grade) => {
+  it('is a page in which texts stay texts', async () => {
+    await holds((grade) => {
       const page = FORMATS.html.write(grade);
       expect(elements(page, 'b')).toEqual([]);
       expect(page).toContain(`<h1>${grade.points} of ${grade.pointsMax} points</h1>`);
     });
   });
 
-  it('has the same points on Gradescope, where no test is hidden', () => {
-    holds((grade) => {
+  it('has the same points on Gradescope, where no test is hidden', async () => {
+    await holds((grade) => {
       const json = FORMATS.gradescope.write(grade);
       const { score, output, tests } = JSON.parse(json) as {
         score: number;
@@ -151,8 +151,8 @@ describe('a result', () => {
     });
   });
 
-  it('has a runner for each check in GitHub Classroom', () => {
-    holds((grade) => {
+  it('has a runner for each check in GitHub Classroom', async () => {
+    await holds((grade) => {
       const lines = FORMATS.github.write(grade).trimEnd().split('\n');
       const values = new Map(lines.map((line) => [line.split('=')[0], line.replace(/^\w+=/, '')]));
       const runners = values.get('MURMURATION_RUNNERS')!.split(',');
@@ -167,8 +167,8 @@ describe('a result', () => {
     });
   });
 
-  it('has the same points in Classroom 50 and CTRF, and the same passes for Exercism', () => {
-    holds((grade) => {
+  it('has the same points in Classroom 50 and CTRF, and the same passes for Exercism', async () => {
+    await holds((grade) => {
       const classroom = JSON.parse(FORMATS.classroom50.write(grade)) as { [name: string]: unknown };
       expect([classroom['score'], classroom['max-score']]).toEqual([grade.points, grade.pointsMax]);
       const ctrf = JSON.parse(FORMATS.ctrf.write(grade)) as {
@@ -186,7 +186,7 @@ describe('a result', () => {
     });
   });
 
-  it('sends a student whose code does not load to the lab, and not to a hint', () => {
+  it('sends a student whose code does not load to the lab, and not to a hint', async () => {
     const lab = result('07').map((each) => {
       const checks = each.checks.map(({ where: _, ...check }) => ({
         ...check,
@@ -195,7 +195,7 @@ describe('a result', () => {
       }));
       return { ...each, checks };
     });
-    fc.assert(
+    await fc.assert(
       fc.property(grades, lab, (grade, unloaded) => {
         const said = FORMATS.junit.write({ ...grade, labs: [unloaded] });
         expect(said).toMatch(/npm run lab 07$|npm run lab 07</m);
@@ -205,8 +205,8 @@ describe('a result', () => {
     );
   });
 
-  it('is strict TAP, in which nothing that failed counts as passed', () => {
-    holds((grade) => {
+  it('is strict TAP, in which nothing that failed counts as passed', async () => {
+    await holds((grade) => {
       const found = TapParser.parse(FORMATS.tap.write(grade), { strict: true });
       const ended = found.find(([event]) => event === 'complete')![1] as {
         count: number;
@@ -218,8 +218,8 @@ describe('a result', () => {
     });
   });
 
-  it('is a table without formulas', () => {
-    holds((grade) => {
+  it('is a table without formulas', async () => {
+    await holds((grade) => {
       const table = FORMATS.csv.write(grade);
       const rows = parseCsv<{ [column: string]: string }>(table, { bom: true, columns: true });
       expect(sum(rows.map((row) => Number(row['points'])))).toBe(grade.points);
@@ -229,8 +229,8 @@ describe('a result', () => {
     });
   });
 
-  it('is Markdown in which nothing leaves its cell', () => {
-    holds((grade) => {
+  it('is Markdown in which nothing leaves its cell', async () => {
+    await holds((grade) => {
       const lines = FORMATS.markdown.write(grade).split('\n');
       expect(lines[0]).toBe(`# ${grade.points} of ${grade.pointsMax} points`);
       const rows = lines.filter((line) => line.startsWith('| '));

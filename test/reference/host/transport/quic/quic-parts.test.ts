@@ -156,9 +156,9 @@ describe('addresses', () => {
 });
 
 describe('the outbox', () => {
-  it('gives back what was pushed, in order, in chunks, and counts every byte', () => {
+  it('gives back what was pushed, in order, in chunks, and counts every byte', async () => {
     const sizes = fc.array(fc.integer({ min: 0, max: 3 * CHUNK_BYTES }), { maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, fc.integer({ min: 1, max: 300_000 }), (lengths, unsentBytesMax) => {
         const outbox = createOutbox(unsentBytesMax);
         const pushed: Uint8Array[] = [];

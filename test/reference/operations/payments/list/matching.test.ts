@@ -1,5 +1,5 @@
 /** Whether a line of a list is new, paid or doubtful. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { RecordId } from '#contracts/identifiers.ts';
 import { matchLines, type Line } from '#reference/operations/payments/list/match.ts';
@@ -133,14 +133,14 @@ it('one payment answers for one line, and an equal line has it first', () => {
   expect(after(['3/4'], asPaid)).toEqual(['paid', 'doubtful']);
 });
 
-it('a list that was interrupted anywhere asks nothing, and has exactly its rest to pay', () => {
+it('a list that was interrupted anywhere asks nothing, and has exactly its rest to pay', async () => {
   const row = fc
     .tuple(
       fc.constantFrom('7.1', '7.10', '3/4', '4/3', 'shop', 'Shop', ''),
       fc.constantFrom('', '7', '14'),
     )
     .map(([memo, day]) => (day === '' ? memo : dated(memo, day)));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(row), fc.nat(10), fc.constantFrom('', 'May'), (rows, count, title) => {
       const books = createBooks();
       books.pay(rows, title, count);
