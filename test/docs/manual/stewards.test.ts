@@ -5,7 +5,7 @@ import { VOTING_MODES } from '#contracts/ordering.ts';
 import { wish } from '#reference/operations/council/decisions.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { until } from '#test/support/command.ts';
-import { hasTables, namesUnder, pageOf, table } from './page.ts';
+import { codesIn, hasTables, namesUnder, pageOf, rowsUnder, sectionOf, table } from './page.ts';
 import { formulaOf, found, idIn, inOneLine, type Cooperative } from './worked.ts';
 
 const PAGE = 'stewards';
@@ -33,7 +33,6 @@ beforeAll(async () => {
   await until('the vote of Alice', () => bob.view().open[0]?.voters[0]);
   await coop.show('bob', `council vote ${id}`);
   await until('the certificate', () => bob.view().accepted || undefined);
-  await coop.show('bob', 'council status');
   // On a busy computer, the vote may return before its certificate. The simulator tests that it waits.
   decision = coop.block().replace(/it has enough votes.*/, 'it is certificate 1');
 });
@@ -54,6 +53,24 @@ it('spells each proposal as the command does', async () => {
   const shown = [...pageOf(PAGE).matchAll(/^ {4}npm run node council (propose .*)$/gm)];
   expect(shown).toHaveLength(7);
   for (const [, usage] of shown) expect(inOneLine(err)).toContain(`${usage} |`);
+});
+
+it.each(rowsUnder(PAGE, 'Grants'))('%s gives %s and %s', async (typed, baseline, cap) => {
+  const fresh = await found();
+  expect(await fresh.must('alice', `council propose ${codesIn(typed)[0]}`)).toContain(
+    `bob may owe ${baseline}.00 hours, at most ${cap}.00`,
+  );
+});
+
+it('only a temporary grant copies from a temporary grant', async () => {
+  const text = inOneLine(sectionOf(PAGE, 'Temporary credit'));
+  const copies = [...text.matchAll(/`(grant [^`]+)` gets (?:the cap )?(\d+)/g)];
+  expect(copies).toHaveLength(2);
+  for (const [, typed, cap] of copies) {
+    const fresh = await found();
+    await fresh.must('alice', `council propose ${/`(grant .+?)`/.exec(text)![1]}`);
+    expect(await fresh.must('alice', `council propose ${typed}`)).toContain(`at most ${cap}.00`);
+  }
 });
 
 it('has the formula of the quorum', () => {
