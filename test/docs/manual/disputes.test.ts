@@ -79,7 +79,8 @@ beforeAll(async () => {
   await coop.carry('bob', 'alice');
   const [, rival = ''] = / and (\w{8})/.exec(await coop.show('alice', 'ledger conflicts'))!;
   await coop.show('alice', `council propose checkpoint deciding ${rival}`);
-  fork = coop.block();
+  // The page explains the advice that follows in its own words.
+  fork = coop.block().replace(/(?<=you voted for it\n).*/s, '    ...');
   await coop.carry('alice', 'bob');
   decided = await coop.run('bob', 'pay alice 1');
 });
@@ -95,6 +96,24 @@ it('quotes the refusal after a fork, which ends with the decision', () => {
   const [, status, words] = /is refused with `(\w+)`: "(.*?)"/.exec(inOneLine(pageOf(PAGE)))!;
   expect(forked.err).toContain(`${status}: ${words}`);
   expect(decided.code).toBe(0);
+});
+
+it('a ruling changes the limits as in the example', async () => {
+  const fresh = await found();
+  await fresh.must('bob', 'pay alice 3');
+  const entry = idIn(await fresh.must('bob', 'pay alice 3'));
+  const id = idIn(await fresh.must('bob', `dispute ${entry} reason twice`));
+  await fresh.carry('bob', 'alice');
+  await fresh.must('alice', `council propose ruling ${id} from alice to bob amount 3 reason twice`);
+  const text = inOneLine(sectionOf(PAGE, 'Hours that cannot be spent'));
+  const [, balance, limit, grant] = /now (-\d+), but he may owe only (\d+).*?here `(.+?)`/.exec(
+    text,
+  )!;
+  const shown = await fresh.must('alice', 'balances');
+  expect(shown).toMatch(new RegExp(`^bob +${balance}.00 +${limit}.00`, 'm'));
+  expect(shown).toContain(grant);
+  await fresh.must('alice', 'council propose grant bob baseline 200');
+  expect(await fresh.must('alice', 'balances')).not.toContain('short of credit');
 });
 
 it('explains every state of a dispute', () => {
