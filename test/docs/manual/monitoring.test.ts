@@ -12,6 +12,7 @@ import { textOf } from '#test/support/text.ts';
 import {
   code,
   codesIn,
+  fenced,
   hasTables,
   listOf,
   matches,
@@ -80,13 +81,11 @@ hasTables(PAGE, {
     Object.entries({ counter: 'Counters', gauge: 'Gauges', histogram: 'Histograms' })
       .flatMap(([kind, heading]) => [
         `**${heading}**`,
-        listOf(
-          registry.metrics
+        fenced(
+          'text',
+          ...registry.metrics
             .filter(({ instrument }) => instrument === kind)
-            .map(({ name, brief, attributes: [label] }) => [
-              label ? `${name}{${label.ref}}` : name,
-              brief,
-            ]),
+            .map(({ name, attributes: [label] }) => (label ? `${name}{${label.ref}}` : name)),
         ),
       ])
       .join('\n\n'),
@@ -100,7 +99,7 @@ hasTables(PAGE, {
         itemOf(
           code(alert),
           `${labels.severity}, after ${span}`,
-          annotations.description.trim().replaceAll(/"(npm [^"]+)"/g, '`$1`'),
+          /^.*?\.(?= )/.exec(annotations.description)![0],
         ),
       )
       .join('\n'),
