@@ -12,6 +12,7 @@ import { referenceLayers as layers } from '#reference/layers/layers.ts';
 import { SAVE_INTERVAL_MS } from '#reference/node/durable/snapshotter.ts';
 import { POINT_VERSION } from '#reference/node/durable/resume-point.ts';
 import { encodeCursor } from '#reference/node/feed/cursor.ts';
+import { matchLines } from '#reference/operations/payments/list/match.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { cleanUp, inProcess, resultOf, temporary } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
@@ -105,6 +106,18 @@ it('lists every key of the store', () => {
   );
   const onPage = namesUnder(PAGE, 'In the store').map((key) => key.split('/')[0]);
   expect(new Set(onPage)).toEqual(new Set(inCode));
+});
+
+it('shows the text that is hashed into a tag', () => {
+  const line = {
+    transfers: [],
+    memo: 'eggs',
+    unread: [['week', '7'] as const],
+    settled: undefined,
+  };
+  const tag = hash(blockUnder('In the store')[0]!).slice(0, 32);
+  const tags = { get: () => [], set: () => Promise.resolve() };
+  expect(matchLines([line], '', [], tags)).toEqual([{ state: 'new', tag }]);
 });
 
 it('names only statuses, events and versions that the code has', () => {
