@@ -189,4 +189,11 @@ it('says when a peer must wait for a pull', () => {
   byteQuotas.charge(0, PEER, 1);
   expect(byteQuotas.pull(0, PEER)).toEqual({ answer: 'wait', waitMs: backOffMsMin });
   expect(byteQuotas.left(backOffMsMax, PEER)).toBe(pullBytesMax - 1);
+
+  const [text, kiB] = [textUnder('How pulls are charged'), pullBytesMax / 1_024];
+  expect(text).toContain(`falls by ${kiB} KiB in each _longest wait_ of ${backOffMsMax} ms`);
+  expect(text).toContain(
+    `${pulls * kiB} KiB, the peer waits ${backOffMsMin} ms, then ${2 * backOffMsMin} ms, and then ${backOffMsMax} ms`,
+  );
+  expect(text).toContain(`With ${BUDGETS.Known.pullsMax} open pulls`);
 });
