@@ -1,6 +1,7 @@
 /** The pages on commands and their JSON agree with the code. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { groups, subcommands } from '#reference/commands/node/node.ts';
 import { plumbing } from '#reference/commands/node/plumbing/commands.ts';
@@ -9,12 +10,32 @@ import { subcommand, type Subcommand } from '#reference/commands/node/subcommand
 import { methods } from '#reference/operations/methods.ts';
 import { currentName, olderName } from '#reference/operations/shared/old-names.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
+import type { Word } from '#reference/terminal/words.ts';
 import { ROOT } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
 import { code, codesIn, hasTables, namesUnder, pageOf, rowsUnder, wordsOf } from './page.ts';
 import { formsOf } from './forms.ts';
 
 const COMMON = subcommand({ summary: '', run: () => Promise.resolve(EXIT.ok) }).words;
+
+/** The words of a subcommand. Several words that an earlier one explains in the same way get one line together. */
+const wordLinesOf = (name: string, own: readonly (readonly [string, Word])[]): string => {
+  const all = Object.entries(subcommands);
+  const [lender] = all
+    .slice(
+      0,
+      all.findIndex(([each]) => each === name),
+    )
+    .map(([earlier, { words }]) => ({
+      earlier,
+      shared: own.filter(([word, meaning]) => isDeepStrictEqual(words[word], meaning)),
+    }))
+    .filter(({ shared }) => shared.length > 1);
+  if (!lender) return wordsOf(Object.fromEntries(own));
+  const rest = own.filter((each) => !lender.shared.includes(each));
+  const names = lender.shared.map(([word]) => code(word)).join(', ');
+  return `${wordsOf(Object.fromEntries(rest))}\n- ${names}: as for ${code(lender.earlier)}`.trim();
+};
 
 /** The forms of a subcommand, and below them its own words. */
 const entryOf = ([name, command]: readonly [string, Subcommand]): string => {
@@ -25,7 +46,7 @@ const entryOf = ([name, command]: readonly [string, Subcommand]): string => {
   const own = Object.entries(command.words).filter(([word]) => !(word in COMMON));
   if (own.length === 0) return forms.join('\n');
   const heading = forms.length > 1 ? [`- Words of ${code(name)}:`] : [];
-  return [...forms, ...heading, wordsOf(Object.fromEntries(own)).replace(/^/gm, '  ')].join('\n');
+  return [...forms, ...heading, wordLinesOf(name, own).replace(/^/gm, '  ')].join('\n');
 };
 
 hasTables('commands', {
