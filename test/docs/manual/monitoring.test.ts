@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import * as z from 'zod';
 import { HOME_STATUSES } from '#contracts/acknowledged.ts';
 import { WARNINGS } from '#reference/node/operator/events.ts';
-import { methods } from '#reference/operations/methods.ts';
+import { methods, type MethodName } from '#reference/operations/methods.ts';
 import { ROOT } from '#test/support/command.ts';
 import { readAlerts, readRegistry } from '#test/support/registry.ts';
 import { textOf } from '#test/support/text.ts';
@@ -44,7 +44,61 @@ const parametersOf = ({ properties = {}, required = [] }: Shape, except?: string
 const itemOf = (name: string, fields: string, meaning: string): string =>
   `- ${name}${fields && ` (${fields})`}: ${meaning}`;
 
+/** The methods whose answer is the `result` of a subcommand. The pages on commands and their JSON explain them. */
+const SUBCOMMAND_OF: { readonly [Name in MethodName]?: string } = {
+  'network.status': 'status',
+  'network.peers': 'peers',
+  'network.dial': 'dial',
+  'network.compare': 'compare',
+  'gossip.topics': 'topics',
+  'gossip.invitations': 'invitations',
+  'gossip.open': 'open',
+  'gossip.close': 'close',
+  'gossip.publish': 'publish',
+  'gossip.said': 'read',
+  'ledger.pay': 'pay',
+  'ledger.verify': 'verify',
+  'currency.list': 'currencies',
+  'currency.follow': 'currencies follow',
+  'currency.leave': 'currencies leave',
+  'trust.attest': 'trust set',
+  'ledger.merge.report': 'ledger merge-report',
+  'ledger.conflicts': 'ledger conflicts',
+  'ledger.quarantine.list': 'quarantine list',
+  'ledger.quarantine.get': 'quarantine get',
+  'ledger.quarantine.release': 'quarantine release',
+  'ledger.quarantine.drop': 'quarantine drop',
+  'ledger.quarantine.purge': 'quarantine purge',
+  'ledger.freeze': 'freeze',
+  'ledger.dispute': 'dispute',
+  'ledger.disputes': 'disputes',
+  'ledger.refund': 'refund',
+  'council.status': 'council status',
+  'council.waiting': 'council waiting',
+  'council.propose': 'council propose',
+  'council.vote': 'council vote',
+  'council.withdraw': 'council withdraw',
+  'council.reopen': 'council reopen',
+  'snapshot.save': 'snapshot save',
+  'snapshot.verify': 'snapshot verify',
+  'home.claim': 'claim',
+  'network.stats': 'stats',
+  'node.spans': 'spans',
+  'contract.run': 'contract run',
+  'contract.state': 'contract state',
+};
+
+const meaningOf = (name: string, summary: string): string => {
+  const typed = SUBCOMMAND_OF[name as MethodName];
+  return typed === undefined ? summary : `like ${code(typed)}`;
+};
+
 describe('the page on the control server', () => {
+  it('names only subcommands whose JSON is described', () => {
+    const described = matches(pageOf('json'), /^- \*\*(.+?)\*\*: /gm).flatMap(codesIn);
+    expect(described).toEqual(expect.arrayContaining(Object.values(SUBCOMMAND_OF)));
+  });
+
   hasTables('control-server', {
     methods: () =>
       Object.entries(methods)
@@ -52,7 +106,7 @@ describe('the page on the control server', () => {
           itemOf(
             `**${code(name)}**${changes ? '\\*' : ''}`,
             name === 'council.propose' ? '`kind`' : parametersOf(shapeOf(params)),
-            summary,
+            meaningOf(name, summary),
           ),
         )
         .join('\n'),
