@@ -381,6 +381,7 @@ describe('the reference computes the same', () => {
     const verdictOf = (amount: number) =>
       ledger.judge(signedByBob({ ...next, body: { accounts: linesOf(String(amount)) } })).status;
     expect([verdictOf(most), verdictOf(most + 1)]).toEqual(['accepted', 'over_limit']);
+    expect(sectionOf('records', 'The credit check')).toContain(`at most ${most} more`);
   });
 
   it('private topic', () => {
