@@ -14,6 +14,7 @@ import {
 } from '#reference/commands/swarm/plan.ts';
 import { swarm } from '#reference/commands/swarm/swarm.ts';
 import { exitOfVerdict, VERDICTS } from '#reference/commands/swarm/verdict.ts';
+import { LIES } from '#reference/sim/adversary/lies.ts';
 import { canaries } from '#reference/sim/canary/canary.ts';
 import { LAWS } from '#reference/sim/checkers.ts';
 import { TACTICS } from '#reference/sim/council/liars.ts';
@@ -39,24 +40,34 @@ import {
   sectionOf,
   wordsOf,
 } from './page.ts';
+import { shortWordsOf } from './words.ts';
+
+const codesOf = (names: readonly string[]): string => names.map(code).join(', ');
 
 const summariesOf = (named: { readonly [name: string]: { readonly summary: string } }) => () =>
   listOf(Object.entries(named).map(([name, { summary }]) => [name, summary]));
 
 hasTables('simulation', {
   'demo words': () => wordsOf(demoWords),
-  'sim words': () => wordsOf(simWords),
-  'ledgers words': () => wordsOf(ledgersSpec),
-  'history words': () => wordsOf(historySpec),
-  'ledgers laws': () => listOf(Object.entries(LEDGER_LAWS)),
-  nemeses: summariesOf(NEMESES),
-  canaries: () =>
-    listOf(
-      Object.entries(canaries).map(([name, { summary, laws }]) => [
-        name,
-        `${summary} (${laws.map(code).join(', ')})`,
-      ]),
+  'sim words': () =>
+    shortWordsOf(
+      'sim',
+      simWords,
+      'seed ledgers history mixture many canary json envelope html to text mermaid',
     ),
+  'ledgers words': () => shortWordsOf('sim ledgers', ledgersSpec, 'seed with json envelope'),
+  'history words': () => shortWordsOf('sim history', historySpec, 'json envelope html to'),
+  'ledgers laws': () => listOf(Object.entries(LEDGER_LAWS)),
+  nemeses: () => {
+    const names = Object.keys(NEMESES);
+    const lies = names.filter((name) => Object.hasOwn(LIES, name));
+    const others = names.filter((name) => !lies.includes(name));
+    return `- Without a liar: ${codesOf(others)}\n- With a liar: ${codesOf(lies)}`;
+  },
+  canaries: () =>
+    [...Map.groupBy(Object.entries(canaries), ([, { laws }]) => laws.map(code).join(' or '))]
+      .map(([laws, caught]) => `- ${laws} catches ${codesOf(caught.map(([name]) => name))}`)
+      .join('\n'),
   tactics: summariesOf(TACTICS),
   scenarios: () =>
     listOf(
@@ -67,7 +78,10 @@ hasTables('simulation', {
     ),
 });
 
-hasTables('swarm', { 'swarm words': () => wordsOf(swarmWords) });
+hasTables('swarm', {
+  'swarm words': () =>
+    shortWordsOf('swarm', swarmWords, 'anyway seed svg metrics otlp page json envelope'),
+});
 
 const printed = async (command: typeof sim, words: string): Promise<string> =>
   (await inProcessOf({ node: command, reportFailure })(...words.split(' '))).out;
