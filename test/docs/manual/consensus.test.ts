@@ -33,6 +33,7 @@ import {
   table,
   wordsOf,
 } from './page.ts';
+import { shortWordsOf } from './words.ts';
 
 const PAGE = 'consensus';
 const CHAPTER = 'modules/consensus.md';
@@ -59,7 +60,7 @@ hasTables(PAGE, {
         `${summary} (${algorithms.join(', ')})`,
       ]),
     ),
-  'algorithm words': () => wordsOf(algorithm.optionSpec),
+  'algorithm words': () => shortWordsOf('swarm', algorithm.optionSpec, 'algorithm many canary'),
   'advise words': () => wordsOf(advise.optionSpec),
 });
 
