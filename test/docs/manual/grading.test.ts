@@ -21,6 +21,7 @@ import {
   table,
   wordsOf,
 } from './page.ts';
+import { shortWordsOf } from './words.ts';
 
 const teachers = await Promise.all(
   Object.entries(TEACHERS).map(async ([name, load]) => [name, await load()] as const),
@@ -42,7 +43,10 @@ const formats = (): string =>
   );
 
 describe('the page on labs', () => {
-  hasTables('grading', { 'lab words': () => wordsOf(optionSpec) });
+  hasTables('grading', {
+    'lab words': () =>
+      shortWordsOf('lab', optionSpec, 'hint test debug stay as case json envelope help'),
+  });
 });
 
 hasTables('marking', {
