@@ -28,7 +28,7 @@ const cloneWithout = (missing: string, copied: readonly string[] = []): string =
   return clone;
 };
 
-/** A clone without Vite's native binary, as npm installs it on a version of Node.js that Vite does not name. */
+/** A clone without Vite's native binary, as if its packages were installed for another computer. */
 const withoutViteBinary = cloneWithout('@rolldown', ['rolldown', 'vite', 'vitest']);
 
 const START = 'reference/start/start.mjs';

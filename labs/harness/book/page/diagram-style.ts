@@ -5,9 +5,13 @@
  */
 export const MERMAID = {
   theme: 'base',
+  // The default look and node widths take more room, which makes the text of a scaled diagram smaller.
+  look: 'classic',
+  // The browser's small build of mermaid has only this layout.
+  layout: 'dagre',
   fontFamily: 'Arial, Helvetica, sans-serif',
   htmlLabels: false,
-  flowchart: { htmlLabels: false },
+  flowchart: { htmlLabels: false, minNodeWidth: 0, wrappingWidth: 200 },
   sequence: { width: 120, actorMargin: 24, diagramMarginX: 8 },
   themeVariables: {
     primaryColor: '#e8f0fa',
