@@ -47,7 +47,7 @@ export const optionSpec: OptionSpec = {
 const NEXT = `
 Read the chapter "The Kit Itself":
 modules/01-environment.md
-Type: npm run lab 01`;
+Type: npm run lab 00`;
 
 /** mDNS answers within milliseconds where multicast works. After this time, the demo gives the nodes the addresses. */
 const MULTICAST_MS = 1_500;

@@ -11,14 +11,14 @@ beforeAll(async () => {
   ran = await within('the end of the demo', demo.ended);
 });
 
-it('npm start shows +7 -5 -2 on every node, leads to lab 01, and leaves no file behind', () => {
+it('npm start shows +7 -5 -2 on every node, leads to lab 00, and leaves no file behind', () => {
   expect(ran).toMatchObject({ code: 0, err: '' });
   for (const name of ['alice', 'bob', 'charlie']) {
     expect(ran.out).toMatch(new RegExp(`on ${name} +\\+7\\.00 +-5\\.00 +-2\\.00 +0\\.00\\n`));
   }
   expect(ran.out.match(/all 3 agree on the balances \(after \d+ ms\)/g)).toHaveLength(3);
   expect(ran.out).toContain('QUIC');
-  expect(ran.out).toMatch(/ npm run lab 01\n$/);
+  expect(ran.out).toMatch(/ npm run lab 00\n$/);
   expect(demo.files()).toEqual([]);
 });
 
