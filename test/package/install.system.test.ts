@@ -120,7 +120,7 @@ describe('installed from a tarball', () => {
     ['sim seed 1', 0, /^held/m],
     ['lab 01', 3, /lab 01/],
     ['lab 07 read', 0, /\.state\/book\/course\/08-network-and-gossip\.html/],
-    ['lab 01 test', 4, /npm install --save-dev vitest@4\n$/],
+    ['lab 01 test', 4, /npm install --save-dev vitest@5\n$/],
     ['grade 01 of solution', 0, /100 of 100/],
   ] as const)('runs %s', async (words, code, printed) => {
     const out: unknown = expect.stringMatching(printed);
