@@ -4,17 +4,18 @@
 import { fieldLine, hanging } from '../../context/layout.ts';
 
 /** These patterns allow a line break between their words. */
-const BEFORE_LAB = /\b(?:npm\s+run|npx\s+murmuration-kit)\s+(?=(?:lab|grade)\b)/g;
+const BEFORE_LAB = /"?\b(?:npm\s+run|npx\s+murmuration-kit)\s+(?=(?:lab|grade)\b)/g;
 const WORD_ALL = /add\s+the\s+word\s+"all"/g;
 const WORD_JSON = /;\s+the\s+word\s+json\s+shows\s+them/g;
 
 const STEP_PAGE = /(?<=^ +step \d+\/\d+ +)\S.*/gm;
 const DIFF = /(?<=solution:\s+):lab\s+\d+\s+diff\b/g;
 
+/** A line break inside the found words moves before them, and before their opening quotation mark. */
 const keepingBreak =
   (replacement: string) =>
   (found: string): string =>
-    (/\n */.exec(found)?.[0] ?? '') + replacement;
+    (/\n */.exec(found)?.[0] ?? '') + (found.startsWith('"') ? '"' : '') + replacement;
 
 /** `npm run lab 07 give-up` becomes `:lab 07 give-up`, because the key `:` begins a command. */
 export const asTypedHere = (lines: readonly string[]): string[] =>

@@ -5,7 +5,7 @@ import { readRequest } from '#labs/harness/commands/request.ts';
 import { readCommand } from '#labs/harness/commands/watch/command.ts';
 import { pageLines } from '#labs/harness/commands/watch/page.ts';
 import { cutToRows } from '#labs/harness/commands/watch/rows.ts';
-import { outputLines, withKeys } from '#labs/harness/commands/watch/wording.ts';
+import { asTypedHere, outputLines, withKeys } from '#labs/harness/commands/watch/wording.ts';
 import { fieldLine, nextLine, plain, wrap } from '#labs/harness/context/layout.ts';
 import { textOf } from '#test/support/text.ts';
 
@@ -17,6 +17,11 @@ it.each([
   ['07 of "my $work; x"', 'lab', ['07', 'of', 'my $work; x']],
 ])('reads the command %s', (typed, name, words) => {
   expect(readCommand(typed)).toEqual({ name, words });
+});
+
+it('keeps a quotation mark on the line of its command', () => {
+  const lines = ['read it with "npm run', '   lab 00 read", or type "npm run lab"'];
+  expect(asTypedHere(lines)).toEqual(['read it with ', '   ":lab 00 read", or type ":lab"']);
 });
 
 it('names keys in place of commands, also across the end of a line', () => {
