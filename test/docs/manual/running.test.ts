@@ -24,7 +24,7 @@ it.each([
   `renews it ${WEBTRANSPORT_SETTINGS.renewBeforeMs / DAY_MS} days before`,
   `clocks by more than ${CLOCKS_DIFFER_MS_MAX / MINUTE_MS} minutes`,
   `exchanges records for up to ${EXCHANGE_MS / 1_000} s`,
-  `a difference that has lasted ${LAG_MS_MIN / 1_000} s`,
+  `have differed from yours for ${LAG_MS_MIN / 1_000} s`,
 ])('says "%s"', (words) => {
   expect(page).toContain(words);
 });

@@ -103,7 +103,7 @@ it('says which names a topic may have', () => {
 it('says how long statements last and are kept', () => {
   const { recordsMax, ageMsMax } = TRUST_POLICY.retention ?? RETENTION_DEFAULT;
   const text = inOneLine(pageOf(PAGE));
-  expect(text).toContain(`keeps ${recordsMax} records and ${ageMsMax / DAY_MS} days`);
+  expect(text).toContain(`keeps the newest ${recordsMax}, for at most ${ageMsMax / DAY_MS} days`);
 
   expect(text).toContain(`by default for ${ATTESTATION_DAYS_DEFAULT} days`);
 });
