@@ -45,7 +45,7 @@ const formats = (): string =>
 describe('the page on labs', () => {
   hasTables('grading', {
     'lab words': () =>
-      shortWordsOf('lab', optionSpec, 'hint test debug stay as case json envelope help'),
+      shortWordsOf('lab', optionSpec, 'hint diff test debug stay as case json envelope help'),
   });
 });
 
