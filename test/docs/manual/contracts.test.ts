@@ -118,9 +118,9 @@ hasTables(PAGE, {
       ['what', 'at most'],
       [
         ['the document', `${DOCUMENT_BYTES_MAX / 1_024} KiB`],
-        ['its expressions and statements', grouped(NODES_MAX)],
+        ['expressions and statements in the document', grouped(NODES_MAX)],
         ['fuel of a run', grouped(FUEL_MAX)],
-        ['weight of a value, also of a state', grouped(VALUE_WEIGHT_MAX)],
+        ['weight of each value', grouped(VALUE_WEIGHT_MAX)],
         ['levels of lists and maps', grouped(VALUE_DEPTH_MAX)],
         ['the call in the memo', `${MEMO_BYTES_MAX / 1_024} KiB`],
       ],
