@@ -178,8 +178,12 @@ const TABLES = {
       `${bytes(constantIn(TABLE, 'BYTES_MAX'))}, ${count(constantIn(TABLE, 'ROWS_MAX'))} lines, ${count(constantIn(TABLE, 'COLUMNS_MAX'))} columns`,
       'refused',
     ],
-    ['a page of `history`', `${count(HISTORY_ROWS_MAX)} entries`, 'a next page'],
-    ['a page of `ledger.feed`', `${count(FEED_STEPS_MAX)} records of any account`, 'a next page'],
+    ['a page of `history`', `${count(HISTORY_ROWS_MAX)} entries`, 'another page'],
+    [
+      'a page of `ledger.feed`',
+      `${count(FEED_STEPS_MAX)} records, counting all accounts`,
+      'another page',
+    ],
     ['waiting entries of a ledger', count(PENDING_MAX), OLDEST],
   ]),
 
@@ -196,7 +200,7 @@ const TABLES = {
     ['requests to join', count(REQUESTS_MAX), 'An earlier one is dropped.'],
     ['remembered addresses', count(ADDRESSES_MAX), 'The oldest is dropped.'],
     ['addresses in an invitation', count(INVITATION_ADDRESSES_MAX), 'refused'],
-    ['names in a certificate', `${NAMES_MAX}, fewer if long`, 'further certificates'],
+    ['new names in a certificate', `${NAMES_MAX}, fewer if long`, 'further certificates'],
     [
       'chains in a checkpoint',
       `${HEADS_MAX}; ${NOTICE_HEADS_MAX} in an added currency`,
@@ -209,13 +213,13 @@ const TABLES = {
     ['topics opened in an hour', count(TOPICS_OPENED_PER_HOUR_MAX), '`topics_too_often`'],
     ['a note', bytes(NOTE_BYTES_MAX), '`params_invalid`'],
     [
-      'what a topic keeps',
+      "a topic's retention",
       `${count(RETENTION_RECORDS_MAX)} records, ${time(TOPIC_DAYS_MAX * DAY_MS)}`,
       'refused',
     ],
-    ['notes in an answer', count(NOTES_MAX), 'The newest are shown.'],
+    ['notes that `read` shows', count(NOTES_MAX), 'only the newest'],
     ['readers of a private topic', count(READERS_MAX), '`readers_too_many`'],
-    ['its lists of readers', count(READER_LISTS_MAX), 'ignored'],
+    ['reader lists of that topic', count(READER_LISTS_MAX), 'ignored'],
     [
       'waiting invitations',
       `${INVITATIONS_MAX}; ${INVITATIONS_BY_ONE_MAX} from one member`,
@@ -224,7 +228,7 @@ const TABLES = {
     ['life of a statement of trust', time(ATTESTATION_DAYS_MAX * DAY_MS), 'refused'],
     ['statements by one author', count(STATEMENTS_PER_AUTHOR_MAX), OLDEST],
     ['untrusted authors of statements', count(STRANGERS_MAX), OLDEST],
-    ['peers with a conduct', count(CONDUCTS_MAX), OLDEST],
+    ['peers with imperfect conduct', count(CONDUCTS_MAX), OLDEST],
     ['rows of `trust`', count(TRUSTED_ROWS_MAX), 'not shown'],
   ]),
 
@@ -234,11 +238,15 @@ const TABLES = {
       `${count(QUARANTINE_ITEMS_MAX)} items, ${bytes(QUARANTINE_BYTES_MAX)}, ${time(QUARANTINE_TTL_MS)}`,
       OLDEST,
     ],
-    ['the share of one author or peer in it', `1/${QUARANTINE_SHARES}`, 'Their oldest is dropped.'],
+    [
+      "one author's or peer's quarantine share",
+      `1/${QUARANTINE_SHARES}`,
+      'Their oldest is dropped.',
+    ],
     [
       'a snapshot',
       `${bytes(SNAPSHOT_BYTES_MAX)}, ${count(SNAPSHOT_MEMBERS_MAX)} elements in a list`,
-      'not written; read as `damaged`',
+      'Saving fails; a larger file is `damaged`.',
     ],
     ['a shutdown', time(END_MS_MAX), 'The process ends with exit code 1.'],
   ]),
@@ -253,14 +261,14 @@ const TABLES = {
       `${BATCH_MAX} records or ids, ${TOPICS_MAX} topics`,
       '`message_malformed`',
     ],
-    ['records of a topic that are requested by id', count(WANTS_MAX), 'A digest finds them.'],
+    ['requested records of a topic', count(WANTS_MAX), 'A later digest finds the rest.'],
   ]),
 
   peers: limits([
     [
       'announcements to a peer about a topic',
       `one in ${time(ANNOUNCE_WINDOW_MS)}`,
-      'Records are batched, to stay within its rate.',
+      "Records are batched, to stay within the peer's rate limit.",
     ],
     [
       'subscription messages of a peer',
@@ -280,12 +288,16 @@ const TABLES = {
       'The link ends.',
     ],
     ['peers from mDNS', count(CANDIDATES_MAX), 'ignored'],
-    ['addresses that mDNS refreshes', count(RECORDS_MAX), 'They expire unless announced.'],
+    [
+      'addresses that mDNS refreshes',
+      count(RECORDS_MAX),
+      'The rest expire unless announced again.',
+    ],
     ['learned addresses of a member', count(MEMBER_ADDRESSES_MAX), 'ignored'],
-    ['dials of them', `${DIALS_PER_MINUTE_MAX} in a minute`, 'They wait.'],
-    ['forgotten addresses', count(FORGOTTEN_MAX), OLDEST],
+    ['dials of learned addresses', `${DIALS_PER_MINUTE_MAX} in a minute`, 'They wait.'],
+    ['addresses blocked by `forget`', count(FORGOTTEN_MAX), OLDEST],
     ['known nodes of other networks', count(FOREIGNERS_MAX), OLDEST],
-    ['reports about them', rate(FOREIGN_REPORTS_MAX, FOREIGN_REPORT_SPACING_MS), 'reported later'],
+    ['`foreign` events', rate(FOREIGN_REPORTS_MAX, FOREIGN_REPORT_SPACING_MS), 'reported later'],
   ]),
 
   transports: limits([
@@ -305,8 +317,8 @@ const TABLES = {
     ['connections', count(constantIn('daemon/serving/guard.ts', 'CONNECTIONS_MAX')), 'closed'],
     ["a request's body", bytes(BODY_BYTES_MAX), 'HTTP 413'],
     ['requests in a batch', count(BATCH_REQUESTS_MAX), 'All are refused.'],
-    ['waiting changes', count(CHANGES_WAITING_MAX), '`busy`'],
-    ['time for a change', time(CHANGE_MS_MAX), '`deadline_exceeded`'],
+    ['queued requests that change something', count(CHANGES_WAITING_MAX), '`busy`'],
+    ['time for such a request', time(CHANGE_MS_MAX), '`deadline_exceeded`'],
     ['watchers of events', count(STREAMS_MAX), 'HTTP 503'],
     [
       'events kept for a reconnection',
@@ -318,9 +330,9 @@ const TABLES = {
       `${count(EVENTS_WAITING_MAX)}, or ${bytes(EVENT_BYTES_WAITING_MAX)}`,
       'the event `overflow`',
     ],
-    ['the wait of one event', time(EVENT_MS_MAX), 'The stream ends.'],
+    ['time to send one event', time(EVENT_MS_MAX), 'The stream ends.'],
     ["values of a metric's label", count(LABEL_VALUES_MAX), 'added up as `other`'],
-    ['peers in a metric', count(PEERS_NAMED_MAX), '`other` has the lowest value of the rest.'],
+    ['peers in a metric', count(PEERS_NAMED_MAX), "The label `other` shows the rest's minimum."],
     ['spans of one name', count(SPANS_MAX), OLDEST],
     ['log lines of one event', `${LOG_LINES_MAX} in ${time(SPAN_MS)}`, 'counted in `leftOut`'],
   ]),
