@@ -39,7 +39,7 @@ export const currencies = choice({
     }),
     follow: question({
       ...one,
-      summary: 'shows a currency, and stores its entries',
+      summary: 'starts to show a currency and to store its entries',
       method: 'currency.follow',
       print: (currency) => [`this node follows ${written(currency)}`],
     }),

@@ -22,7 +22,7 @@ export const sealedWord: OptionSpec = {
 export const withWord: OptionSpec = {
   with: {
     value: 'mine|LAYER,...',
-    summary: 'adds this option to the suggested "start" command',
+    summary: 'only adds "with ..." to the printed "start" command',
     mayBeValue: true,
   },
 };

@@ -22,7 +22,7 @@ export const snapshot = choice({
       print: (extent) => [`saved: ${extentOf(extent)}`],
     }),
     verify: question({
-      summary: 'checks both generations of the snapshot',
+      summary: 'checks the current and the previous snapshot',
       method: 'snapshot.verify',
       print: (generations) =>
         (['current', 'previous'] as const).map((name) => {

@@ -43,7 +43,7 @@ export const optionSpec: OptionSpec = {
   mixture: {
     summary: 'the seed chooses nodes, payments and nemeses',
   },
-  stewards: { value: 'N', summary: 'a mixture in which a council of 1 to 7 stewards decides' },
+  stewards: { value: 'N', summary: 'runs a mixture with a council of N stewards, 1 to 7' },
   scenario: {
     value: 'NAME',
     summary: 'with "stewards": adds this scenario, such as restore',
@@ -102,7 +102,7 @@ export const historySpec: OptionSpec = {
   },
   nil: {
     value: 'value|any',
-    summary: 'whether a read of nil has seen that value, or matches any as in Knossos',
+    summary: 'a read of nil means the value nil, or, as in Knossos, any value',
     byDefault: 'value',
     mayBeValue: true,
   },

@@ -33,17 +33,17 @@ export const optionSpec: OptionSpec = {
   engine: {
     value: 'NAME',
     summary:
-      'bulk (bits for each agent), messages (real signed messages) or skipping (like bulk, but faster, and without groups)',
+      'bulk (stores only who is informed), messages (real signed messages) or skipping (like bulk, but faster, and without groups)',
     byDefault: 'bulk, or messages if the rule or the lie needs it',
   },
   rule: {
     value: 'NAME',
     summary: `when an agent accepts a state: ${ACCEPTANCE_RULES.join(', ')}`,
-    byDefault: 'relayed-votes, with engine messages',
+    byDefault: 'none, or relayed-votes with engine messages',
   },
   lie: {
     value: 'NAME',
-    summary: `what liars do: ${LIES.join(', ')}; three-states (without algorithm); tamper (with algorithm)`,
+    summary: `what liars do: ${LIES.join(', ')}; three-states (not with "algorithm"); tamper (only with "algorithm")`,
     byDefault: 'silent',
   },
   liars: {

@@ -204,7 +204,7 @@ export const councilMethods = {
     async (node, asked) => withNames(node, await withdraw(node, asked)),
   ),
   'council.reopen': change(
-    'agrees to vote again on a number whose votes are split',
+    'agrees to vote again on a certificate whose votes are split',
     reopenWish,
     async (node, asked) => withNames(node, needsOthers(node) ?? (await reopen(node, asked))),
   ),

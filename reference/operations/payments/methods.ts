@@ -45,16 +45,20 @@ const balancesIn = (node: Node, asked: InCurrency) => {
 export const paymentMethods = {
   'ledger.pay': change('pays an account for a service', payment, pay),
   'ledger.pay.preview': method(
-    'checks a payment, pays nothing, and gives its `once`',
+    'only checks a payment; pass its `once` to `ledger.pay`, so that a retry cannot pay twice',
     payment,
     previewPayment,
   ),
   'ledger.pay.check': method('checks a list of payments, and pays nothing', paymentList, checkList),
-  'ledger.pay.list': change('pays a part of a checked list', paymentBatch, payBatch),
-  'ledger.pay.settle': change('stores that doubtful lines are paid', settlement, settle),
+  'ledger.pay.list': change(
+    'pays a batch of the payments that `ledger.pay.check` checked',
+    paymentBatch,
+    payBatch,
+  ),
+  'ledger.pay.settle': change('marks doubtful lines of a list as already paid', settlement, settle),
   'ledger.balance': method('lists the balance and limit of each account', inCurrency, balancesIn),
   'ledger.history': method(
-    'lists the entries of one account, oldest first; `after` skips an older one that arrives late',
+    'lists the entries of one account, oldest first; paging with `after` misses late arrivals',
     page,
     history,
   ),

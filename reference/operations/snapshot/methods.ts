@@ -44,5 +44,5 @@ const verify = async (node: Node) => {
 
 export const snapshotMethods = {
   'snapshot.save': change('saves topics, subscriptions and clocks now', none, save),
-  'snapshot.verify': method('checks both generations of the snapshot', none, verify),
+  'snapshot.verify': method('checks the current and the previous snapshot', none, verify),
 };

@@ -225,13 +225,17 @@ const announce: Tactic['begin'] = ({ show }) => {
 
 /** Every tactic, by its name in a plan. */
 export const TACTICS: { readonly [name: string]: Tactic } = {
-  announce: { summary: 'announces that it can order', share: 0.3, begin: announce },
+  announce: { summary: 'announces that it supports ordering', share: 0.3, begin: announce },
   flatter: {
-    summary: 'votes like each steward, and shows it to that one',
+    summary: 'sends each steward a vote that agrees with hers',
     share: 0.4,
     begin: flatter,
   },
-  withhold: { summary: 'votes for everything, and shows it late', share: 0.4, begin: withhold },
+  withhold: {
+    summary: 'votes for everything, but sends the votes late',
+    share: 0.4,
+    begin: withhold,
+  },
   split: {
     summary: 'shows different proposals and ballots to two halves',
     share: 0.6,
@@ -243,7 +247,7 @@ export const TACTICS: { readonly [name: string]: Tactic } = {
     begin: tamper,
   },
   filibuster: { summary: 'proposes a checkpoint for every number', share: 0.15, begin: filibuster },
-  feign: { summary: 'votes like a node of an earlier version', share: 0.07, begin: feign },
+  feign: { summary: 'votes without announcing ordering', share: 0.07, begin: feign },
   downgrade: {
     summary: 'proposes and votes directly, and supports no other proposal',
     share: 0,

@@ -14,8 +14,8 @@ import type { Attempt, Village } from './village.ts';
 
 export const LAWS = {
   quorum: 'a side without a quorum confirms no payment',
-  once: 'at most one half of a double spend counts in the end; except under gossip, at most one is ever confirmed',
-  kept: 'a confirmed payment counts on every node in the end, except for one half of a double spend under gossip',
+  once: 'at most one payment of a double spend counts in the end; except under gossip, at most one is ever confirmed',
+  kept: 'a confirmed payment counts on every node in the end, except for one payment of a double spend under gossip',
   sums: 'the balances of a node are the sums of the payments that count there',
   linearizable: 'under Raft, the history is linearizable',
   answered: 'every honest payment is answered',

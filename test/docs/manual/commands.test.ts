@@ -49,44 +49,13 @@ const entryOf = ([name, command]: readonly [string, Subcommand]): string => {
   return [...forms, ...heading, wordLinesOf(name, own).replace(/^/gm, '  ')].join('\n');
 };
 
-/** Phrases of the help, and what the page says instead, because its reader has not just typed the subcommand. */
-const REWORDED = {
-  'adds this option to the suggested': 'only adds "with ..." to the printed',
-  'one invitation for all newcomers': 'an invitation that any newcomer can use',
-  'invitation.txt, if it is long': 'invitation.txt, if too long to print',
-  'runs your layers: those whose labs you have passed, or exactly these':
-    'runs your code for the named layers; "mine" means all whose labs you have passed',
-  'also in the background': 'even one in the background',
-  'keeps the address from': 'hides its address from',
-  'pays a replaced key, a DID that is very similar to a known DID, or a list a second time':
-    'pays even a replaced key or a DID that resembles a known one; pays a paid list again',
-  'begins after this entry, so it skips an older one that arrived late':
-    'begins after this entry; older entries that arrive later are missed',
-  'shows a currency, and stores its entries': 'starts to show a currency and to store its entries',
-  'AUTHOR#NUMBER': 'AUTHOR#SEQUENCE, such as ann#3',
-  'a number whose votes are split': 'a certificate whose votes are split',
-  'entries after a fork that shall count': 'entries of the branches that shall win their forks',
-  'the present or founding one': 'unchanged, or the usual one for a newcomer',
-  'stewards who must agree, if not all': 'how many must agree (default: all)',
-  'the wished one': 'the one that the newcomer asked for',
-  'both generations of the snapshot': 'the current and the previous snapshot',
-};
-
-const listOfGroup = (group: { readonly [name: string]: Subcommand }): string =>
-  Object.entries(group).map(entryOf).join('\n');
-
-const reworded = (list: string): string =>
-  Object.entries(REWORDED).reduce((text, [help, page]) => text.replaceAll(help, page), list);
-
-it('rewords only phrases that the help has', () => {
-  const help = Object.values(groups).map(listOfGroup).join();
-  expect(Object.keys(REWORDED).filter((phrase) => !help.includes(phrase))).toEqual([]);
-});
-
 hasTables('commands', {
   common: () => wordsOf(COMMON),
   ...Object.fromEntries(
-    Object.entries(groups).map(([heading, group]) => [heading, () => reworded(listOfGroup(group))]),
+    Object.entries(groups).map(([heading, group]) => [
+      heading,
+      () => Object.entries(group).map(entryOf).join('\n'),
+    ]),
   ),
 });
 

@@ -33,7 +33,6 @@ import {
   table,
   wordsOf,
 } from './page.ts';
-import { reworded } from './reworded.ts';
 import { shortWordsOf } from './words.ts';
 
 const PAGE = 'consensus';
@@ -61,13 +60,7 @@ hasTables(PAGE, {
         `${summary} (${algorithms.join(', ')})`,
       ]),
     ),
-  'algorithm words': () =>
-    reworded(shortWordsOf('swarm', algorithm.optionSpec, 'algorithm many canary'), {
-      'at the first decision, loses all messages and cuts that agent off':
-        'disconnects the first agent that decides, until `calm`; all messages then in flight are lost',
-      'the five faults above': '`loss`, `delay`, `partitions`, `crashes` and `isolate`',
-      'a leader at first': 'the first leader',
-    }),
+  'algorithm words': () => shortWordsOf('swarm', algorithm.optionSpec, 'algorithm many canary'),
   'advise words': () => wordsOf(advise.optionSpec),
 });
 

@@ -88,19 +88,9 @@ const SUBCOMMAND_OF: { readonly [Name in MethodName]?: string } = {
   'contract.state': 'contract state',
 };
 
-/** The methods whose own summary assumes that the reader knows the code. */
-const EXPLAINED: { readonly [Name in MethodName]?: string } = {
-  'ledger.pay.preview':
-    'only checks a payment; pass its `once` to `ledger.pay`, so that a retry cannot pay twice',
-  'ledger.pay.list': 'pays a batch of the payments that `ledger.pay.check` checked',
-  'ledger.pay.settle': 'marks doubtful lines of a list as already paid',
-  'ledger.history':
-    "lists one account's entries, oldest first; paging with `after` misses late arrivals",
-};
-
 const meaningOf = (name: string, summary: string): string => {
   const typed = SUBCOMMAND_OF[name as MethodName];
-  return typed === undefined ? (EXPLAINED[name as MethodName] ?? summary) : `like ${code(typed)}`;
+  return typed === undefined ? summary : `like ${code(typed)}`;
 };
 
 describe('the page on the control server', () => {

@@ -40,7 +40,6 @@ import {
   sectionOf,
   wordsOf,
 } from './page.ts';
-import { reworded } from './reworded.ts';
 import { shortWordsOf } from './words.ts';
 
 const codesOf = (names: readonly string[]): string => names.map(code).join(', ');
@@ -51,28 +50,14 @@ const summariesOf = (named: { readonly [name: string]: { readonly summary: strin
 hasTables('simulation', {
   'demo words': () => wordsOf(demoWords),
   'sim words': () =>
-    reworded(
-      shortWordsOf(
-        'sim',
-        simWords,
-        'seed ledgers history mixture many canary json envelope html to text mermaid',
-      ),
-      {
-        'a mixture in which a council of 1 to 7 stewards decides':
-          'runs a mixture with a council of N stewards, 1 to 7',
-      },
+    shortWordsOf(
+      'sim',
+      simWords,
+      'seed ledgers history mixture many canary json envelope html to text mermaid',
     ),
   'ledgers words': () => shortWordsOf('sim ledgers', ledgersSpec, 'seed with json envelope'),
-  'history words': () =>
-    reworded(shortWordsOf('sim history', historySpec, 'json envelope html to'), {
-      'whether a read of nil has seen that value, or matches any as in Knossos':
-        'a read of nil means the value nil, or, as in Knossos, any value',
-    }),
-  'ledgers laws': () =>
-    reworded(listOf(Object.entries(LEDGER_LAWS)), {
-      'at most one half': 'at most one payment',
-      'for one half': 'for one payment',
-    }),
+  'history words': () => shortWordsOf('sim history', historySpec, 'json envelope html to'),
+  'ledgers laws': () => listOf(Object.entries(LEDGER_LAWS)),
   nemeses: () => {
     const names = Object.keys(NEMESES);
     const lies = names.filter((name) => Object.hasOwn(LIES, name));
@@ -83,14 +68,7 @@ hasTables('simulation', {
     [...Map.groupBy(Object.entries(canaries), ([, { laws }]) => laws.map(code).join(' or '))]
       .map(([laws, caught]) => `- ${laws} catches ${codesOf(caught.map(([name]) => name))}`)
       .join('\n'),
-  tactics: () =>
-    reworded(summariesOf(TACTICS)(), {
-      'it can order': 'it supports ordering',
-      'votes like each steward, and shows it to that one':
-        'sends each steward a vote that agrees with hers',
-      'and shows it late': 'but sends the votes late',
-      'votes like a node of an earlier version': 'votes without announcing ordering',
-    }),
+  tactics: () => summariesOf(TACTICS)(),
   scenarios: () =>
     listOf(
       Object.entries(SCENARIOS).map(([name, { summary, stewardsMin }]) => [
@@ -102,12 +80,7 @@ hasTables('simulation', {
 
 hasTables('swarm', {
   'swarm words': () =>
-    reworded(shortWordsOf('swarm', swarmWords, 'anyway seed svg metrics otlp page json envelope'), {
-      'bits for each agent': 'stores only who is informed',
-      'relayed-votes, with engine messages': 'none, or relayed-votes with engine messages',
-      'three-states (without algorithm); tamper (with algorithm)':
-        'three-states (not with `algorithm`); tamper (only with `algorithm`)',
-    }),
+    shortWordsOf('swarm', swarmWords, 'anyway seed svg metrics otlp page json envelope'),
 });
 
 const printed = async (command: typeof sim, words: string): Promise<string> =>

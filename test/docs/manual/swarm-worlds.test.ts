@@ -16,7 +16,6 @@ import { DELAY_SPREAD, INSIDE_MS, WORLDS } from '#reference/swarm/worlds/worlds.
 import { reportFailure } from '#reference/terminal/exit.ts';
 import { inProcessOf } from '#test/support/command.ts';
 import { code, fenced, hasTables, namesUnder, pageOf, sectionOf, wordsOf } from './page.ts';
-import { reworded } from './reworded.ts';
 
 const PAGE = 'swarm-worlds';
 const CHAPTER = 'modules/14-hierarchy-and-scale.md';
@@ -25,7 +24,7 @@ const printed = async (words: string): Promise<string> =>
   (await inProcessOf({ node: swarm, reportFailure })(...words.split(' '))).out;
 
 hasTables(PAGE, {
-  words: () => reworded(wordsOf(world.optionSpec), { 'both in turn': 'alternates between them' }),
+  words: () => wordsOf(world.optionSpec),
 });
 
 it('lists all worlds and all choices of peers', () => {

@@ -11,7 +11,10 @@ export const compare = subcommand({
   usage: '[WHO]',
   restMax: 1,
   words: {
-    entry: { value: 'ENTRY', summary: 'explains one entry, by its id or as AUTHOR#NUMBER' },
+    entry: {
+      value: 'ENTRY',
+      summary: 'explains one entry, by its id or as AUTHOR#SEQUENCE, such as ann#3',
+    },
     currency: { value: 'NAME', summary: 'compares only this currency' },
     topic: {
       value: 'TOPIC',

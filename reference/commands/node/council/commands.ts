@@ -115,7 +115,7 @@ const verifyFile = async (home: Home, args: ParsedArgs): Promise<number> => {
 };
 
 const anyway = { summary: 'accepts the risk that the refusal names', isNewer: true } as const;
-const quorum = { value: 'N', summary: 'stewards who must agree, if not all' };
+const quorum = { value: 'N', summary: 'how many must agree (default: all)' };
 
 export const council = choice({
   name: 'council',
@@ -153,7 +153,7 @@ export const council = choice({
       run: withdraw,
     }),
     reopen: subcommand({
-      summary: 'agrees to vote again on a number whose votes are split',
+      summary: 'agrees to vote again on a certificate whose votes are split',
       words: { anyway, quorum },
       run: reopen,
     }),

@@ -20,7 +20,7 @@ import { forRunningNode } from './older-limits.ts';
 const proposalWords: OptionSpec = {
   deciding: {
     value: 'ID,...',
-    summary: 'checkpoint: entries after a fork that shall count',
+    summary: 'checkpoint: entries of the branches that shall win their forks',
   },
   from: { value: 'WHO', summary: 'ruling: the account whose balance falls' },
   to: { value: 'WHO', summary: 'ruling: the account whose balance rises' },
@@ -29,12 +29,12 @@ const proposalWords: OptionSpec = {
   baseline: {
     value: 'AMOUNT',
     summary: 'the credit limit at the start',
-    byDefault: 'the present or founding one',
+    byDefault: 'unchanged, or the usual one for a newcomer',
   },
   cap: {
     value: 'AMOUNT',
     summary: 'the highest credit limit',
-    byDefault: 'the present or founding one',
+    byDefault: 'unchanged, or the usual one for a newcomer',
   },
   until: {
     value: 'N',
@@ -47,7 +47,12 @@ const proposalWords: OptionSpec = {
 
 /** The options of decisions that released versions do not know. */
 const noticeWords: OptionSpec = {
-  name: { value: 'NAME', summary: 'member: the name', byDefault: 'the wished one', isNewer: true },
+  name: {
+    value: 'NAME',
+    summary: 'member: the name',
+    byDefault: 'the one that the newcomer asked for',
+    isNewer: true,
+  },
   decimals: {
     value: 'N',
     summary: 'currency: digits after the point',

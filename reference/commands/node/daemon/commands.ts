@@ -31,7 +31,7 @@ import { sharingLines, sharingWords, type Sharing } from './sharing.ts';
 const startWords: OptionSpec = {
   with: {
     value: 'mine|LAYER,...',
-    summary: 'runs your layers: those whose labs you have passed, or exactly these',
+    summary: 'runs your code for the named layers; "mine" means all whose labs you have passed',
     mayBeValue: true,
   },
   ...linkWords,

@@ -7,7 +7,7 @@ import type { OptionSpec, ParsedArgs } from '#reference/terminal/words.ts';
 
 export const sharingWords: OptionSpec = {
   unshared: {
-    summary: 'from now on, keeps the address from other members, and dials no learned address',
+    summary: 'from now on, hides its address from other members, and dials no learned address',
     mayBeValue: true,
   },
   shared: { summary: 'undoes "unshared"', mayBeValue: true },

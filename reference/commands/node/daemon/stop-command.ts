@@ -60,7 +60,7 @@ const stopRunning = async (home: Home, control: Control): Promise<MethodAnswer<S
 };
 
 export const stop = subcommand({
-  summary: 'ends the running node, also in the background',
+  summary: 'ends the running node, even one in the background',
   async run(home, args) {
     const answer = await runningOr(
       home,

@@ -44,7 +44,7 @@ const invitedLines = ({ file, replaced, addresses, running }: Invited): readonly
 ];
 
 export const invite = subcommand({
-  summary: 'prints one invitation for all newcomers',
+  summary: 'prints an invitation that any newcomer can use',
   words: {
     address: {
       value: 'HOST:PORT,...',
@@ -54,7 +54,7 @@ export const invite = subcommand({
     file: {
       value: 'FILE',
       summary: 'writes it to this file',
-      byDefault: 'invitation.txt, if it is long',
+      byDefault: 'invitation.txt, if too long to print',
     },
     ...withWord,
   },

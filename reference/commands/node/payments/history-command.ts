@@ -204,7 +204,7 @@ export const history = subcommand({
     ...currencyWord,
     after: {
       value: 'ID',
-      summary: 'begins after this entry, so it skips an older one that arrived late',
+      summary: 'begins after this entry; older entries that arrive later are missed',
     },
     limit: {
       value: 'N',

@@ -74,7 +74,7 @@ export const pay = subcommand({
     },
     anyway: {
       summary:
-        'pays a replaced key, a DID that is very similar to a known DID, or a list a second time',
+        'pays even a replaced key or a DID that resembles a known one; pays a paid list again',
       isNewer: true,
     },
   },

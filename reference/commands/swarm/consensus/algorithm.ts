@@ -77,7 +77,7 @@ export const algorithm: SwarmForm = {
     ...DISTURBANCE_WORDS,
     timeout: {
       value: 'ROUNDS',
-      summary: 'how long an agent waits for a leader at first',
+      summary: 'how long an agent waits for the first leader',
       byDefault: String(TIMEOUT_ROUNDS_DEFAULT),
     },
     mixture: {

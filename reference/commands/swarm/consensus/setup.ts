@@ -61,10 +61,13 @@ export const DISTURBANCE_WORDS: OptionSpec = {
   delay: { value: 'ROUNDS', summary: 'the largest extra delay of a message', byDefault: '0' },
   partitions: { value: 'N', summary: 'how often the network splits', byDefault: '0' },
   crashes: { value: 'N', summary: 'how often an agent crashes and restarts', byDefault: '0' },
-  isolate: { summary: 'at the first decision, loses all messages and cuts that agent off' },
+  isolate: {
+    summary:
+      'disconnects the first agent that decides, until "calm"; all messages then in flight are lost',
+  },
   calm: {
     value: 'ROUND',
-    summary: 'the five faults above end in this round',
+    summary: '"loss", "delay", "partitions", "crashes" and "isolate" end in this round',
     byDefault: String(CALM_ROUND_DEFAULT),
   },
 };

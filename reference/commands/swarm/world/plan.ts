@@ -40,7 +40,7 @@ export const optionSpec: OptionSpec = {
   },
   peers: {
     value: 'NAME',
-    summary: 'uniform (any agent), nearest (only near agents) or mixed (both in turn)',
+    summary: 'uniform (any agent), nearest (only near agents) or mixed (alternates between them)',
     byDefault: 'mixed, or uniform with groups',
   },
   unreliable: {
