@@ -34,10 +34,17 @@ const PAUSE_MS = 2_000;
 /** The messages that a key sends as Isolated: one more than the burst of that class, so that some are dropped. */
 const MESSAGES = 3;
 
+let keysMade = 0;
+
+/**
+ * Makes a key that has its own memory. A concatenated string would share its memory with its parts, and the engine
+ * stores equal strings only once. So no two keys of this process are equal.
+ */
+const newKey = (): string => Buffer.alloc(KEY_BYTES, `${keysMade++} `).toString('latin1');
+
 /** The keys are made here, so that only the limiter has them afterwards. */
 const sendWaves = (isHeard: Limiter, { classes, keys, hasEmptyKey }: Memory): void => {
-  // Each key gets its own memory. A concatenated string would share its memory with the others.
-  const peers = many(keys, (key) => Buffer.alloc(KEY_BYTES, `${key} `).toString('latin1')).slice();
+  const peers = many(keys, newKey).slice();
   for (let wave = 0; wave < WAVES; wave++) {
     const now = STARTED_MS + wave * PAUSE_MS;
     // Each wave begins with other keys.
