@@ -126,11 +126,13 @@ const linesOf = async (lab: Lab, mutant: Mutant) => {
   return lines.slice(at('remark'), at('where') + 1);
 };
 
-/** The line at which a stack overflows, and the smallest such input, depend on what the compiler has optimised. */
+/** The place at which a stack overflows, and the smallest such input, depend on what the compiler has optimised. */
 const repeatable = (lines: readonly string[]): readonly string[] =>
   lines.some((line) => line.includes('Maximum call stack size'))
     ? lines.map((line) =>
-        line.replace(/\.ts:\d+/, '.ts:LINE').replace(/(?<=a body of )\d+ bytes?/, 'SIZE'),
+        line
+          .replace(/\.ts:\d+(?: {2}\S+$)?/, '.ts:LINE')
+          .replace(/(?<=a body of )\d+ bytes?/, 'SIZE'),
       )
     : lines;
 
