@@ -27,7 +27,10 @@ export const vitestProblem = async () => {
   try {
     await import('vitest/node');
     return [];
-  } catch {
+  } catch (error) {
+    if (String(error).includes("Cannot find package 'vite'")) {
+      return ['vitest needs the package vite.', `Type: npm install --save-dev${INCLUDE} vite`];
+    }
     return [
       'vitest does not load. Its binary is',
       'missing if it was installed for another',

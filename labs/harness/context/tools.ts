@@ -8,7 +8,8 @@ import { join } from 'node:path';
 import { ROOT } from '#start/built.mjs';
 import { INCLUDE } from '#start/omitted.mjs';
 
-const TOOLS = ['@types/node', 'prettier', 'typescript', 'vitest'] as const;
+/** Vite is a peer dependency of vitest, and Yarn installs it only if the project names it. */
+const TOOLS = ['@types/node', 'prettier', 'typescript', 'vite', 'vitest'] as const;
 export type Tool = (typeof TOOLS)[number];
 
 /** The versions that this kit was tried with, as package.json names them. */

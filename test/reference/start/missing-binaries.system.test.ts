@@ -98,6 +98,12 @@ const withOldVitest = cloneWithout('vitest');
 mkdirSync(join(withOldVitest, 'node_modules/vitest'));
 writeFileSync(join(withOldVitest, 'node_modules/vitest/package.json'), '{ "version": "3.2.4" }');
 
+it('names vite if only that is missing, as in a project that Yarn has installed', async () => {
+  const clone = cloneWithout('vite', ['vitest']);
+  const words = 'reference/start/check-tests.mjs';
+  expect(await type(clone, words)).toEqual(says(4, /needs the package vite\.\nType: .* vite\n/));
+});
+
 describe.each([`${START} vitest`, `${LAB} 01 test`])('%s', (words) => {
   it('says how to get the binary of vitest', async () => {
     expect(await type(withoutViteBinary, words)).toEqual(says(4, /binary[^]*npm ci/));
