@@ -67,13 +67,28 @@ const sendWaves = (isHeard: Limiter, { classes, keys, hasEmptyKey }: Memory): vo
  */
 const measured: Limiter[] = [];
 
-/** The number of keys that a limiter keeps in the end. */
-export const playMemory = (create: CreateLimiter, memory: Memory): number => {
+/** Returns the number of keys that one of the limiters keeps in the end, with the error of the measurement. */
+const measureKeys = (create: CreateLimiter, memory: Memory): number => {
   const limiters = many(LIMITERS, () => create(memory.peersMax));
   const before = heldBytes();
   for (const isHeard of limiters) sendWaves(isHeard, memory);
   const keys = (heldBytes() - before) / KEY_BYTES / LIMITERS;
   measured.splice(0, LIMITERS, ...limiters);
+  return keys;
+};
+
+/** A measurement further than this from a whole number of keys counts as disturbed. */
+const ERROR_KEYS_MAX = 0.05;
+const MEASUREMENTS_MAX = 3;
+
+/** The number of keys that a limiter keeps in the end. */
+export const playMemory = (create: CreateLimiter, memory: Memory): number => {
+  let keys = measureKeys(create, memory);
+  // The engine frees some memory of earlier code late, which hides keys. So a disturbed measurement is repeated.
+  for (let count = 1; count < MEASUREMENTS_MAX; count++) {
+    if (Math.abs(keys - Math.round(keys)) <= ERROR_KEYS_MAX) break;
+    keys = measureKeys(create, memory);
+  }
   // The rounding allows for up to 0.8 keys that the engine holds, and up to 0.2 that it has freed meanwhile.
   return Math.floor(keys + 0.2);
 };
