@@ -17,8 +17,11 @@ const MB = 1024 * 1024;
 /** The number of buffered messages at which the grader stops reading. The child then waits (backpressure). */
 const LINES_MAX = 64;
 const CHECK_MEMORY_MS = 25;
-/** The memory allowed on top of the heap limit, for Node.js itself and for buffers in transit. */
-const BESIDE_HEAP_MB = 128;
+/**
+ * The memory allowed on top of the heap limit: for Node.js itself, the young generation, and buffers in transit. The
+ * allowance is large, because the engine may also let correct code fill the heap with garbage.
+ */
+const BESIDE_HEAP_MB = 320;
 
 /** The signals that end Node.js when it is out of memory. A SIGKILL that the grader did not send is from the system. */
 const NO_MEMORY = new Set(['SIGABRT', 'SIGTRAP', 'SIGILL', 'SIGKILL', 'SIGBUS']);
