@@ -11,7 +11,7 @@ import type { Grade } from '#labs/harness/class/document.ts';
 import { editionOf } from '#labs/harness/context/edition.ts';
 import { launch, temporary, within, type Ran } from '#test/support/command.ts';
 import { npm, npmDone, packedKit, textsIn, type Tarball } from '#test/support/installed.ts';
-import { RELEASED, releasesWith, storedJson, type StoredFile } from '#test/support/released.ts';
+import { RELEASE, RELEASED, releasesWith, storedJson } from '#test/support/released.ts';
 import { unpack } from './archive.ts';
 import { importsOf, typeErrors, type Names } from './type-errors.ts';
 
@@ -32,7 +32,7 @@ beforeAll(async () => {
 });
 
 describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (version) => {
-  const has = (file: StoredFile): boolean => releasesWith(file).includes(version);
+  const isRelease = version === RELEASE;
   /** Its package.json has no vitest, and its release had no elective. */
   const isOldest = version === releasesWith('course.tgz')[0];
   let course: string;
@@ -53,9 +53,7 @@ describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (ve
     before = textsIn(course);
     copyFileSync(tarball.file, join(course, 'new-kit.tgz'));
     await npmDone(course, 'install', './new-kit.tgz');
-    for (const archive of ['library-programs.tgz', 'checker.tgz'] as const) {
-      if (has(archive)) unpack(join(RELEASED, version, archive), course);
-    }
+    if (isRelease) unpack(join(RELEASED, version, 'library-programs.tgz'), course);
   });
 
   it('has the same progress, and every file of the learner', async () => {
@@ -101,7 +99,7 @@ describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (ve
   });
 
   it.runIf(!isOldest)('passes its example tests', async () => {
-    expect(await type('lab', '15', 'test')).toMatchObject({ code: 0 });
+    expect(await type('lab', reported().labs.at(-1)!.lab, 'test')).toMatchObject({ code: 0 });
   });
 
   it.runIf(isOldest)(
@@ -142,39 +140,27 @@ describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (ve
     expect(errors).toEqual([]);
   });
 
-  it('compiles its labs and programs, and finds every released name, also by an old path', () => {
-    const modules = releasesWith('exports.json').map((each) =>
-      storedJson<Names>(each, 'exports.json'),
-    );
-    // Only a teacher's lab imports these, and it needs a clone.
-    const onlyInClone = /^#labs\/(?:commands|grading|graft|matrix)\//;
-    for (const each of releasesWith('imports.json')) {
-      const paths = Object.entries(storedJson<Names>(each, 'imports.json'));
-      modules.push(Object.fromEntries(paths.filter(([path]) => !onlyInClone.test(path))));
-    }
-    const imports = modules.map((names, index) => {
-      writeFileSync(join(course, `names-${index}.ts`), importsOf(names));
-      return `names-${index}.ts`;
-    });
+  it('compiles its labs and programs', () => {
     const labs = readdirSync(course).filter((name) => name.startsWith('lab-'));
     const files = [...labs, 'modules/run'].flatMap(filesIn);
-    // `programs/list.mts` is left out, because it had a type error in its own release.
-    if (has('library-programs.tgz')) files.push('programs/embed.mts');
-    if (has('checker.tgz')) files.push('checker/check.mts');
-    expect(typeErrors(course, [...files, ...imports])).toEqual([]);
+    if (isRelease) {
+      writeFileSync(
+        join(course, 'names.ts'),
+        importsOf(storedJson<Names>(RELEASE, 'exports.json.gz')),
+      );
+      // `list.mts` is left out, because it has a type error in the release too.
+      files.push('names.ts', 'programs/embed.mts', 'programs/check.mts', 'programs/election.mts');
+    }
+    expect(typeErrors(course, files)).toEqual([]);
   });
 
-  it.runIf(has('checker.tgz'))(
-    'gets the same results from the linearizability checker',
-    async () => {
-      const { code, out, err } = await run('checker/check.mts');
+  it.runIf(isRelease).each(['check', 'election'])(
+    'gets the same results from programs/%s.mts',
+    async (name) => {
+      const { code, out, err } = await run(`programs/${name}.mts`);
       expect({ code, err }).toEqual({ code: 0, err: '' });
-      const printed = readFileSync(join(course, 'checker/printed.json'), 'utf8');
-      // The release took `:fail :cas` for a comparison that failed. In Jepsen, that operation did not take place.
-      const corrected = JSON.parse(printed, (_name, value) =>
-        Array.isArray(value) ? value.filter((each) => each.response?.output !== 'fail') : value,
-      );
-      expect(JSON.parse(out)).toMatchObject(corrected);
+      const printed = readFileSync(join(course, `programs/${name}.json`), 'utf8');
+      expect(JSON.parse(out)).toMatchObject(JSON.parse(printed));
     },
   );
 
@@ -182,37 +168,25 @@ describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (ve
     expect(await run(`modules/run/${name}`)).toMatchObject({ code: 0, err: '' });
   });
 
-  it.runIf(has('library-programs.tgz'))(
-    'runs a program with two nodes of the library',
-    async () => {
-      const { code, out, err } = await run('programs/embed.mts');
-      expect({ code, err }).toEqual({ code: 0, err: '' });
-      // The program prints the code of each refusal, and at last the entry of its one payment.
-      expect(out.match(/\b[a-z]+_[a-z]+(?=: )/g)).toEqual([
-        'paid_already',
-        'over_limit',
-        'params_invalid',
-        'store_locked',
-        'paid_already',
-        'network_other',
-      ]);
-      expect(out).toMatch(/balance: '\+3\.00',[^]*memo: 'invoice 7'/);
-    },
-  );
+  it.runIf(isRelease)('runs a program with two nodes of the library', async () => {
+    const { code, out, err } = await run('programs/embed.mts');
+    expect({ code, err }).toEqual({ code: 0, err: '' });
+    // The program prints the code of each refusal, and at last the entry of its one payment.
+    expect(out.match(/\b[a-z]+_[a-z]+(?=: )/g)).toEqual([
+      'paid_already',
+      'over_limit',
+      'params_invalid',
+      'store_locked',
+      'paid_already',
+      'network_other',
+    ]);
+    expect(out).toMatch(/balance: '\+3\.00',[^]*memo: 'invoice 7'/);
+  });
 
-  it.runIf(has('library-programs.tgz'))(
-    'runs a program with two replicas of the library',
-    async () => {
-      const { code, out, err } = await run('programs/list.mts');
-      expect({ code, err }).toEqual({ code: 0, err: '' });
-      // After each step, the program prints how many records each replica has.
-      expect(out.match(/(?<= ms )\d+ \d+/g)).toEqual([
-        '1 1',
-        '2 2',
-        '5 5',
-        '1005 1005',
-        '1305 1305',
-      ]);
-    },
-  );
+  it.runIf(isRelease)('runs a program with two replicas of the library', async () => {
+    const { code, out, err } = await run('programs/list.mts');
+    expect({ code, err }).toEqual({ code: 0, err: '' });
+    // After each step, the program prints how many records each replica has.
+    expect(out.match(/(?<= ms )\d+ \d+/g)).toEqual(['1 1', '2 2', '5 5', '1005 1005', '1305 1305']);
+  });
 });

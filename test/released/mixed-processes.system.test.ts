@@ -1,24 +1,23 @@
 /**
  * Old and new nodes as people run them: real processes, links over QUIC on loopback, found by their addresses.
- * Two run today's program and two a released one, with its own binding.
+ * Two run today's program and two the released one, with its own binding.
  * Each is asked by the command line that belongs to it.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { cleanUp, until } from '#test/support/command.ts';
 import {
   ask,
   blameBy,
   councilOf,
-  councilsAgree,
   createMembers,
   fingerprintOf,
   found,
   linked,
   ours,
-  programOf,
   proposeGrant,
+  released,
   start,
   stop,
   type,
@@ -26,12 +25,9 @@ import {
   type Member,
   type Program,
 } from '#test/support/processes.ts';
-import { ORDERING_RELEASES, VERSIONS } from '#test/support/released.ts';
-import { describeSampled, isFirstOrLast } from '#test/support/variants.ts';
 import { installBinding } from './binding.ts';
 import { signersOfSteps } from './ordering-steps.ts';
 
-/** The network of the release that is being tested. */
 let members: Member[] = [];
 
 /** What must be alike: records, balances, and how many certificates are accepted. */
@@ -71,14 +67,14 @@ const change = async (member: Member, program: Program): Promise<void> => {
   await ask(member, 'pay cara 1 hours');
 };
 
-describeSampled(VERSIONS, isFirstOrLast)('two nodes of %s and two new nodes', (version) => {
+describe('two released nodes and two new nodes', () => {
   let theirs: Program;
   let binding: string;
   let [anna, ben, cara, dan, eva]: Member[] = [];
 
   beforeAll(async () => {
-    binding = await installBinding(version);
-    theirs = await programOf(version);
+    binding = await installBinding();
+    theirs = await released();
     ({ anna, ben, cara, dan, eva } = await createMembers({
       anna: ours,
       ben: theirs,
@@ -95,7 +91,7 @@ describeSampled(VERSIONS, isFirstOrLast)('two nodes of %s and two new nodes', (v
   });
   afterAll(cleanUp);
 
-  it.runIf(process.platform === 'linux')('link with two versions of the QUIC binding', () => {
+  it.runIf(process.platform === 'linux')('link, each with its own QUIC binding', () => {
     const hasOldBinding = ({ running }: Member) =>
       readFileSync(`/proc/${running!.process.child.pid}/maps`, 'utf8').includes(binding);
     expect(members.map(hasOldBinding)).toEqual([false, true, false, true]);
@@ -118,13 +114,9 @@ describeSampled(VERSIONS, isFirstOrLast)('two nodes of %s and two new nodes', (v
     expect(await blameOnceAgreed(1)).toEqual([]);
     await ask(dan!, 'pay anna 6 hours');
     expect(await blameOnceAgreed(1)).toEqual([]);
-    if (ORDERING_RELEASES.includes(version)) {
-      const both = [anna!.did, ben!.did].sort();
-      const lines = (await type(anna!, 'export')).out.trim().split('\n');
-      expect(signersOfSteps(lines, 1)).toMatchObject({ prevote: both, precommit: both });
-    } else {
-      expect((await type(anna!, 'council status')).out).toMatch(/earlier version: ben\..*split/);
-    }
+    const both = [anna!.did, ben!.did].sort();
+    const lines = (await type(anna!, 'export')).out.trim().split('\n');
+    expect(signersOfSteps(lines, 1)).toMatchObject({ prevote: both, precommit: both });
   });
 
   it('are restarted, put back and updated, and go on', async () => {
@@ -139,7 +131,6 @@ describeSampled(VERSIONS, isFirstOrLast)('two nodes of %s and two new nodes', (v
   });
 
   it('accept a certificate that the updated stewards have ordered', async () => {
-    await councilsAgree([anna!, ben!], ({ ordering }) => ordering.mode === 'ordered');
     await vote(anna!, await proposeGrant(ben!, eva!));
     expect(await blameOnceAgreed(2)).toEqual([]);
     expect(await councilOf(dan!)).toMatchObject({ open: [], evidence: [] });

@@ -1,11 +1,10 @@
 /**
- * The subcommands of `node` keep the words, exit codes, statuses and JSON fields of each release: names may be added,
+ * The subcommands of `node` keep the words, exit codes, statuses and JSON fields of the release: names may be added,
  * and none may go. The stored program itself shows what it promised.
  */
-import { existsSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
-import { currentName } from '#reference/operations/shared/old-names.ts';
+import { expect, it } from 'vitest';
 import type { OptionSpec } from '#reference/terminal/words.ts';
 import { inProcessOf, resultOf, temporary, until, type Ran } from '#test/support/command.ts';
 import {
@@ -15,45 +14,23 @@ import {
   today,
   type Commands,
 } from '#test/support/released-commands.ts';
-import {
-  ORDERING_RELEASES,
-  releasedFolder,
-  upTo,
-  VERSIONS,
-  type Version,
-} from '#test/support/released.ts';
-import { describeSampled, isFirstOrLast } from '#test/support/variants.ts';
+import { releasedFolder } from '#test/support/released.ts';
 import { lost, namesIn } from './json-names.ts';
 
-/** The example contract, from the archive of a release. Later releases have it in another folder. */
-const gardenOf = (version: Version): string =>
-  ['reference', 'reference/operations']
-    .map((folder) =>
-      join(releasedFolder(version), folder, 'contract-language/examples/shared-garden.json'),
-    )
-    .find((file) => existsSync(file))!;
+const GARDEN = join(
+  releasedFolder(),
+  'reference/operations/contract-language/examples/shared-garden.json',
+);
 
-/**
- * The release whose homes each release is asked in. Today's program is asked once in each of these. The homes of
- * 9d15d83 have three stewards too, but thousands of entries, which cost time and show no further field.
- */
-const HOMES: { readonly [Each in Version]: Version } = {
-  '5a07bab': '5a07bab',
-  ca7307d: 'ca7307d',
-  '9d15d83': '80a13833',
-  '80a13833': '80a13833',
-  a9b2fc60: 'a9b2fc60',
-};
-
-const linesOf = (text: string): readonly string[] => text.trim().split('\n');
+/** The homes of the release itself have thousands of entries, which cost time and show no further field. */
+const HOMES = 'a9b2fc60';
 
 /**
  * What is typed in Alice's home while she and Bob run: every subcommand, right and wrong. ENTRY is one that she
  * may dispute, PROPOSAL is an open one of hers, FILE is written and read, FRESH is a directory with two lists, and
- * ALONE is a home of hers without a peer. A release is also given the lines of earlier releases.
+ * ALONE is a home of hers without a peer.
  */
-const TYPED = {
-  '5a07bab': linesOf(`
+const TYPED = `
 status
 peers
 balances
@@ -90,12 +67,12 @@ dispute ${'0'.repeat(64)} reason none
 disputes
 refund ENTRY
 refund ${'0'.repeat(64)}
-consensus status
-consensus propose checkpoint
-consensus vote ${'0'.repeat(64)}
-consensus verify
-consensus export FILE.certificates
-consensus verify FILE.certificates
+council status
+council propose checkpoint
+council vote ${'0'.repeat(64)}
+council verify
+council export FILE.certificates
+council verify FILE.certificates
 snapshot save
 snapshot verify
 export
@@ -119,8 +96,6 @@ join FRESH/network.json
 nonsense
 pay
 pay bob 1 hours nonsense
-`),
-  ca7307d: linesOf(`
 currencies
 currencies leave eur
 currencies follow eur
@@ -133,11 +108,7 @@ history bob currency eur limit 1
 invitations
 open board:tools for bob
 read board:keys
-council status
 council propose ruling
-council verify
-council export FRESH/certificates
-council verify FRESH/certificates
 dial 127.0.0.1:1 forget
 backup FRESH/backup
 restore FRESH/backup
@@ -148,17 +119,17 @@ init network shop data FRESH/shop
 join FRESH/shop/network.json data FRESH/joined
 council propose currency beans decimals 0
 freeze account
-`),
-  '9d15d83': ['council reopen', 'council reopen anyway quorum 2'],
-  '80a13833': linesOf(`
+council reopen
+council reopen anyway quorum 2
 council withdraw PROPOSAL
 council withdraw ${'0'.repeat(64)}
 pay from FRESH/dated.csv
 pay from FRESH/dated.csv as-paid 2
 pay from FRESH/dated.csv as-new all
-`),
-  a9b2fc60: linesOf(`
 sync timeout 20
+compare
+compare ENTRY
+passphrase
 invite address 127.0.0.1:7001 file FRESH/invitation.txt
 join FRESH/invitation.txt name dora data FRESH/invited
 join murmur1nonsense data FRESH/uninvited
@@ -167,8 +138,9 @@ status --data FRESH/invited
 stop data FRESH/invited
 pay bob 1 eur data ALONE
 history all data ALONE
-`),
-};
+`
+  .trim()
+  .split('\n');
 
 /** They do not end by themselves, and have tests of their own. */
 const ENDLESS = ['start', 'watch'];
@@ -190,7 +162,7 @@ const isDecided = async (run: ReturnType<typeof inProcessOf>, home: string) => {
     readonly accepted: number;
   };
   const { open, certified, accepted } = resultOf<Status>(
-    await run('consensus', 'status', 'json', 'data', home),
+    await run('council', 'status', 'json', 'data', home),
   );
   return (open.every(({ kind }) => kind !== 'checkpoint') && certified === accepted) || undefined;
 };
@@ -203,23 +175,22 @@ const proposeIn = (run: ReturnType<typeof inProcessOf>, home: string): Promise<s
   });
 
 /** Types all of it to one program, and gives what is seen. */
-const typeAll = async (version: Version, program: Commands) => {
-  const homes = HOMES[version];
-  const [home, fresh] = [await ownedHome(homes, 'alice'), temporary()];
+const typeAll = async (program: Commands) => {
+  const [home, fresh] = [await ownedHome(HOMES, 'alice'), temporary()];
   writeFileSync(join(fresh, 'list.csv'), 'to,amount,memo\nbob,2,seeds\n');
   writeFileSync(join(fresh, 'dated.csv'), 'to,amount,memo,date\nbob,2,seeds,2027-01-05\n');
-  const alone = await ownedHome(homes, 'alice');
+  const alone = await ownedHome(HOMES, 'alice');
   const run = inProcessOf(program);
-  const bob = await runIn(program, await ownedHome(homes, 'bob'));
+  const bob = await runIn(program, await ownedHome(HOMES, 'bob'));
   const alice = await runIn(program, home, [bob.address]);
   await until('a link', () => alice.node.peers().length > 0 || undefined);
   const entry = [...alice.node.exported('ledger:hours')]
     .map((line) => JSON.parse(line) as { readonly id: string; readonly author: string })
     .find(({ author }) => author === bob.node.did)!;
   // It stays open, because it needs the vote of a second steward.
-  const proposal = ORDERING_RELEASES.includes(version) ? await proposeIn(run, home) : '';
+  const proposal = await proposeIn(run, home);
   const seen = new Map<string, ReturnType<typeof seenBy>>();
-  for (const typed of upTo(version, TYPED)) {
+  for (const typed of TYPED) {
     const words = typed.split(' ').map((word) =>
       word
         .replace(/^ENTRY/, entry.id)
@@ -227,7 +198,7 @@ const typeAll = async (version: Version, program: Commands) => {
         .replace(/^FILE/, join(fresh, 'file'))
         .replace(/^FRESH/, fresh)
         .replace(/^ALONE/, alone)
-        .replace(/^GARDEN/, gardenOf(homes)),
+        .replace(/^GARDEN/, GARDEN),
     );
     const data = /\bdata /.test(typed) ? [] : ['data', home];
     seen.set(typed, seenBy(await run(...words, 'json', ...data), typed.endsWith('ALONE')));
@@ -238,56 +209,44 @@ const typeAll = async (version: Version, program: Commands) => {
   return seen;
 };
 
-const seenToday = new Map<Version, ReturnType<typeof typeAll>>();
-
-const typeAllToday = (homes: Version): ReturnType<typeof typeAll> => {
-  if (!seenToday.has(homes)) seenToday.set(homes, typeAll(homes, today));
-  return seenToday.get(homes)!;
-};
-
 /** A word, and whether a value follows it. */
 const wordsOf = (optionSpec: OptionSpec): readonly string[] =>
   Object.entries(optionSpec).map(([word, { value }]) => (value === undefined ? word : `${word} _`));
 
-describe.each(VERSIONS)('of %s', (version) => {
-  it('every subcommand of node is there, with its words', async () => {
-    const released = await releasedCommands(version);
-    for (const [name, then] of Object.entries(released.subcommands)) {
-      const now = today.subcommands[currentName(name)]!;
-      const words = wordsOf({ ...now.words, ...(await now.moreWords?.()) });
-      expect({ name, words }).toEqual({
-        name,
-        words: expect.arrayContaining([
-          ...wordsOf({ ...then.words, ...(await then.moreWords?.()) }),
-        ]) as unknown,
-      });
-      expect(now.restMin).toBeLessThanOrEqual(then.restMin);
-      expect(now.restMax).toBeGreaterThanOrEqual(then.restMax);
-    }
-    const plumbing = Object.keys(released.plumbing.commands);
-    expect(Object.keys(today.plumbing.commands)).toEqual(expect.arrayContaining(plumbing));
-    expect(today.EXIT).toMatchObject(released.EXIT);
-  });
+it('every subcommand of node is there, with its words', async () => {
+  const released = await releasedCommands();
+  for (const [name, then] of Object.entries(released.subcommands)) {
+    const now = today.subcommands[name]!;
+    const words = wordsOf({ ...now.words, ...(await now.moreWords?.()) });
+    expect({ name, words }).toEqual({
+      name,
+      words: expect.arrayContaining([
+        ...wordsOf({ ...then.words, ...(await then.moreWords?.()) }),
+      ]) as unknown,
+    });
+    expect(now.restMin).toBeLessThanOrEqual(then.restMin);
+    expect(now.restMax).toBeGreaterThanOrEqual(then.restMax);
+  }
+  const plumbing = Object.keys(released.plumbing.commands);
+  expect(Object.keys(today.plumbing.commands)).toEqual(expect.arrayContaining(plumbing));
+  expect(today.EXIT).toMatchObject(released.EXIT);
 });
 
-describeSampled(VERSIONS, isFirstOrLast)('beside %s', (version: Version) => {
-  it(`every command ends as it did, with every name in its answer, in homes of ${HOMES[version]}`, async () => {
-    const released = await releasedCommands(version);
-    const tried = new Set(upTo(version, TYPED).map((typed) => typed.split(' ', 1)[0]));
-    const all = Object.keys(released.subcommands).filter((name) => !ENDLESS.includes(name));
-    expect(all.filter((name) => !tried.has(name))).toEqual([]);
+it('every command ends as it did, with every name in its answer', async () => {
+  const released = await releasedCommands();
+  const tried = new Set(TYPED.map((typed) => typed.split(' ', 1)[0]));
+  const all = Object.keys(released.subcommands).filter((name) => !ENDLESS.includes(name));
+  expect(all.filter((name) => !tried.has(name))).toEqual([]);
 
-    const then = await typeAll(version, released);
-    const now = await typeAllToday(HOMES[version]);
-    expect(then.get('contract check GARDEN')).toMatchObject({ code: 0 });
-    if (version === 'a9b2fc60')
-      expect(then.get('history all data ALONE')!.names).toContain(
-        '.result.others[].unconfirmed[].shown',
-      );
-    for (const [typed, { code, status, names }] of then) {
-      const seen = now.get(typed)!;
-      const kept = { typed, code: seen.code, status: seen.status, lost: lost(names, seen.names) };
-      expect.soft(kept).toEqual({ typed, code, status, lost: [] });
-    }
-  });
+  const then = await typeAll(released);
+  const now = await typeAll(today);
+  expect(then.get('contract check GARDEN')).toMatchObject({ code: 0 });
+  expect(then.get('history all data ALONE')!.names).toContain(
+    '.result.others[].unconfirmed[].shown',
+  );
+  for (const [typed, { code, status, names }] of then) {
+    const seen = now.get(typed)!;
+    const kept = { typed, code: seen.code, status: seen.status, lost: lost(names, seen.names) };
+    expect.soft(kept).toEqual({ typed, code, status, lost: [] });
+  }
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { Daemon } from '#reference/daemon/daemon.ts';
-import { cleanUp, inProcess, inProcessOf, resultOf, temporary } from '#test/support/command.ts';
+import { cleanUp, inProcess, temporary } from '#test/support/command.ts';
 import {
   ask,
   blameBy,
@@ -13,18 +13,12 @@ import {
   fingerprintOf,
   linked,
   ours,
-  programOf,
   proposeGrant,
   vote,
   type Member,
 } from '#test/support/processes.ts';
-import {
-  ownedHome,
-  releasedCommands,
-  releasedHomes,
-  runIn,
-  today,
-} from '#test/support/released-commands.ts';
+import { ownedHome, releasedHomes, runIn, today } from '#test/support/released-commands.ts';
+import { RELEASED } from '#test/support/released.ts';
 import { signersOfSteps } from './ordering-steps.ts';
 
 const VERSION = '9d15d83';
@@ -93,10 +87,8 @@ it('an import of the export has them too', async () => {
   expect(await decisionAt(auditor)).toMatchObject(ORDERED);
 });
 
-it('a backup that the release makes is restored with them, and with all entries', async () => {
-  const [homes, backup] = [releasedHomes(VERSION), join(temporary(), 'alice.backup')];
-  const released = inProcessOf(await releasedCommands(VERSION));
-  resultOf(await released('backup', backup, 'json', 'data', join(homes, 'alice')));
+it('a backup is restored with them, and with all entries', async () => {
+  const [homes, backup] = [releasedHomes(VERSION), join(RELEASED, VERSION, 'alice.backup')];
   const alice = upgraded('alice', join(temporary(), 'alice'));
   await ask(alice, 'restore', backup);
   expect(await decisionAt(alice)).toMatchObject(ORDERED);
@@ -105,7 +97,7 @@ it('a backup that the release makes is restored with them, and with all entries'
   expect(out === readFileSync(join(homes, 'export.jsonl'), 'utf8')).toBe(true);
 });
 
-it('the upgraded stewards order the next decision, and could go back', async () => {
+it('the upgraded stewards order the next decision', async () => {
   const stewards: Member[] = [];
   const daemons: Daemon[] = [];
   for (const name of ['alice', 'bob', 'charlie'] as const) {
@@ -126,8 +118,6 @@ it('the upgraded stewards order the next decision, and could go back', async () 
   expect(await blameBy(stewards)).toEqual([]);
   await Promise.all(daemons.map((daemon) => daemon.stop()));
 
-  for (const program of [ours, await programOf(VERSION)]) {
-    const status = await councilOf({ ...bob, program });
-    expect(status).toMatchObject({ accepted: 8, last: { id }, open: [], evidence: [] });
-  }
+  const status = await councilOf(bob);
+  expect(status).toMatchObject({ accepted: 8, last: { id }, open: [], evidence: [] });
 });

@@ -23,13 +23,12 @@ import { homeView } from '#reference/operations/home/methods.ts';
 import { commandLines } from '#reference/operations/shared/command-lines.ts';
 import { commitDurably, noTransport } from '#test/support/rig.ts';
 import { cleanUp, inProcess, inProcessOf, run } from '#test/support/command.ts';
-import { FIRST_RELEASE, RELEASED } from '#test/support/released.ts';
+import { RELEASED } from '#test/support/released.ts';
 import { releasedCommands, releasedHomes } from '#test/support/released-commands.ts';
 
 const TOPIC = 'ledger:hours';
 const SAMPLE = join(RELEASED, 'point-1.json');
-const version = FIRST_RELEASE;
-const released = await releasedCommands(version);
+const version = '5a07bab';
 
 afterAll(cleanUp);
 
@@ -338,7 +337,13 @@ describe.each([
 describe('other programs', () => {
   it('the released one signs next to a point, and the point still serves', async () => {
     const { directory, before } = await withPoint();
-    const paid = await inProcessOf(released)('pay', 'bob', '0.01', 'data', directory);
+    const paid = await inProcessOf(await releasedCommands())(
+      'pay',
+      'bob',
+      '0.01',
+      'data',
+      directory,
+    );
     expect(paid).toMatchObject({ code: 0 });
     const { node, read } = await open(directory);
     expect([read, node.knowledge(TOPIC).count]).toEqual([2, before.exported.length + 1]);

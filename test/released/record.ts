@@ -1,18 +1,24 @@
 /**
- * Records `lists.json`, `exports.json` and `answers.json` in the folder of a release: those that the last words name.
- * It is run once for a release, on a clone of it in which `npm ci` was run:
+ * Records what the release answers and exports, as the files `NAME.json.gz` in its folder. Run it once, on a clone of
+ * the release in which `npm ci` was run, after the folder has its program and its homes:
  *
- *   npx tsx test/released/record.ts CLONE test/released/COMMIT lists exports answers
+ *   npx tsx test/released/record.ts CLONE
  */
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { basename, join, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { mock } from 'node:test';
+import { gzipSync } from 'node:zlib';
 import ts from 'typescript';
-import { releasesWith, storedJson } from '#test/support/released.ts';
-import { answerTo, scriptsOf } from './answers.ts';
-import { lost } from './json-names.ts';
-import type { Names } from './type-errors.ts';
+import { cleanUp, inProcessOf, resultOf, temporary } from '#test/support/command.ts';
+import {
+  ownedHome,
+  releasedCommands,
+  startIn,
+  stoppedAtMs,
+} from '#test/support/released-commands.ts';
+import { RELEASE, RELEASED } from '#test/support/released.ts';
+import { answerTo } from './answers.ts';
+import { factsOf, MEMBERS, summaryOfExport, type RecordedHomes } from './home-answers.ts';
 
 const SEED = '01'.repeat(32);
 
@@ -56,39 +62,76 @@ node conflict < {}
   .trim()
   .split('\n');
 
-const USAGE = 64;
+/** Together these commands show everything that a data directory holds. */
+const QUESTIONS = `
+balances
+balances eur
+currencies
+history alice
+history bob
+history charlie
+history all currency eur
+verify
+topics
+read garden:plans
+read board:keys
+invitations
+trust
+disputes
+ledger merge-report
+ledger conflicts
+quarantine list
+council status
+council waiting
+council verify
+snapshot verify
+`
+  .trim()
+  .split('\n');
 
-const [clone = '', folder = ''] = process.argv.slice(2).map((path) => resolve(path));
+const clone = resolve(process.argv[2]!);
 
 const write = (name: string, value: object): void =>
-  writeFileSync(join(folder, name), `${JSON.stringify(value)}\n`);
+  writeFileSync(join(RELEASED, RELEASE, `${name}.json.gz`), gzipSync(JSON.stringify(value)));
 
-/** The release's answers to `TYPED`, without the commands and words that the release does not have. */
+/** The release's answers to `TYPED`. */
 const answers = () => {
-  const scratch = mkdtempSync(join(tmpdir(), 'murmuration-record-'));
-  const known = TYPED.filter((typed) => Object.hasOwn(scriptsOf(clone), typed.split(' ', 1)[0]!))
-    .map((typed) => [typed, answerTo(typed, clone, scratch)] as const)
-    .filter(([typed, { code }]) => code !== USAGE || typed.includes('nonsense'));
-  rmSync(scratch, { recursive: true });
-  return Object.fromEntries(known);
+  const scratch = temporary();
+  return Object.fromEntries(TYPED.map((typed) => [typed, answerTo(typed, clone, scratch)]));
+};
+
+/** What the release finds in its data directories. A refused question, such as for a closed topic, is left out. */
+const homes = async (): Promise<RecordedHomes> => {
+  const program = await releasedCommands();
+  const run = inProcessOf(program);
+  mock.timers.enable({ apis: ['Date'], now: stoppedAtMs(RELEASE) });
+  const recorded = {};
+  for (const member of MEMBERS) {
+    const home = await ownedHome(RELEASE, member);
+    const daemon = await startIn(program, home);
+    const results = {};
+    for (const question of QUESTIONS) {
+      const ran = await run(...question.split(' '), 'json', 'data', home);
+      if (ran.code === 0) results[question] = factsOf(resultOf(ran));
+    }
+    const { out } = await run('export', 'data', home);
+    recorded[member] = { results, exported: summaryOfExport(out) };
+    await daemon.stop();
+  }
+  return recorded;
 };
 
 /** The imports that a program or a lab may use, each with its file. */
 const promisedImports = (): readonly (readonly [string, string])[] => {
-  const namesBelow = (path: string): readonly string[] =>
-    existsSync(join(clone, path)) ? readdirSync(join(clone, path)) : [];
-  const { exports = {} } = JSON.parse(readFileSync(join(clone, 'package.json'), 'utf8'));
+  const namesBelow = (path: string): readonly string[] => readdirSync(join(clone, path));
+  const { exports } = JSON.parse(readFileSync(join(clone, 'package.json'), 'utf8'));
   const library = namesBelow('reference/library').filter(
     (name) => `./${name.slice(0, -3)}` in exports,
   );
   return [
     ['#checkpoint', 'labs/checkpoint.ts'],
     ['#given', 'labs/given.ts'],
-    // Before `labs/given.ts` existed, each learner had a copy of the lab's `given.ts`.
-    ...(namesBelow('labs').includes('given.ts') ? namesBelow('labs') : []).map((lab) => [
-      `#given/${lab}`,
-      `labs/${lab}/given.ts`,
-    ]),
+    ...namesBelow('labs').map((lab) => [`#given/${lab}`, `labs/${lab}/given.ts`]),
     ...namesBelow('reference/contracts').map((name) => [
       `#contracts/${name}`,
       `reference/contracts/${name}`,
@@ -114,27 +157,7 @@ const exported = () => {
   return Object.fromEntries(imports.map(([name, file]) => [name, namesOf(file)]));
 };
 
-/** Leaves out the names that are recorded for another release. */
-const onlyNew = (modules: Names): Names => {
-  const recorded = releasesWith('exports.json')
-    .filter((version) => version !== basename(folder))
-    .map((version) => storedJson<Names>(version, 'exports.json'));
-  const added = Object.entries(modules).map(([path, names]) => {
-    const known = recorded.flatMap((each) => each[path] ?? []);
-    return [path, lost(names, known)] as const;
-  });
-  return Object.fromEntries(added.filter(([, names]) => names.length > 0));
-};
-
-/** The lists that the contracts export, such as those of statuses and events. */
-const lists = async () => {
-  const contracts = promisedImports().filter(([name]) => name.startsWith('#contracts/'));
-  const modules = await Promise.all(contracts.map(([, file]) => import(pathToFileURL(file).href)));
-  const values = modules.flatMap((module) => Object.entries(module));
-  return Object.fromEntries(values.filter(([, value]) => Array.isArray(value)));
-};
-
-const wanted = process.argv.slice(4);
-if (wanted.includes('lists')) write('lists.json', await lists());
-if (wanted.includes('answers')) write('answers.json', answers());
-if (wanted.includes('exports')) write('exports.json', onlyNew(exported()));
+write('answers', answers());
+write('exports', exported());
+write('homes', await homes());
+cleanUp();

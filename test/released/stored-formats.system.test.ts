@@ -12,7 +12,7 @@ import { openStore } from '#reference/host/level-store.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { inProcess, resultOf, temporary } from '#test/support/command.ts';
 import { releasedHomes, runIn, stoppedAtMs, today } from '#test/support/released-commands.ts';
-import { RELEASED } from '#test/support/released.ts';
+import { RELEASED, storedJson } from '#test/support/released.ts';
 import { commitDurably } from '#test/support/rig.ts';
 
 const VERSION = 'ca7307d';
@@ -149,5 +149,19 @@ it('a cursor of version 1 goes on in the store that it was made for', async () =
   const range = 'did:key:z6Mkm8pqC3w2ohsoC2SvjLpqQRFr3Z4m6GqV7hNazy7J5ga1.2.2';
   expect(await idsAfter(`${place}.${range}.1dc7797200f85455`)).toEqual(['dba76f0d']);
   expect(await idsAfter(`${place}.e873d669f92fcaf3`)).toEqual([]);
+  await node.stop();
+});
+
+it('the cursors that e7ad1ffc gave to a till go on with the same items', async () => {
+  const home = join(releasedHomes('e7ad1ffc'), 'alice');
+  const node = await openOffline(today.homeAt(home), today.referenceLayers, today.readSettings());
+  // One cursor stands before the last page, and one at the end.
+  const pages = storedJson<readonly { after: string }[]>('e7ad1ffc', 'cursor.json');
+  expect(pages).toHaveLength(2);
+  for (const page of pages) {
+    const { after } = page;
+    const { items } = (await runMethod(node, 'ledger.feed', { after })).value;
+    expect({ after, count: items.length, firstId: items[0]?.id ?? null }).toEqual(page);
+  }
   await node.stop();
 });

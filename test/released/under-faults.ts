@@ -3,11 +3,10 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import { drawMixture } from '#reference/sim/nemesis/draw.ts';
 import { simulate } from '#reference/sim/simulation.ts';
 import { mixture } from '#test/support/mixed.ts';
-import type { Version } from '#test/support/released.ts';
 
 /** Gives the verdict, the broken laws, and what honest nodes refused from each other. */
-export const underFaults = async (version: Version, seed: string) => {
-  const { options, refusals, members } = await mixture(undefined, version);
+export const underFaults = async (seed: string) => {
+  const { options, refusals, members } = await mixture();
   const plan = drawMixture(seed);
   const { verdict, violations } = await simulate({
     plan,

@@ -1,75 +1,47 @@
 /**
- * A flooder: a node whose gossip does nothing but ask. It pulls everything from everybody again and again,
- * by runs and with empty filters, asks by id for what it was sent, says digest after digest, and obeys no
- * request to wait.
+ * A flooder: a peer that does nothing but ask. It pulls everything again and again, by runs and with empty filters,
+ * asks by id for what it was sent, sends digest after digest, and obeys no request to wait.
  */
-import type { Effect } from '#contracts/effects.ts';
-import type { CreateGossip } from '#contracts/gossip.ts';
-import type { Did, RecordId } from '#contracts/identifiers.ts';
-import type { TopicMessage } from '#contracts/messages.ts';
+import type { RecordId } from '#contracts/identifiers.ts';
+import { readSettings } from '#reference/config.ts';
+import { referenceLayers } from '#reference/layers/layers.ts';
 import { fill } from '#reference/layers/reconciliation/filter.ts';
+import { createLiar } from '#reference/sim/adversary/liar.ts';
+import { TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
 
-/** What a flooder got. */
-export interface Loot {
-  bytes: number;
-  answers: number;
-  deferred: number;
-}
+const EVERY_MS = 50;
 
-export interface FloodOptions {
-  /** Whom it floods. */
-  readonly victim: () => Did;
-  /** Authors whose records it asks for. */
-  readonly authors: () => readonly Did[];
-  readonly everyMs: number;
-  /** It is silent, and asks for nothing: what a flood is measured against. */
-  readonly silent: boolean;
-  readonly loot: Loot;
-}
+/** Floods `victim` from a place whose node is down. The result counts the bytes and the "wait" answers that come back. */
+export const flood = (cluster: Cluster, place: NodePlace, victim: NodePlace) => {
+  const settings = readSettings().session;
+  const liar = createLiar({ cluster, place, layers: referenceLayers, settings });
+  const loot = { bytes: 0, deferred: 0 };
+  const seen: RecordId[] = [];
+  const nonce = (bytes = 16): string => Buffer.from(liar.random.bytes(bytes)).toString('base64url');
 
-const randomText = (random: () => number, bytes: number): string =>
-  Buffer.from(Array.from({ length: bytes }, () => Math.floor(random() * 256))).toString(
-    'base64url',
-  );
-
-/** The gossip of a flooder in place of another one. */
-export const flooding =
-  (create: CreateGossip, { victim, authors, everyMs, silent, loot }: FloodOptions): CreateGossip =>
-  (options) => {
-    const { topic, random } = options;
-    const gossip = create(options);
-    const seen: RecordId[] = [];
-    const again: Effect = { effect: 'schedule', timer: 'flood', delayMs: everyMs };
-    const say = (message: TopicMessage): Effect => ({ effect: 'send', peer: victim(), message });
-    const nonce = (): string => randomText(random, 16);
-
-    const flood = (): Effect[] => {
-      const ranges = authors().map((author) => ({ author, from: 1, to: 1_000_000 }));
-      const bounds = { type: 'pull-request', topic, maxBytes: 1 << 30 } as const;
-      const fingerprint = 'f'.repeat(64);
-      return [
-        say({ ...bounds, ranges, nonce: nonce() }),
-        say({ ...bounds, ranges: [], filter: fill([], randomText(random, 8)), nonce: nonce() }),
-        say({ type: 'request', topic, ids: seen.slice(-256) }),
-        say({ type: 'digest', topic, clock: {}, count: 0, fingerprint, nonce: nonce() }),
-        again,
-      ];
-    };
-
-    return {
-      ...gossip,
-      knowledge: gossip.knowledge,
-      start: () => (silent ? [] : [again]),
-      joined: () => [],
-      left: () => [],
-      elapsed: () => flood(),
-      receive(_now, _peer, message) {
-        if (message.type !== 'pull-response' && message.type !== 'response') return [];
-        loot.answers += 1;
-        loot.bytes += JSON.stringify(message).length;
-        if (message.type === 'pull-response' && message.waitMs !== undefined) loot.deferred += 1;
-        for (const record of message.records) seen.push((record as { id: RecordId }).id);
-        return [];
-      },
-    };
-  };
+  liar.onHeard(({ message }) => {
+    if (message.type !== 'pull-response' && message.type !== 'response') return;
+    loot.bytes += JSON.stringify(message).length;
+    if (message.type === 'pull-response' && message.waitMs !== undefined) loot.deferred += 1;
+    for (const record of message.records) seen.push((record as { id: RecordId }).id);
+  });
+  liar.talk(victim, (send) => {
+    const topic = TOPIC;
+    const pull = { type: 'pull-request', topic, maxBytes: 1 << 30 } as const;
+    send({ type: 'subscribe', topics: [topic] });
+    liar.every(EVERY_MS, () => {
+      send({ ...pull, ranges: [{ author: victim.did, from: 1, to: 1_000_000 }], nonce: nonce() });
+      send({ ...pull, ranges: [], filter: fill([], nonce(8)), nonce: nonce() });
+      send({ type: 'request', topic, ids: seen.slice(-256) });
+      send({
+        type: 'digest',
+        topic,
+        clock: {},
+        count: 0,
+        fingerprint: 'f'.repeat(64),
+        nonce: nonce(),
+      });
+    });
+  });
+  return loot;
+};

@@ -5,16 +5,15 @@
  *   ... anything that a cluster can do ...
  *   expect(await brokenLaws()).toEqual([]);
  *
- * The places with odd indices run the released program, unless `isOld` says otherwise. It is the first release,
- * unless `version` names another.
+ * The places with odd indices run the released program, unless `isOld` says otherwise.
  */
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import { ledgerTopic, type Topic } from '#contracts/identifiers.ts';
 import type { NodeCount } from '#contracts/node.ts';
 import { createNode } from '#reference/node/node.ts';
 import type { Cluster, ClusterOptions, NodePlace } from '#reference/sim/cluster.ts';
-import { answerOf, nodeOf, run, runUntil, startCluster } from './clusters.ts';
-import { FIRST_RELEASE, releasedProgram, type Version } from './released.ts';
+import { nodeOf, runUntil, startCluster } from './clusters.ts';
+import { releasedProgram } from './released.ts';
 
 /** What no honest node ever causes at another, whatever the network does to them. */
 export const REFUSALS: ReadonlySet<string> = new Set<NodeCount>([
@@ -38,8 +37,8 @@ export interface Refusal {
 const isOdd = (index: number): boolean => index % 2 === 1;
 
 /** Options that make a cluster or a simulation a mixed one, and every refusal that its nodes count. */
-export const mixture = async (isOld = isOdd, version: Version = FIRST_RELEASE) => {
-  const released = await releasedProgram(version);
+export const mixture = async (isOld = isOdd) => {
+  const released = await releasedProgram();
   const refusals: Refusal[] = [];
   /** Who runs a node; nobody else is honest. */
   const members = new Set<unknown>();
@@ -116,34 +115,12 @@ export const brokenLaws = async (
 export interface MixedOptions extends Partial<Omit<ClusterOptions, 'log' | 'programOf'>> {
   /** Whether a place runs the released program. It is called at each start, so a place may be updated, or go back. */
   readonly isOld?: (index: number) => boolean;
-  readonly version?: Version;
 }
 
 /** A mixed cluster with every node started; nothing has run yet. */
 export const startMixed = async (seed: string, nodes: number, given: MixedOptions = {}) => {
-  const { isOld, version, ...more } = given;
-  const { options, refusals } = await mixture(isOld, version);
+  const { isOld, ...more } = given;
+  const { options, refusals } = await mixture(isOld);
   const cluster = await startCluster(seed, nodes, { ...options, ...more });
   return { cluster, brokenLaws: () => brokenLaws(cluster, refusals) };
-};
-
-/**
- * A mixed cluster of up to five stewards who vote directly, and have voted on a grant. The first one runs the released
- * program. Of more than two, the last one does too, so that the others are no quorum.
- */
-export const startDirect = async (seed: string, nodes: number, given: MixedOptions) => {
-  const isOld = (index: number) => index === 0 || (index > 1 && index === given.stewards! - 1);
-  const mixed = await startMixed(seed, nodes, { isOld, ...given });
-  const { cluster } = mixed;
-  await run(cluster, 1_000);
-  const [first, ...others] = cluster.places.slice(0, given.stewards).map(nodeOf);
-  const grants = cluster.cooperative.genesis.grants.slice(0, 1);
-  const proposed = await answerOf(cluster, first!.council.propose({ kind: 'grant', grants }));
-  if (!proposed.ok) throw new Error(proposed.reason);
-  await run(cluster, 1_000);
-  for (const { council } of [first!, ...others]) void council.vote(proposed.value);
-  await runUntil(cluster, () =>
-    cluster.places.every((each) => nodeOf(each).council.view().accepted === 1),
-  );
-  return mixed;
 };

@@ -1,4 +1,4 @@
-/** A network of real processes on loopback. Each member runs today's program or a released one. */
+/** A network of real processes on loopback. Each member runs today's program or the released one. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from 'vitest';
@@ -17,7 +17,7 @@ import {
 } from './command.ts';
 import { REFUSALS } from './mixed.ts';
 import { releasedCommands, today, type Commands } from './released-commands.ts';
-import { releasedWords, type Version } from './released.ts';
+import { releasedWords } from './released.ts';
 
 export interface Program {
   readonly commands: Commands;
@@ -35,9 +35,9 @@ export interface Member {
 
 export const ours: Program = { commands: today, words: MAIN };
 
-export const programOf = async (version: Version): Promise<Program> => ({
-  commands: await releasedCommands(version),
-  words: await releasedWords(version),
+export const released = async (): Promise<Program> => ({
+  commands: await releasedCommands(),
+  words: await releasedWords(),
 });
 
 /** What a command prints for people. */
@@ -123,12 +123,9 @@ export const blameBy = async (members: readonly Member[]): Promise<readonly stri
   return (await Promise.all(blame)).flat();
 };
 
-// --- The council. Every version knows it by the name `consensus`. -------------------------------
-
 export type CouncilStatus = ResultOf<'council.status'>;
 
-export const councilOf = (member: Member): Promise<CouncilStatus> =>
-  ask(member, 'consensus status');
+export const councilOf = (member: Member): Promise<CouncilStatus> => ask(member, 'council status');
 
 /** Waits until all these members hold the same records of the council, and each status passes the check. */
 export const councilsAgree = (
@@ -152,7 +149,7 @@ export const councilsAgree = (
 /** Proposes credit for a newcomer, and gives the id. After a start, a steward signs only when a peer has answered. */
 export const proposeGrant = (steward: Member, { did }: Member): Promise<string> =>
   until(`${steward.name} to hear from a peer`, async () => {
-    const ran = await type(steward, 'consensus propose grant', did, 'json');
+    const ran = await type(steward, 'council propose grant', did, 'json');
     return `${ran.out}${ran.err}`.includes('council_unheard')
       ? undefined
       : resultOf<{ id: string }>(ran).id;
@@ -161,7 +158,7 @@ export const proposeGrant = (steward: Member, { did }: Member): Promise<string> 
 /** Votes for a proposal as soon as it has arrived. */
 export const vote = (steward: Member, id: string): Promise<unknown> =>
   until(`the proposal to reach ${steward.name}`, async () => {
-    const ran = await type(steward, 'consensus vote', id, 'json');
+    const ran = await type(steward, 'council vote', id, 'json');
     return /council_unheard|proposal_unknown/.test(`${ran.out}${ran.err}`)
       ? undefined
       : resultOf(ran);
@@ -170,7 +167,7 @@ export const vote = (steward: Member, id: string): Promise<unknown> =>
 /** The accounts of the certified grants, in the order of the certificates. */
 export const grantedAt = async (member: Member): Promise<readonly string[]> => {
   const file = join(temporary(), 'certificates.json');
-  await ask(member, 'consensus export', file);
+  await ask(member, 'council export', file);
   const { certificates } = JSON.parse(await readFile(file, 'utf8')) as CertificateFile;
   return certificates.flatMap(
     ({

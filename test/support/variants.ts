@@ -1,6 +1,6 @@
 /**
- * A variant is a slow test that repeats the wiring of another one with other data: another lab, mutant, seed or
- * release. `npm run test:system` and `.ci/run full` run all of them. Without that word, `.ci/run` counts them as skipped.
+ * A variant is a slow test that repeats the wiring of another one with other data: another lab, mutant or
+ * seed. `npm run test:system` and `.ci/run full` run all of them. Without that word, `.ci/run` counts them as skipped.
  */
 import { describe, it, TestRunner } from 'vitest';
 
@@ -16,10 +16,6 @@ export const variantUnless = (isInSample: boolean) => (isInSample ? {} : VARIANT
 type Sample<Row> = (row: Row, index: number, rows: readonly Row[]) => boolean;
 
 const isFirst: Sample<unknown> = (_row, index) => index === 0;
-
-/** The sample of a scenario that is repeated with the node of each release: the oldest and the newest. */
-export const isFirstOrLast: Sample<unknown> = (_row, index, rows) =>
-  index === 0 || index === rows.length - 1;
 
 const sampled =
   (runner: typeof it | typeof describe) =>

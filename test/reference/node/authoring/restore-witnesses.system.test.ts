@@ -9,8 +9,6 @@ import { CURRENCY, TOPIC } from '#reference/sim/cluster.ts';
 import { keyOf } from '#reference/sim/founding.ts';
 import { answerOf, nodeOf, recordsOf, run } from '#test/support/clusters.ts';
 import { startMixed, type MixedOptions } from '#test/support/mixed.ts';
-import { VERSIONS } from '#test/support/released.ts';
-import { isFirstOrLast, itSampled } from '#test/support/variants.ts';
 
 /** Ines is the steward, Otto is restored, Mia is a member, and the guest is none. */
 const [INES, OTTO, MIA, GUEST] = [0, 1, 2, 3];
@@ -175,9 +173,9 @@ const paymentsWith = async (options: MixedOptions): Promise<readonly string[]> =
   return [besideMia, await pay()];
 };
 
-itSampled(VERSIONS, isFirstOrLast)('peers of %s are judged alike', async (version) => {
+test('released peers are judged alike', async () => {
   const isOld = (index: number): boolean => index !== OTTO;
-  expect(await paymentsWith({ version, isOld })).toEqual(['home_copied', 'paid']);
+  expect(await paymentsWith({ isOld })).toEqual(['home_copied', 'paid']);
 });
 
 test('peers whose digests list only other authors are judged alike', async () => {

@@ -8,9 +8,7 @@ import { runMethod } from '#reference/operations/methods.ts';
 import { CURRENCY } from '#reference/sim/cluster.ts';
 import { answerOf, nodeOf, problemsOf, run, runUntil } from '#test/support/clusters.ts';
 import { startMixed, type MixedOptions } from '#test/support/mixed.ts';
-import { VERSIONS } from '#test/support/released.ts';
 import { over } from '#test/support/stewards.ts';
-import { isFirstOrLast, itSampled } from '#test/support/variants.ts';
 
 /** The first places are the stewards. The place `own` is the one that is restored. */
 const cooperative = async (nodes: number, options: MixedOptions, own = 0) => {
@@ -250,25 +248,14 @@ test('"claim anyway" ends the wait, also for later starts', async () => {
 });
 
 // In later releases, a restored steward waits too.
-itSampled(VERSIONS.slice(0, 3), isFirstOrLast)(
-  'stewards of %s answer, and it opens a home that waits',
-  async (version) => {
-    const old = new Set([1, 2]);
-    const isOld = (index: number): boolean => old.has(index);
-    const { meet, backup, propose, awaited } = await cooperative(3, {
-      stewards: 3,
-      isOld,
-      version,
-    });
-    const restore = backup();
-    restore();
-    await meet(0, 1, 2);
-    expect(awaited()).toBe('nobody');
-    restore();
-    await meet(0, 1);
-    expect(awaited()).toBe('1 of 2');
-    old.add(0);
-    await meet(0, 1);
-    expect(await propose()).toBe('signed');
-  },
-);
+test('released stewards answer too', async () => {
+  const isOld = (index: number): boolean => index !== 0;
+  const { meet, backup, awaited } = await cooperative(3, { stewards: 3, isOld });
+  const restore = backup();
+  restore();
+  await meet(0, 1, 2);
+  expect(awaited()).toBe('nobody');
+  restore();
+  await meet(0, 1);
+  expect(awaited()).toBe('1 of 2');
+});

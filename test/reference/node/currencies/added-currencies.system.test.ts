@@ -22,7 +22,7 @@ const followed = (place: NodePlace): readonly string[] =>
   nodeOf(place).network.genesis.currencies.map(({ name }) => name);
 
 describe('an added currency', () => {
-  test('has equal balances where it is followed, and changes nothing for released nodes and for those who left it', async () => {
+  test('has equal balances where it is followed, and changes nothing for those who left it', async () => {
     const { cluster, brokenLaws } = await startMixed('six and euros', 6);
     const [anna, , cleo, , without] = cluster.places as [
       NodePlace,

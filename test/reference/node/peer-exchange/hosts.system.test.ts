@@ -13,7 +13,7 @@ afterAll(cleanUp);
 
 describe.skipIf(absent !== undefined)('five hosts without mDNS', () => {
   it('need no inviter, find a member who has moved, and keep a released node', async () => {
-    const released = await releasedWords('a9b2fc60');
+    const released = await releasedWords();
     const hosts = laySwitch(5);
     const all = ['ann', 'ben', 'cleo', 'dan', 'eve'].map((name, at) =>
       personAt(hosts[at], name, name === 'eve' ? released : MAIN),

@@ -101,7 +101,7 @@ describe('digests with deltas', () => {
     expect(events).not.toContain('frame_refused');
   });
 
-  it('go neither to a released node, nor to or from a frames layer of the released contract', async () => {
+  it('go to a released node, but neither to nor from a frames layer without them', async () => {
     const { arrivals, hostOf } = createDigestTap();
     const [RELEASED, LEARNER] = [2, 3];
     const { cluster, brokenLaws } = await startMixed('deltas', 4, {
@@ -117,6 +117,8 @@ describe('digests with deltas', () => {
     expect(await brokenLaws()).toEqual([]);
     expect(nodeOf(cluster.places[RELEASED]).knowledge(TOPIC).count).toBe(17);
     expect(new Set(arrivals.map(({ to }) => to)).size).toBe(4);
-    expect(new Set(arrivals.filter(isDelta).map(({ to }) => to))).toEqual(new Set([0, 1]));
+    expect(new Set(arrivals.filter(isDelta).map(({ to }) => to))).toEqual(
+      new Set([0, 1, RELEASED]),
+    );
   });
 });

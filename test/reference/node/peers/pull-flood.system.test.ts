@@ -9,8 +9,7 @@ import { BUDGETS, type Budget } from '#contracts/trust.ts';
 import { readSettings } from '#reference/config.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { createCluster, CURRENCY, TOPIC } from '#reference/sim/cluster.ts';
-import { flooding, type Loot } from '#test/support/flooder.ts';
-import { layoutOf, releasedModule } from '#test/support/released.ts';
+import { flood } from '#test/support/flooder.ts';
 
 const SCALE = 16;
 const ENTRIES = 450;
@@ -19,9 +18,6 @@ const FLOODERS = [2, 3, 4];
 const DEADLINE_MS = 120_000;
 const STEP_MS = 10;
 
-/** Today's node would pace the pulls of a flooder. This release sends whatever its gossip says. */
-const unpaced = await releasedModule('a9b2fc60', layoutOf('a9b2fc60').node);
-
 const scaled = (budget: Budget): Budget => ({
   ...budget,
   pullBytesMax: budget.pullBytesMax / SCALE,
@@ -29,8 +25,6 @@ const scaled = (budget: Budget): Budget => ({
 
 const run = async (silent: boolean) => {
   const strangers = new Set<Did>();
-  const loots: Loot[] = FLOODERS.map(() => ({ bytes: 0, answers: 0, deferred: 0 }));
-  let places: readonly { readonly did: Did }[] = [];
   const layers: NodeLayers = {
     ...referenceLayers,
     trust(options) {
@@ -41,26 +35,12 @@ const run = async (silent: boolean) => {
       };
     },
   };
-  const layersOf = (index: number): NodeLayers => {
-    const loot = loots[FLOODERS.indexOf(index)];
-    if (!loot) return layers;
-    const gossip = flooding(unpaced.referenceLayers.gossip, {
-      victim: () => places[SERVER]!.did,
-      authors: () => [places[SERVER]!.did],
-      everyMs: 50,
-      silent,
-      loot,
-    });
-    return { ...unpaced.referenceLayers, gossip };
-  };
   const cluster = createCluster({
     seed: 'flood',
     nodes: 5,
     settings: readSettings({ digestIntervalMs: 1_000, digestJitterMs: 100 }),
-    layersOf,
-    programOf: (index) => (FLOODERS.includes(index) ? unpaced.createNode : undefined),
+    layersOf: () => layers,
   });
-  ({ places } = cluster);
   for (const index of FLOODERS) strangers.add(cluster.places[index]!.did);
   await cluster.start(SERVER);
   const memo = 'm'.repeat(200);
@@ -69,7 +49,9 @@ const run = async (silent: boolean) => {
     void cluster.places[SERVER]!.node!.pay({ currency: CURRENCY, to, amount: 1n, memo });
   }
   cluster.runFor(1_000);
-  for (const index of FLOODERS) await cluster.start(index);
+  const loots = silent
+    ? []
+    : FLOODERS.map((index) => flood(cluster, cluster.places[index]!, cluster.places[SERVER]!));
   // The flood is there before the Partner comes.
   cluster.runFor(1_000);
   await cluster.start(PARTNER);

@@ -24,7 +24,8 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import { createLiar } from '#test/support/liar.ts';
-import { startDirect, startMixed } from '#test/support/mixed.ts';
+import { startMixed } from '#test/support/mixed.ts';
+import { startDirect } from '#test/support/stewards.ts';
 
 const proposeAt = async (cluster: Cluster, index: number, decided: readonly RecordId[] = []) => {
   const { council } = nodeOf(cluster.places[index]);
@@ -148,10 +149,8 @@ describe('a checkpoint', () => {
     const disputeAt = (place: NodePlace) => nodeOf(place).disputes(TOPIC)[0]?.dispute;
     await runUntil(cluster, () => cluster.places.every(disputeAt));
     for (const place of cluster.places) {
-      expect(disputeAt(place)).toMatchObject({ filer: payee.did, state: 'open' });
-      // A released node shows the entry that the dispute was signed for, which moves nothing.
-      const isReleased = place.index % 2 === 1;
-      expect(disputeAt(place)?.entry === last!.record.id).toBe(!isReleased);
+      const dispute = { filer: payee.did, state: 'open', entry: last!.record.id };
+      expect(disputeAt(place)).toMatchObject(dispute);
     }
     const decision: Decision = {
       kind: 'ruling',

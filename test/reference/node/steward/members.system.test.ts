@@ -19,7 +19,8 @@ import {
   runUntil,
   startCluster,
 } from '#test/support/clusters.ts';
-import { startDirect, startMixed } from '#test/support/mixed.ts';
+import { startMixed } from '#test/support/mixed.ts';
+import { startDirect } from '#test/support/stewards.ts';
 
 const STEWARDS = 4;
 const credit = { currency: 'hours', baseline: 5_000, cap: 6_000 };
@@ -77,13 +78,12 @@ describe('a member who joins later', () => {
 
   test('is left to those who voted for it, if the stewards vote directly', async () => {
     const { cluster } = await startDirect('others vote', 6, { stewards: 5, newcomers: 1 });
-    const [released, anna, ben, other, alsoReleased, eve] = cluster.places.map(nodeOf);
+    const [direct, anna, ben, other, alsoDirect, eve] = cluster.places.map(nodeOf);
     const statement = { names: [{ account: eve!.did, name: 'Eve' }], credit };
     const proposed = await answerOf(cluster, anna!.council.announce(statement));
     if (!proposed.ok) throw new Error(proposed.reason);
     await run(cluster, 1_000);
-    for (const { council } of [released!, alsoReleased!, ben!])
-      void council.vote(proposed.value.id);
+    for (const { council } of [direct!, alsoDirect!, ben!]) void council.vote(proposed.value.id);
     const reasonOf = () => other!.council.view().open[0]?.abstention?.why;
     expect(await runUntil(cluster, () => reasonOf() === 'others_vote')).toBeDefined();
   });
@@ -129,7 +129,7 @@ describe('a member who joins later', () => {
       stewards: STEWARDS,
       newcomers: 1,
     });
-    const [released, anna, ben, cleo, eve] = cluster.places as [
+    const [direct, anna, ben, cleo, eve] = cluster.places as [
       NodePlace,
       NodePlace,
       NodePlace,
@@ -151,7 +151,7 @@ describe('a member who joins later', () => {
     if (!chosen.ok) throw new Error(chosen.reason);
     await run(cluster, 3_000);
     const { id } = chosen.value as { readonly id: string };
-    for (const each of [released, cleo]) void nodeOf(each).council.vote(id as RecordId);
+    for (const each of [direct, cleo]) void nodeOf(each).council.vote(id as RecordId);
     await run(cluster, 3_000);
     const notChosen = [expect.stringMatching(/^Eve joins/)];
     expect(await ask(anna, 'council.status')).toMatchObject({ value: { notChosen } });
@@ -179,34 +179,21 @@ describe('a member who joins later', () => {
     });
   });
 
-  test('joins beside released nodes too: their stewards vote by hand for the credit', async () => {
+  test('joins beside released nodes too', async () => {
     const { cluster, brokenLaws } = await startMixed('eve joins beside old nodes', 6, {
       stewards: STEWARDS,
       newcomers: 1,
     });
-    const [anna, ben, cleo, , emil, eve] = cluster.places as [
-      NodePlace,
-      NodePlace,
-      NodePlace,
-      NodePlace,
-      NodePlace,
-      NodePlace,
-    ];
+    const [anna, eve] = [cluster.places[0]!, cluster.places[5]!];
     await run(cluster, 1_000);
     await decide(cluster, { names: [{ account: eve.did, name: 'Eve' }], credit });
-    const { council } = nodeOf(ben);
-    const isIn = (): boolean => {
-      const asked = council
-        .view()
-        .open.find(({ abstention }) => abstention?.why === 'needs_a_person');
-      if (asked) void council.vote(asked.record.id);
-      return cluster.places.every((place) => nodeOf(place).credit(TOPIC, eve.did).limit === 5_000n);
-    };
+    const isIn = (): boolean =>
+      cluster.places.every((place) => nodeOf(place).credit(TOPIC, eve.did).limit === 5_000n);
     expect(await runUntil(cluster, isIn, 600_000)).toBeDefined();
     expect(await payBy(cluster, eve, anna, 5_001n)).toMatchObject({ status: 'over_limit' });
     expect(await payBy(cluster, eve, anna, 5_000n)).toMatchObject({ ok: true });
     expect(await brokenLaws()).toEqual([]);
-    for (const place of [anna, cleo, emil]) expect(nameOf(place, eve)).toBe('Eve');
+    for (const place of cluster.places) expect(nameOf(place, eve)).toBe('Eve');
     for (const place of cluster.places) expect(place.balances(TOPIC).get(eve.did)).toBe(-5_000n);
   });
 });

@@ -1,9 +1,19 @@
 /** Ordering on whole nodes, one situation at a time: what stewards type, and what they read. */
 import { describe, expect, test } from 'vitest';
 import { TOPIC } from '#reference/sim/cluster.ts';
-import { answerOf, run, runUntil } from '#test/support/clusters.ts';
+import { answerOf, run, runUntil, startCluster } from '#test/support/clusters.ts';
 import { startMixed } from '#test/support/mixed.ts';
-import { ann, ben, cleo, dan, eve, names, over, start } from '#test/support/stewards.ts';
+import {
+  ann,
+  ben,
+  cleo,
+  dan,
+  directWhere,
+  eve,
+  names,
+  over,
+  start,
+} from '#test/support/stewards.ts';
 
 describe('an approval', () => {
   test('that completes the quorum returns with the certificate, under the id that people know', async () => {
@@ -111,8 +121,13 @@ describe('stewards who are never online together', () => {
 });
 
 describe('a steward who has signed nothing', () => {
-  const withoutCleo = async (seed: string, isOld: (index: number) => boolean) => {
-    const { cluster } = await startMixed(seed, 4, { stewards: 3, names: names.slice(0, 4), isOld });
+  const withoutCleo = async (seed: string, isDirect: (index: number) => boolean) => {
+    const layersOf = directWhere(isDirect);
+    const cluster = await startCluster(seed, 4, {
+      stewards: 3,
+      names: names.slice(0, 4),
+      layersOf,
+    });
     cluster.crash(cleo);
     await run(cluster, 2_000);
     return { cluster, ...over(cluster) };
@@ -149,7 +164,7 @@ describe('a steward who has signed nothing', () => {
     expect(await accepted(40_000)).toEqual([2]);
   });
 
-  test('can vote with a released node, and the others are told what it cannot see', async () => {
+  test('can vote directly, and the others are told what it cannot see', async () => {
     const { cluster, at, grant, accepted, lines } = await withoutCleo(
       'old',
       (index) => index === cleo,
@@ -167,36 +182,16 @@ describe('a steward who has signed nothing', () => {
   });
 });
 
-test('a steward who has gone back to a released version still decides with one other', async () => {
-  let isBack = false;
-  const isOld = (index: number) => isBack && index === ben;
-  const { cluster } = await startMixed('back', 3, { stewards: 3, names: names.slice(0, 3), isOld });
-  const { at, vote, status, accepted } = over(cluster);
-  await run(cluster, 2_000);
-  isBack = true;
-  for (const steward of [ben, cleo]) cluster.crash(steward);
-  await cluster.start(ben);
-  await run(cluster, 5_000);
-  const grants = cluster.cooperative.genesis.grants.slice(0, 1);
-  const id = await answerOf(cluster, at(ben).council.propose({ kind: 'grant', grants }));
-  if (!id.ok) throw new Error(id.reason);
-  await answerOf(cluster, at(ben).council.vote(id.value));
-  await run(cluster, 1_000);
-  expect((await status(ann)).ordering.mode).toBe('ordered');
-  await vote(ann, id.value);
-  expect(await accepted()).toEqual([1]);
-});
-
-describe('votes that released nodes have split', () => {
-  /** Ann and Ben vote against the others. Then those in `upgraded` run this version. Eve keeps the released one. */
+describe('split direct votes', () => {
+  /** Ann and Ben vote against the others. Then those in `upgraded` can order. */
   const split = async (
     seed: string,
     upgraded: readonly number[],
     others: number[] = [cleo, dan],
   ) => {
     let current: readonly number[] = [];
-    const isOld = (index: number) => !current.includes(index);
-    const { cluster, brokenLaws } = await startMixed(seed, 5, { stewards: 4, names, isOld });
+    const layersOf = directWhere((index) => !current.includes(index));
+    const cluster = await startCluster(seed, 5, { stewards: 4, names, layersOf });
     const council = over(cluster);
     await run(cluster, 2_000);
     const ids = [];
@@ -217,16 +212,11 @@ describe('votes that released nodes have split', () => {
     for (const steward of [ann, ben, cleo, dan]) cluster.crash(steward);
     for (const steward of upgraded) await cluster.start(steward);
     await run(cluster, 10_000);
-    return { cluster, brokenLaws, ids, ...council };
+    return { cluster, ids, ...council };
   };
 
-  test('are reopened when every steward has agreed, and only released nodes report that', async () => {
-    const { ids, at, ask, vote, lines, accepted, brokenLaws } = await split('2:2', [
-      ann,
-      ben,
-      cleo,
-      dan,
-    ]);
+  test('are reopened when every steward has agreed', async () => {
+    const { ids, at, ask, vote, lines, accepted } = await split('2:2', [ann, ben, cleo, dan]);
     expect(await lines(ann)).toMatch(/undecidable.*council reopen/s);
     const warning = expect.stringMatching(/hidden certificate.*equivocation/);
     expect(await ask(ann, 'reopen')).toMatchObject({
@@ -243,8 +233,6 @@ describe('votes that released nodes have split', () => {
     expect(await accepted()).toEqual([1]);
     expect(at(ann).council.view().evidence).toEqual([]);
     expect(await lines(cleo)).toContain('yours was not chosen');
-    expect(at(eve).council.view().evidence.length).toBeGreaterThan(0);
-    expect(await brokenLaws()).toEqual([]);
     expect(await ask(ann, 'reopen', { anyway: true })).toMatchObject({
       status: 'council_not_blocked',
     });

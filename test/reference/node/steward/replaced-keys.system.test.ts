@@ -251,7 +251,7 @@ describe('a replaced key', () => {
     for (const place of others) expect(place.balances(TOPIC).get(old.did)).toBe(0n);
   });
 
-  test('is replaced beside released nodes: their stewards vote by hand, and all books are alike', async () => {
+  test('is replaced beside released nodes, and all books are alike', async () => {
     const { cluster, brokenLaws } = await startMixed('lost key beside old nodes', 6, {
       stewards: STEWARDS,
       newcomers: 1,
@@ -261,18 +261,7 @@ describe('a replaced key', () => {
     cluster.pay(0, 4, 5_000n);
     await runUntil(cluster, () => allAgree(cluster) && cluster.acknowledged.size === 1);
     await replace(cluster, old, by);
-    // Ben's node is a released one: it asks its person each time.
-    const { council } = nodeOf(ben);
-    const voteByHand = (): void => {
-      const asked = council
-        .view()
-        .open.find(({ abstention }) => abstention?.why === 'needs_a_person');
-      if (asked) void council.vote(asked.record.id);
-    };
-    const isOver = (): boolean => {
-      voteByHand();
-      return [anna, cleo].every(isDone);
-    };
+    const isOver = (): boolean => [anna, ben, cleo].every(isDone);
     expect(await runUntil(cluster, isOver, 600_000)).toBeDefined();
     // The new key is used with the released program, too.
     const { limit } = nodeOf(by).credit(TOPIC, by.did);

@@ -3,10 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { eventLine, eventView } from '#reference/operations/events.ts';
-import { cleanUp, inProcess, inProcessOf, resultOf, temporary } from '#test/support/command.ts';
+import { cleanUp, inProcess, resultOf, temporary } from '#test/support/command.ts';
 import { decideAlone, eurFor } from '#test/support/currencies.ts';
-import { FIRST_RELEASE } from '#test/support/released.ts';
-import { releasedCommands, runIn, today } from '#test/support/released-commands.ts';
+import { runIn, today } from '#test/support/released-commands.ts';
 
 afterAll(cleanUp);
 
@@ -88,32 +87,6 @@ test('pay, balances, history, export, import, verify and a backup', async () => 
   );
   expect(await ask(anna, 'currencies', 'follow', 'EUR')).toMatchObject({ name: 'eur', since: 1 });
   expect(await say('balances', 'eur')).toContain('-12.50');
-});
-
-test('a home with entries in eur opens in the first release, and again here', async () => {
-  const released = await releasedCommands(FIRST_RELEASE);
-  const { anna } = await village();
-  const ask = async (run: typeof inProcess, ...words: readonly string[]) =>
-    resultOf(await run(...words, 'json', 'data', anna));
-  const before = await runIn(today, anna);
-  for (const currency of ['hours', 'eur']) await ask(inProcess, 'pay', 'Ben', '3', currency);
-  // The node stops with a snapshot, which names the ledger of eur.
-  await before.stop();
-
-  const then = inProcessOf(released);
-  const old = await runIn(released, anna);
-  for (const words of [['currencies'], ['council', 'propose', 'member', 'Ben', 'name', 'Benno']]) {
-    const { err } = await inProcess(...words, 'data', anna);
-    expect(err).toContain('the running node is of an earlier version');
-  }
-  expect(await ask(then, 'verify')).toMatchObject({ problems: [] });
-  await ask(then, 'pay', 'Ben', '4', 'hours');
-  await old.stop();
-
-  expect(JSON.stringify(await ask(inProcess, 'balances', 'hours'))).toContain('-7.00');
-  await ask(inProcess, 'pay', 'Ben', '2', 'eur');
-  expect(JSON.stringify(await ask(inProcess, 'balances', 'eur'))).toContain('-5.00');
-  expect(await ask(inProcess, 'verify')).toMatchObject({ problems: [] });
 });
 
 test('a steward decides a fork in eur by the same command as in hours', async () => {

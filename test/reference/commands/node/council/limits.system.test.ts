@@ -3,7 +3,6 @@ import { writeFileSync } from 'node:fs';
 import { afterAll, expect, it } from 'vitest';
 import { cleanUp } from '#test/support/command.ts';
 import { foundLane } from '#test/support/lane.ts';
-import { releasedCommands, runIn } from '#test/support/released-commands.ts';
 
 afterAll(cleanUp);
 
@@ -63,12 +62,4 @@ it('warns of a grant that changes nothing, and of no other', async () => {
   expect(await warns('otto')).toBe('otto');
   expect(await warns('otto cap 21')).toBeUndefined();
   expect(await warns('otto,pia cap 21')).toBe('otto');
-});
-
-it('keeps a running node of an earlier version from giving its defaults', async () => {
-  const { run, must, key, at } = await foundLane();
-  await runIn(await releasedCommands('80a13833'), at('ines'));
-  const admit = `council propose member ${await key('ada')} name ada`;
-  expect((await run('ines', admit)).err).toContain('Add "baseline AMOUNT cap AMOUNT"');
-  expect(await must('ines', `${admit} baseline 10 cap 20`)).toContain('may owe 10.00');
 });

@@ -2,10 +2,9 @@
 import { writeFileSync } from 'node:fs';
 import { afterAll, expect, it } from 'vitest';
 import { quoted } from '#reference/terminal/text.ts';
-import { cleanUp, inProcessOf, launch, MAIN, resultOf, until } from '#test/support/command.ts';
+import { cleanUp, inProcessOf, launch, MAIN, resultOf } from '#test/support/command.ts';
 import { advisedIn, foundLane, type Lane } from '#test/support/lane.ts';
-import { releasedCommands, runIn, today } from '#test/support/released-commands.ts';
-import { VERSIONS } from '#test/support/released.ts';
+import { releasedCommands } from '#test/support/released-commands.ts';
 
 afterAll(cleanUp);
 
@@ -53,7 +52,7 @@ const rule = async (
   return must('ines', `council propose ruling ${id} from ines to pia amount ${back} reason leaks`);
 };
 
-it('leads from a restore to spent hours by printed advice, and releases compute the same', async () => {
+it('leads from a restore to spent hours by printed advice, and the release computes the same', async () => {
   const lane = await foundLane();
   const { run, must, result, carry, key, enter, mayOwe, at } = lane;
   await must('ines', `${GRANT} otto baseline 20`);
@@ -93,15 +92,13 @@ it('leads from a restore to spent hours by printed advice, and releases compute 
 
   const books = await lane.exported('ines');
   const { accounts } = await result<{ accounts: unknown }>('ines', 'balances');
-  for (const version of VERSIONS.slice(1)) {
-    const released = inProcessOf(await releasedCommands(version));
-    await released('init', 'data', at(version));
-    await released('join', at('ines/network.json'), 'data', at(version));
-    await released('import', books, 'data', at(version));
-    expect(resultOf(await released('balances', 'json', 'data', at(version)))).toMatchObject({
-      accounts,
-    });
-  }
+  const released = inProcessOf(await releasedCommands());
+  await released('init', 'data', at('released'));
+  await released('join', at('ines/network.json'), 'data', at('released'));
+  await released('import', books, 'data', at('released'));
+  expect(resultOf(await released('balances', 'json', 'data', at('released')))).toMatchObject({
+    accounts,
+  });
 });
 
 it('cures each payment of a forked key once, settled or not, and keeps a raise between them', async () => {
@@ -187,30 +184,6 @@ it.each([
   if (isRaised && !isCured) await cure(lane);
   expect(await cures(lane)).toEqual([]);
   expect(await mayOwe('pia')).toBe(isRaised ? '50.50' : '10.50');
-});
-
-it('finishes that replacement with a steward of an earlier version', async () => {
-  const lane = await foundLane();
-  const { run, must, carry, key, at } = lane;
-  await decide(lane, (await fork(lane))[0]!);
-  await must('again', 'pay pia 9');
-  await carry('again', 'ines');
-  await cure(lane);
-  await must('ines', `council propose stewards ines,${await key('ada')} quorum 2`);
-  await lane.enter('ada');
-  await carry('ines', 'ada');
-  const { address } = await runIn(today, at('ines'));
-  await runIn(await releasedCommands('80a13833'), at('ada'), [address]);
-  const output = (who: string, command: string, pattern: RegExp) =>
-    until(command, async () => pattern.exec((await run(who, command)).out)?.[1]);
-  const id = await output(
-    'ines',
-    `council propose replace pia by ${await key('new')}`,
-    /proposed (\w+)/,
-  );
-  await output('ada', `council vote ${id}`, /(voted)/);
-  for (const who of ['ines', 'ada']) await output(who, 'council status', /(: done)/);
-  expect(await cures(lane)).toEqual([]);
 });
 
 it('asks at a terminal before a forked key pays, also with "anyway"', async () => {

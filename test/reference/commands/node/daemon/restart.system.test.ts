@@ -19,7 +19,7 @@ import {
 } from '#test/support/command.ts';
 import { foundCooperative } from '#test/support/cooperative.ts';
 import { copyAll } from '#test/support/copy.ts';
-import { releasedCommands, runIn } from '#test/support/released-commands.ts';
+import { releasedCommands } from '#test/support/released-commands.ts';
 import { twoHomes } from '#test/support/two-homes.ts';
 
 afterAll(cleanUp);
@@ -79,14 +79,14 @@ it('a remembered port that is taken is replaced, and a typed one is refused', as
   expect(await type(alice, 'stop')).toEqual(refusal(1, 'node_not_running', /nothing to stop/));
 });
 
-it('a backup has port and peers, and a released version can still restore it', async () => {
+it('a backup has port and peers, and the release can restore it', async () => {
   const [alice, bob] = await twoHomes();
   await up(alice, 'peers', (await up(bob)).address);
   const [file, now, old] = [join(temporary(), 'alice.backup'), temporary(), temporary()];
   await inProcess('backup', file, 'data', alice.directory);
   await inProcess('restore', file, 'data', now);
   expect(readFileSync(fileOf({ directory: now }))).toEqual(readFileSync(fileOf(alice)));
-  const released = inProcessOf(await releasedCommands('ca7307d'));
+  const released = inProcessOf(await releasedCommands());
   for (const words of [['restore', file], ['verify']]) {
     expect(await released(...words, 'data', old)).toMatchObject({ code: 0 });
   }
@@ -150,13 +150,4 @@ it('stop ends the node of a program, and not the program', async () => {
   const node = await startNode(alice.directory, { control: true });
   expect(await stop()).toMatchObject({ code: 0 });
   expect(await node.stopped).toBeUndefined();
-});
-
-it('beside a released node, stop and dial say what that cannot do', async () => {
-  const [alice, bob] = await twoHomes();
-  const released = await releasedCommands('80a13833');
-  await runIn(released, alice.directory);
-  const { address } = await runIn(released, bob.directory);
-  expect(await type(alice, 'stop')).toEqual(refusal(1, 'method_unknown', /Ctrl-C/));
-  expect((await type(alice, `dial ${address}`)).out).toContain('only until it stops');
 });

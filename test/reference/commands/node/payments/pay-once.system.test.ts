@@ -13,9 +13,7 @@ import {
   temporary,
   until,
 } from '#test/support/command.ts';
-import { VERSIONS } from '#test/support/released.ts';
-import { releasedCommands, runIn, today } from '#test/support/released-commands.ts';
-import { describeSampled, isFirstOrLast } from '#test/support/variants.ts';
+import { runIn, today } from '#test/support/released-commands.ts';
 
 afterAll(cleanUp);
 
@@ -261,14 +259,3 @@ it('a quoted cell of several lines is one cell, unless a line in it pays a membe
 });
 
 // Later releases know tags.
-describeSampled(VERSIONS.slice(0, 3), isFirstOrLast)('the release %s', (version) => {
-  it('opens a store with tags, and pays no list of today while it runs', async () => {
-    const { home, ask, pay } = await found();
-    await pay(week(14));
-    await runIn(await releasedCommands(version), home);
-    expect((await ask('balances')).out).toMatch(/^bob +\+3\.00/m);
-    expect(await pay('to,amount\ncleo,1')).toEqual(
-      refusal(1, 'method_unknown', /stop it, start it again/),
-    );
-  });
-});

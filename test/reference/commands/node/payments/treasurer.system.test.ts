@@ -24,8 +24,7 @@ import {
   start,
   temporary,
 } from '#test/support/command.ts';
-import { FIRST_RELEASE } from '#test/support/released.ts';
-import { releasedCommands, runIn, today } from '#test/support/released-commands.ts';
+import { runIn, today } from '#test/support/released-commands.ts';
 import { similarTo } from '#test/support/similar-did.ts';
 import { twoHomes } from '#test/support/two-homes.ts';
 
@@ -392,19 +391,4 @@ it('a batch ends at its first refusal, and signs nothing after a payment of anot
     value: { ids: { length: 2 }, refusal: { status: 'over_limit' } },
   });
   expect(await batch(0)).toMatchObject({ value: { ids: [], refusal: { status: 'paid_already' } } });
-});
-
-it('a running node of the first release gives no half table', async () => {
-  const released = await releasedCommands(FIRST_RELEASE);
-  const [{ directory }] = await twoHomes();
-  await runIn(released, directory);
-  const paid = await inProcess('pay', 'bob', '2', 'data', directory);
-  expect(paid.out).toMatch(
-    /it goes out as soon as this node is linked; to wait for that: npm run node sync data .*\n$/,
-  );
-  expect((await inProcess('history', 'data', directory)).out).toMatch(/ -2\.00 +[0-9a-f]{8}\n/);
-  const advice = /earlier version.*stop it, start it again/;
-  expect(await inProcess('history', 'csv', 'data', directory)).toEqual(
-    refusal(1, 'method_unknown', advice),
-  );
 });

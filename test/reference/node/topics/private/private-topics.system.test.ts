@@ -99,7 +99,7 @@ describe('a topic for some', () => {
   it.each(['one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight'])(
     'is read by them and sent to nobody else, whoever starts and opens first: %s',
     async (seed) => {
-      // Dan is a reader too, and his program is too old for that.
+      // Dan is a reader too, and runs the released program.
       const { options, refusals } = await mixture((index) => index === 3);
       const { cluster, sentTo } = listening(seed, 4, options);
       const [alice, bob, charlie, dan] = cluster.places as [
@@ -124,14 +124,11 @@ describe('a topic for some', () => {
       await run(cluster, 60_000);
       for (const text of [SECRET, 'then I shall']) {
         expect(sentTo(bob) + sentTo(alice)).toContain(text);
-        for (const place of [charlie, dan]) expect(sentTo(place)).not.toContain(text);
+        expect(sentTo(charlie)).not.toContain(text);
       }
       // Charlie is not even told that there is such a topic.
       expect(sentTo(charlie)).not.toMatch(/trust:(?!attestations)|opener/);
-      const own = nodeOf(alice)
-        .topics()
-        .find(({ topic }) => topic === BOARD);
-      expect(own?.outdated).toEqual([dan.did]);
+      expect(textsOf(dan)).toContain(SECRET);
       expect(await brokenLaws(cluster, refusals)).toEqual([]);
     },
   );
